@@ -7,7 +7,7 @@ import { COMPONENT_STOP } from "./defaults";
 import { userOf } from "./files/container-user";
 import { findImage } from "./image-catalog";
 import { originOf, parseImageReference } from "./image-reference";
-import { argvOf } from "./programs/shell/environment";
+import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
 import { obstacle } from "./programs/shell/launch";
 import { runCommand } from "./programs/shell/session";
@@ -35,7 +35,7 @@ export function entrypointOf(
   if (reference === undefined || image === undefined) return err(`image "${config.image}": not found`);
   const component = programs[originOf(reference.repository)];
   if (component !== undefined) return ok({ program: component, stop: COMPONENT });
-  const argv = argvOf(config, image);
+  const argv = firstProcessOf(config, image);
   const [executable = "/entrypoint"] = argv;
   const place = {
     container: config,

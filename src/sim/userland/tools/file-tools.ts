@@ -1,6 +1,7 @@
 /** Programs that look after files: cat, ls, cp, mv, rm, mkdir, touch, tee. */
 import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
+import { dateText, unixTime } from "../dates";
 import { FileError, nameOf, statOf, type FileStat } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
@@ -65,6 +66,8 @@ export function modeText({ kind, mode }: FileStat): string {
 export const owner = (io: ShellIo, id: number, table?: string): string =>
   nameOf(io.files, id, table) || String(id);
 
+const isFolderName = (name: string): boolean => name.endsWith("/");
+
 function listNames(
   io: ShellIo,
   folder: string,
@@ -80,6 +83,8 @@ function listNames(
     return;
   }
   const wide = io.place.system.dialect.busybox;
+  // Files keep no times: all have that of the machine's start.
+  const time = dateText(unixTime(io.process.host.bootedAt), "%b %e %H:%M");
   if (isWhole) io.out(`total ${plain.length * 4}\n`);
   for (const name of plain) {
     const path = resolvePath(folder, name);
@@ -88,8 +93,9 @@ function listNames(
     const leads = stat.kind === "link" ? ` -> ${io.files.linkAt?.(path) ?? ""}` : "";
     const user = owner(io, stat.uid);
     const group = owner(io, stat.gid, "/etc/group");
-    const who = wide ? `    1 ${user.padEnd(8)} ${group.padEnd(8)}` : ` 1 ${user} ${group}`;
-    io.out(`${modeText(stat)}${who} ${String(stat.size).padStart(wide ? 9 : 7)} ${name}${leads}\n`);
+    const links = stat.kind === "folder" ? 2 + (io.files.list(path) ?? []).filter(isFolderName).length : 1;
+    const who = wide ? `    ${links} ${user.padEnd(8)} ${group.padEnd(8)}` : ` ${links} ${user} ${group}`;
+    io.out(`${modeText(stat)}${who} ${String(stat.size).padStart(wide ? 9 : 7)} ${time} ${name}${leads}\n`);
   }
 }
 

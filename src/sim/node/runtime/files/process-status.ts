@@ -2,7 +2,7 @@
 import type { ContainerContext } from "../container-context";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
-import { argvOf, environmentOf } from "../programs/shell/environment";
+import { firstProcessOf, environmentOf } from "../programs/shell/environment";
 
 /** Linux's capabilities, each at the bit that stands for it. */
 const CAPABILITIES = (
@@ -34,7 +34,7 @@ export function processFiles(called: Called): Readonly<Record<string, string>> {
   const { container, user } = called;
   const ended = (texts: readonly string[]): string => texts.map((text) => `${text}\0`).join("");
   return {
-    cmdline: ended(argvOf(container, imageOf(container))),
+    cmdline: ended(firstProcessOf(container, imageOf(container))),
     environ: ended([...environmentOf(called)].map((pair) => pair.join("="))),
     status: statusOf(container, user),
     "attr/current": `${container.apparmor ?? "cri-containerd.apparmor.d"} (enforce)\n`,

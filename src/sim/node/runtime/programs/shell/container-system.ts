@@ -8,7 +8,8 @@ import type { ContainerContext } from "../../container-context";
 import { tellOf } from "../../cri/deeds";
 import { hostnameOf } from "../../files/container-root";
 import { containersOn } from "../../shims";
-import { dialectOf, hasTool, programOf, toolsOf } from "./commands";
+import { hasTool, programOf } from "./commands";
+import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
 

@@ -1,8 +1,11 @@
+import { own } from "../../../../../shared/own";
+import { baseName } from "../../../../../shared/path";
 import type { ContainerContext } from "../../container-context";
 import type { ContainerConfig } from "../../cri/types";
 import { imageOf, type Image } from "../../image-catalog";
 import { hostnameOf } from "../../files/container-root";
 import { versionOf } from "../../image-version";
+import { dialectOf, toolsOf } from "./families";
 
 /**
  * The command line of a container: `command` takes the place of all that the image would run, `args` that of the
@@ -11,6 +14,22 @@ import { versionOf } from "../../image-version";
 export function argvOf({ command, args }: ContainerConfig, image: Image | undefined): readonly string[] {
   if (command.length > 0) return [...command, ...args];
   return [...(image?.entrypoint ?? []), ...(args.length > 0 ? args : (image?.cmd ?? []))];
+}
+
+/** One program with arguments that a shell leaves as they are, but for their single quotes. */
+const PLAIN_CALL = /^[\w./-]+(?: +(?:[\w./:=@%,+-]+|'[^']*'))*$/;
+
+/** What becomes the first process. busybox's shell and bash make way for a program that is all they are to run. */
+export function firstProcessOf(container: ContainerConfig, image: Image | undefined): readonly string[] {
+  const argv = argvOf(container, image);
+  const [shell = "", flag, script = ""] = argv;
+  if (flag !== "-c" || !PLAIN_CALL.test(script.trim())) return argv;
+  const [name, tools] = [baseName(shell), toolsOf({ container })];
+  const makesWay = name === "bash" || (/^a?sh$/.test(name) && dialectOf({ container }).busybox);
+  const words = (script.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ""));
+  const [program = ""] = words;
+  const isThere = tools.has(program) || own(image?.programs, program) !== undefined;
+  return makesWay && tools.has(name) && isThere && !/^(?:echo|kill|printf|pwd)$/.test(program) ? words : argv;
 }
 
 /** Whether a container runs its image's own program, with other flags perhaps. */
@@ -22,7 +41,9 @@ function runsOwnProgram({ command, args }: ContainerConfig, image: Image | undef
 /** What `ps` shows of its main program. */
 export function titleOf(config: ContainerConfig): string {
   const image = imageOf(config);
-  return (runsOwnProgram(config, image) ? image?.title : undefined) ?? argvOf(config, image).join(" ");
+  return (
+    (runsOwnProgram(config, image) ? image?.title : undefined) ?? firstProcessOf(config, image).join(" ")
+  );
 }
 
 /** What its main program starts beside itself. */

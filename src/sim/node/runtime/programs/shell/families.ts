@@ -1,0 +1,53 @@
+/** The families of images: which tools each has, and how these speak. */
+import { BUSYBOX_WORDS, GNU, OLD_BUSYBOX_WORDS, type Dialect } from "../../../../userland/dialect";
+import type { ContainerContext } from "../../container-context";
+import { imageOf, type Tools } from "../../image-catalog";
+
+export type Contained = Pick<ContainerContext, "container">;
+
+const words = (text: string): readonly string[] => text.split(" ");
+
+/** What every image with a shell has. */
+const COMMON = words(
+  "sh [ test awk base64 basename cat chgrp chmod chown chroot cp cut date dd df diff dirname dmesg du echo env expr " +
+    "fallocate false find grep head hostname id kill ln ls mkdir mktemp mount mv nohup nproc paste printenv " +
+    "nsenter printf pwd readlink realpath rm sed seq sha256sum sleep sort stat tac tail tar tee timeout " +
+    "touch tr true truncate uname " +
+    "uniq wc which whoami xargs yes",
+);
+const BUSYBOX = [
+  ...COMMON,
+  ...words(
+    "arp ash clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
+      "pidof ping pkill ps rev route sysctl top watch wget",
+  ),
+];
+const ALPINE = [...BUSYBOX, "apk", "getent"];
+/** Of the slim images: neither ps nor ping. */
+const DEBIAN = [...COMMON, ...words("apt apt-get bash getent")];
+
+const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
+  none: new Set(),
+  // A shell alone, with which its own script runs.
+  etcd: new Set(["sh", "cp", "etcdctl", "etcdutl"]),
+  busybox: new Set(BUSYBOX),
+  "old busybox": new Set(BUSYBOX),
+  "old busybox with curl": new Set([...BUSYBOX, "curl"]),
+  alpine: new Set(ALPINE),
+  "alpine with curl": new Set([...ALPINE, "curl"]),
+  debian: new Set(DEBIAN),
+  "debian with curl": new Set([...DEBIAN, "curl"]),
+  // The teaching images have all that a lesson may want.
+  teaching: new Set([...BUSYBOX, "bash", "getent", "curl", "dig", "host", "jq"]),
+};
+
+/** The tools that a container's image has. */
+export const toolsOf = ({ container }: Contained): ReadonlySet<string> =>
+  FAMILIES[imageOf(container)?.tools ?? "none"];
+
+/** How the tools of its image put things. */
+export function dialectOf({ container }: Contained): Dialect {
+  const { tools = "none" } = imageOf(container) ?? {};
+  if (tools.startsWith("debian") || tools === "etcd") return GNU;
+  return tools.startsWith("old") ? OLD_BUSYBOX_WORDS : BUSYBOX_WORDS;
+}
