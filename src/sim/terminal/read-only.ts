@@ -45,7 +45,7 @@ const HELM_READS: ReadonlySet<string> = new Set(
 const READERS: ReadonlySet<string> = new Set(
   (
     "cat ls head tail wc sort uniq grep cut tr base64 tac sed awk diff date sleep clear env printenv which hostname " +
-    "whoami seq ping nc read test [ jq dig df free top ip ifconfig ss netstat sha256sum " +
+    "whoami seq ping nc read test [ jq dig df free top ip ifconfig arp route ss netstat sha256sum " +
     "break continue cd pwd echo printf export unset alias unalias history type help true false " +
     ": exit logout"
   ).split(" "),

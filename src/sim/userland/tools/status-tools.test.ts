@@ -18,9 +18,11 @@ it("says how full disks and memory are, and what runs", () => {
 });
 
 it("knows its addresses and ports", () => {
-  expect(run("ip addr show eth0")).toContain("inet 10.0.0.1/24 scope global eth0");
+  expect(run("ip addr show eth0")).toContain("inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0");
   expect(run("ip route")).toContain("default via 10.0.0.1 dev eth0");
-  expect(run("ifconfig")).toMatch(/^eth0: <UP,[^]*\n +inet 10\.0\.0\.1 +netmask 255\.255\.255\.0\n\nlo: /);
+  expect(run("ifconfig")).toMatch(
+    /^eth0: <UP,[^]*\n +inet 10\.0\.0\.1 +netmask 255\.255\.255\.0\n +ether .*\n\nlo: /,
+  );
   terminal.type("nc -l -p 8080 &");
   terminal.wait(1);
   expect(run("ss -tln")).toContain("10.0.0.1:8080");

@@ -1,4 +1,4 @@
-/** What a system says of itself: df, free, top, ip, ifconfig. */
+/** What a system says of itself: df, free, top. */
 import { baseName } from "../../../shared/path";
 import { isBelow, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
@@ -6,6 +6,7 @@ import { SECOND } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { table } from "./columns";
 import { misused } from "./inputs";
+import { interfaceTools } from "./interfaces";
 import { options } from "./options";
 import { ss } from "./sockets";
 
@@ -146,75 +147,6 @@ function* top(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `ip addr`, `ip route`, `ip link` */
-function* ip(io: ShellIo): Task<number> {
-  yield* [];
-  const { address } = io.place.system;
-  const [what = "", ...rest] = io.args.filter((arg) => !arg.startsWith("-"));
-  const network = `${address.split(".").slice(0, 3).join(".")}.0/24`;
-  const device = rest.findLast((word) => !/^(?:show|list|ls|dev)$/.test(word));
-  const isBrief = io.args.some((arg) => arg.startsWith("-br"));
-  if (what !== "" && "route".startsWith(what)) {
-    io.out(
-      `default via ${network.replace("0/24", "1")} dev eth0\n${network} dev eth0 proto kernel scope ` +
-        `link src ${address}\n`,
-    );
-    return 0;
-  }
-  if (what === "" || !("address".startsWith(what) || "link".startsWith(what) || what === "addr"))
-    return misused(
-      io,
-      `Object "${what}" is unknown, try "ip help".`.replace(/^.*""/, "Usage: ip { addr | link | route }"),
-      what === "" ? 255 : 1,
-    );
-  const hasAddresses = what.startsWith("a");
-  for (const [i, { name, inner, scope }] of [
-    { name: "lo", inner: "127.0.0.1/8", scope: "host lo" },
-    { name: "eth0", inner: `${address}/24`, scope: "global eth0" },
-  ].entries()) {
-    if (device !== undefined && device !== name) continue;
-    const flags = name === "lo" ? "LOOPBACK,UP,LOWER_UP" : "BROADCAST,MULTICAST,UP,LOWER_UP";
-    if (isBrief)
-      io.out(
-        `${name.padEnd(16)} ${(name === "lo" ? "UNKNOWN" : "UP").padEnd(14)} ${hasAddresses ? inner : `<${flags}>`}\n`,
-      );
-    else {
-      io.out(
-        `${i + 1}: ${name}: <${flags}> mtu ${name === "lo" ? 65536 : 1450} state ${name === "lo" ? "UNKNOWN" : "UP"}\n`,
-      );
-      if (hasAddresses)
-        io.out(`    inet ${inner} scope ${scope}\n       valid_lft forever preferred_lft forever\n`);
-    }
-  }
-  return 0;
-}
-
-/** `ifconfig`, `ifconfig eth0` */
-function* ifconfig(io: ShellIo): Task<number> {
-  yield* [];
-  const { address, dialect } = io.place.system;
-  const device = io.args.find((arg) => !arg.startsWith("-"));
-  const devices = [
-    {
-      name: "eth0",
-      inet: address,
-      mask: "255.255.255.0",
-      mtu: 1450,
-      flags: "UP BROADCAST RUNNING MULTICAST",
-    },
-    { name: "lo", inet: "127.0.0.1", mask: "255.0.0.0", mtu: 65_536, flags: "UP LOOPBACK RUNNING" },
-  ].filter(({ name }) => device === undefined || device === name);
-  for (const { name, inet, mask, mtu, flags } of devices)
-    io.out(
-      dialect.busybox
-        ? `${name.padEnd(10)}inet addr:${inet}  Mask:${mask}\n          ${flags}  MTU:${mtu}  Metric:1\n\n`
-        : `${name}: <${flags.replaceAll(" ", ",")}>  mtu ${mtu}\n        inet ${inet}  netmask ${mask}\n\n`,
-    );
-  return devices.length > 0
-    ? 0
-    : misused(io, `${device}: error fetching interface information: Device not found`);
-}
-
 /** pgrep, pkill, killall and pidof: processes by what they are called. */
 const byName: ShellProgram = function* byName(io) {
   yield* [];
@@ -242,8 +174,7 @@ export const statusTools: ReadonlyMap<string, ShellProgram> = new Map<string, Sh
   ["df", df],
   ["free", free],
   ["top", top],
-  ["ip", ip],
-  ["ifconfig", ifconfig],
+  ...interfaceTools,
   ["ss", ss],
   ["netstat", ss],
 ]);

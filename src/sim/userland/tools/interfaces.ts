@@ -1,0 +1,238 @@
+/** The network as a machine or a pod sees it: ip, ifconfig, route, arp. */
+import { longHash } from "../../../shared/hash";
+import type { Task } from "../../kernel/task";
+import type { ShellIo, ShellProgram } from "../shell-io";
+import { table } from "./columns";
+import { misused } from "./inputs";
+
+interface Device {
+  readonly name: string;
+  readonly kind: "loopback" | "ether" | "bridge" | "veth";
+  readonly mtu: number;
+  readonly mac: string;
+  /** In a /24, but for the loopback; one end of a pair at the bridge has none. */
+  readonly address?: string;
+  /** The number of the other end of a pair. */
+  readonly peer?: number;
+  readonly index: number;
+}
+
+const BRIDGE = "cni0";
+const LOOPBACK: Device = {
+  index: 1,
+  name: "lo",
+  kind: "loopback",
+  mtu: 65_536,
+  mac: "00:00:00:00:00:00",
+  address: "127.0.0.1",
+};
+
+/** `10.244.1.` */
+const blockOf = (address: string): string => address.slice(0, address.lastIndexOf(".") + 1);
+const macOf = (address: string, kind = "42"): string =>
+  ["02", kind, ...address.split(".").map((part) => Number(part).toString(16).padStart(2, "0"))].join(":");
+/** The machine's end of a pod's pair is numbered by the pod's address. */
+const endOf = (pod: string): number => 2 + Number(pod.slice(blockOf(pod).length));
+
+/** Addresses of the pods on this machine, for who is in the machine's own network. */
+function podsOf({ process: { host }, place }: ShellIo): readonly string[] {
+  if (place.system.address !== host.ip) return [];
+  const first = [...host.processes.values()].find(({ ip }) => ip !== host.ip && host.ownsAddress(ip));
+  if (first === undefined) return [];
+  return Array.from({ length: 254 }, (_, n) => blockOf(first.ip) + n).filter((ip) => host.ownsAddress(ip));
+}
+
+function devicesOf(io: ShellIo): readonly Device[] {
+  const { address } = io.place.system;
+  const own = { index: 2, name: "eth0", mtu: 1500, mac: macOf(address), address };
+  if (address !== io.process.host.ip) return [LOOPBACK, { ...own, kind: "veth", peer: endOf(address) }];
+  const pods = podsOf(io);
+  const gateways = pods.slice(0, 1).map((pod) => `${blockOf(pod)}1`);
+  return [
+    LOOPBACK,
+    { ...own, kind: "ether" },
+    ...gateways.map((ip): Device => ({
+      ...own,
+      index: 3,
+      name: BRIDGE,
+      kind: "bridge",
+      mac: macOf(ip),
+      address: ip,
+    })),
+    ...pods.map((pod): Device => {
+      const name = `veth${longHash(pod, 1)}`;
+      return { index: endOf(pod), name, kind: "veth", mtu: own.mtu, mac: macOf(pod, "43"), peer: own.index };
+    }),
+  ];
+}
+
+interface Route {
+  /** `default`, or a /24. */
+  readonly to: string;
+  readonly device: string;
+  readonly via?: string;
+  readonly source: string;
+}
+
+function routesOf(io: ShellIo): readonly Route[] {
+  const { address: source } = io.place.system;
+  const near = devicesOf(io).flatMap(({ name, kind, address }) =>
+    address === undefined || kind === "loopback"
+      ? []
+      : [{ to: `${blockOf(address)}0/24`, device: name, source: address }],
+  );
+  return [{ to: "default", device: "eth0", via: `${blockOf(source)}1`, source }, ...near];
+}
+
+/** Address and device of those who are reached without a router. */
+function neighboursOf(io: ShellIo): readonly (readonly [string, string])[] {
+  const { address } = io.place.system;
+  const machines = [...io.process.kernel.network.hosts.values()].filter(
+    ({ ip, powered }) => powered && ip !== address && blockOf(ip) === blockOf(address),
+  );
+  const outside = new Set([`${blockOf(address)}1`, ...machines.map(({ ip }) => ip)]);
+  return [
+    ...[...outside].map((ip) => [ip, "eth0"] as const),
+    ...podsOf(io).map((ip) => [ip, BRIDGE] as const),
+  ];
+}
+
+const flagsOf = ({ kind }: Device): string =>
+  kind === "loopback" ? "<LOOPBACK,UP,LOWER_UP>" : "<BROADCAST,MULTICAST,UP,LOWER_UP>";
+
+function printDevice(io: ShellIo, device: Device, withAddress: boolean): void {
+  const { index, name, kind, mtu, mac, address, peer } = device;
+  const isLoopback = kind === "loopback";
+  const called = peer === undefined ? name : `${name}@if${peer}`;
+  const state = isLoopback ? "UNKNOWN" : "UP";
+  const inet = address === undefined ? "" : `${address}/${isLoopback ? 8 : 24}`;
+  const scope = isLoopback ? "scope host" : `brd ${blockOf(address ?? "")}255 scope global`;
+  const has = (flag: RegExp): boolean => io.args.some((arg) => flag.test(arg));
+  if (has(/^--?br/))
+    return io.out(
+      `${called.padEnd(16)} ${state.padEnd(14)} ${withAddress ? inet : `${mac} ${flagsOf(device)}`}\n`,
+    );
+  const forever = "       valid_lft forever preferred_lft forever";
+  const addresses = withAddress && inet !== "" ? [`    inet ${inet} ${scope} ${name}`, forever] : [];
+  const isOneLine = has(/^--?o/);
+  if (withAddress && (isOneLine || has(/^-4$/)) && inet === "") return;
+  if (withAddress && isOneLine) return io.out(`${index}: ${name}${addresses.join("\\")}\n`);
+  const lines = [
+    `${index}: ${called}: ${flagsOf(device)} mtu ${mtu} qdisc ${kind === "ether" ? "fq_codel" : "noqueue"} ` +
+      `${address === undefined ? `master ${BRIDGE} ` : ""}state ${state} ` +
+      `${withAddress ? "" : "mode DEFAULT "}group default`,
+    ...(withAddress && has(/^-4$/)
+      ? []
+      : [isLoopback ? `    link/loopback ${mac} brd ${mac}` : `    link/ether ${mac} brd ff:ff:ff:ff:ff:ff`]),
+    ...addresses,
+  ];
+  io.out(`${lines.join(isOneLine ? "\\" : "\n")}\n`);
+}
+
+function printDevices(io: ShellIo, words: readonly string[], withAddress: boolean): number {
+  const after = (word: string): string | undefined =>
+    words.includes(word) ? words[words.indexOf(word) + 1] : undefined;
+  const [type, master] = [after("type"), after("master")];
+  const name = words.find(
+    (word) => !/^(?:dev|up|type|master)$/.test(word) && word !== type && word !== master,
+  );
+  const found = devicesOf(io).filter((device) => name === undefined || device.name === name);
+  if (found.length === 0) {
+    io.err(`Device "${name}" does not exist.\n`);
+    return 1;
+  }
+  for (const device of found)
+    if ((type ?? device.kind) === device.kind && (master === undefined || device.address === undefined))
+      printDevice(io, device, withAddress);
+  return 0;
+}
+
+function printRoutes(io: ShellIo, [first, address = ""]: readonly string[]): number {
+  const routes = routesOf(io);
+  const way = ({ via, device }: Route): string => `${via === undefined ? "" : ` via ${via}`} dev ${device}`;
+  const best = routes.findLast(({ to }) => to === "default" || to === `${blockOf(address)}0/24`);
+  if (first === "get" && best !== undefined)
+    io.out(`${address}${way(best)} src ${best.source} uid 0\n    cache\n`);
+  for (const route of routes.filter(
+    ({ to, device }) => [undefined, to].includes(first) || (first === "dev" && address === device),
+  ))
+    io.out(
+      `${route.to}${way(route)}${route.via === undefined ? ` proto kernel scope link src ${route.source}` : ""}\n`,
+    );
+  return 0;
+}
+
+/** `ip addr`, `ip link`, `ip route`, `ip neigh` */
+function* ip(io: ShellIo): Task<number> {
+  yield* [];
+  const [what = "", ...rest] = io.args.filter((arg) => !arg.startsWith("-"));
+  const object = ["address", "link", "route", "neighbour"].find((one) => what !== "" && one.startsWith(what));
+  if (what === "") return misused(io, "Usage: ip { addr | link | route | neigh }", 255);
+  if (object === undefined && what !== "netns")
+    return misused(io, `Object "${what}" is unknown, try "ip help".`);
+  if (object === undefined || /^(?:add|del|delete|set|replace|change|flush)$/.test(rest[0] ?? ""))
+    return misused(io, "in Kubarium it shows addresses, links, routes and neighbours, and changes none");
+  const words = rest.filter((word) => !/^(?:s|sh|show|list|ls)$/.test(word));
+  if (object === "route") return printRoutes(io, words);
+  if (object !== "neighbour") return printDevices(io, words, object === "address");
+  for (const [address, device] of neighboursOf(io))
+    io.out(`${address} dev ${device} lladdr ${macOf(address)} REACHABLE\n`);
+  return 0;
+}
+
+/** `ifconfig`, `ifconfig eth0` */
+function* ifconfig(io: ShellIo): Task<number> {
+  yield* [];
+  const wanted = io.args.find((arg) => !arg.startsWith("-"));
+  const all = devicesOf(io).filter(({ name }) => wanted === undefined || wanted === name);
+  for (const device of [...all.filter((one) => one !== LOOPBACK), ...all.filter((one) => one === LOOPBACK)]) {
+    const { name, address, mtu, mac } = device;
+    const [mask, flags] =
+      device === LOOPBACK
+        ? ["255.0.0.0", "UP LOOPBACK RUNNING"]
+        : ["255.255.255.0", "UP BROADCAST RUNNING MULTICAST"];
+    const link = device === LOOPBACK ? "Local Loopback" : `Ethernet  HWaddr ${mac.toUpperCase()}`;
+    const lines = io.place.system.dialect.busybox
+      ? [
+          `${name.padEnd(10)}Link encap:${link}`,
+          address && `          inet addr:${address}  Mask:${mask}`,
+          `          ${flags}  MTU:${mtu}  Metric:1`,
+        ]
+      : [
+          `${name}: <${flags.replaceAll(" ", ",")}>  mtu ${mtu}`,
+          address && `        inet ${address}  netmask ${mask}`,
+          device === LOOPBACK ? undefined : `        ether ${mac}  txqueuelen 0  (Ethernet)`,
+        ];
+    io.out(`${lines.filter((line) => line !== undefined).join("\n")}\n\n`);
+  }
+  return all.length > 0
+    ? 0
+    : misused(io, `${wanted}: error fetching interface information: Device not found`);
+}
+
+function* route(io: ShellIo): Task<number> {
+  yield* [];
+  const rows = routesOf(io).map(({ to, via, device }) =>
+    via === undefined
+      ? [to.replace("/24", ""), "0.0.0.0", "255.255.255.0", "U", "0", "0", "0", device]
+      : [io.args.includes("-n") ? "0.0.0.0" : to, via, "0.0.0.0", "UG", "0", "0", "0", device],
+  );
+  const head = "Destination Gateway Genmask Flags Metric Ref Use Iface".split(" ");
+  io.out(`Kernel IP routing table\n${table([head, ...rows], new Set(head.keys()))}`);
+  return 0;
+}
+
+function* arp(io: ShellIo): Task<number> {
+  yield* [];
+  const rows = neighboursOf(io).map(([address, device]) => [address, "ether", macOf(address), "C", device]);
+  const head = ["Address", "HWtype", "HWaddress", "Flags Mask", "Iface"];
+  io.out(table([head, ...rows], new Set(head.keys())));
+  return 0;
+}
+
+export const interfaceTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
+  ["arp", arp],
+  ["ifconfig", ifconfig],
+  ["ip", ip],
+  ["route", route],
+]);
