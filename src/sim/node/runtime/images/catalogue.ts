@@ -4,6 +4,8 @@ import { APACHES } from "./apache";
 import { DATABASES } from "./databases";
 import { BACKUPS } from "./sql/backup";
 import { DEMOS } from "./demos";
+import { DOCKERCOINS } from "./dockercoins";
+import { EXAMS } from "./exams";
 import { ELASTICSEARCHES } from "./elasticsearch";
 import type { Entry } from "./entry";
 import { GATEWAYS } from "./gateway/images";
@@ -58,6 +60,8 @@ export const CATALOGUE: readonly Entry[] = [
   ...PATTERNS,
   ...TUTORIALS,
   ...COURSES,
+  ...DOCKERCOINS,
+  ...EXAMS,
   ...INGRESS_NGINXES,
   ...TRAEFIKS,
   ...VAULTS,

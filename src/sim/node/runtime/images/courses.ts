@@ -8,7 +8,7 @@ import type { Answer, Asked } from "../programs/behaviour";
 import type { Call } from "../programs/call";
 import { takeMemory } from "../programs/usage";
 import { html, JSON_TYPE, plain } from "./answers";
-import type { Entry } from "./entry";
+import { busybox, type Entry } from "./entry";
 import { hello } from "./hello";
 import { nginxWith } from "./nginx/images";
 
@@ -193,6 +193,19 @@ export const COURSES: readonly Entry[] = [
     tools: "debian with curl",
     answer: ({ path }) => (path === "/health" ? plain("healthy") : json(["To begin is half the work."])),
   }),
+  hello("jpetazzo/busyhttp", "*", {
+    port: 80,
+    answer: () => ({ ...plain("I've been busy.\n"), cpu: SECOND }),
+  }),
+  {
+    names: "jpetazzo/clock",
+    tags: "*",
+    base: [busybox],
+    size: 0,
+    tools: "busybox",
+    entrypoint: [],
+    cmd: ["/bin/sh", "-c", "while date; do sleep 1; done"],
+  },
   hello("jpetazzo/color", "*", {
     port: 80,
     answer: ({ path, ip }, call) => {

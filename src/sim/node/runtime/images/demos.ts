@@ -8,7 +8,6 @@ import { behave } from "../programs/interpreter";
 import { html, JSON_TYPE, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { command } from "./redis";
-import { UNKNOWN } from "./stand-in";
 
 interface Front {
   readonly port: number;
@@ -55,14 +54,6 @@ const microservices = (name: string): string =>
     .join(" ");
 
 export const DEMOS: readonly Entry[] = [
-  {
-    ...UNKNOWN,
-    names: "dockercoins/webui dockercoins/rng dockercoins/hasher",
-    tags: "*",
-    base: [debian],
-    size: 50 * MIB,
-    exposes: [80],
-  },
   front("gcr.io/google-samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend", {
     port: 80,
     answer: guestbook,

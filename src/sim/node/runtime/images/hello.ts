@@ -230,8 +230,11 @@ export const HELLO: readonly Entry[] = [
   hello("kodekloud/webapp-color", "=latest v1 v2 v3", {
     port: 8080,
     size: 30,
-    answer: (_, call) => {
-      const name = flagOf(call.words, "color") ?? call.variables.get("APP_COLOR") ?? "red";
+    answer: ({ path }, call) => {
+      const version = versionOf(call.context, "0").replace(/^v/, "");
+      const usual = own({ 1: "blue", 2: "green" }, version) ?? "red";
+      const name = flagOf(call.words, "color") ?? call.variables.get("APP_COLOR") ?? usual;
+      if (path === "/info") return plain(`Hello, Application Version: v${version} ; Color: ${name}`);
       const colour = own(COLOURS, name) ?? name;
       return html(
         `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${colour};"></body>\n` +

@@ -177,11 +177,6 @@ export const TUTORIALS: readonly Entry[] = [
         ? plain("OK")
         : plain(`Host: ${podOf(call)}, Version: ${call.variables.get("VERSION") ?? "v1.0.0"}\n`),
   }),
-  hello("bmuschko/nodejs-hello-world", "*", {
-    port: 3000,
-    size: 80,
-    answer: () => plain("Hello World"),
-  }),
   hello("wbitt/network-multitool praqma/network-multitool ghcr.io/eficode-academy/network-multitool", "any", {
     port: 80,
     portVariable: "HTTP_PORT",

@@ -77,6 +77,10 @@ const BUILT: Readonly<Record<string, string>> = {
   postgres: "0 1911 10 2211 11 2311 12 2411 13 2511 14 2512",
   mysql: "0 2102 5.7 2312 8.0 2510 8.4 2512",
   "weave-kube": "0 2009",
+  "nodejs-hello-world": "0 2005",
+  ...Object.fromEntries(
+    ["elasticsearch", "kibana", "logstash"].map((name) => [name, "0 1904 7 2003 7.13 2107 7.17 2502 8 2512"]),
+  ),
 };
 
 /** Programs in Go with nothing round them, and what they began as. */

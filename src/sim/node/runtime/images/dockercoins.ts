@@ -1,0 +1,110 @@
+/** DockerCoins, of container.training: workers ask `rng` for bytes and `hasher` for their hash, and count in redis. */
+import { jsonOrText } from "../../../../shared/read-json";
+import { sha256 } from "../../../../shared/sha256";
+import { utf8 } from "../../../api/notation/base64";
+import type { Process } from "../../../kernel/process";
+import type { Task } from "../../../kernel/task";
+import { MS, SECOND, type Micros } from "../../../kernel/time";
+import { unixTime } from "../../../userland/dates";
+import { fetchUrl } from "../../../userland/http";
+import { MIB } from "../image-catalog";
+import { versionOf } from "../image-version";
+import type { Answer, Asked } from "../programs/behaviour";
+import type { Call } from "../programs/call";
+import { bodyOf, html, JSON_TYPE, newId, plain } from "./answers";
+import { alpine, type Entry } from "./entry";
+import { hello } from "./hello";
+import { askRedis, command } from "./redis";
+
+/** What each of the three takes for its part. */
+const PAUSE = 100 * MS;
+const MOST_BYTES = 4096;
+
+/** rng does one request after the other: that is the bottleneck which learners are to find. */
+const busyUntil = new WeakMap<Process, Micros>();
+
+function rng({ path }: Asked, { process, context }: Call): Answer {
+  if (path !== "/" && !/^\/\d+$/.test(path)) return html("<h1>Not Found</h1>\n", 404);
+  const done = Math.max(process.now, busyUntil.get(process) ?? 0) + (path === "/" ? 0 : PAUSE);
+  busyUntil.set(process, done);
+  const bytes = "".padEnd(Math.min(Number(path.slice(1)), MOST_BYTES), newId(process, "rng"));
+  return {
+    ...plain(path === "/" ? `RNG running on ${context.sandbox.name}\n` : bytes),
+    wait: done - process.now,
+  };
+}
+
+const hasher = (asked: Asked, { context }: Call): Answer =>
+  asked.method === "POST"
+    ? { ...plain(sha256(utf8(bodyOf(asked)))), wait: PAUSE }
+    : plain(`HASHER running on ${context.sandbox.name}\n`);
+
+function webui({ path }: Asked, { process }: Call): Answer {
+  if (path === "/")
+    return { ...plain("Found. Redirecting to /index.html", 302), headers: { location: "/index.html" } };
+  if (path === "/index.html") return html("<title>DockerCoin Miner WebUI</title>\n");
+  if (path !== "/json") return plain(`Cannot GET ${path}\n`, 404);
+  const read = (reply: string): Answer => ({
+    status: 200,
+    headers: JSON_TYPE,
+    body: JSON.stringify({ hashes: jsonOrText(reply), now: unixTime(process.now) }),
+  });
+  return { status: 200, body: "", passes: { ...command("redis", ["GET", "hashes"]), read } };
+}
+
+/** Works until somebody does not answer. @returns who */
+function* mine(call: Call): Task<string> {
+  const { process, files, context } = call;
+  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  function* ask(host: string, path: string, body?: string): Task<string | undefined> {
+    const request = {
+      url: { scheme: "http", host, port: 80, path },
+      ...(body && { method: "POST", body }),
+    } as const;
+    const outcome = yield* fetchUrl(process, request, { names, timeout: 127 * SECOND });
+    return outcome.ok ? outcome.body : undefined;
+  }
+  const pause = versionOf(context, "0.1").endsWith("0.2") ? PAUSE / 10 : PAUSE;
+  for (let [done, due] = [0, 0]; ; done++) {
+    if (process.now > due) {
+      call.err(`INFO:__main__:${done} units of work done, updating hash counter\n`);
+      if ((yield* askRedis(call, "redis", ["INCRBY", "hashes", String(done)])) === undefined)
+        return "redis:6379";
+      [done, due] = [0, process.now + SECOND];
+    }
+    yield pause;
+    const bytes = yield* ask("rng", "/32");
+    if (bytes === undefined) return "rng:80";
+    const hash = yield* ask("hasher", "/", bytes);
+    if (hash === undefined) return "hasher:80";
+    if (hash.startsWith("0")) call.err(`INFO:__main__:Coin found: ${hash.slice(0, 8)}...\n`);
+  }
+}
+
+function* worker(call: Call): Task<number> {
+  for (;;) {
+    const silent = yield* mine(call);
+    call.err(
+      `ERROR:__main__:In work loop:\nConnectionError: Error connecting to ${silent}.\n` +
+        "ERROR:__main__:Waiting 10s and restarting.\n",
+    );
+    yield 10 * SECOND;
+  }
+}
+
+export const DOCKERCOINS: readonly Entry[] = [
+  hello("dockercoins/rng", "*", { port: 80, size: 50, answer: rng }),
+  hello("dockercoins/hasher", "*", { port: 80, size: 50, tools: "alpine with curl", answer: hasher }),
+  hello("dockercoins/webui", "*", { port: 80, size: 50, answer: webui }),
+  {
+    names: "dockercoins/worker",
+    // The course rolls out v0.3 because there is none.
+    tags: "=latest v0.1 v0.2",
+    base: [alpine],
+    size: 50 * MIB,
+    tools: "alpine",
+    entrypoint: [],
+    cmd: ["python", "worker.py"],
+    programs: { python: worker },
+  },
+];

@@ -1,0 +1,151 @@
+/** The sample applications of courses for the exams: those of Benjamin Muschko, and of KodeKloud. */
+import { readJson } from "../../../../shared/read-json";
+import { isRecord, textIn } from "../../../../shared/record";
+import { formatTime } from "../../../api/notation/time";
+import type { Process } from "../../../kernel/process";
+import type { Task } from "../../../kernel/task";
+import { MINUTE, SECOND, type Micros } from "../../../kernel/time";
+import { FileError } from "../../../userland/files";
+import { MIB } from "../image-catalog";
+import type { Answer, Asked } from "../programs/behaviour";
+import type { Call } from "../programs/call";
+import { html, JSON_TYPE, plain } from "./answers";
+import { alpine, type Entry } from "./entry";
+import { hello } from "./hello";
+import { METHOD } from "./sql/server";
+
+/** A program on Node.js that says one line when it listens. */
+const onNode = (
+  name: string,
+  port: number,
+  line: string,
+  answer: (asked: Asked, call: Call) => Answer,
+): Entry =>
+  hello(`bmuschko/${name}`, "*", {
+    port,
+    size: 80,
+    tools: "debian with curl",
+    image: { more: ["ps", "wget"] },
+    more: { voice: { start: () => [line] } },
+    answer,
+  });
+
+const runningAt = (port: number): string => `Server running at http://0.0.0.0:${port}/`;
+
+/** Logs in at a MySQL server. `say` is given what went wrong, or nothing. */
+function loggingIn(host: string, user: string, password: string, say: (wrong?: string) => Answer): Answer {
+  const read = (text: string): Answer => {
+    const error = textIn(readJson(text), "error");
+    return error === "" ? say() : say(error.replace(/^\d+ \(\w+\): /, ""));
+  };
+  const body = JSON.stringify({ user, password, database: "", statement: "SELECT 1" });
+  return {
+    status: 200,
+    body: "",
+    passes: { url: `http://${host}:3306/`, method: METHOD, body, connectTimeout: 10 * SECOND, read },
+    otherwise: () => say(`Can't connect to MySQL server on '${host}:3306'`),
+  };
+}
+
+function webApp(_: Asked, { variables }: Call): Answer {
+  const [host = "localhost", user = "", password = ""] = ["HOST", "USER", "PASSWORD"].map((name) =>
+    variables.get(`DB_${name}`),
+  );
+  return loggingIn(host, user, password, (wrong) =>
+    wrong === undefined
+      ? plain("Successfully connected to database!")
+      : plain(`Failed to connect to database: ${wrong}`, 500),
+  );
+}
+
+function webAppMysql(_: Asked, { variables, context }: Call): Answer {
+  const settings = ["Host", "Database", "User", "Password"].map((name) => `DB_${name}`);
+  const [host = "localhost", , user = "root", password = "paswrd"] = settings.map((name) =>
+    variables.get(name),
+  );
+  const shown = settings.map((name) => `${name}=${variables.get(name) ?? "Not Set"}; `).join("");
+  return loggingIn(host, user, password, (wrong) =>
+    html(
+      `<!doctype html>\n<title>Hello from Flask</title>\n` +
+        `<body style="background: ${wrong === undefined ? "#39b54b" : "#ff3f3f"};"></body>\n` +
+        `<h1>${wrong === undefined ? "Successfully connected" : "Failed connecting"} to the MySQL database.</h1>\n` +
+        `<h2>Environment Variables: ${shown}${wrong ?? ""}</h2>\n<p>From ${context.sandbox.name}!</p>\n`,
+    ),
+  );
+}
+
+function readConfig(_: Asked, { files }: Call): Answer {
+  const path = "/usr/shared/app/config.json";
+  const file = readJson(files.read(path) ?? "");
+  const settings = isRecord(file) ? file["dbConfig"] : undefined;
+  if (!isRecord(settings)) return plain(`Error: no settings in '${path}'\n`, 500);
+  const [host, port, name] = ["host", "port", "dbName"].map((key) => String(settings[key]));
+  return plain(`Database URL: ${host}:${port}/${name}\n`);
+}
+
+const [ALLOWED, WINDOW] = [5, 15 * MINUTE];
+/** When an ambassador has let requests pass. */
+const passed = new WeakMap<Process, readonly Micros[]>();
+
+/** What it passes requests on to is a site that answers with what it was asked. */
+function ambassador({ path }: Asked, { process }: Call): Answer {
+  if (path !== "/test") return plain(`Cannot GET ${path}\n`, 404);
+  const recent = (passed.get(process) ?? []).filter((at) => at > process.now - WINDOW);
+  if (recent.length >= ALLOWED)
+    return plain("Too many requests have been made from this IP, please try again after an hour", 429);
+  passed.set(process, [...recent, process.now]);
+  const echo = { args: { test: "123" }, url: "https://postman-echo.com/get?test=123" };
+  return { status: 200, headers: JSON_TYPE, body: JSON.stringify(echo) };
+}
+
+const DOINGS = ["logged in", "logged out", "is viewing page1", "is viewing page2", "is viewing page3"];
+/** Every so many lines. */
+const TROUBLES = [
+  [5, "USER5 Failed to Login as the account is locked due to MANY FAILED ATTEMPTS."],
+  [8, "USER30 Order failed as the item is OUT OF STOCK."],
+] as const;
+
+/** Writes what users do, a line each second: to its output, or with `LOG_HANDLERS=file` into `/log/app.log`. */
+function* simulateEvents({ process, files, variables, out }: Call): Task<number> {
+  const rng = process.kernel.rng("event-simulator");
+  const say = (level: string, text: string): void => {
+    const time = formatTime(process.now).replace("T", " ").replace("Z", ",000");
+    const line = `[${time}] ${level} in event-simulator: ${text}\n`;
+    if (variables.get("LOG_HANDLERS") !== "file") return out(line);
+    try {
+      files.write("/log/app.log", (files.read("/log/app.log") ?? "") + line);
+    } catch (e) {
+      if (!(e instanceof FileError)) throw e;
+    }
+  };
+  for (let n = 1; ; n++) {
+    say("INFO", `USER${1 + rng.below(4)} ${DOINGS[rng.below(DOINGS.length)]}`);
+    for (const [every, text] of TROUBLES) if (n % every === 0) say("WARNING", text);
+    yield SECOND;
+  }
+}
+
+export const EXAMS: readonly Entry[] = [
+  onNode("nodejs-hello-world", 3000, "Magic happens on port 3000", () => plain("Hello World\n")),
+  onNode("web-app", 3000, runningAt(3000), webApp),
+  onNode("nodejs-read-config", 8080, runningAt(8080), readConfig),
+  onNode("nodejs-ambassador", 8081, runningAt(8081), ambassador),
+  onNode("nodejs-business-app", 8080, runningAt(8080), () => ({
+    status: 200,
+    body: "",
+    passes: { url: "http://localhost:8081/test" },
+  })),
+  hello("kodekloud/simple-webapp-mysql mmumshad/simple-webapp-mysql", "*", {
+    port: 8080,
+    answer: webAppMysql,
+  }),
+  {
+    names: "kodekloud/event-simulator",
+    tags: "*",
+    base: [alpine],
+    size: 30 * MIB,
+    tools: "alpine",
+    entrypoint: ["python", "event-simulator.py"],
+    programs: { python: simulateEvents },
+  },
+];
