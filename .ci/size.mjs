@@ -22,7 +22,7 @@ const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
   ["programs", 294],
-  ["machines", 30],
+  ["machines", 38],
   ["guards", 17],
   ["docker", 14],
   ["expressions", 48],

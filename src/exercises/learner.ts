@@ -59,7 +59,7 @@ export class Learner {
     try {
       for (const step of exercise.steps) this.#take(terminal, step);
     } finally {
-      must(other, `kubectl delete namespace ${name} --wait=false`);
+      must(other, `kubectl delete namespace ${name} --wait=false --ignore-not-found`);
     }
   }
 

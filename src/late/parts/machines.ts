@@ -1,13 +1,16 @@
 /** What administrators use on the machines of a cluster, and beginners to have one. */
 import { knownFlags } from "../../sim/cluster/component-flags";
 import { isFlag } from "../../sim/cluster/flags";
+import { init } from "../../sim/cluster/kubeadm/init";
+import { join } from "../../sim/cluster/kubeadm/join";
+import { reset } from "../../sim/cluster/kubeadm/reset";
 import { convert } from "../../sim/terminal/programs/convert";
 import { aaStatus, apparmorParser } from "../../sim/terminal/programs/apparmor";
 import { crictl } from "../../sim/terminal/programs/crictl/crictl";
 import { iptables, iptablesSave } from "../../sim/terminal/programs/iptables";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff } from "../../sim/terminal/programs/kernel-modules";
-import { kubeadm } from "../../sim/terminal/programs/kubeadm/kubeadm";
+import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
 import { machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
 import { argocd } from "../../sim/terminal/programs/argocd";
@@ -30,7 +33,7 @@ machinePrograms.provide(
     ["iptables", iptables],
     ["iptables-save", iptablesSave],
     ["journalctl", journalctl],
-    ["kubeadm", kubeadm],
+    ["kubeadm", kubeadmWith({ init, join, reset })],
     ["lsmod", lsmod],
     ["argocd", argocd],
     ["minikube", minikube],
@@ -39,6 +42,7 @@ machinePrograms.provide(
     ["modprobe", modprobe],
     ["service", service],
     ["swapoff", swapoff],
+    ["swapon", swapoff],
     ["systemctl", systemctl],
   ]),
 );

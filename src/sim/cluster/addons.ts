@@ -15,7 +15,7 @@ function post(path: string, body: unknown): HttpRequestSpec {
 const DNS_LABELS = { "k8s-app": "kube-dns" } as const;
 
 /** CoreDNS as kubeadm installs it (cmd/kubeadm/app/phases/addons/dns/manifests.go): two replicas and a Service. */
-function dns(): HttpRequestSpec[] {
+export function dns(): HttpRequestSpec[] {
   return [...dnsAccess(), dnsConfig(), dnsService(), dnsDeployment()];
 }
 

@@ -5,9 +5,10 @@ import { keyText, newKey } from "../api/pki/keys";
 import { NO_NAMES } from "../api/pki/names";
 import { pemText } from "../api/pki/pem";
 import { ETCD_PKI } from "./manifests";
-import { ADDRESSES } from "./topology";
+import { ADDRESSES, API } from "./topology";
 
 export const PKI = "/etc/kubernetes/pki";
+export const ADMIN_CONF = "/etc/kubernetes/admin.conf";
 
 type Write = (path: string, text: string) => void;
 
@@ -86,7 +87,7 @@ export function writeUnread(
 let ofFrontProxy: Authority | undefined;
 
 /** Names the API servers, and a user's certificate. */
-export function kubeconfig(user = "kubernetes-admin"): string {
+export function kubeconfig(user = "kubernetes-admin", api: string = API): string {
   const data = (text: string): string => encodeBase64(text);
   const groups = user.startsWith("system:") ? [] : ([["O", "system:masters"]] as const);
   const admin = issue(KUBERNETES, [...groups, ["CN", user]]);
@@ -94,7 +95,7 @@ export function kubeconfig(user = "kubernetes-admin"): string {
 clusters:
 - cluster:
     certificate-authority-data: ${data(CLUSTER_CA)}
-    server: https://${ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}
+    server: https://${api}
   name: kubernetes
 contexts:
 - context:

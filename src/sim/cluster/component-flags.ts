@@ -33,6 +33,10 @@ function flagsOf({ container: { command, args } }: ContainerContext): readonly F
   });
 }
 
+/** What one of the flags says that differ from cluster to cluster. */
+export const flagOf = (context: ContainerContext, name: string): string | undefined =>
+  flagsOf(context).findLast((flag) => flag.name === name)?.value;
+
 /** A program that looks at its flags first. */
 export const withFlags =
   (host: Host, program: ImageProgram): ImageProgram =>

@@ -1,4 +1,5 @@
 import { ok, type Result } from "../../shared/result";
+import { parseCidr } from "../api/notation/cidr";
 import { apiserverProgram } from "../apiserver/apiserver";
 import type { Extras } from "../apiserver/extras/extras";
 import { cloudControllerManagerProgram } from "../cloud/cloud-controller-manager";
@@ -11,7 +12,7 @@ import { metricsServerProgram } from "../node/metrics-server/metrics-server";
 import type { ContainerContext, ImageProgram } from "../node/runtime/container-context";
 import type { ImagePrograms } from "../node/runtime/container-program";
 import { schedulerProgram, type SchedulerOptions } from "../scheduler/scheduler";
-import { extrasOf, failing, withFlags } from "./component-flags";
+import { extrasOf, failing, flagOf, withFlags } from "./component-flags";
 import { etcdContainer } from "./etcd-container";
 import { proxyOptions } from "./proxy-addon";
 import { ADDRESSES, type ClusterNetwork } from "./topology";
@@ -31,6 +32,10 @@ function secondScheduler({ container, files }: ContainerContext): SchedulerOptio
 export function componentPrograms(network: ClusterNetwork, host: Host, isRestored: boolean): ImagePrograms {
   // Command lines of a dump are of programs that are not ours.
   const checked = (program: ImageProgram): ImageProgram => (isRestored ? program : withFlags(host, program));
+  const range = (context: ContainerContext, flag: string, usual: string): string => {
+    const told = isRestored ? undefined : flagOf(context, flag);
+    return told !== undefined && parseCidr(told) !== undefined ? told : usual;
+  };
   const api = { ip: host.ip, port: ADDRESSES.apiPort };
   // As pods find the API server: through the node's packet rules.
   const inside = { ip: network.api, port: 443 };
@@ -41,18 +46,19 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
       if (!extras.ok) return failing(extras.error);
       const { findEtcd } = extras.value;
       const certificateNames = [ADDRESSES.loadBalancer];
-      const options = { serviceCidr: network.services, certificateNames, extras: extras.value };
+      const serviceCidr = range(context, "service-cluster-ip-range", network.services);
+      const options = { serviceCidr, certificateNames, extras: extras.value };
       if (findEtcd === undefined) return apiserverProgram(options);
       return function* main(process) {
         const etcdIp = yield* findEtcd(process);
         if (etcdIp !== undefined) yield* apiserverProgram({ ...options, etcdIp })(process);
       };
     }),
-    [`${REGISTRY}/kube-controller-manager`]: checked(() =>
+    [`${REGISTRY}/kube-controller-manager`]: checked((context) =>
       controllerManagerProgram({
         apiIp: api.ip,
         apiPort: api.port,
-        clusterCidr: network.pods,
+        clusterCidr: range(context, "cluster-cidr", network.pods),
         controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
       }),
     ),

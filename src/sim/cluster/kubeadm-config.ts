@@ -9,21 +9,19 @@ import { configurationOf } from "../node/kubelet/configuration";
 import { PKI } from "./certificates";
 import type { HttpRequestSpec } from "./commands";
 import { DATA_DIRECTORY } from "./manifests";
-import { ADDRESSES, type ClusterNetwork } from "./topology";
+import { ADDRESSES, API, type ClusterNetwork } from "./topology";
 
-/** Where those who join find the API servers. */
-export const API = `${ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
 const RBAC = "rbac.authorization.k8s.io";
 
 /** Models cmd/kubeadm/app/apis/kubeadm/v1beta4. */
-const clusterConfiguration = ({ pods, services }: ClusterNetwork): object => ({
+const clusterConfiguration = ({ pods, services }: ClusterNetwork, api: string): object => ({
   apiServer: {},
   apiVersion: "kubeadm.k8s.io/v1beta4",
   caCertificateValidityPeriod: "87600h0m0s",
   certificateValidityPeriod: "8760h0m0s",
   certificatesDir: PKI,
   clusterName: "kubernetes",
-  controlPlaneEndpoint: API,
+  controlPlaneEndpoint: api,
   controllerManager: {},
   dns: {},
   encryptionAlgorithm: "RSA-2048",
@@ -37,11 +35,11 @@ const clusterConfiguration = ({ pods, services }: ClusterNetwork): object => ({
 });
 
 /** How a new machine finds the API servers, and knows that these are the right ones. */
-const clusterInfo = (): object => ({
+const clusterInfo = (api: string): object => ({
   apiVersion: "v1",
   clusters: [
     {
-      cluster: { "certificate-authority-data": encodeBase64(CLUSTER_CA), server: `https://${API}` },
+      cluster: { "certificate-authority-data": encodeBase64(CLUSTER_CA), server: `https://${api}` },
       name: "",
     },
   ],
@@ -120,16 +118,16 @@ export function mayRead(
   ];
 }
 
-export function kubeadmConfig(network: ClusterNetwork): readonly HttpRequestSpec[] {
+export function kubeadmConfig(network: ClusterNetwork, api: string = API): readonly HttpRequestSpec[] {
   const system = "kube-system";
   const kubelet = configurationOf({
     apiServer: { ip: ADDRESSES.loadBalancer, port: ADDRESSES.apiPort },
     clusterDns: network.dns,
   });
   return [
-    configMap(system, "kubeadm-config", { ClusterConfiguration: clusterConfiguration(network) }),
+    configMap(system, "kubeadm-config", { ClusterConfiguration: clusterConfiguration(network, api) }),
     configMap(system, "kubelet-config", { kubelet }),
-    configMap("kube-public", "cluster-info", { kubeconfig: clusterInfo() }),
+    configMap("kube-public", "cluster-info", { kubeconfig: clusterInfo(api) }),
     ...mayRead("cluster-info", "kube-public", "kubeadm:bootstrap-signer-clusterinfo", EVERYBODY),
     ...mayRead("kubeadm-config", system, "kubeadm:nodes-kubeadm-config", NEWCOMERS, NODES),
     ...mayRead("kubelet-config", system, "kubeadm:kubelet-config", NODES, NEWCOMERS),

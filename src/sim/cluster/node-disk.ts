@@ -8,9 +8,9 @@ import { ReleasedFile } from "../userland/files";
 import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
 import { ADDRESSES } from "./topology";
-import { kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
+import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
 
-const ADMIN_CONF = "/etc/kubernetes/admin.conf";
+export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 /** What a workstation has to make clusters, images and releases no other machine has before somebody installs it. */
 const isElsewhere = ({ disk }: Host, name: string): boolean =>
   ["minikube", "kind", "docker", "podman", "argocd", "helm", "stern", "yq"].includes(name) &&
@@ -19,7 +19,7 @@ const isElsewhere = ({ disk }: Host, name: string): boolean =>
 const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
 /** What the kubelet of a node is known by: made when somebody looks. */
-function kubeletPair(name: string): string {
+export function kubeletPair(name: string): string {
   const subject = [
     ["O", "system:nodes"],
     ["CN", `system:node:${name}`],
@@ -44,7 +44,7 @@ export function furnishNode(
   const known = isMaster ? masters : [host, ...masters];
   const hosts = known.map(({ name, ip }) => `${ip}\t${name}\n`).join("");
   disk.provision("/etc/hosts", `127.0.0.1\tlocalhost\n${hosts}`);
-  disk.provision("/var/lib/kubelet/pki/kubelet-client-current.pem", { asText: () => kubeletPair(host.name) });
+  disk.provision(KUBELET_PAIR, { asText: () => kubeletPair(host.name) });
   const api = `${isMaster ? host.ip : ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
   for (const path of MACHINE_FILES)
     disk.provision(path, { asText: () => machineFile.get()(path, host, api) });

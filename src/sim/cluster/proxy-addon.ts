@@ -4,8 +4,8 @@ import type { KubeProxyOptions } from "../node/kube-proxy/kube-proxy";
 import type { ContainerContext } from "../node/runtime/container-context";
 import type { HttpRequestSpec } from "./commands";
 import { COMPONENT_IMAGES } from "./images";
-import { API, configMap, mayRead, NEWCOMERS, post } from "./kubeadm-config";
-import type { ClusterNetwork } from "./topology";
+import { configMap, mayRead, NEWCOMERS, post } from "./kubeadm-config";
+import { API, type ClusterNetwork } from "./topology";
 
 const NAME = "kube-proxy";
 const NAMESPACE = "kube-system";
@@ -25,11 +25,11 @@ const configuration = ({ pods }: ClusterNetwork): object => ({
 });
 
 /** How it finds the API servers, by the token of its account. */
-const KUBECONFIG = {
+const wayToApi = (api: string): object => ({
   apiVersion: "v1",
   clusters: [
     {
-      cluster: { "certificate-authority": `${ACCOUNT}/ca.crt`, server: `https://${API}` },
+      cluster: { "certificate-authority": `${ACCOUNT}/ca.crt`, server: `https://${api}` },
       name: "default",
     },
   ],
@@ -37,9 +37,9 @@ const KUBECONFIG = {
   "current-context": "default",
   kind: "Config",
   users: [{ name: "default", user: { tokenFile: `${ACCOUNT}/token` } }],
-};
+});
 
-export function kubeProxy(network: ClusterNetwork): readonly HttpRequestSpec[] {
+export function kubeProxy(network: ClusterNetwork, api: string = API): readonly HttpRequestSpec[] {
   const labels = { "k8s-app": NAME };
   const metadata = { name: NAME, namespace: NAMESPACE };
   return [
@@ -58,7 +58,7 @@ export function kubeProxy(network: ClusterNetwork): readonly HttpRequestSpec[] {
     configMap(
       NAMESPACE,
       NAME,
-      { "config.conf": configuration(network), "kubeconfig.conf": KUBECONFIG },
+      { "config.conf": configuration(network), "kubeconfig.conf": wayToApi(api) },
       { app: NAME },
     ),
     post("apis/apps/v1", NAMESPACE, "daemonsets", {

@@ -16,6 +16,9 @@ export const ADDRESSES = {
   apiPort: PORTS.apiServer.port,
 } as const;
 
+/** Where everybody finds the API servers. */
+export const API = `${ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
+
 /** Ranges of addresses inside of a cluster, and those that everybody in it knows. */
 export interface ClusterNetwork {
   /** Addresses of Services. */

@@ -26,6 +26,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "modprobe",
   "service",
   "swapoff",
+  "swapon",
 ]);
 
 /** Puts the files onto the machine's disk. */

@@ -2,12 +2,10 @@
  * Signs `cluster-info` with each token that lets machines join: who has one knows by it that the answer comes from the
  * cluster (`pkg/controller/bootstrap/{bootstrapsigner,jws}.go`).
  */
-import { sha256Bytes } from "../../../shared/sha256";
 import { configMaps } from "../../api/kinds/config-map";
 import { isBootstrapToken, secrets, textIn } from "../../api/kinds/secret";
-import { utf8 } from "../../api/notation/base64";
-import { encodeBase64Url } from "../../api/notation/base64url";
 import { parseTime } from "../../api/notation/time";
+import { detachedSignature, SIGNATURE_PREFIX } from "../../api/pki/detached-signature";
 import type { ConfigMap, Secret } from "../../api/types";
 import type { Informer } from "../../client/informer";
 import type { RestClient } from "../../client/rest-client";
@@ -19,7 +17,6 @@ import type { Controller } from "../table";
 
 const NAME = "bootstrap-signer-controller";
 const SIGNED = "kube-public/cluster-info";
-const PREFIX = "jws-kubeconfig-";
 
 class BootstrapSigner implements Controller {
   readonly engine: Engine;
@@ -56,7 +53,7 @@ class BootstrapSigner implements Controller {
     const map = this.#maps.get(key);
     const content = map?.data?.["kubeconfig"];
     if (map === undefined || content === undefined) return undefined;
-    const others = Object.entries(map.data ?? {}).filter(([name]) => !name.startsWith(PREFIX));
+    const others = Object.entries(map.data ?? {}).filter(([name]) => !name.startsWith(SIGNATURE_PREFIX));
     const data = Object.fromEntries([...others, ...this.#signatures(content)]);
     const names = Object.keys({ ...map.data, ...data });
     if (names.every((name) => map.data?.[name] === data[name])) return undefined;
@@ -70,25 +67,11 @@ class BootstrapSigner implements Controller {
       const [id, end] = [textIn(secret, "token-id"), textIn(secret, "expiration")];
       const isOver = end !== "" && parseTime(end) <= this.#process.now;
       if (id === "" || isOver || textIn(secret, "usage-bootstrap-signing") !== "true") return [];
-      return [[`${PREFIX}${id}`, detachedSignature(content, id, textIn(secret, "token-secret"))] as const];
+      return [
+        [`${SIGNATURE_PREFIX}${id}`, detachedSignature(content, id, textIn(secret, "token-secret"))] as const,
+      ];
     });
   }
-}
-
-const bytesAsText = (bytes: readonly number[]): string =>
-  bytes.map((byte) => String.fromCharCode(byte)).join("");
-
-/** A signature (RFC 7515, HS256) without what it signs. */
-function detachedSignature(content: string, id: string, secret: string): string {
-  const header = encodeBase64Url(JSON.stringify({ alg: "HS256", kid: id }));
-  const signed = `${header}.${encodeBase64Url(bytesAsText(utf8(content)))}`;
-  return `${header}..${encodeBase64Url(bytesAsText(hmac(utf8(secret), utf8(signed))))}`;
-}
-
-/** HMAC-SHA-256 (RFC 2104), with a key of at most 64 bytes. */
-function hmac(key: readonly number[], message: readonly number[]): number[] {
-  const padded = (by: number): number[] => Array.from({ length: 64 }, (_, i) => (key[i] ?? 0) ^ by);
-  return sha256Bytes([...padded(0x5c), ...sha256Bytes([...padded(0x36), ...message])]);
 }
 
 export const bootstrapSigner = (context: ControllerContext): Controller => new BootstrapSigner(context);

@@ -15,15 +15,16 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   if (program !== PROGRAM)
     return `kubelet.service: Unable to locate executable '${program}': No such file or directory`;
   const path = /--kubeconfig=([^\s"]+)/.exec(text)?.[1] ?? KUBECONFIG;
+  const configFile = /--config=([^\s"]+)/.exec(text)?.[1] ?? options.configFile;
   const kubeconfig = disk.read(path);
-  if (kubeconfig === undefined)
+  // A kubelet that lacks both complains of its configuration.
+  if (kubeconfig === undefined && disk.read(configFile ?? DROP_IN) !== undefined)
     return (
       "failed to run Kubelet: unable to load bootstrap kubeconfig: " +
       "stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"
     );
   const [, ip, port] =
     (typeof kubeconfig === "string" && /^\s*server: https:\/\/([^:/\s]+):(\d+)/m.exec(kubeconfig)) || [];
-  const configFile = /--config=([^\s"]+)/.exec(text)?.[1] ?? options.configFile;
   return {
     ...options,
     ...(configFile !== undefined && { configFile }),

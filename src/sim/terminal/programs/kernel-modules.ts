@@ -26,7 +26,7 @@ export function* lsmod(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** No machine here has swap. */
+/** No machine here has swap: there is none to show, or to turn on or off. */
 export function* swapoff(): Task<number> {
   yield* [];
   return 0;

@@ -6,11 +6,24 @@ import { ROOT } from "../../kubectl/commands/table";
 import { kubectl } from "../../kubectl/kubectl";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
+import { labHint } from "./lab-names";
 
 const PREFIX = "kubectl-";
 
 /** Where programs are looked for. */
 const folders = ({ env }: ShellIo): readonly string[] => (env.get("PATH") ?? "").split(":");
+
+/** Says which machine is meant, where kubectl finds none of a name that courses have. */
+function* withLabHints(io: ShellIo): Task<number> {
+  const missed = new Set<string>();
+  const err = (text: string): void => {
+    for (const [, name = ""] of text.matchAll(/nodes "([^"]+)" not found/g)) missed.add(name);
+    io.err(text);
+  };
+  const code = yield* kubectl({ ...io, err });
+  for (const name of missed) io.err(labHint(io, name));
+  return code;
+}
 
 export function* kubectlWithPlugins(io: ShellIo): Task<number> {
   const { args } = io;
@@ -18,7 +31,7 @@ export function* kubectlWithPlugins(io: ShellIo): Task<number> {
   const end = args.findIndex((word) => word.startsWith("-"));
   const words = end < 0 ? args : args.slice(0, end);
   // What it knows itself stays its own.
-  if (findCommand(ROOT, args).path.length > 1) return yield* kubectl(io);
+  if (findCommand(ROOT, args).path.length > 1) return yield* withLabHints(io);
   for (let n = words.length; n > 0; n--) {
     const name =
       PREFIX +

@@ -1,5 +1,6 @@
 /** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
 import { longHash } from "../../../shared/hash";
+import { programText } from "../../../shared/program-text";
 import type { Host } from "../../kernel/host";
 import type { MACHINE_FILES } from "../files";
 import { FALCO } from "./falco/files";
@@ -63,15 +64,24 @@ const RUNTIME = "unix:///run/containerd/containerd.sock";
 const NETWORK = {
   cniVersion: "1.0.0",
   name: "bridge",
-  plugins: [{ type: "bridge", bridge: "cni0", isGateway: true, ipMasq: true }, { type: "portmap" }],
+  plugins: [
+    { type: "bridge", bridge: "cni0", isGateway: true, ipMasq: true, ipam: { type: "host-local" } },
+    { type: "portmap" },
+  ],
 };
 
 type Text = (name: string, api: string, host: Host) => string;
+
+const plugin =
+  (name: string): Text =>
+  () =>
+    programText(name, "v1.8.0");
 
 const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/falco/falco.yaml": () => FALCO.configuration,
   "/etc/falco/falco_rules.local.yaml": () => FALCO.own,
   "/etc/falco/falco_rules.yaml": () => FALCO.rules,
+  "/etc/fstab": () => "/dev/vda1 / ext4 defaults 0 1\n",
   "/etc/hostname": (name) => `${name}\n`,
   "/etc/hosts": (name) =>
     `127.0.0.1 localhost\n127.0.1.1 ${name}\n::1 localhost ip6-localhost ip6-loopback\n`,
@@ -94,6 +104,10 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
     `[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]\n  runtime_type = "io.containerd.runsc.v1"\n`,
   "/etc/cni/net.d/10-bridge.conflist": () => `${JSON.stringify(NETWORK, null, 2)}\n`,
   "/etc/kubernetes/kubelet.conf": kubeletConfig,
+  "/opt/cni/bin/bridge": plugin("bridge"),
+  "/opt/cni/bin/host-local": plugin("host-local"),
+  "/opt/cni/bin/loopback": plugin("loopback"),
+  "/opt/cni/bin/portmap": plugin("portmap"),
   "/var/lib/kubelet/kubeadm-flags.env": () =>
     `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=${RUNTIME}"
 `,
@@ -112,6 +126,8 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/proc/sys/vm/max_map_count": () => "65530\n",
   "/proc/sys/vm/overcommit_memory": () => "1\n",
   "/proc/sys/vm/swappiness": () => "60\n",
+  "/sys/class/dmi/id/product_uuid": (name) =>
+    `${longHash(`board ${name}`, 4).replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-")}\n`,
   "/sys/kernel/security/apparmor/profiles": () => "cri-containerd.apparmor.d (enforce)\n",
   "/sys/module/apparmor/parameters/enabled": () => "Y\n",
 };

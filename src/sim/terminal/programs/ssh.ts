@@ -1,4 +1,5 @@
 /** ssh and scp: the way to the machines of the cluster. Messages are OpenSSH's. */
+import { labHint } from "./lab-names";
 import { sshKeygen } from "./ssh-keygen";
 import { baseName, resolvePath } from "../../../shared/path";
 import { PORTS } from "../../api/ports";
@@ -43,6 +44,7 @@ function* wayTo(io: ShellIo, destination: string, given: Options, portFlag: stri
   const found = yield* resolve(io.process, host, io.place.system.names);
   if (!found.ok) {
     io.err(`ssh: Could not resolve hostname ${host}: Name or service not known\n`);
+    io.err(labHint(io, host));
     if (io.place.typed) io.err(`The machines of this cluster: ${machinesOf(io).join(", ")}\n`);
     return FAILED;
   }

@@ -8,6 +8,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
   telnet: "Kubarium has no telnet: nc -zv HOST PORT and curl HOST:PORT tell whether somebody listens",
+  vagrant: "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one",
 };
 
 export const unmodelled: ReadonlyMap<string, ShellProgram> = new Map(

@@ -30,7 +30,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   jq: "jq",
   less: "less",
   lsof: "lsof",
-  "net-tools": "netstat ifconfig",
+  "net-tools": "arp ifconfig netstat route",
   netcat: "nc",
   "netcat-openbsd": "nc",
   "netcat-traditional": "nc",
@@ -47,7 +47,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     (
       "apt-transport-https build-base build-essential ca-certificates coreutils cowsay " +
-      "default-mysql-client " +
+      "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
       "figlet file g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
       "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
       "py3-pip python3 " +
@@ -84,6 +84,34 @@ function* install(io: ShellIo, names: readonly string[], say: (name: string) => 
 const unknown = (names: readonly string[]): readonly string[] =>
   names.filter((name) => !Object.hasOwn(PACKAGES, name));
 
+/** Kubernetes' packages on a machine, of these names or all, with their versions. */
+function installed(
+  { process, place }: ShellIo,
+  names: readonly string[],
+): readonly (readonly [string, string])[] {
+  const all = place.system.machine === undefined ? [...process.host.installed] : [];
+  return all
+    .filter(([name]) => names.length === 0 || names.some((one) => fits(name, wildcards(one, "*?"))))
+    .map(([name, version]) => [name, `${version.slice(1)}-1.1`]);
+}
+
+/** Packages that `apt-mark` holds, a line each. */
+const HELD = "/var/lib/dpkg/held";
+const held = ({ files }: ShellIo): readonly string[] => files.read(HELD)?.match(/\S+/g) ?? [];
+
+/** `dpkg -l`, `dpkg --print-architecture` */
+function* dpkg(io: ShellIo): Task<number> {
+  yield* [];
+  const [verb, ...names] = io.args;
+  if (verb === "--print-architecture") io.out("amd64\n");
+  else if (verb !== "-l" && verb !== "--list")
+    return misused(io, `this one knows -l and --print-architecture, not: ${verb ?? ""}`, 2);
+  else
+    for (const [name, version] of installed(io, names))
+      io.out(`${held(io).includes(name) ? "h" : "i"}i  ${name.padEnd(14)} ${version.padEnd(12)} amd64\n`);
+  return 0;
+}
+
 /** `apt-get update`, `apt-get install -y curl`; also as `apt` */
 function* apt(io: ShellIo): Task<number> {
   const [verb, ...names] = io.args.filter((arg) => !arg.startsWith("-"));
@@ -99,7 +127,14 @@ function* apt(io: ShellIo): Task<number> {
     return 0;
   }
   if (verb === "clean" || verb === "autoremove" || verb === "upgrade") return 0;
-  if (verb !== "install") return misused(io, `this one knows update and install, not: ${verb ?? ""}`, 100);
+  if (verb === "list") {
+    io.out("Listing... Done\n");
+    for (const [name, version] of installed(io, names))
+      io.out(`${name}/unknown,now ${version} amd64 [installed]\n`);
+    return 0;
+  }
+  if (verb !== "install")
+    return misused(io, `this one knows update, install and list, not: ${verb ?? ""}`, 100);
   io.out("Reading package lists... Done\nBuilding dependency tree... Done\n");
   const { others, versions, problems } = chosen(io, names);
   // Images come without lists, machines have them from the start.
@@ -154,7 +189,15 @@ function versionsOf({ process: { host } }: ShellIo, name: string): readonly stri
 function* cache(io: ShellIo): Task<number> {
   yield* [];
   const [verb, name = ""] = io.args;
-  if (verb !== "madison") return misused(io, `this one knows madison, not: ${verb ?? ""}`, 100);
+  if (verb === "policy") {
+    const versions = versionsOf(io, name).map((version) => `${version}-1.1`);
+    for (const [, now] of installed(io, [name])) {
+      io.out(`${name}:\n  Installed: ${now}\n  Candidate: ${versions[0]}\n  Version table:\n`);
+      for (const version of versions) io.out(` ${version === now ? "***" : "   "} ${version} 500\n`);
+    }
+    return 0;
+  }
+  if (verb !== "madison") return misused(io, `this one knows madison and policy, not: ${verb ?? ""}`, 100);
   for (const version of versionsOf(io, name)) {
     const minor = version.replace(/\.\d+$/, "");
     io.out(
@@ -168,8 +211,14 @@ function* cache(io: ShellIo): Task<number> {
 function* mark(io: ShellIo): Task<number> {
   yield* [];
   const [verb, ...names] = io.args;
+  if (verb === "showhold") {
+    for (const name of held(io)) io.out(`${name}\n`);
+    return 0;
+  }
   if (verb !== "hold" && verb !== "unhold")
-    return misused(io, `this one knows hold and unhold, not: ${verb ?? ""}`);
+    return misused(io, `this one knows hold, unhold and showhold, not: ${verb ?? ""}`);
+  const others = held(io).filter((name) => !names.includes(name));
+  io.files.write(HELD, [...others, ...(verb === "hold" ? names : [])].join("\n"));
   for (const name of names)
     io.out(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
   return 0;
@@ -210,4 +259,5 @@ export const packageTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
   ["apt-cache", cache],
   ["apt-mark", mark],
   ["apk", apk],
+  ["dpkg", dpkg],
 ]);

@@ -97,6 +97,11 @@ export const simulated: Words["simulated"] = {
         "Der von Calico macht dessen Pods; das Netz bleibt, wie es war. Vault behält Geheimnisse, und " +
         "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter. " +
         "Argo Rollouts macht keine Analysen. KEDA beachtet nur die Auslöser cpu und memory.",
+      "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
+        "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
+        "Pods von Flannel fügen dem nichts hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
+        "Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
+      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts.",
       "Mitglieder von etcd haben kleine Zahlen als IDs.",
       "etcd macht alle 2000 Einträge einen Snapshot statt alle 10 000, um den Speicher der Seite zu schonen; " +
         "keine Quota, keine Alarme.",

@@ -90,6 +90,11 @@ export const simulated = {
         "Calico makes its pods; the network stays as it was. Vault keeps secrets, and no token of it expires. " +
         "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
         "KEDA heeds the triggers cpu and memory alone.",
+      "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
+        "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; Flannel’s pods add " +
+        "nothing to that. Of a configuration file, init reads the subnets, the version and the addresses. Who joins " +
+        "asks for no certificate.",
+      "Files keep no times: ls shows that of the machine’s start. ip shows the network, and changes nothing.",
       "Members of etcd have small numbers as ids.",
       "etcd takes a snapshot every 2000 entries instead of 10 000, to spare the memory of the page; " +
         "no quota, no alarms.",

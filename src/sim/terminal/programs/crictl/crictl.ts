@@ -40,6 +40,8 @@ const LONG = {
   timeout: "t",
   interactive: "i",
   tty: "t",
+  set: "S",
+  get: "G",
   "no-trunc": "x",
   "runtime-endpoint": "r",
 } as const;
@@ -47,6 +49,7 @@ const LONG = {
 type Command = readonly [run: (call: Call) => Task, flags: string, values: string, about: string];
 
 const COMMANDS: Readonly<Record<string, Command>> = {
+  config: [config, "", "SGr", "Get and set crictl client configuration options"],
   exec: [exec, "it", "r", "Run a command in a running container"],
   images: [images, "qx", "or", "List images"],
   info: [info, "", "or", "Display information of the container runtime"],
@@ -355,6 +358,19 @@ function* info({ io, ask }: Call): Task {
     })),
   };
   io.out(`${JSON.stringify({ status }, null, 2)}\n`);
+}
+
+/** `crictl config --set NAME=VALUE`, `crictl config NAME VALUE`, `crictl config --get NAME` */
+function* config({ io, given }: Call): Task {
+  yield* [];
+  const path = "/etc/crictl.yaml";
+  const pairs = (text: string): [string, string][] =>
+    Array.from(text.matchAll(/^([\w-]+)[:= ] *(.*)$/gm), ([, name = "", value = ""]) => [name, value]);
+  const wishes = [...given.all("S").flatMap((list) => list.split(",")), given.rest.join(" ")];
+  const settings = new Map([...pairs(io.files.read(path) ?? ""), ...pairs(wishes.join("\n"))]);
+  const asked = given.value("G");
+  if (asked !== undefined) io.out(`${settings.get(asked) ?? ""}\n`);
+  else io.files.write(path, Array.from(settings, ([name, value]) => `${name}: ${value}\n`).join(""));
 }
 
 function* version({ io, ask }: Call): Task {

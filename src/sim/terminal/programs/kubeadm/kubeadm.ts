@@ -1,4 +1,4 @@
-/** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. It makes no clusters. */
+/** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. */
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
 import { parseGoDuration } from "../../../kubectl/cli/duration";
@@ -11,7 +11,7 @@ import { options } from "../../../userland/tools/options";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
-import { applyUpgrade, MANIFESTS, planUpgrade, upgradeNode } from "./upgrade";
+import { applyUpgrade, planUpgrade, upgradeNode } from "./upgrade";
 
 /** By their words; what follows these is given. */
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
@@ -36,12 +36,16 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   "config print join-defaults": printJoinDefaults,
   "kubeconfig user": userConfig,
   "init phase certs": makeCertificates,
-  init: isThere,
-  join: isThere,
 };
 
-export function* kubeadm(io: ShellIo): Task<number> {
-  for (const [words, command] of Object.entries(COMMANDS)) {
+/** `more`: the commands that make and leave clusters, which know how one is put together. */
+export const kubeadmWith =
+  (more: typeof COMMANDS): ShellProgram =>
+  (io) =>
+    run(io, { ...COMMANDS, ...more });
+
+function* run(io: ShellIo, commands: typeof COMMANDS): Task<number> {
+  for (const [words, command] of Object.entries(commands)) {
     const { length } = words.split(" ");
     if (io.args.slice(0, length).join(" ") !== words) continue;
     const args = io.args.slice(length);
@@ -51,7 +55,7 @@ export function* kubeadm(io: ShellIo): Task<number> {
   }
   const isCall = io.args.length > 0 && !/^(?:-h|--help|help)$/.test(io.args[0] ?? "");
   if (isCall) io.err(`unknown command ${JSON.stringify(io.args.join(" "))} for "kubeadm"\n`);
-  io.out(`Usage: kubeadm COMMAND\n\nHere: ${Object.keys(COMMANDS).join(", ")}\n`);
+  io.out(`Usage: kubeadm COMMAND\n\nHere: ${Object.keys(commands).join(", ")}\n`);
   return isCall ? 1 : 0;
 }
 
@@ -180,19 +184,4 @@ function* deleteToken(io: ShellIo): Task<number> {
   const code = yield* io.runLine(`kubectl delete secret -n kube-system bootstrap-token-'${id}' > /dev/null`);
   if (code === 0) io.out(`bootstrap token ${JSON.stringify(id)} deleted\n`);
   return code;
-}
-
-/** Each machine here is one of a cluster: kubeadm finds that out before it does anything. */
-function* isThere(io: ShellIo): Task<number> {
-  yield* [];
-  const { host } = io.process;
-  const ports = [6443, 10_250, 10_257, 10_259, 2379].filter((port) => host.isTaken(host.ip, port));
-  const files = (io.files.list(MANIFESTS) ?? []).map((name) => `${MANIFESTS}/${name}`);
-  io.err(
-    "[preflight] Running pre-flight checks\nerror execution phase preflight: [preflight] Some fatal errors occurred:\n",
-  );
-  for (const port of ports) io.err(`\t[ERROR Port-${port}]: Port ${port} is in use\n`);
-  for (const file of files)
-    io.err(`\t[ERROR FileAvailable-${file.replaceAll("/", "-")}]: ${file} already exists\n`);
-  return 1;
 }

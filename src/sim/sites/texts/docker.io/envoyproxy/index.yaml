@@ -6,4 +6,8 @@ entries:
       appVersion: v1.6.0
       description: Serves Gateways with Envoy.
 ---
-#include github.com/envoyproxy/gateway/releases/install.yaml
+#include docker.io/envoyproxy/gateway.yaml
+---
+# crds of gateway-helm
+---
+#include github.com/kubernetes-sigs/gateway-api/releases/standard-install.yaml

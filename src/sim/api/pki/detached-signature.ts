@@ -1,0 +1,23 @@
+/** How `cluster-info` is signed with a bootstrap token. */
+import { sha256Bytes } from "../../../shared/sha256";
+import { utf8 } from "../notation/base64";
+import { encodeBase64Url } from "../notation/base64url";
+
+/** With the token's id: the key under which the signature stands. */
+export const SIGNATURE_PREFIX = "jws-kubeconfig-";
+
+const bytesAsText = (bytes: readonly number[]): string =>
+  bytes.map((byte) => String.fromCharCode(byte)).join("");
+
+/** A signature (RFC 7515, HS256) without what it signs. */
+export function detachedSignature(content: string, id: string, secret: string): string {
+  const header = encodeBase64Url(JSON.stringify({ alg: "HS256", kid: id }));
+  const signed = `${header}.${encodeBase64Url(bytesAsText(utf8(content)))}`;
+  return `${header}..${encodeBase64Url(bytesAsText(hmac(utf8(secret), utf8(signed))))}`;
+}
+
+/** HMAC-SHA-256 (RFC 2104), with a key of at most 64 bytes. */
+function hmac(key: readonly number[], message: readonly number[]): number[] {
+  const padded = (by: number): number[] => Array.from({ length: 64 }, (_, i) => (key[i] ?? 0) ^ by);
+  return sha256Bytes([...padded(0x5c), ...sha256Bytes([...padded(0x36), ...message])]);
+}

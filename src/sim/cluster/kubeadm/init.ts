@@ -1,0 +1,200 @@
+/** `kubeadm init`: a blank master becomes a cluster of its own, with the files and add-ons that each one here has. */
+import { resolvePath } from "../../../shared/path";
+import { err, ok, type Result } from "../../../shared/result";
+import { parseCidr } from "../../api/notation/cidr";
+import { minorOf, KUBERNETES_VERSION } from "../../api/version";
+import { RestClient } from "../../client/rest-client";
+import type { Task } from "../../kernel/task";
+import { configurationOf } from "../../node/kubelet/configuration";
+import { programs } from "../../userland/programs";
+import { resolve } from "../../userland/resolver";
+import type { ShellIo } from "../../userland/shell-io";
+import { options, type Options } from "../../userland/tools/options";
+import { dns, markControlPlane, policyAgentAccess } from "../addons";
+import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "../certificates";
+import type { HttpRequestSpec } from "../commands";
+import { kubeadmConfig } from "../kubeadm-config";
+import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
+import { kubeProxy } from "../proxy-addon";
+import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
+import { COMMON, fail, preflight, say, send, startKubelet, until } from "./phases";
+
+const RULES = {
+  flags: "u",
+  values: `${COMMON.values}psaekcntxK`,
+  long: {
+    ...COMMON.long,
+    "pod-network-cidr": "p",
+    "service-cidr": "s",
+    "apiserver-advertise-address": "a",
+    "apiserver-cert-extra-sans": "x",
+    "control-plane-endpoint": "e",
+    "kubernetes-version": "k",
+    "skip-phases": "K",
+    "upload-certs": "u",
+    "node-name": "n",
+    config: "c",
+    token: "t",
+  },
+} as const;
+
+const PORTS_OF_A_MASTER = [6443, 10_259, 10_257, 10_250, 2379, 2380];
+const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
+
+interface Plan {
+  readonly network: ClusterNetwork;
+  /** Where everybody finds the API server: `ADDRESS:PORT`. */
+  readonly api: string;
+}
+
+/** What flags or a file ask for, or why that cannot be. */
+function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
+  const { host } = io.process;
+  const path = given.value("c");
+  const file = path === undefined ? "" : io.files.read(resolvePath(io.cwd, path));
+  if (file === undefined)
+    return err(`unable to read config from "${path}" : open ${path}: no such file or directory`);
+  const asked = (flag: string, field: string): string | undefined =>
+    given.value(flag) ?? new RegExp(`^ *${field}: *["']?([^"'\\s]+)`, "m").exec(file)?.[1];
+  const usual = usualNetwork(0);
+  const [pods = usual.pods, services = usual.services] = [
+    asked("p", "podSubnet"),
+    asked("s", "serviceSubnet"),
+  ];
+  if (parseCidr(pods) === undefined)
+    return err(`networking.podSubnet: Invalid value: "${pods}": couldn't parse subnet`);
+  if (parseCidr(services) === undefined)
+    return err(`networking.serviceSubnet: Invalid value: "${services}": couldn't parse subnet`);
+  const [first] = usual.services.split("/");
+  if (!services.startsWith(`${first}/`))
+    return err(`in Kubarium the addresses of Services begin at ${first}`);
+  if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
+  if ((given.value("n") ?? host.name) !== host.name)
+    return err(`in Kubarium a node has the name of its machine: ${host.name}`);
+  if (![undefined, "0.0.0.0", host.ip].includes(asked("a", "advertiseAddress")))
+    return err(`the API server's address must be that of this machine: ${host.ip}`);
+  const version = (asked("k", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
+  if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
+    return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
+  const [name = "", port = ADDRESSES.apiPort] = (asked("e", "controlPlaneEndpoint") ?? host.ip).split(":");
+  const endpoint = yield* resolve(io.process, name, io.place.system.names);
+  if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
+  return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}` });
+}
+
+/** Certificates, kubeconfigs and static pods. */
+function writeFiles(io: ShellIo, { network, api }: Plan): void {
+  const { host } = io.process;
+  say(io, "certs", `Using certificateDir folder "${PKI}"`);
+  const write = (path: string, text: string): void => {
+    if (io.files.isFile(path)) return;
+    io.files.write(path, text);
+    const name = path.slice(path.startsWith(PKI) ? PKI.length + 1 : path.lastIndexOf("/") + 1);
+    if (name.endsWith(".crt")) say(io, "certs", `Generating "${name.slice(0, -4)}" certificate and key`);
+    if (name.endsWith(".conf")) say(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
+  };
+  writeMaster(write, host, network.api);
+  writeEtcdClient(write);
+  writeUnread((path, content) => write(path, content.asText()), host);
+  write(ADMIN_CONF, kubeconfig(undefined, api));
+  const { yaml } = programs.get();
+  const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
+  say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
+  for (const [file, pod] of masterManifests({
+    name: host.name,
+    ip: host.ip,
+    cloud,
+    network,
+    masters: [host],
+  })) {
+    io.files.write(`${MANIFEST_DIRECTORY}/${file}`, yaml.write(pod));
+    say(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
+  }
+  const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
+  const configuration = yaml.write(configurationOf({ apiServer, clusterDns: network.dns }));
+  startKubelet(io, configuration, `${apiServer.ip}:${apiServer.port}`);
+}
+
+/** What is asked of the new API server: the phase, what is said when it is done, and its requests. */
+const phasesOf = (
+  name: string,
+  { network, api }: Plan,
+): readonly (readonly [string, string, readonly HttpRequestSpec[]])[] => [
+  [
+    "wait-control-plane",
+    "[control-plane-check] kube-apiserver is healthy",
+    [{ method: "GET", path: "/readyz" }],
+  ],
+  [
+    "upload-config",
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
+    [...kubeadmConfig(network, api), ...policyAgentAccess()],
+  ],
+  [
+    "mark-control-plane",
+    `[mark-control-plane] Marking the node ${name} as control-plane by adding the labels: ` +
+      "[node-role.kubernetes.io/control-plane node.kubernetes.io/exclude-from-external-load-balancers]",
+    [markControlPlane(name)],
+  ],
+  ["addon/coredns", "[addons] Applied essential addon: CoreDNS", dns()],
+  ["addon/kube-proxy", "[addons] Applied essential addon: kube-proxy", kubeProxy(network, api)],
+];
+
+const farewell = (join: string): string => `
+Your Kubernetes control-plane has initialized successfully!
+
+To start using your cluster, you need to run the following as a regular user:
+
+  mkdir -p $HOME/.kube
+  sudo cp -i ${ADMIN_CONF} $HOME/.kube/config
+  sudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Alternatively, if you are the root user, you can run:
+
+  export KUBECONFIG=${ADMIN_CONF}
+
+You should now deploy a pod network to the cluster.
+
+Then you can join any number of worker nodes by running the following on each as root:
+
+${join.trim().replace(" --discovery", " \\\n\t--discovery")}
+`;
+
+export function* init(io: ShellIo): Task<number> {
+  const given = options(io.args, RULES);
+  const plan = given.problem === undefined ? yield* planOf(io, given) : err(given.problem);
+  if (!plan.ok) return fail(io, plan.error);
+  const { process } = io;
+  const { host } = process;
+  say(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
+  const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
+  const wanted = { ports: PORTS_OF_A_MASTER, files, folders: [DATA_DIRECTORY], ignored: given.all("I") };
+  if (!(yield* preflight(io, wanted))) return 1;
+  writeFiles(io, plan.value);
+  yield* host.disk.fsync();
+  say(
+    io,
+    "wait-control-plane",
+    `Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFEST_DIRECTORY}"`,
+  );
+  const [ip = "", port] = plan.value.api.split(":");
+  const identity = { commonName: "kubernetes-super-admin", organizations: ["system:masters"] };
+  const client = new RestClient(process, { ip, port: Number(port), identity, userAgent: "kubeadm" });
+  const skipped = given.all("K").flatMap((list) => list.split(","));
+  for (const [phase, done, requests] of phasesOf(host.name, plan.value)) {
+    if (skipped.some((one) => `${phase}/`.startsWith(`${one}/`))) continue;
+    for (const request of requests) {
+      const wrong = yield* until(io, () => send(client, request));
+      if (wrong !== undefined) return fail(io, wrong, phase);
+    }
+    io.out(`${done}\n`);
+  }
+  const token = (given.value("t") ?? "").replaceAll(/[^\w.]/g, "");
+  const join = yield* io.output(
+    `KUBECONFIG=${ADMIN_CONF} kubeadm token create ${token} --print-join-command`,
+  );
+  if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
+  say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
+  io.out(farewell(join));
+  return 0;
+}

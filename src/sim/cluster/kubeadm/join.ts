@@ -1,0 +1,139 @@
+/** `kubeadm join`: a blank machine finds a cluster, makes sure that it is the right one, and becomes a worker of it. */
+import { err, ok, type Result } from "../../../shared/result";
+import { sha256 } from "../../../shared/sha256";
+import { configMaps } from "../../api/kinds/config-map";
+import { nodes } from "../../api/kinds/node";
+import { decodeBase64 } from "../../api/notation/base64";
+import { conditionStatus } from "../../api/objects/meta";
+import { detachedSignature, SIGNATURE_PREFIX } from "../../api/pki/detached-signature";
+import { readCertificate } from "../../api/pki/read-certificate";
+import { PORTS } from "../../api/ports";
+import { RestClient, type RestClientOptions } from "../../client/rest-client";
+import type { Task } from "../../kernel/task";
+import { MINUTE } from "../../kernel/time";
+import { KUBECONFIG } from "../../node/kubelet/launch";
+import { resolve } from "../../userland/resolver";
+import type { ShellIo } from "../../userland/shell-io";
+import { options, type Options } from "../../userland/tools/options";
+import { PKI } from "../certificates";
+import { COMMON, fail, preflight, say, startKubelet, until } from "./phases";
+
+const AUTHORITY = `${PKI}/ca.crt`;
+const DISCOVERY = 5 * MINUTE;
+
+const RULES = {
+  flags: "uc",
+  values: `${COMMON.values}thkan`,
+  long: {
+    ...COMMON.long,
+    token: "t",
+    "discovery-token": "t",
+    "discovery-token-ca-cert-hash": "h",
+    "discovery-token-unsafe-skip-ca-verification": "u",
+    "control-plane": "c",
+    "certificate-key": "k",
+    "apiserver-advertise-address": "a",
+    "node-name": "n",
+  },
+} as const;
+
+/** What is wrong with a command line. */
+function problemOf({ process: { host } }: ShellIo, given: Options): string | undefined {
+  const token = given.value("t");
+  if (given.rest.length === 0 || token === undefined)
+    return 'discovery: Invalid value: "": bootstrapToken or file must be set';
+  if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
+    return 'discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid';
+  if (!given.has("h") && !given.has("u"))
+    return (
+      'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be ' +
+      "unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass " +
+      "--discovery-token-unsafe-skip-ca-verification flag to continue"
+    );
+  if (given.has("c") || host.kind === "master") return "in Kubarium workers join, and masters do not";
+  const name = given.value("n") ?? host.name;
+  return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
+}
+
+/** The cluster's authority and its address, as `cluster-info` has them under the token's signature. */
+function* discover(
+  io: ShellIo,
+  anybody: RestClient,
+  given: Options,
+): Task<Result<{ readonly authority: string; readonly api: string }, string>> {
+  const [id = "", secret = ""] = (given.value("t") ?? "").split(".");
+  let data: Readonly<Record<string, string>> = {};
+  function* ask(): Task<string | undefined> {
+    const info = yield* anybody.get(configMaps, "kube-public", "cluster-info");
+    if (!info.ok) return `failed to request the cluster-info ConfigMap: ${info.error.message}`;
+    data = info.value.data ?? {};
+    return data[SIGNATURE_PREFIX + id] === undefined
+      ? `could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`
+      : undefined;
+  }
+  const wrong = yield* until(io, ask, DISCOVERY);
+  if (wrong !== undefined) return err(wrong);
+  const { kubeconfig = "" } = data;
+  if (data[SIGNATURE_PREFIX + id] !== detachedSignature(kubeconfig, id, secret))
+    return err("failed to verify JWS signature of received cluster info object, can't trust this API Server");
+  const authority = decodeBase64(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? "") ?? "";
+  const hash = `sha256:${sha256(readCertificate(authority)?.publicKey ?? [])}`;
+  if (given.has("h") && !given.all("h").includes(hash))
+    return err(
+      `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
+    );
+  return ok({ authority, api: /server: https:\/\/(\S+)/.exec(kubeconfig)?.[1] ?? "" });
+}
+
+export function* join(io: ShellIo): Task<number> {
+  const given = options(io.args, RULES);
+  const problem = given.problem ?? problemOf(io, given);
+  if (problem !== undefined) return fail(io, problem);
+  const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, AUTHORITY], folders: [] };
+  if (!(yield* preflight(io, { ...wanted, ignored: given.all("I") }))) return 1;
+  const { process } = io;
+  const { name } = process.host;
+  const [server = "", port] = (given.rest[0] ?? "").split(":");
+  if (port === undefined) return fail(io, `address ${server}: missing port in address`);
+  const address = yield* resolve(process, server, io.place.system.names);
+  if (!address.ok) return fail(io, `dial tcp: lookup ${server}: no such host`, "preflight");
+  const client = (who: Partial<RestClientOptions>): RestClient =>
+    new RestClient(process, { ip: address.value.address, port: Number(port), userAgent: "kubeadm", ...who });
+  const found = yield* discover(io, client({}), given);
+  if (!found.ok)
+    return fail(io, `couldn't validate the identity of the API Server: ${found.error}`, "preflight");
+  say(
+    io,
+    "preflight",
+    'Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
+  );
+  const newcomer = client({ token: () => given.value("t") });
+  const settings = yield* newcomer.get(configMaps, "kube-system", "kubelet-config");
+  if (!settings.ok)
+    return fail(io, `failed to get component configs: ${settings.error.message}`, "preflight");
+  const asNode = client({ identity: { commonName: `system:node:${name}`, organizations: ["system:nodes"] } });
+  const before = yield* asNode.get(nodes, undefined, name);
+  if (before.ok && conditionStatus(before.value.status.conditions, "Ready") === "True")
+    return fail(
+      io,
+      `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the ` +
+        "existing Node or change the name of this new joining Node",
+      "kubelet-start",
+    );
+  io.files.write(AUTHORITY, found.value.authority);
+  startKubelet(io, settings.value.data?.["kubelet"] ?? "", found.value.api);
+  yield* process.host.disk.fsync();
+  say(io, "kubelet-start", "Waiting for the kubelet to perform the TLS Bootstrap");
+  const wrong = yield* until(io, function* isKnown() {
+    const node = yield* asNode.get(nodes, undefined, name);
+    return node.ok ? undefined : node.error.message;
+  });
+  if (wrong !== undefined) return fail(io, wrong, "kubelet-wait-bootstrap");
+  io.out(
+    "\nThis node has joined the cluster:\n" +
+      "* Certificate signing request was sent to apiserver and a response was received.\n" +
+      "* The Kubelet was informed of the new secure connection details.\n\n" +
+      "Run 'kubectl get nodes' on the control-plane to see this node join the cluster.\n\n",
+  );
+  return 0;
+}

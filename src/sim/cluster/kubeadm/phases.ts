@@ -1,0 +1,118 @@
+/** What `kubeadm init`, `join` and `reset` have in common (cmd/kubeadm/app/cmd/phases). */
+import type { Status } from "../../api/types";
+import type { RestClient } from "../../client/rest-client";
+import type { Task } from "../../kernel/task";
+import { MINUTE, SECOND, type Micros } from "../../kernel/time";
+import { CONFIG_FILE } from "../../node/kubelet/configuration";
+import { KUBECONFIG } from "../../node/kubelet/launch";
+import { CriClient } from "../../node/runtime/cri/client";
+import { machineFile } from "../../terminal/files";
+import type { ShellIo } from "../../userland/shell-io";
+import type { HttpRequestSpec } from "../commands";
+import { KUBELET_PAIR, kubeletPair } from "../node-disk";
+
+const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
+const FORWARDS = "/proc/sys/net/ipv4/ip_forward";
+export const PATIENCE = 4 * MINUTE;
+
+/** Flags of all three, by the letters that stand for them. */
+export const COMMON = {
+  values: "IRv",
+  long: { "ignore-preflight-errors": "I", "cri-socket": "R", v: "v" },
+} as const;
+
+export const say = (io: ShellIo, phase: string, ...lines: readonly string[]): void =>
+  io.out(lines.map((line) => `[${phase}] ${line}\n`).join(""));
+
+/** Says why nothing more is done. @returns the exit code */
+export function fail(io: ShellIo, why: string, phase?: string): number {
+  const where = phase === undefined ? "" : `error execution phase ${phase}: `;
+  io.err(`error: ${where}${why}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
+  return 1;
+}
+
+interface Wanted {
+  readonly ports: readonly number[];
+  /** Files that must not be there, and folders that must be empty. */
+  readonly files: readonly string[];
+  readonly folders: readonly string[];
+  /** Values of `--ignore-preflight-errors`. */
+  readonly ignored: readonly string[];
+}
+
+/** Looks whether a machine is free for a cluster, and says what stands against it. */
+export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Wanted): Task<boolean> {
+  const { host } = io.process;
+  say(io, "preflight", "Running pre-flight checks");
+  const named = (check: string, path: string): string => `${check}-${path.replaceAll("/", "-")}`;
+  const traces = [
+    ...ports
+      .filter((port) => host.isTaken(host.ip, port))
+      .map((port) => [`Port-${port}`, `Port ${port} is in use`] as const),
+    ...files
+      .filter((path) => io.files.isFile(path))
+      .map((path) => [named("FileAvailable", path), `${path} already exists`] as const),
+    ...folders
+      .filter((path) => (io.files.list(path) ?? []).length > 0)
+      .map((path) => [named("DirAvailable", path), `${path} is not empty`] as const),
+  ];
+  const found: (readonly [string, string])[] = [...traces];
+  const runtime = yield* new CriClient(io.process).call("Status", {});
+  if (!runtime.ok)
+    found.push(["CRI", `could not connect to the container runtime: ${runtime.error.message}`]);
+  if (io.files.read(FORWARDS)?.trim() !== "1")
+    found.push([named("FileContent", FORWARDS), `${FORWARDS} contents are not set to 1`]);
+  const harmless = new Set(ignored.flatMap((list) => list.toLowerCase().split(",")));
+  const fatal = found.filter(([name]) => !harmless.has("all") && !harmless.has(name.toLowerCase()));
+  for (const one of found) if (!fatal.includes(one)) io.err(`\t[WARNING ${one[0]}]: ${one[1]}\n`);
+  if (fatal.length === 0) return true;
+  io.err(
+    `[preflight] Some fatal errors occurred:\n${fatal.map(([name, what]) => `\t[ERROR ${name}]: ${what}\n`).join("")}` +
+      "[preflight] If you know what you are doing, you can make a check non-fatal with " +
+      "`--ignore-preflight-errors=...`\n",
+  );
+  fail(io, "preflight checks failed", "preflight");
+  if (io.place.typed && traces.length > 0)
+    io.err("Kubarium's machines begin as parts of a cluster: `kubeadm reset` makes a blank one of this.\n");
+  return false;
+}
+
+/** Gives the kubelet its files, and starts it. `api`: where its API server is. */
+export function startKubelet(io: ShellIo, configuration: string, api: string): void {
+  const { host } = io.process;
+  for (const path of [KUBECONFIG, FLAGS_FILE]) io.files.write(path, machineFile.get()(path, host, api));
+  io.files.write(KUBELET_PAIR, kubeletPair(host.name));
+  io.files.write(CONFIG_FILE, configuration);
+  say(
+    io,
+    "kubelet-start",
+    `Writing kubelet environment file with flags to file "${FLAGS_FILE}"`,
+    `Writing kubelet configuration to file "${CONFIG_FILE}"`,
+    "Starting the kubelet",
+  );
+  host.stopUnit("kubelet");
+  host.startUnit("kubelet");
+}
+
+/** Tries each second until nothing is wrong. @returns what is wrong when the time is over */
+export function* until(
+  { process }: ShellIo,
+  attempt: () => Task<string | undefined>,
+  patience: Micros = PATIENCE,
+): Task<string | undefined> {
+  const end = process.now + patience;
+  for (;;) {
+    const wrong = yield* attempt();
+    if (wrong === undefined || process.now >= end) return wrong;
+    yield SECOND;
+  }
+}
+
+/** Sends a request; what is there already counts as made. @returns what went wrong */
+export function* send(client: RestClient, spec: HttpRequestSpec): Task<string | undefined> {
+  const answer = yield* client.raw({ query: {}, headers: {}, body: undefined, ...spec });
+  if (!answer.ok) return answer.error.message;
+  const { status, body } = answer.value;
+  // A refusal's body is a Status, but for those of health checks.
+  return status < 300 || status === 409 ? undefined : ((body as Partial<Status>).message ?? String(body));
+}

@@ -1,0 +1,1 @@
+#include github.com/flannel-io/flannel/releases/kube-flannel.yml
