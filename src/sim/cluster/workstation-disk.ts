@@ -45,7 +45,7 @@ export function furnish(host: Host, masters: number): Machine {
     host.disk.provision(path, { asText: () => machineFile.get()(path, host, "") });
   return {
     host,
-    variables: { KUBECONFIG: "/root/.kube/config" },
+    variables: { KUBECONFIG: "/root/.kube/config", XDG_RUNTIME_DIR: "/run/user/0" },
     has: (name) => !ONLY_ON_NODES.has(name),
   };
 }

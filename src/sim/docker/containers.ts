@@ -1,15 +1,19 @@
 /** Containers on the workstation: listed, looked into, ended. */
+import { resolvePath } from "../../shared/path";
+import { writeTar, type TarEntry } from "../../shared/tar";
 import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
 import type { CriClient } from "../node/runtime/cri/client";
 import type { ContainerStatus } from "../node/runtime/cri/types";
+import { containerFiles } from "../node/runtime/files/container-files";
 import { shimsOf } from "../node/runtime/shims";
 import { conversed } from "../kubectl/commands/conversed";
+import type { Folders } from "../userland/files";
 import type { ShellIo } from "../userland/shell-io";
 import { options } from "../userland/tools/options";
 import { keepKnown, knownOn, portProblem, refreshPorts, removed, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
-import { isMadeOf, shortName } from "./images";
+import { imageNamed, isMadeOf, shortName } from "./images";
 import { printTable } from "./table";
 
 const SESSION = {
@@ -96,7 +100,10 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
       continue;
     }
     const { now } = io.process;
-    const ended = `Exited (${status.exitCode}) ${since(now - status.finishedAt)} ago`;
+    const ended =
+      status.state === "CREATED"
+        ? "Created"
+        : `Exited (${status.exitCode}) ${since(now - status.finishedAt)} ago`;
     rows.push([
       known.id.slice(0, 12),
       shortName(status.image).replace(/:latest$/, ""),
@@ -171,7 +178,7 @@ export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly 
  */
 function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefined> {
   const { host } = io.process;
-  const config = shimsOf(host).containers.get(known.id)?.config;
+  const config = shimsOf(host).containers.get(known.id)?.config ?? known.config;
   if (config === undefined || (yield* statusOf(cri, known))?.state === "RUNNING") return undefined;
   const problem = yield* portProblem(cri, host, known.ports);
   if (problem !== undefined) return problem;
@@ -190,9 +197,9 @@ function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefi
 }
 
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = options(args, { flags: "fv", long: { force: "f", volumes: "v" } });
+  const given = options(args, { flags: "afv", long: { all: "a", force: "f", volumes: "v" } });
   let code = 0;
-  for (const name of given.rest) {
+  for (const name of given.has("a") ? knownOn(io.process.host).map((one) => one.name) : given.rest) {
     const known = knownNamed(io, name);
     const isBusy =
       known !== undefined && !given.has("f") && (yield* statusOf(cri, known))?.state === "RUNNING";
@@ -224,6 +231,39 @@ export function* inspect(io: ShellIo, cri: CriClient, known: Known): Task<object
 
 const stateOf = (status: ContainerStatus | undefined): string =>
   status?.state === "RUNNING" ? "running" : status?.state === "CREATED" ? "created" : "exited";
+
+/** Folders that a kernel fills. */
+const NO_FILES = new Set(["dev/", "proc/", "sys/"]);
+
+function entriesIn(files: Folders, folder: string): TarEntry[] {
+  return (files.list(`/${folder}`.replace(/(.)\/$/, "$1")) ?? []).flatMap((one) => {
+    const name = folder + one;
+    if (name.endsWith("/")) return NO_FILES.has(name) ? [] : entriesIn(files, name);
+    const { mode = 0o644, uid = 0, gid = 0 } = files.stat(`/${name}`) ?? {};
+    return [{ kind: "file", name, text: files.read(`/${name}`) ?? "", mode, uid, gid, time: 0 }];
+  });
+}
+
+/** `docker export`: the files of a container, as an archive. */
+export function exported(io: ShellIo, args: readonly string[]): number {
+  const given = options(args, { flags: "", values: "o", long: { output: "o" } });
+  const known = knownNamed(io, given.rest[0] ?? "");
+  if (known === undefined) return 1;
+  const { host } = io.process;
+  const { containers, sandboxes } = shimsOf(host);
+  const sandbox = sandboxes.get(known.sandboxId);
+  const runs = imageNamed(host, known.config?.image ?? "")?.runs;
+  const config = known.config && { ...known.config, ...(runs !== undefined && { runs }) };
+  const files =
+    containers.get(known.id)?.files ?? (sandbox && config && containerFiles(host, sandbox, config));
+  const path = given.value("o");
+  if (path === undefined && io.isTerminal)
+    return io.complain("cowardly refusing to save to a terminal. Use the -o flag or redirect");
+  const archive = writeTar(files === undefined ? [] : entriesIn(files, ""));
+  if (path === undefined) io.out(archive);
+  else io.files.write(resolvePath(io.cwd, path), archive);
+  return 0;
+}
 
 export function port(io: ShellIo, name: string): number {
   const known = knownNamed(io, name);

@@ -21,6 +21,8 @@ const atOnce = (verb: (io: ShellIo, args: readonly string[]) => number): Verb =>
 const VERBS: Readonly<Record<string, Verb>> = {
   build: (io, _, args) => build(io, args),
   run,
+  create: (io, cri, args) => run(io, cri, args, false),
+  export: atOnce(containers.exported),
   exec: containers.exec,
   ps: containers.list,
   logs: containers.logs,
@@ -31,6 +33,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
   rm: containers.remove,
   port: atOnce((io, [name = ""]) => containers.port(io, name)),
   images: atOnce(images.list),
+  tree: atOnce(images.tree),
   tag: atOnce(images.tag),
   save: atOnce(images.save),
   load: atOnce(images.load),

@@ -29,6 +29,8 @@ export interface Known {
   readonly command: string;
   /** Nobody waits for its end, and then it is to go. */
   readonly passing: boolean;
+  /** Of one that was made without being started. */
+  readonly config?: ContainerConfig;
 }
 
 /** The client of the runtime, which begins to run when somebody first asks for it. */
@@ -115,12 +117,13 @@ export function* swept(io: ShellIo, cri: CriClient): Task {
     if (known.passing && (yield* statusOf(cri, known))?.state === "EXITED") yield* removed(io, cri, known);
 }
 
-/** Makes a container and starts it. @returns its record, or why not */
+/** Makes a container, and starts it unless told not to. @returns its record, or why not */
 export function* started(
   cri: CriClient,
   host: Host,
   config: ContainerConfig,
   given: Pick<Known, "ports" | "command" | "passing">,
+  starts = true,
 ): Task<Known | string> {
   const podUid = longHash(`${host.name} ${host.kernel.now} ${config.name}`, 4);
   const dns = { servers: [], searches: [], ndots: 1 };
@@ -138,8 +141,15 @@ export function* started(
   if (!sandbox.ok) return sandbox.error.message;
   const made = yield* cri.call("CreateContainer", { sandboxId: sandbox.value, config });
   if (!made.ok) return made.error.message;
-  const known = { id: made.value, name: config.name, sandboxId: sandbox.value, ...given };
+  const known = {
+    id: made.value,
+    name: config.name,
+    sandboxId: sandbox.value,
+    ...(!starts && { config }),
+    ...given,
+  };
   keepKnown(host, [...knownOn(host), known]);
+  if (!starts) return known;
   const begun = yield* cri.call("StartContainer", { containerId: made.value });
   return begun.ok ? known : begun.error.message;
 }

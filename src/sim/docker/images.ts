@@ -1,4 +1,5 @@
 /** Images of the workstation: listed, named, saved, pulled, and pushed to where clusters pull them from. */
+import { longHash } from "../../shared/hash";
 import { isRecord } from "../../shared/record";
 import { resolvePath } from "../../shared/path";
 import { readTar, writeTar } from "../../shared/tar";
@@ -15,11 +16,15 @@ import type { ShellIo } from "../userland/shell-io";
 import { options } from "../userland/tools/options";
 import { knownOn, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
+import { askLocal, isLocal } from "./local-registry";
 import { printTable } from "./table";
 
 /** What an image is called that was built without a name. */
 export const UNNAMED = "untagged";
-const LOGINS = "/root/.docker/config.json";
+/** Where each of the two keeps its logins. */
+const loginsOf = ({ name, env }: ShellIo): string =>
+  name === "podman" ? `${env.get("XDG_RUNTIME_DIR") ?? "/run"}/containers/auth.json` : DOCKERS_LOGINS;
+const DOCKERS_LOGINS = "/root/.docker/config.json";
 
 /** As docker shows a name: without what goes without saying. */
 export const shortName = (reference: string): string => reference.replace(/^docker\.io\/(?:library\/)?/, "");
@@ -119,6 +124,21 @@ export function list(io: ShellIo, args: readonly string[]): number {
 const sizeText = (bytes: number): string =>
   bytes >= 1e9 ? `${(bytes / 1e9).toPrecision(3)}GB` : `${Number((bytes / 1e6).toPrecision(3))}MB`;
 
+/** `podman image tree`: its layers, the lowest first. */
+export function tree(io: ShellIo, [name = ""]: readonly string[]): number {
+  const image = imageNamed(io.process.host, name);
+  if (image === undefined) return unknown(io, name);
+  io.out(
+    `Image ID: ${shortId(image)}\nTags:     [${image.reference}]\nSize:     ${sizeText(image.size)}\nImage Layers\n`,
+  );
+  for (const [i, layer] of image.layers.entries()) {
+    const top = imagesOn(io.process.host).filter(({ layers }) => layers.at(-1) === layer);
+    const of = top.length === 0 ? "" : ` Top Layer of: [${top.map(({ reference }) => reference).join(" ")}]`;
+    io.out(`${i === image.layers.length - 1 ? "└" : "├"}── ID: ${longHash(layer, 2).slice(0, 12)}${of}\n`);
+  }
+  return 0;
+}
+
 export function tag(io: ShellIo, [name = "", other = ""]: readonly string[]): number {
   const { host } = io.process;
   const image = imageNamed(host, name);
@@ -144,7 +164,9 @@ function* userOf(host: Host, cri: CriClient, image: ImageRecord, running: boolea
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
   const isForced = args.includes("-f") || args.includes("--force");
   let code = 0;
-  for (const name of args.filter((arg) => !arg.startsWith("-"))) {
+  const isAll = args.some((arg) => /^(?:--all|-f?af?)$/.test(arg));
+  const names = isAll ? imagesOn(io.process.host).map(({ reference }) => reference) : args;
+  for (const name of names.filter((arg) => !arg.startsWith("-"))) {
     const image = imageNamed(io.process.host, name);
     if (image === undefined) {
       code = unknown(io, name);
@@ -167,14 +189,21 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
 }
 
 /** @returns the image, or why there is none */
-export function* pulled(cri: CriClient, name: string): Task<ImageRecord | string> {
+export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRecord | string> {
+  if (isLocal(name)) {
+    const found = yield* askLocal(io, name);
+    if (typeof found === "string") return found;
+    if (!isImage(found.manifest)) return "manifest invalid";
+    loadImage(io.process.host, found.manifest);
+    return found.manifest;
+  }
   const image = yield* cri.call("PullImage", { image: name, podUid: "" });
   return image.ok ? image.value : image.error.message.replace(/^.*?: (?=failed to resolve|pull access)/, "");
 }
 
 export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
   const name = args.find((arg) => !arg.startsWith("-")) ?? "";
-  const image = yield* pulled(cri, name);
+  const image = yield* pulled(io, cri, name);
   if (typeof image === "string") {
     io.err(`Error response from daemon: ${image}\n`);
     return 1;
@@ -193,12 +222,10 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   const registry = repository.slice(0, repository.indexOf("/"));
   io.out(`The push refers to repository [${repository}]\n`);
   yield 2 * SECOND;
-  const [, port] = /^(?:localhost|127\.[\d.]+)(?::(\d+))?$/.exec(registry) ?? [];
-  const isOwn = knownOn(host).some(({ ports }) => ports.some((one) => String(one.host) === port));
-  if (port !== undefined && !isOwn) {
-    io.err(
-      `failed to do request: Head "http://${registry}/v2/": dial tcp 127.0.0.1: connect: connection refused\n`,
-    );
+  const isOwn = isLocal(image.reference);
+  const answer = isOwn ? yield* askLocal(io, image.reference, image) : undefined;
+  if (typeof answer === "string") {
+    io.err(`${answer}\n`);
     return 1;
   }
   const isOpen = isOwn || registry === "ttl.sh";
@@ -219,7 +246,7 @@ const loginName = (registry: string): string =>
   registry === "docker.io" ? "https://index.docker.io/v1/" : registry;
 
 const isLoggedIn = (io: ShellIo, registry: string): boolean =>
-  io.files.read(LOGINS)?.includes(`"${loginName(registry)}"`) === true;
+  [loginsOf(io), DOCKERS_LOGINS].some((path) => io.files.read(path)?.includes(`"${loginName(registry)}"`));
 
 export function* login(io: ShellIo, args: readonly string[]): Task<number> {
   const given = options(args, {
@@ -242,10 +269,10 @@ export function* login(io: ShellIo, args: readonly string[]): Task<number> {
     io.err("Error: Non-null Username required\n");
     return 1;
   }
-  const known = [...(io.files.read(LOGINS) ?? "").matchAll(/"([^"\s]+)":\s*\{\s*"auth":\s*"([^"]*)"/g)];
+  const known = [...(io.files.read(loginsOf(io)) ?? "").matchAll(/"([^"\s]+)":\s*\{\s*"auth":\s*"([^"]*)"/g)];
   const auths = Object.fromEntries(known.map(([, one = "", auth = ""]) => [one, { auth }]));
   auths[loginName(registry)] = { auth: credentials(`${user}:${password}`) };
-  io.files.write(LOGINS, JSON.stringify({ auths }, undefined, "\t"));
+  io.files.write(loginsOf(io), JSON.stringify({ auths }, undefined, "\t"));
   io.out("Login Succeeded\n");
   return 0;
 }

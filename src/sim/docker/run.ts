@@ -63,7 +63,8 @@ const NAMES =
     " ",
   );
 
-export function* run(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
+/** @param starts false: `docker create` */
+export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
   const given = options(args, RUN);
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [image = "", ...words] = given.rest;
@@ -86,20 +87,26 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[]): Task
   let record = imageNamed(host, image);
   if (record === undefined) {
     io.err(`Unable to find image '${image.includes(":") ? image : `${image}:latest`}' locally\n`);
-    const found = yield* pulled(cri, image);
+    const found = yield* pulled(io, cri, image);
     if (typeof found === "string") return refuse(found);
     record = found;
   }
   const config = configOf(io, given, name, record.reference, words);
   if (typeof config === "string") return refuse(config);
-  const known = yield* started(cri, host, config, {
-    ports,
-    command: argvOf(config, imageOf({ ...record, image: record.reference })).join(" "),
-    passing: given.has("R") && given.has("d"),
-  });
+  const known = yield* started(
+    cri,
+    host,
+    config,
+    {
+      ports,
+      command: argvOf(config, imageOf({ ...record, image: record.reference })).join(" "),
+      passing: given.has("R") && given.has("d"),
+    },
+    starts,
+  );
   yield* refreshPorts(io, cri);
   if (typeof known === "string") return refuse(known) + 2;
-  if (given.has("d")) {
+  if (given.has("d") || !starts) {
     io.out(`${known.id}\n`);
     return 0;
   }

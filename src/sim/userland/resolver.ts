@@ -49,6 +49,8 @@ export function* resolve(
   limit: Micros = Infinity,
 ): Task<Result<Resolved, NameFailure>> {
   const end = process.now + limit;
+  // Linux takes "anywhere" for the machine itself.
+  if (host === "0.0.0.0") return ok({ name: host, address: "127.0.0.1", addresses: ["127.0.0.1"] });
   if (isAddress(host)) return ok({ name: host, address: host, addresses: [host] });
   const name = host.toLowerCase();
   const listed = inHosts(names.hosts() ?? "", name);

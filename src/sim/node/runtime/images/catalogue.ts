@@ -9,6 +9,8 @@ import { EXAMS } from "./exams";
 import { ELASTICSEARCHES } from "./elasticsearch";
 import type { Entry } from "./entry";
 import { GATEWAYS } from "./gateway/images";
+import { DISTRIBUTIONS } from "./distribution";
+import { HAPROXIES } from "./haproxy";
 import { HELLO } from "./hello";
 import { BOOKS } from "./books";
 import { CLIENTS } from "./clients";
@@ -42,6 +44,8 @@ export const CATALOGUE: readonly Entry[] = [
   ...LANGUAGES,
   ...NGINXES,
   ...APACHES,
+  ...HAPROXIES,
+  ...DISTRIBUTIONS,
   ...REDISES,
   ...DATABASES,
   ...BACKUPS,

@@ -1,4 +1,4 @@
-/** The sample applications of courses for the exams: those of Benjamin Muschko, and of KodeKloud. */
+/** The sample applications of courses for the exams: CKAD-exercises, Benjamin Muschko, KodeKloud. */
 import { readJson } from "../../../../shared/read-json";
 import { isRecord, textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
@@ -126,6 +126,10 @@ function* simulateEvents({ process, files, variables, out }: Call): Task<number>
 }
 
 export const EXAMS: readonly Entry[] = [
+  hello("dgkanatsios/simpleapp", "*", {
+    port: 8080,
+    answer: (_, { context }) => plain(`Hello world from ${context.sandbox.name} and version 2.0\n`),
+  }),
   onNode("nodejs-hello-world", 3000, "Magic happens on port 3000", () => plain("Hello World\n")),
   onNode("web-app", 3000, runningAt(3000), webApp),
   onNode("nodejs-read-config", 8080, runningAt(8080), readConfig),

@@ -85,7 +85,9 @@ export const SYSTEMS: readonly Entry[] = [
     cmd: ["/bin/bash"],
   },
   {
-    names: "centos fedora rockylinux almalinux amazonlinux oraclelinux",
+    names:
+      "centos fedora rockylinux almalinux amazonlinux oraclelinux archlinux opensuse/leap kalilinux/kali-rolling " +
+      "redhat/ubi8 redhat/ubi9 registry.access.redhat.com/ubi8/ubi registry.access.redhat.com/ubi9/ubi",
     tags: "*",
     base: [],
     size: 76 * MIB,

@@ -1,0 +1,64 @@
+/** The image `registry`: keeps the manifests that are pushed to it, and says which it has. */
+import { compareText } from "../../../../shared/compare";
+import type { Task } from "../../../kernel/task";
+import { MS } from "../../../kernel/time";
+import { FileError } from "../../../userland/files";
+import { MIB } from "../image-catalog";
+import type { Answer, Asked } from "../programs/behaviour";
+import type { Call } from "../programs/call";
+import { behave } from "../programs/interpreter";
+import { bodyOf, JSON_TYPE, plain } from "./answers";
+import { alpine, ordinary, type Entry } from "./entry";
+
+/** A file for each image, called `REPOSITORY:TAG`. */
+const FOLDER = "/var/lib/registry/manifests";
+
+const json = (value: object, status = 200): Answer => ({
+  status,
+  headers: JSON_TYPE,
+  body: `${JSON.stringify(value)}\n`,
+});
+
+function answer(asked: Asked, { files }: Call): Answer {
+  const { path, method } = asked;
+  const kept = (files.list(FOLDER) ?? []).map((file) => file.replaceAll("+", "/").split(":"));
+  if (path === "/") return plain("");
+  if (/^\/v2\/?$/.test(path)) return json({});
+  if (path === "/v2/_catalog")
+    return json({ repositories: [...new Set(kept.map(([name = ""]) => name))].sort(compareText) });
+  const [, name, tag] = /^\/v2\/([\w./-]+)\/(?:tags\/list|manifests\/([\w.-]+))$/.exec(path) ?? [];
+  if (name === undefined) return plain("404 page not found\n", 404);
+  const tags = kept.filter(([one]) => one === name).map(([, one]) => one);
+  if (tag === undefined)
+    return tags.length > 0 ? json({ name, tags }) : json({ errors: [{ code: "NAME_UNKNOWN" }] }, 404);
+  const file = `${FOLDER}/${name.replaceAll("/", "+")}:${tag}`;
+  if (method !== "PUT") {
+    const body = files.read(file);
+    return body === undefined ? json({ errors: [{ code: "MANIFEST_UNKNOWN" }] }, 404) : { ...json({}), body };
+  }
+  try {
+    files.write(file, bodyOf(asked));
+    return plain("", 201);
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+    return json({ errors: [{ code: "UNKNOWN", detail: e.message }] }, 500);
+  }
+}
+
+function registry(call: Call): Task<number> {
+  const port = Number(/:(\d+)$/.exec(call.variables.get("REGISTRY_HTTP_ADDR") ?? "")?.[1] ?? 5000);
+  const serving = { ports: [port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  return behave(ordinary({ memoryBytes: 14 * MIB, serving }), call);
+}
+
+export const DISTRIBUTIONS: readonly Entry[] = [
+  {
+    names: "registry",
+    tags: "*",
+    base: [alpine],
+    size: 7 * MIB,
+    tools: "alpine",
+    entrypoint: ["/entrypoint.sh"],
+    programs: { registry, "entrypoint.sh": registry },
+  },
+];
