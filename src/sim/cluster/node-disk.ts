@@ -55,10 +55,11 @@ export function furnishNode(
     disk.provision(`${PKI}/ca.crt`, CLUSTER_CA);
     return { host, variables: {}, has: (name) => !FOR_MASTERS.has(name) && !isElsewhere(host, name) };
   }
-  disk.provision(ADMIN_CONF, kubeconfig());
+  const admin = kubeconfig();
+  for (const path of [ADMIN_CONF, "/root/.kube/config"]) disk.provision(path, admin);
   const write = (path: string, text: string): void => disk.provision(path, text);
   writeMaster(write, host, apiAddress);
   writeEtcdClient(write);
   writeUnread((path, content) => disk.provision(path, content), host);
-  return { host, variables: { KUBECONFIG: ADMIN_CONF }, has: (name) => !isElsewhere(host, name) };
+  return { host, variables: {}, has: (name) => !isElsewhere(host, name) };
 }

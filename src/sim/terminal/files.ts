@@ -35,6 +35,8 @@ export const MACHINE_FILES = [
   "/opt/cni/bin/loopback",
   "/opt/cni/bin/portmap",
   "/var/lib/kubelet/kubeadm-flags.env",
+  "/var/lib/kubelet/pki/kubelet.crt",
+  "/var/lib/kubelet/pki/kubelet.key",
   "/var/log/syslog",
   "/usr/lib/systemd/system/kubelet.service",
   "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",

@@ -53,7 +53,7 @@ export class Health {
     }));
     const synced: Check = { name: "informer-sync", run: () => server.feed.synced.settled };
     this.#checks = new Map([
-      ["livez", [ping, log]],
+      ["livez", [ping, log, ...started]],
       ["healthz", [ping, log, etcd, ...started]],
       ["readyz", [ping, log, etcd, synced, ...started]],
     ]);

@@ -190,9 +190,7 @@ export function* init(io: ShellIo): Task<number> {
     io.out(`${done}\n`);
   }
   const token = (given.value("t") ?? "").replaceAll(/[^\w.]/g, "");
-  const join = yield* io.output(
-    `KUBECONFIG=${ADMIN_CONF} kubeadm token create ${token} --print-join-command`,
-  );
+  const join = yield* io.output(`kubeadm token create ${token} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
   io.out(farewell(join));

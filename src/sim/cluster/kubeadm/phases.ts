@@ -6,7 +6,7 @@ import { MINUTE, SECOND, type Micros } from "../../kernel/time";
 import { CONFIG_FILE } from "../../node/kubelet/configuration";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { CriClient } from "../../node/runtime/cri/client";
-import { machineFile } from "../../terminal/files";
+import { MACHINE_FILES, machineFile } from "../../terminal/files";
 import type { ShellIo } from "../../userland/shell-io";
 import type { HttpRequestSpec } from "../commands";
 import { KUBELET_PAIR, kubeletPair } from "../node-disk";
@@ -80,7 +80,8 @@ export function* preflight(io: ShellIo, { ports, files, folders, ignored }: Want
 /** Gives the kubelet its files, and starts it. `api`: where its API server is. */
 export function startKubelet(io: ShellIo, configuration: string, api: string): void {
   const { host } = io.process;
-  for (const path of [KUBECONFIG, FLAGS_FILE]) io.files.write(path, machineFile.get()(path, host, api));
+  for (const path of [KUBECONFIG, ...MACHINE_FILES.filter((one) => one.startsWith("/var/lib/kubelet/"))])
+    io.files.write(path, machineFile.get()(path, host, api));
   io.files.write(KUBELET_PAIR, kubeletPair(host.name));
   io.files.write(CONFIG_FILE, configuration);
   say(

@@ -10,7 +10,7 @@ import { entrypointOf } from "./container-program";
 import type { ContainerdOptions } from "./containerd";
 import { titleOf } from "./programs/shell/environment";
 import type { ContainerContext } from "./container-context";
-import { logLink, logPath } from "./cri/log-file";
+import { LogFile, logLink, logPath } from "./cri/log-file";
 import type {
   ContainerConfig,
   ContainerResources,
@@ -172,6 +172,8 @@ export class ContainerService {
         message,
         finishedAt: now,
       } as const;
+      // Its log was opened before that.
+      this.#process.host.disk.write(logPath(sandbox.config, config.name, config.attempt), new LogFile());
       this.#store.putContainer({ config, status: { ...status, ...failed } }, "STOPPED");
       return err({ code: "Unknown", message });
     }

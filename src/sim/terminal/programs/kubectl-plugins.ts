@@ -13,11 +13,15 @@ const PREFIX = "kubectl-";
 /** Where programs are looked for. */
 const folders = ({ env }: ShellIo): readonly string[] => (env.get("PATH") ?? "").split(":");
 
+/** A node, or a static pod that is named after one. */
+const NOT_FOUND =
+  /(?:nodes "|pods "(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler)-)([^"]+)" not found/g;
+
 /** Says which machine is meant, where kubectl finds none of a name that courses have. */
 function* withLabHints(io: ShellIo): Task<number> {
   const missed = new Set<string>();
   const err = (text: string): void => {
-    for (const [, name = ""] of text.matchAll(/nodes "([^"]+)" not found/g)) missed.add(name);
+    for (const [, name = ""] of text.matchAll(NOT_FOUND)) missed.add(name);
     io.err(text);
   };
   const code = yield* kubectl({ ...io, err });

@@ -1,7 +1,10 @@
 /** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
 import { longHash } from "../../../shared/hash";
 import { programText } from "../../../shared/program-text";
+import { issue, makeAuthority } from "../../api/pki/authorities";
+import { NO_NAMES } from "../../api/pki/names";
 import type { Host } from "../../kernel/host";
+import { unixTime } from "../../userland/dates";
 import type { MACHINE_FILES } from "../files";
 import { FALCO } from "./falco/files";
 import { lineOf } from "./journalctl";
@@ -70,6 +73,13 @@ const NETWORK = {
   ],
 };
 
+/** What a kubelet serves with it has signed itself, when it first started. */
+const servingPair = (name: string): { certificate: string; key: string } =>
+  issue(makeAuthority(`${name}-ca@${unixTime(0)}`), [["CN", `${name}@${unixTime(0)}`]], ["server auth"], {
+    ...NO_NAMES,
+    dns: [name],
+  });
+
 type Text = (name: string, api: string, host: Host) => string;
 
 const plugin =
@@ -111,6 +121,8 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/var/lib/kubelet/kubeadm-flags.env": () =>
     `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=${RUNTIME}"
 `,
+  "/var/lib/kubelet/pki/kubelet.crt": (name) => servingPair(name).certificate,
+  "/var/lib/kubelet/pki/kubelet.key": (name) => servingPair(name).key,
   "/var/log/syslog": (name, _, { journal }) =>
     journal
       .entries()

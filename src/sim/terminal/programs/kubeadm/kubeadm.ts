@@ -44,12 +44,26 @@ export const kubeadmWith =
   (io) =>
     run(io, { ...COMMANDS, ...more });
 
+/** kubeadm asks the cluster as its administrator, whatever kubectl is set to. */
+function asAdmin(io: ShellIo): ShellIo {
+  const path = "/etc/kubernetes/admin.conf";
+  if (!io.files.isFile(path)) return io;
+  const set = (line: string): string => `export KUBECONFIG=${path}; ${line}`;
+  return {
+    ...io,
+    run: (words, given) => io.run(words, { ...given, env: new Map([["KUBECONFIG", path]]) }),
+    runLine: (line) => io.runLine(set(line)),
+    output: (line) => io.output(set(line)),
+  };
+}
+
 function* run(io: ShellIo, commands: typeof COMMANDS): Task<number> {
   for (const [words, command] of Object.entries(commands)) {
     const { length } = words.split(" ");
     if (io.args.slice(0, length).join(" ") !== words) continue;
     const args = io.args.slice(length);
-    if (!args.some((arg) => arg === "-h" || arg === "--help")) return yield* command({ ...io, args });
+    if (!args.some((arg) => arg === "-h" || arg === "--help"))
+      return yield* command({ ...asAdmin(io), args });
     io.out(`Usage:\n  kubeadm ${words} [flags]\n`);
     return 0;
   }

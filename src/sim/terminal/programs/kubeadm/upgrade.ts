@@ -1,5 +1,5 @@
 /** `kubeadm upgrade`: the static pods of a machine get the images of another version, one after the other. */
-import { versionOf } from "../../../api/version";
+import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
@@ -101,6 +101,10 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
     return io.complain(
       `Specified version to upgrade to ${JSON.stringify(target)} is higher than the kubeadm version ` +
         `${JSON.stringify(own)}. Upgrade kubeadm first using the tool you used to install kubeadm`,
+    );
+  if (minorOf(own) !== minorOf(target))
+    return io.complain(
+      `Kubeadm version ${own} can only be used to upgrade to Kubernetes version ${minorOf(own).replace("v", "")}`,
     );
   const isDry = isDryRun(given);
   if (!isDry && !given.has("y") && !given.has("f")) {

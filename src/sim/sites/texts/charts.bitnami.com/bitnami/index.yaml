@@ -46,6 +46,12 @@ entries:
       appVersion: "1.28.0"
       description: A web server that also passes requests on.
       values: { image: { repository: nginx }, service: { type: LoadBalancer } }
+  node:
+    - name: node
+      version: 19.1.7
+      appVersion: "16.18.0"
+      description: An application on Node.js.
+      values: { image: { repository: bmuschko/nodejs-hello-world, tag: "1.0.0" }, service: { port: 3000 } }
   redis:
     - name: redis
       version: 22.0.7
