@@ -37,6 +37,7 @@ describe("what exercises call now and then", () => {
     expect(other.screen).toContain(`fatal: repository 'https://github.com/somebody/else' not found\n`);
     expect(other).toMatchObject({ code: 128 });
     expect(other.screen).toContain(address);
+    expect(other.screen).toContain("drop the folder\non this page");
   });
 
   it("lsof names who listens on a port", () => {

@@ -3,7 +3,7 @@ import { text } from "../i18n/text";
 import { openSession } from "../store/session";
 import { toast, useUi } from "../store/ui-store";
 import { decode } from "./decode";
-import { bringFiles, isManifest, type TextFile } from "./manifests";
+import { bringFiles, bringFolders, isManifest, type TextFile } from "./manifests";
 
 const LARGEST = 50 * 1024 * 1024;
 /** Whoever reads more text than this does so beside the page. */
@@ -47,6 +47,12 @@ async function open(chosen: readonly GivenFile[]): Promise<void> {
     const { openDump } = await import("../store/dumps");
     if (await openDump(chosen)) return;
     break;
+  }
+  const { isRepository, pack } = await import("./repository");
+  if (isRepository(chosen)) {
+    const packed = await pack(chosen);
+    if (packed.entries.length === 0) throw new Error(text.keep.notText);
+    return bringFolders(packed);
   }
   const texts: TextFile[] = [];
   for (const { file } of chosen) texts.push(await read(file));

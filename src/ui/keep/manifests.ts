@@ -4,9 +4,10 @@ import { text } from "../i18n/text";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";
 import { toast, useUi } from "../store/ui-store";
+import type { Packed } from "./repository";
 
 /** As many characters as a file of the workstation can hold. */
-const LONGEST = 4_000_000;
+export const LONGEST = 4_000_000;
 /** So many lines of each are shown. */
 const SHOWN = 30;
 
@@ -53,4 +54,15 @@ export async function bringFiles(files: readonly TextFile[]): Promise<void> {
     ...(manifests.length === 0 ? [] : [`kubectl apply ${manifests.join(" ")}`]),
   ]);
   if (waits) toast("info", text.keep.waits, text.keep.waitsWhy);
+}
+
+/** Unpacks folders in the workstation's home folder, as `git clone` would leave them. Nothing is applied. */
+export async function bringFolders({ archive, tops, leftOut }: Packed): Promise<void> {
+  const path = "/tmp/dropped.tar";
+  await run({ type: "write-file", path, text: archive });
+  useUi.setState({ dock: "kubectl" });
+  const shown = tops.map((top) => `~/${top}`).join(" ");
+  const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${shown}`]);
+  if (waits) toast("info", text.keep.waits, text.keep.folderWaits);
+  if (leftOut > 0) toast("info", text.keep.leftOut(leftOut), text.keep.leftOutWhy(LONGEST / 1e6));
 }

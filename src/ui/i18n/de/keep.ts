@@ -28,7 +28,7 @@ export const keep: typeof english = {
   delete: "Löschen",
   deleteOf: (name) => `Sitzung ${name} löschen`,
   openFile: "Dateien öffnen…",
-  drop: "Oder ziehe Dateien auf die Seite: gespeicherte Sitzungen, Manifeste oder andere Texte für die Workstation.",
+  drop: "Oder ziehe Dateien auf die Seite: gespeicherte Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
   line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
   last: (deed) => `zuletzt: ${deed}`,
   offer: "Dort weitermachen, wo du warst?",
@@ -47,6 +47,10 @@ export const keep: typeof english = {
   waitsWhy:
     "Die Dateien liegen auf der Workstation. Sie werden angewandt, sobald der laufende Befehl endet " +
     "(Strg+C beendet ihn).",
+  folderWaits: "Der Ordner wird entpackt, sobald der laufende Befehl endet (Strg+C beendet ihn).",
+  leftOut: (count) => `${count} ${count === 1 ? "Datei" : "Dateien"} ausgelassen`,
+  leftOutWhy: (millions) =>
+    `Die Workstation nimmt Texte, die kleinsten zuerst, bis zu ${millions} Millionen Zeichen auf einmal.`,
   notOpened: (name) => `${name} wurde nicht geöffnet`,
   badLink: "Der Link wurde nicht geöffnet",
   noPicture: "Der Browser konnte kein Bild zeichnen.",

@@ -27,7 +27,7 @@ export const keep = {
   delete: "Delete",
   deleteOf: (name: string) => `Delete the session ${name}`,
   openFile: "Open files…",
-  drop: "Or drop files on the page: saved sessions, manifests, or any text for the workstation.",
+  drop: "Or drop files on the page: saved sessions, manifests, the folder of a course, or any text.",
   line: (actions: number, span: string) => `${plural(actions, "thing")} done · ${span}`,
   last: (deed: string) => `last: ${deed}`,
   offer: "Go on where you were?",
@@ -45,6 +45,10 @@ export const keep = {
   waits: "The terminal is busy",
   waitsWhy:
     "The files are on the workstation. They are applied when the running command ends (Ctrl+C ends it).",
+  folderWaits: "The folder is unpacked when the running command ends (Ctrl+C ends it).",
+  leftOut: (count: number) => `${plural(count, "file")} left out`,
+  leftOutWhy: (millions: number) =>
+    `The workstation takes texts, the smallest first, up to ${millions} million characters at a time.`,
   notOpened: (name: string) => `${name} was not opened`,
   badLink: "The link was not opened",
   noPicture: "The browser could not draw a picture.",

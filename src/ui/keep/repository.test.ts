@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { readTar } from "../../shared/tar";
+import type { GivenFile } from "./files";
+import { LONGEST } from "./manifests";
+import { isRepository, pack } from "./repository";
+
+const given = (path: string, content: BlobPart = ""): GivenFile => ({ path, file: new File([content], "f") });
+
+it.each([
+  [["course/ch02/pod.yaml"], true],
+  [["course/pod.yaml", "course/README.md"], true],
+  [["k8s/pod.yaml", "k8s/service.yaml"], false],
+  [["README.md", "pod.yaml"], false],
+])("tells a folder to work in from manifests to apply: %j", (paths, expected) => {
+  expect(isRepository(paths.map((path) => given(path)))).toBe(expected);
+});
+
+it("keeps each text at its place, lets scripts run, and counts what is no text", async () => {
+  const { archive, tops, leftOut } = await pack([
+    given("my course/ch01/pod.yaml", "a: 1\r\n"),
+    given("my course/ch02/pod.yaml", "b: 22\r\n"),
+    given("my course/set up.sh", "#!/bin/sh\n"),
+    given("my course/.git/config", "[core]\n"),
+    given("my course/logo.png", new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13])),
+  ]);
+  expect(readTar(archive)?.map(({ name, mode, text }) => [name, mode, text])).toEqual([
+    ["my-course/ch01/pod.yaml", 0o644, "a: 1\n"],
+    ["my-course/ch02/pod.yaml", 0o644, "b: 22\n"],
+    ["my-course/set up.sh", 0o755, "#!/bin/sh\n"],
+  ]);
+  expect({ tops, leftOut }).toEqual({ tops: ["my-course"], leftOut: 1 });
+});
+
+it("leaves out the largest files where the workstation has no room for all", async () => {
+  const large = [1, 2, 3].map((n) => given(`c/lib/${n}.js`, "x".repeat(LONGEST / 3 + n)));
+  const { archive, entries, leftOut } = await pack([...large, given("c/k8s/pod.yaml", "kind: Pod\n")]);
+  expect(entries.map(({ name }) => name)).toEqual(["c/k8s/pod.yaml", "c/lib/1.js", "c/lib/2.js"]);
+  expect(leftOut).toBe(1);
+  expect(archive.length).toBeLessThanOrEqual(LONGEST);
+});
