@@ -91,7 +91,7 @@ export function* fileInfos(
         ? each
         : yield* attempted(
             options.local === true
-              ? localInfo(each.object, each.source)
+              ? localInfo(each.object, each.source, options.requireNamespace ? namespace : "")
               : infoOfFile(context, each.object, each.source, namespace, options.requireNamespace),
           );
     if (info instanceof Failure) failures.push({ at: infos.length, failure: info });
@@ -121,11 +121,21 @@ function selectorOf(text: string): Selector {
   }
 }
 
-/** Of an object that no server is asked about. */
-function* localInfo(object: Record<string, unknown>, source: string): Task<Info> {
+/** @throws Failure when an object names another namespace than the one that was asked for */
+function checkNamespace(own: string, asked: string): void {
+  if (own === "" || asked === "" || own === asked) return;
+  throw fail(
+    `the namespace from the provided object ${goQuote(own)} does not match the namespace ${goQuote(asked)}. ` +
+      `You must pass '--namespace=${own}' to perform this operation.`,
+  );
+}
+
+/** Of an object that no server is asked about: nobody knows whether it needs a namespace, so it is given none. */
+function* localInfo(object: Record<string, unknown>, source: string, asked: string): Task<Info> {
   yield* [];
   const typed = object as AnyObject;
   const { kind = "", apiVersion = "", metadata = {} } = typed;
+  checkNamespace(metadata.namespace ?? "", asked);
   const at = apiVersion.lastIndexOf("/");
   const mapping: ResourceInfo = {
     group: at < 0 ? "" : apiVersion.slice(0, at),
@@ -154,12 +164,7 @@ function* infoOfFile(
   const mapping = yield* mappingOf(context, apiVersion, kind, typed, source);
   const { name = "", namespace: own = "" } = typed.metadata ?? {};
   if (!mapping.namespaced) return { mapping, namespace: "", name, object: typed, source };
-  if (requireNamespace && own !== "" && own !== namespace) {
-    throw fail(
-      `the namespace from the provided object ${goQuote(own)} does not match the namespace ${goQuote(namespace)}. ` +
-        `You must pass '--namespace=${own}' to perform this operation.`,
-    );
-  }
+  if (requireNamespace) checkNamespace(own, namespace);
   const chosen = own === "" ? namespace : own;
   const placed: AnyObject =
     own === "" ? { ...typed, metadata: { ...typed.metadata, namespace: chosen } } : typed;

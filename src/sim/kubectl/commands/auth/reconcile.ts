@@ -5,13 +5,21 @@ import type { PolicyRule } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";
 import { DRY_RUN_FLAG, dryRunOf, operation, writeQuery } from "../../cli/dry-run";
-import { bare, Failure } from "../../cli/failure";
+import { bare, fail, Failure } from "../../cli/failure";
 import type { Context } from "../../context";
 import { sameJson } from "../../patch/differences";
 import { objectPrinter, PRINT_FLAGS, printRequest } from "../../print/printers";
 import { visitObjects } from "../../resource/builder";
-import { fileFlags, fileOptions, hasFiles } from "../../resource/files";
-import { createObject, getObject, pathOf, refOf, type AnyObject, type Info } from "../../resource/info";
+import { fileFlags, fileOptions, hasFiles, mappingOf } from "../../resource/files";
+import {
+  createObject,
+  getObject,
+  NAMELESS,
+  pathOf,
+  refOf,
+  type AnyObject,
+  type Info,
+} from "../../resource/info";
 
 const GROUP = "rbac.authorization.k8s.io";
 
@@ -39,13 +47,22 @@ interface Outcome {
 
 function* run(context: Context): Task<number> {
   const dryRun = dryRunOf(context);
-  const files = fileOptions(context.flags, context.config.namespaceGiven);
+  if (dryRun === "server") throw fail("--dry-run=server for command reconcile is not supported yet");
+  const files = { ...fileOptions(context.flags, context.config.namespaceGiven), local: true };
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   const selection = { files, namespace: context.namespace, continueOnError: true };
-  const { failure } = yield* visitObjects(context, selection, function* (info) {
-    if (info.mapping.group !== GROUP) return;
-    const wanted = info.object ?? {};
-    const there = yield* known(context, info);
+  const { failure } = yield* visitObjects(context, selection, function* (read) {
+    if (read.mapping.group !== GROUP) return;
+    const wanted = read.object ?? {};
+    const mapping = yield* mappingOf(
+      context,
+      wanted.apiVersion ?? "",
+      read.mapping.kind,
+      wanted,
+      read.source,
+    );
+    const info = { ...read, mapping };
+    const there = mapping.namespaced && info.namespace === "" ? undefined : yield* known(context, info);
     const outcome = there === undefined ? created(wanted) : merged(context, wanted, there);
     const object = dryRun === "client" ? outcome.object : yield* written(context, info, outcome);
     const request = printRequest(context, operation("reconciled", dryRun));
@@ -71,9 +88,20 @@ function* written(context: Context, info: Info, { object, what }: Outcome): Task
   const path = pathOf(info.mapping, info.namespace, info.name);
   if (what === undefined) return object;
   if (what === "update") return yield* context.rest.call<AnyObject>("PUT", path, { query, body: object });
+  if (info.mapping.namespaced) yield* ensureNamespace(context, info.namespace);
   // What a binding binds to cannot be changed.
   if (what === "recreate") yield* context.rest.call("DELETE", path, { query });
   return yield* createObject(context.rest, info, object, query);
+}
+
+/** Also the one without a name, which a file means that names none: neither `-n` nor the context fills it in. */
+function* ensureNamespace({ rest }: Context, name: string): Task {
+  if (name === "") throw fail(NAMELESS);
+  const found = yield* rest.attempt("GET", `/api/v1/namespaces/${name}`);
+  if (!(found instanceof Failure) || found.status?.code !== 404) return;
+  yield* rest.call("POST", "/api/v1/namespaces", {
+    body: { apiVersion: "v1", kind: "Namespace", metadata: { name } },
+  });
 }
 
 const created = (object: AnyObject): Outcome => ({
