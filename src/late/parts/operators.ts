@@ -8,15 +8,17 @@ import { rollOut } from "../../sim/node/runtime/images/operators/canary";
 import { operators, sidecars } from "../../sim/node/runtime/images/operators/images";
 import { reviewed } from "../../sim/node/runtime/images/operators/sidecars";
 import { reload } from "../../sim/node/runtime/images/operators/reloader";
-import { SCALING_OPERATORS } from "../../sim/node/runtime/images/operators/rollouts";
+import { scalers } from "../../sim/node/runtime/images/keda/images";
+import { Keda } from "../../sim/node/runtime/images/keda/keda";
 import { Operator } from "../../sim/node/runtime/images/operators/operate";
 import { OTHER_OPERATORS } from "../../sim/node/runtime/images/operators/others";
 import { flow, WORKFLOWS } from "../../sim/node/runtime/images/operators/workflows";
 import { Runs, TEKTON } from "../../sim/node/runtime/images/operators/runs";
 import { PROPORTIONAL, proportional } from "../../sim/node/runtime/images/operators/proportional";
 
-const ALL = [...SCALING_OPERATORS, ...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...OTHER_OPERATORS];
+const ALL = [...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...OTHER_OPERATORS];
 
+scalers.provide((client, call) => new Keda(client, call));
 sidecars.provide(reviewed);
 operators.provide((client, call) => {
   const { container, sandbox } = call.context;

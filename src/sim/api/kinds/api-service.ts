@@ -37,8 +37,8 @@ export const apiServices = defineResource<ApiService>({
   defaults: (service) => lateRules.get().apiService.defaults?.(service) ?? service,
   validate: (service) => lateRules.get().apiService.validate(service),
   warnings: (service, prev) => {
-    // That of metrics-server is asked, whoever registers it.
-    const isAsked = service.spec.service === undefined || service.spec.group === "metrics.k8s.io";
+    const { group = "" } = service.spec;
+    const isAsked = service.spec.service === undefined || /^(?:external\.)?metrics\.k8s\.io$/.test(group);
     return isAsked ? [] : NOT_ASKED(service, prev);
   },
 });

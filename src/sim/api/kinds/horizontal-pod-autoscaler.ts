@@ -29,9 +29,10 @@ function targetText(metric: HpaMetric, status: HpaMetricStatus | undefined): str
   }
   const other = metric.pods ?? metric.object ?? metric.external;
   const { averageValue, value } = other?.target ?? {};
+  const now = (status?.pods ?? status?.object ?? status?.external)?.current;
   return averageValue === undefined
-    ? `${UNKNOWN}/${value ?? ""}`
-    : `${UNKNOWN}/${averageValue}${metric.pods ? "" : " (avg)"}`;
+    ? `${now?.value ?? UNKNOWN}/${value ?? ""}`
+    : `${now?.averageValue ?? UNKNOWN}/${averageValue}${metric.pods ? "" : " (avg)"}`;
 }
 
 export const horizontalPodAutoscalers = defineResource<HorizontalPodAutoscaler>({

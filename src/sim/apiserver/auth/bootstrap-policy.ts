@@ -175,6 +175,8 @@ const CONTROLLERS: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule(["get", "update"], "*", "*/scale"),
     rule(["list"], "", "pods"),
     rule(["list"], "metrics.k8s.io", "pods"),
+    rule(["get", "list"], "custom.metrics.k8s.io", "*"),
+    rule(["get", "list"], "external.metrics.k8s.io", "*"),
     EVENTS,
   ],
   "daemon-set-controller": [

@@ -3,6 +3,7 @@
  * Nothing in a cluster needs them, so they are made and looked after when people ask for them, and are as old as what
  * they stand for.
  */
+import { assertDefined } from "../../../shared/assert";
 import { ok } from "../../../shared/result";
 import { apiServices } from "../../api/kinds/api-service";
 import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
@@ -11,7 +12,7 @@ import { formatTime } from "../../api/notation/time";
 import type { ApiObject, ApiService } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { groupsOf } from "../discovery/groups";
-import { GROUPS, isAvailable, serviceOf } from "../http/aggregator";
+import { doorOf, GROUPS, isAvailable, serviceOf } from "../http/aggregator";
 import { deleteObject } from "../registry/delete";
 import { guaranteedUpdate, KEEP } from "../registry/guaranteed-update";
 import { trackAs } from "../registry/manage";
@@ -79,7 +80,8 @@ function localOnes(server: Server): Wanted[] {
 
 function aggregatedOnes(server: Server): Wanted[] {
   return GROUPS.filter((one) => serviceOf(server, one) !== undefined).map((one) => {
-    const { group, version, service } = one;
+    const { group, version } = one;
+    const service = assertDefined(doorOf(server, one));
     const priority = { groupPriorityMinimum: 100, versionPriority: 100 };
     const at = `service/${service.name} in ${JSON.stringify(service.namespace)}`;
     const missing = `endpoints for ${at} have no addresses with port name "https"`;

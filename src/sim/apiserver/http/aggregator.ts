@@ -1,8 +1,10 @@
 /**
  * API groups that somebody else serves (kube-aggregator `pkg/apiserver/handler_proxy.go`): requests for them go on to a
- * Service. Which they are is fixed here, where upstream has APIService objects.
+ * Service. Which they can be is fixed here: those for which the simulation has a server.
  */
 import { assertDefined } from "../../../shared/assert";
+import { isRecord } from "../../../shared/record";
+import { apiServices } from "../../api/kinds/api-service";
 import type { ApiRequest, ApiResponse, ClientCertificate } from "../../api/requests/http";
 import { endpoints } from "../../api/kinds/endpoints";
 import { services } from "../../api/kinds/service";
@@ -13,12 +15,19 @@ import { SECOND, type Micros } from "../../kernel/time";
 import type { Server } from "../server";
 import { reply, TEXT_HEADERS } from "./reply";
 
+interface Door {
+  readonly namespace: string;
+  readonly name: string;
+  readonly port: number;
+}
+
 export interface AggregatedGroup {
   /** Its paths begin with it. */
   readonly root: string;
   readonly group: string;
   readonly version: string;
-  readonly service: { readonly namespace: string; readonly name: string; readonly port: number };
+  /** undefined: the one that its APIService names. */
+  readonly service?: Door;
   /** What it serves. */
   readonly resources: readonly ResourceDefinition[];
 }
@@ -39,7 +48,21 @@ export const GROUPS: readonly AggregatedGroup[] = [
     service: { namespace: "kube-system", name: "metrics-server", port: 443 },
     resources: [readOnly("nodes", "NodeMetrics", false), readOnly("pods", "PodMetrics", true)],
   },
+  // Its resources are the names of metrics, and come and go.
+  {
+    root: "/apis/external.metrics.k8s.io",
+    group: "external.metrics.k8s.io",
+    version: "v1beta1",
+    resources: [],
+  },
 ];
+
+/** Where requests for a group go, if anybody has said so. */
+export function doorOf(server: Server, { service, group, version }: AggregatedGroup): Door | undefined {
+  if (service !== undefined) return service;
+  const named = server.caches.find(apiServices, "", `${version}.${group}`)?.spec.service;
+  return named && { namespace: named.namespace ?? "", name: named.name ?? "", port: named.port ?? 443 };
+}
 
 /** Is a path of an aggregated group whose Service exists? */
 export function isAggregated(server: Server, path: string): boolean {
@@ -52,12 +75,16 @@ function groupOf(path: string): AggregatedGroup | undefined {
   return GROUPS.find(({ root }) => path.startsWith(root) && (path[root.length] ?? "/") === "/");
 }
 
-export function serviceOf(server: Server, { service }: AggregatedGroup): Service | undefined {
+export function serviceOf(server: Server, group: AggregatedGroup): Service | undefined {
+  const service = doorOf(server, group);
+  if (service === undefined) return undefined;
   return server.caches.find(services, service.namespace, service.name) as Service | undefined;
 }
 
 /** Is there somebody ready to serve it? */
-export function isAvailable(server: Server, { service }: AggregatedGroup): boolean {
+export function isAvailable(server: Server, group: AggregatedGroup): boolean {
+  const service = doorOf(server, group);
+  if (service === undefined) return false;
   const found = server.caches.find(endpoints, service.namespace, service.name) as Endpoints | undefined;
   return (found?.subsets ?? []).some((subset) => (subset.addresses ?? []).length > 0);
 }
@@ -73,11 +100,17 @@ export function* answerAggregated(server: Server, request: ApiRequest): Task<Api
   if (clusterIp === "" || !isAvailable(server, group))
     return reply(503, "service unavailable\n", TEXT_HEADERS);
   const options = { identity: FRONT_PROXY, dialTimeout: DIAL_TIMEOUT };
-  const connection = server.process.connect(clusterIp, group.service.port, options);
+  const { port } = assertDefined(doorOf(server, group));
+  const connection = server.process.connect(clusterIp, port, options);
   const answer = yield* connection.call(request);
   connection.close();
-  if (answer.ok) return answer.value as ApiResponse;
-  const address = `${clusterIp}:${group.service.port}`;
+  if (answer.ok) {
+    const response = answer.value as ApiResponse;
+    // Whoever answers with a page serves no API, and would fail upstream's check of availability.
+    const isPage = response.status < 300 && !isRecord(response.body);
+    return isPage ? reply(503, "service unavailable\n", TEXT_HEADERS) : response;
+  }
+  const address = `${clusterIp}:${port}`;
   const why = answer.error === "refused" ? "connect: connection refused" : "i/o timeout";
   return reply(503, `error trying to reach service: dial tcp ${address}: ${why}\n`, TEXT_HEADERS);
 }

@@ -105,7 +105,7 @@ const described = new WeakMap<readonly ResourceDefinition[], readonly ResourceDe
 /** What OpenAPI documents are about: what is served here, and what somebody else serves who can be asked. */
 function describedResources(server: Server): readonly ResourceDefinition[] {
   const own = server.served.all();
-  if (!GROUPS.every((group) => isAvailable(server, group))) return own;
+  if (!GROUPS.every((group) => group.resources.length === 0 || isAvailable(server, group))) return own;
   const known = described.get(own) ?? [...own, ...GROUPS.flatMap((group) => group.resources)];
   described.set(own, known);
   return known;

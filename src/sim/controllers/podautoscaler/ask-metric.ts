@@ -1,11 +1,13 @@
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue } from "../../api/notation/quantity";
+import { isPodReady } from "../../api/objects/meta";
 import { parseLabelSelector } from "../../api/requests/selector";
 import type { HorizontalPodAutoscaler, HpaMetric, HpaMetricStatus, Pod } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
-import { calculate, type Goal, type Proposal } from "./replica-calculator";
+import { askExternal, customProblem, type MetricAnswer } from "./outside-metrics";
+import { calculate, type Goal } from "./replica-calculator";
 import { podUses } from "./resource-metrics";
 
 /** `--horizontal-pod-autoscaler-tolerance`. */
@@ -23,11 +25,11 @@ interface Asking {
   readonly now: Micros;
 }
 
-/** What a metric asks for, and what the status says of it. */
-export interface MetricAnswer {
-  readonly proposal: Proposal;
-  readonly name: string;
-  readonly status: HpaMetricStatus;
+/** What it is called where its value is missed. */
+export function metricWords({ type, resource, containerResource, external }: HpaMetric): string {
+  if (resource !== undefined) return `${resource.name} resource`;
+  if (containerResource !== undefined) return `${containerResource.container} container`;
+  return external === undefined ? type.toLowerCase() : `${external.metric.name} external`;
 }
 
 /** What a metric asks for, or why that cannot be said. */
@@ -36,25 +38,26 @@ export function* askMetric(
   metric: HpaMetric,
 ): Task<Result<MetricAnswer, string>> {
   const source = metric.type === "ContainerResource" ? metric.containerResource : metric.resource;
-  if (source === undefined || (metric.type !== "Resource" && metric.type !== "ContainerResource")) {
-    const group = metric.type === "External" ? "external.metrics.k8s.io" : "custom.metrics.k8s.io";
-    return err(`unable to get metric: no known available metric versions found for ${group}`);
+  const { namespace } = hpa.metadata;
+  const matching = parseLabelSelector(selector);
+  const mine = pods.filter((pod) => matching.matches(pod.metadata.labels));
+  const { scaleUp, scaleDown } = hpa.spec.behavior ?? {};
+  const tolerance = { up: toleranceOf(scaleUp), down: toleranceOf(scaleDown) };
+  if (metric.external !== undefined) {
+    const ready = mine.filter(isPodReady).length;
+    return yield* askExternal(client, metric.external, { namespace, replicas, ready, tolerance });
   }
+  if (source === undefined) return err(customProblem(metric, namespace));
   const { name: resource, target } = source;
   const container = metric.containerResource?.container ?? "";
-  const { namespace } = hpa.metadata;
   const byShare = target.averageUtilization !== undefined;
-  const what = byShare ? `${resource} utilization` : `${resource} resource metric value`;
+  const what = byShare ? `${resource} utilization` : `${resource} usage`;
   const failed = (why: string): Result<MetricAnswer, string> => err(`failed to get ${what}: ${why}`);
   const uses = yield* podUses(client, namespace, selector, resource, container);
   if (!uses.ok) return failed(`unable to get metrics for resource ${resource}: ${uses.error}`);
-  const matching = parseLabelSelector(selector);
-  const mine = pods.filter((pod) => matching.matches(pod.metadata.labels));
   const goal: Goal = byShare
     ? { utilization: target.averageUtilization as number }
     : { averageMilli: milliValue(target.averageValue ?? "0") };
-  const { scaleUp, scaleDown } = hpa.spec.behavior ?? {};
-  const tolerance = { up: toleranceOf(scaleUp), down: toleranceOf(scaleDown) };
   const asked = {
     replicas,
     resource,
@@ -78,7 +81,7 @@ export function* askMetric(
     metric.type === "Resource"
       ? { type: "Resource", resource: { name: resource, current } }
       : { type: "ContainerResource", containerResource: { name: resource, container, current } };
-  return ok({ proposal: proposal.value, name, status });
+  return ok({ replicas: proposal.value.replicas, name, status });
 }
 
 /** Newer than the types' package: a tolerance of the rules' own, as a quantity. */

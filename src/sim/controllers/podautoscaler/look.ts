@@ -15,8 +15,9 @@ import type { RestClient } from "../../client/rest-client";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
-import { askMetric, type MetricAnswer } from "./ask-metric";
+import { askMetric, metricWords } from "./ask-metric";
 import { limit, remember, type Memory } from "./limits";
+import type { MetricAnswer } from "./outside-metrics";
 import { readScale, writeScale, type Target } from "./target";
 
 type Hpa = HorizontalPodAutoscaler;
@@ -157,20 +158,28 @@ export class AutoscalerLook {
     const mine = this.#tools.pods.byIndex(BY_NAMESPACE, hpa.metadata.namespace);
     const asking = { client, hpa, pods: mine, selector, replicas: current, now };
     const answers: MetricAnswer[] = [];
-    let failure: { reason: string; message: string } | undefined;
+    // Each stands at the place of its metric.
+    const statuses: HpaMetricStatus[] = [];
+    let failure: { reason: string; message: string; of: string } | undefined;
     for (const metric of metrics) {
       const answer = yield* askMetric(asking, metric);
+      statuses.push(answer.ok ? answer.value.status : { type: "" });
       if (answer.ok) answers.push(answer.value);
-      else failure ??= { reason: `FailedGet${metric.type}Metric`, message: answer.error };
+      else {
+        const reason = `FailedGet${metric.type}Metric`;
+        this.#warn(hpa, reason, answer.error);
+        failure ??= { reason, message: answer.error, of: metricWords(metric) };
+      }
     }
     const best = answers.reduce<MetricAnswer | undefined>(
-      (a, b) => (a !== undefined && a.proposal.replicas >= b.proposal.replicas ? a : b),
+      (a, b) => (a !== undefined && a.replicas >= b.replicas ? a : b),
       undefined,
     );
     const invalid = metrics.length - answers.length;
-    if (failure !== undefined && (best === undefined || best.proposal.replicas < current)) {
-      this.#warn(hpa, failure.reason, failure.message);
-      const text = `invalid metrics (${invalid} invalid out of ${metrics.length}), first error is: ${failure.message}`;
+    if (failure !== undefined && (best === undefined || best.replicas < current)) {
+      if (best !== undefined) draft.status = { ...draft.status, currentMetrics: statuses };
+      const first = `failed to get ${failure.of} metric value: ${failure.message}`;
+      const text = `invalid metrics (${invalid} invalid out of ${metrics.length}), first error is: ${first}`;
       this.#warn(hpa, "FailedComputeMetricsReplicas", text);
       const unable = `the HPA was unable to compute the replica count: ${failure.message}`;
       this.#set(draft, "ScalingActive", "False", failure.reason, unable);
@@ -179,7 +188,7 @@ export class AutoscalerLook {
     if (best === undefined) return undefined;
     const text = `the HPA was able to successfully calculate a replica count from ${best.name}`;
     this.#set(draft, "ScalingActive", "True", "ValidMetricFound", text);
-    return { replicas: best.proposal.replicas, name: best.name, statuses: answers.map((a) => a.status) };
+    return { replicas: best.replicas, name: best.name, statuses };
   }
 
   *#rescale(draft: Draft, memory: Memory, target: Target, replicas: number, reason: string): Task {

@@ -85,7 +85,7 @@ export function calculate(question: Question): Result<Proposal, string> {
   return answer((then < 1 && wanted > replicas) || (then > 1 && wanted < replicas) ? replicas : wanted);
 }
 
-function isWithin({ up, down }: Tolerance, r: number): boolean {
+export function isWithin({ up, down }: Tolerance, r: number): boolean {
   return r >= 1 - down && r <= 1 + up;
 }
 

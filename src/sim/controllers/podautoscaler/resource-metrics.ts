@@ -1,3 +1,4 @@
+import { textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { milliValue } from "../../api/notation/quantity";
 import { parseTime } from "../../api/notation/time";
@@ -26,16 +27,10 @@ export function* podUses(
   resource: string,
   container: string,
 ): Task<Result<Map<string, PodUse>, string>> {
-  const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`;
-  const headers = { accept: "application/json", "user-agent": client.userAgent };
-  const request = { method: "GET", path, query: { labelSelector }, headers, body: undefined } as const;
-  const answer = yield* client.raw(request, { quiet: true });
-  const failed = "unable to fetch metrics from resource metrics API: ";
-  if (!answer.ok) return err(failed + (answer.error.message ?? ""));
-  const { status, body } = answer.value;
-  if (status !== 200) return err(failed + why(status));
+  const found = yield* fetchMetrics(client, "metrics.k8s.io", namespace, "pods", labelSelector);
+  if (!found.ok) return err(`unable to fetch metrics from resource metrics API: ${found.error}`);
   const uses = new Map<string, PodUse>();
-  for (const { metadata, timestamp, window, containers } of (body as PodMetricsList).items) {
+  for (const { metadata, timestamp, window, containers } of (found.value as PodMetricsList).items) {
     let milli = 0;
     for (const { name, usage } of containers) {
       if (container === "" || name === container) milli += milliValue(usage[resource] ?? "0");
@@ -46,9 +41,26 @@ export function* podUses(
   return ok(uses);
 }
 
+/** A list from one of the APIs of metrics. */
+export function* fetchMetrics(
+  client: RestClient,
+  group: string,
+  namespace: string,
+  resource: string,
+  labelSelector: string,
+): Task<Result<unknown, string>> {
+  const path = `/apis/${group}/v1beta1/namespaces/${namespace}/${resource.toLowerCase()}`;
+  const headers = { accept: "application/json", "user-agent": client.userAgent };
+  const request = { method: "GET", path, query: { labelSelector }, headers, body: undefined } as const;
+  const answer = yield* client.raw(request, { quiet: true });
+  if (!answer.ok) return err(answer.error.message ?? "");
+  const { status, body } = answer.value;
+  if (status === 200) return ok(body);
+  return err((status === 500 && textIn(body, "message")) || why(status, `(get ${resource}.${group})`));
+}
+
 /** As client-go words an answer that is no Status. */
-function why(status: number): string {
-  const what = "(get pods.metrics.k8s.io)";
+function why(status: number, what: string): string {
   if (status === 503) return `the server is currently unable to handle the request ${what}`;
   if (status === 404) return `the server could not find the requested resource ${what}`;
   return `an error on the server has prevented the request from succeeding ${what}`;

@@ -45,7 +45,7 @@ export const simulated: Words["simulated"] = {
     items: [
       "Der cloud-controller-manager läuft als statischer Pod; Clouds installieren ihn als DaemonSet.",
       "kube-proxy schreibt in jedem seiner Modi die Regeln von iptables.",
-      "metrics-server ist von Anfang an da. Von den APIServices reicht nur seiner Anfragen weiter. " +
+      "metrics-server ist von Anfang an da. Von den APIServices reichen nur seiner und der von KEDA Anfragen weiter. " +
         "Was die Control Plane selbst an CPU und Speicher braucht, ist eine feste Zahl.",
       "Auf eigenen Servern sagt jeder Node den Routern des Netzwerks, wo seine Pods sind, wie es BGP-Plugins " +
         "tun; dafür läuft kein Pod.",
@@ -96,7 +96,8 @@ export const simulated: Words["simulated"] = {
         "Claims ihrer Cluster und erhalten deren Zahl. Sie sichern nichts und wechseln keine Primärinstanz. " +
         "Der von Calico macht dessen Pods; das Netz bleibt, wie es war. Vault behält Geheimnisse, und " +
         "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter. " +
-        "Argo Rollouts macht keine Analysen. KEDA beachtet nur die Auslöser cpu und memory.",
+        "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
+        "kubernetes-workload und startet keine ScaledJobs.",
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel fügen dem nichts hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
@@ -132,10 +133,10 @@ export const simulated: Words["simulated"] = {
       "Policies, die Objekte ändern, API-Dienste anderer, Claims für Geräte und weitere Bereiche für " +
         "Services werden gespeichert, und eine Warnung sagt, dass nichts danach handelt.",
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
-      "Metriken von Pods, Objekten und der Außenwelt für Autoscaler.",
+      "Metriken von Pods und Objekten für Autoscaler: Nichts bedient custom.metrics.k8s.io.",
       "Snapshots und Kopien von Volumes; Volumes, die geleert werden sollen (Recycle), scheitern.",
       "Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt, Webhooks konvertieren nicht.",
-      "Von kubectl: auth reconcile und create --edit; beide sagen es. Die Hilfe ist in eigenen Worten.",
+      "Von kubectl: create --edit; es sagt das. Die Hilfe ist in eigenen Worten.",
       "Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups " +
         "nehmen jede Menge, wie sie ist.",
       "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: " +

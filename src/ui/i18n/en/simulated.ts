@@ -43,7 +43,7 @@ export const simulated = {
     items: [
       "The cloud-controller-manager runs as a static pod; clouds install it as a DaemonSet.",
       "kube-proxy makes the rules of iptables in each of its modes.",
-      "metrics-server is installed from the start. Of APIServices, only its own passes requests on. The control " +
+      "metrics-server is installed from the start. Of APIServices, only its own and KEDA’s pass requests on. The control " +
         "plane’s own use of CPU and memory is a fixed figure.",
       "On-premises, each node tells the routers where its pods are, as BGP plugins do. No pod does that.",
       "On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. " +
@@ -89,7 +89,7 @@ export const simulated = {
         "clusters and keep their number. They make no backups, and move no primary. That of " +
         "Calico makes its pods; the network stays as it was. Vault keeps secrets, and no token of it expires. " +
         "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
-        "KEDA heeds the triggers cpu and memory alone.",
+        "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, and runs no ScaledJobs.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; Flannel’s pods add " +
         "nothing to that. Of a configuration file, init reads the subnets, the version and the addresses. Who joins " +
@@ -124,10 +124,10 @@ export const simulated = {
       "Policies that change objects, API services of others, claims of devices and further ranges for " +
         "Services are stored, and a warning says that nothing acts on them.",
       `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
-      "Metrics of pods, objects and the world outside for autoscalers.",
+      "Metrics of pods and objects for autoscalers: nothing serves custom.metrics.k8s.io.",
       "Snapshots and clones of volumes; volumes that are to be recycled fail.",
       "Custom kinds: patterns of more than some thousand parts are refused, webhooks do not convert.",
-      "kubectl has no auth reconcile and no create --edit, and says so. Its help is in our own words.",
+      "kubectl has no create --edit, and says so. Its help is in our own words.",
       "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
         "amount as it is.",
       "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +

@@ -20,6 +20,7 @@ import { CERT_MANAGERS } from "./cert-manager/images";
 import { CERTGENS } from "./ingress-nginx/certgen";
 import { INGRESS_NGINXES } from "./ingress-nginx/images";
 import { JENKINSES } from "./jenkins";
+import { KEDAS } from "./keda/images";
 import { KIADAS } from "./kiada";
 import { KUARDS } from "./kuard";
 import { LANGUAGES } from "./languages";
@@ -72,6 +73,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...GATEWAYS,
   ...CERTGENS,
   ...MAKERS,
+  ...KEDAS,
   ...OPERATORS,
   ...POLICY_ENGINES,
   ...JENKINSES,

@@ -9,8 +9,8 @@ import { MIB } from "../image-catalog";
 import type { Call, Executable } from "../programs/call";
 import { debian, type Entry } from "./entry";
 import { applications } from "./argocd/images";
+import { kedaOperator } from "./keda/images";
 import { metallbController } from "./metallb";
-import { operator } from "./operators/images";
 import { podClient } from "./proxy/pod-client";
 import { standIn, UNKNOWN } from "./stand-in";
 
@@ -65,7 +65,7 @@ const MAKERS_KNOWN: readonly Maker[] = [
   {
     names: "ghcr.io/kedacore/keda",
     makes: { "cert-rotation": { "kedaorg-certs": certificate("keda-operator") } },
-    program: operator,
+    program: kedaOperator,
   },
   {
     names: "quay.io/metallb/controller",

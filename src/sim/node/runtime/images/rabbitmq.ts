@@ -76,6 +76,9 @@ function done(broker: Broker, words: readonly string[], now: number): readonly [
         { body: next.body, tag: next.tag },
       ];
     }
+    case "count":
+      if (!queues.includes(name)) return [broker, { error: `NOT_FOUND - no queue '${name}' in vhost '/'` }];
+      return [broker, { count: messages.filter(({ queue, heard }) => queue === name && heard === 0).length }];
     case "done":
       return [{ ...broker, messages: messages.filter(({ tag }) => tag !== name) }, {}];
     case "works":

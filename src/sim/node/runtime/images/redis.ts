@@ -249,8 +249,13 @@ function optionsOf(words: readonly string[]): {
 }
 
 /** What a server answers to a program of a pod; undefined: it cannot be reached. */
-export function* askRedis(call: Call, host: string, words: readonly string[]): Task<Reply | undefined> {
-  const [reply, problem] = yield* send(call.process, call, { host, port: PORT, password: "" }, words);
+export function* askRedis(
+  call: Call,
+  host: string,
+  words: readonly string[],
+  login = { port: PORT, password: "" },
+): Task<Reply | undefined> {
+  const [reply, problem] = yield* send(call.process, call, { host, ...login }, words);
   return problem === undefined ? reply : undefined;
 }
 

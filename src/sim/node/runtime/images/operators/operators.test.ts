@@ -7,9 +7,9 @@ import { DATABASE_OPERATORS } from "./databases";
 import { OPERATORS } from "./images";
 import { OTHER_OPERATORS } from "./others";
 import { ROLLOUT } from "./canary";
-import { SCALING_OPERATORS } from "./rollouts";
+import { SCALED_OBJECT } from "../keda/keda";
 
-const KINDS = [...SCALING_OPERATORS, ...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...OTHER_OPERATORS];
+const KINDS = [...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...OTHER_OPERATORS];
 
 /** A kind, as small as can be. */
 function definition(text: string): string {
@@ -104,7 +104,7 @@ apiVersion: keda.sh/v1alpha1
 kind: ScaledObject
 metadata: {name: api}
 spec: {scaleTargetRef: {name: api}, maxReplicaCount: 5, triggers: [{type: cpu, metadata: {value: "50"}}]}`;
-  ask(apply(definition(ROLLOUT), definition(kindOf("ScaledObject"))));
+  ask(apply(definition(ROLLOUT), definition(SCALED_OBJECT)));
   ask(
     apply(
       operator("quay.io/argoproj/argo-rollouts:v1.8.3"),
@@ -122,9 +122,7 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 5, triggers: [{type: cpu, m
 
 it("every kind has its operator, which makes pods of it that the API takes", () => {
   const ask = terminal();
-  const all = KINDS.filter(
-    (row) => !row.kind.startsWith("kafka.strimzi.io/v1beta2") && !SCALING_OPERATORS.includes(row),
-  );
+  const all = KINDS.filter((row) => !row.kind.startsWith("kafka.strimzi.io/v1beta2"));
   ask(apply(...all.map(({ kind }) => definition(kind))));
   const images = OPERATORS.flatMap(({ names }) => names.split(" "));
   const first = new Set(all.map(({ by }) => images.find((image) => image.includes(by))));

@@ -56,5 +56,32 @@ spec:
           image: ghcr.io/kedacore/{{ $image }}:2.18.2
           ports:
             - containerPort: 8080
+            - containerPort: {{ get (dict "keda" 9666 "keda-metrics-apiserver" 6443 "keda-admission-webhooks" 9443) $image }}
 ---
 {{- end }}
+apiVersion: v1
+kind: Service
+metadata:
+  name: keda-operator
+spec:
+  selector: { app: keda-operator }
+  ports: [{ name: metricsservice, port: 9666 }]
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: keda-operator-metrics-apiserver
+spec:
+  selector: { app: keda-operator-metrics-apiserver }
+  ports: [{ name: https, port: 443, targetPort: 6443 }]
+---
+apiVersion: apiregistration.k8s.io/v1
+kind: APIService
+metadata:
+  name: v1beta1.external.metrics.k8s.io
+spec:
+  group: external.metrics.k8s.io
+  version: v1beta1
+  groupPriorityMinimum: 100
+  versionPriority: 100
+  service: { name: keda-operator-metrics-apiserver, namespace: "{{ .Release.Namespace }}", port: 443 }

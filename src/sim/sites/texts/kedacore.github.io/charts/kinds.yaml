@@ -57,6 +57,15 @@ spec:
   scope: Namespaced
   versions:
     - name: v1alpha1
+      additionalPrinterColumns:
+        - { name: ScaleTargetKind, type: string, jsonPath: .status.scaleTargetKind }
+        - { name: ScaleTargetName, type: string, jsonPath: .spec.scaleTargetRef.name }
+        - { name: Min, type: integer, jsonPath: .spec.minReplicaCount }
+        - { name: Max, type: integer, jsonPath: .spec.maxReplicaCount }
+        - { name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status' }
+        - { name: Active, type: string, jsonPath: '.status.conditions[?(@.type=="Active")].status' }
+        - { name: Triggers, type: string, jsonPath: .status.triggersTypes }
+        - { name: Age, type: date, jsonPath: .metadata.creationTimestamp }
       served: true
       storage: true
       subresources: { status: {} }
