@@ -1,7 +1,12 @@
 /** What operators do in clusters that have them. */
 import { Applications } from "../../sim/node/runtime/images/argocd/applications";
 import { syncs } from "../../sim/node/runtime/images/argocd/images";
-import { CALICO_OPERATORS } from "../../sim/node/runtime/images/operators/calico";
+import { fluxController } from "../../sim/node/runtime/images/flux/controllers";
+import { CALICO } from "../../sim/node/runtime/images/network/calico-policies";
+import { ciliumAgent, ciliumDbg, ciliumOperator } from "../../sim/node/runtime/images/network/cilium";
+import { ciliumDebugger } from "../../sim/node/runtime/images/network/images";
+import { keepRules } from "../../sim/node/runtime/images/network/keep-rules";
+import { tigera } from "../../sim/node/runtime/images/operators/calico";
 import { DATABASE_OPERATORS } from "../../sim/node/runtime/images/operators/databases";
 import { FOLDERS, makeFolders } from "../../sim/node/runtime/images/operators/folders";
 import { rollOut } from "../../sim/node/runtime/images/operators/canary";
@@ -16,9 +21,10 @@ import { flow, WORKFLOWS } from "../../sim/node/runtime/images/operators/workflo
 import { Runs, TEKTON } from "../../sim/node/runtime/images/operators/runs";
 import { PROPORTIONAL, proportional } from "../../sim/node/runtime/images/operators/proportional";
 
-const ALL = [...CALICO_OPERATORS, ...DATABASE_OPERATORS, ...OTHER_OPERATORS];
+const ALL = [...DATABASE_OPERATORS, ...OTHER_OPERATORS];
 
 scalers.provide((client, call) => new Keda(client, call));
+ciliumDebugger.provide(ciliumDbg);
 sidecars.provide(reviewed);
 operators.provide((client, call) => {
   const { container, sandbox } = call.context;
@@ -28,6 +34,11 @@ operators.provide((client, call) => {
   if (container.image.includes(WORKFLOWS)) return flow(client);
   if (container.image.includes(TEKTON)) return new Runs(client).run();
   if (container.image.includes(FOLDERS)) return makeFolders(client, call);
+  if (container.image.includes("tigera/operator")) return tigera(client, call);
+  if (container.image.includes("calico/node")) return keepRules(client, CALICO);
+  if (container.image.includes("cilium/operator")) return ciliumOperator(client);
+  if (container.image.includes("cilium/cilium")) return ciliumAgent(client);
+  if (container.image.includes("fluxcd/")) return fluxController(client, call);
   return new Operator(client, (line) => call.err(`${line}\n`)).run(
     ALL.filter(({ by }) => container.image.includes(by)),
     sandbox.namespace,

@@ -4,6 +4,8 @@ import { falcoProgram } from "../../sim/terminal/files";
 import { falco, falcoService } from "../../sim/terminal/programs/falco/falco";
 import { cfssl, cfssljson } from "../../sim/terminal/programs/cfssl";
 import { argo } from "../../sim/terminal/programs/argo";
+import { cilium } from "../../sim/terminal/programs/cilium";
+import { flux } from "../../sim/terminal/programs/flux/flux";
 import { git } from "../../sim/terminal/programs/git";
 import { gzip } from "../../sim/terminal/programs/gzip";
 import { choosers } from "../../sim/terminal/programs/kubectx";
@@ -33,6 +35,8 @@ workshopPrograms.provide(
     ["argo", argo],
     ["bom", bom],
     ["falco", falco],
+    ["cilium", cilium],
+    ["flux", flux],
     ["fortune", fortune],
     ["cfssl", cfssl],
     ["cfssljson", cfssljson],

@@ -18,6 +18,8 @@ export const PORTS = {
   etcd: { port: 2379, by: "etcd", speech: "etcd" },
   etcdPeers: { port: 2380, by: "etcd", speech: "raft" },
   containerd: { port: "containerd.sock", by: "containerd", speech: "cri" },
+  /** Where the pods of network plugins hand in their own policies. */
+  policyAgent: { port: "policy-agent.sock", by: "policy-agent", speech: "http" },
   kubeletHealth: { port: 10_248, by: "kubelet", speech: "http" },
   kubelet: { port: 10_250, by: "kubelet", speech: "http" },
   /** Whether its node can forward packets: what load balancers ask. */

@@ -50,8 +50,8 @@ function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
       : `failed to fetch ${address} : ${answer.status}`;
   throw fail(
     `looks like "${url}" is not a valid chart repository or cannot be reached: ${why}\n` +
-      "The simulated world has those of argo, bitnami, falcosecurity, gatekeeper, grafana, hashicorp,\n" +
-      "ingress-nginx, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner,\n" +
+      "The simulated world has those of argo, bitnami, cilium, falcosecurity, gatekeeper, grafana, hashicorp,\n" +
+      "ingress-nginx, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner, podinfo,\n" +
       "prometheus-community, stakater and traefik. Your own Helm has all, and works with this cluster: click the\n" +
       "plug in the top bar, and paste the line that it shows into your own shell",
   );

@@ -1,5 +1,6 @@
 /** Programs that learners download: what stands for their files, archives of them, and checksums. */
 import { bytesOfText } from "../../shared/bytes-text";
+import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
 import { sha256 } from "../../shared/sha256";
 import { sha512 } from "../../shared/sha512";
@@ -38,8 +39,8 @@ const RELEASES: readonly Release[] = [
   },
   { address: new RegExp(`${GITHUB}(?<name>argocd|kubectl-argo-rollouts|minikube)-linux-(?:amd|arm)64$`) },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
-  ...["kube-bench", "kubesec", "trivy"].map((program) => ({
-    address: new RegExp(`${GITHUB}${program}_[\\w.-]+\\.tar\\.gz$`),
+  ...["cilium", "flux", "kube-bench", "kubesec", "trivy"].map((program) => ({
+    address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),
     packed: { folder: ".", programs: program },
   })),
 ];
@@ -57,7 +58,9 @@ export function released(address: string, stable: string): string | undefined {
   const [, file = "", sum] = /^(.*?)(?:\.sha(256|512)(?:sum)?)?$/.exec(address) ?? [];
   const text = fileAt(file);
   if (text === undefined || sum === undefined) return text;
-  return (sum === "256" ? sha256 : sha512)(bytesOfText(text));
+  const digest = (sum === "256" ? sha256 : sha512)(bytesOfText(text));
+  // Those that are called as the program are written as that reads them.
+  return address.endsWith("sum") ? `${digest}  ${baseName(file)}\n` : digest;
 }
 
 function fileAt(address: string): string | undefined {

@@ -50,13 +50,14 @@ export function* askMetric(
   if (source === undefined) return err(customProblem(metric, namespace));
   const { name: resource, target } = source;
   const container = metric.containerResource?.container ?? "";
-  const byShare = target.averageUtilization !== undefined;
+  const { averageUtilization: share } = target;
+  const byShare = share !== undefined;
   const what = byShare ? `${resource} utilization` : `${resource} usage`;
   const failed = (why: string): Result<MetricAnswer, string> => err(`failed to get ${what}: ${why}`);
   const uses = yield* podUses(client, namespace, selector, resource, container);
   if (!uses.ok) return failed(`unable to get metrics for resource ${resource}: ${uses.error}`);
   const goal: Goal = byShare
-    ? { utilization: target.averageUtilization as number }
+    ? { utilization: share }
     : { averageMilli: milliValue(target.averageValue ?? "0") };
   const asked = {
     replicas,

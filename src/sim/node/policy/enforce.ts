@@ -18,14 +18,14 @@ const WAYS: readonly Way[] = ["Ingress", "Egress"];
  * Keeps the firewall of a node as NetworkPolicies want it; returns when there is none any more. Pods elsewhere and
  * namespaces are watched only once a policy speaks of them to a pod of this node.
  */
-export function* enforce({ process, client, policies, changes }: Enforcing): Task {
+export function* enforce({ process, client, policies, ofPlugin, changes }: Enforcing): Task {
   const { host } = process;
   const rng = process.kernel.rng(`policy-agent/${host.name}`);
   const firewall = new Firewall(host);
   const here = new Informer<Pod>(client, pods, { fieldSelector: `spec.nodeName=${host.name}` });
   const everyone = new Informer<Pod>(client, pods);
   const everywhere = new Informer<Namespace>(client, namespaces);
-  let inForce: readonly NetworkPolicy[] = [];
+  let inForce: readonly (NetworkPolicy | string)[] = [];
   let moves: (readonly [Pod | undefined, Pod | undefined])[] = [];
   everyone.addHandler({
     onAdd: (pod) => void moves.push([undefined, pod]),
@@ -35,7 +35,7 @@ export function* enforce({ process, client, policies, changes }: Enforcing): Tas
   for (const informer of [here, everyone, everywhere]) informer.addHandler(changes.handler);
   here.start(process);
   yield* here.synced;
-  while (policies.size > 0) {
+  while (policies.size + ofPlugin().length > 0) {
     if (!everyone.started && speakOfOthers(policies.list(), here.list())) {
       everyone.start(process);
       everywhere.start(process);
@@ -43,15 +43,24 @@ export function* enforce({ process, client, policies, changes }: Enforcing): Tas
       yield* everywhere.synced;
     }
     const { count } = changes;
-    const rules = { policies: policies.list(), pods: here.list(), namespaces: everywhere.list() };
+    const rules = {
+      policies: policies.list(),
+      pods: here.list(),
+      namespaces: everywhere.list(),
+      ofPlugin: ofPlugin(),
+    };
     const moved = moves;
     moves = [];
     yield rng.between(...WRITING);
     for (const [before, pod] of moved) firewall.moved(before, pod);
     firewall.write(rules);
-    if (!sameObjects(inForce, rules.policies)) {
-      inForce = rules.policies;
-      tellRules(process, inForce.map(objectKey));
+    const all = [...rules.policies, ...new Set(rules.ofPlugin.map(({ name }) => name))];
+    if (!sameObjects(inForce, all)) {
+      inForce = all;
+      tellRules(
+        process,
+        all.map((one) => (typeof one === "string" ? one : objectKey(one))),
+      );
     }
     yield* changes.beyond(count);
   }

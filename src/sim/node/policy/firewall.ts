@@ -1,8 +1,9 @@
 import { compareText } from "../../../shared/compare";
 import { objectKey } from "../../api/objects/meta";
+import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";
 import type { Host, Packet } from "../../kernel/host";
-import { stoppedBy, type Way } from "./judgement";
+import { isolates, stoppedBy, type Way } from "./judgement";
 import type { Stopped } from "./stopped";
 
 /** What a node's firewall goes by, beside pods elsewhere. */
@@ -11,6 +12,19 @@ export interface Rules {
   /** The pods of the node. */
   readonly pods: readonly Pod[];
   readonly namespaces: readonly Namespace[];
+  readonly ofPlugin: readonly PluginPolicy[];
+}
+
+/** The first of these policies that says something of a connection, and whether it allows it. */
+function verdictOf(
+  policies: readonly PluginPolicy[],
+  attempt: Attempt,
+): readonly [string, boolean] | undefined {
+  for (const { name, rules } of policies) {
+    const rule = rules.find((one) => fitsRule(one, attempt));
+    if (rule !== undefined) return [name, rule.allows];
+  }
+  return undefined;
 }
 
 const byKey = <T extends Pod | Namespace>(objects: readonly T[]): ReadonlyMap<string, T> =>
@@ -23,6 +37,7 @@ const byKey = <T extends Pod | Namespace>(objects: readonly T[]): ReadonlyMap<st
 export class Firewall {
   readonly #host: Host;
   #policies: readonly NetworkPolicy[] = [];
+  #ofPlugin: readonly PluginPolicy[] = [];
   #here: ReadonlyMap<string, Pod> = new Map();
   #namespaces: ReadonlyMap<string, Namespace> = new Map();
   /** Pods anywhere, by address. */
@@ -33,7 +48,8 @@ export class Firewall {
   }
 
   /** Puts these rules in the place of all that the host had. */
-  write({ policies, pods, namespaces }: Rules): void {
+  write({ policies, pods, namespaces, ofPlugin }: Rules): void {
+    this.#ofPlugin = ofPlugin;
     this.#policies = policies;
     this.#here = byKey(pods);
     this.#namespaces = byKey(namespaces);
@@ -62,9 +78,19 @@ export class Firewall {
       { way, pod, ip: other, peer, protocol, port },
       (name) => this.#namespaces.get(name)?.metadata.labels,
     );
-    return (
-      by && { way, pod: objectKey(pod), other, protocol, port, policies: by.map(objectKey).sort(compareText) }
-    );
+    const names = this.#withPlugin(pod, way, { ip: other, protocol, port }, by?.map(objectKey));
+    return names && { way, pod: objectKey(pod), other, protocol, port, policies: names.sort(compareText) };
+  }
+
+  /** Who stops a connection once a plugin's policies are asked, too. `by`: the NetworkPolicies that would. */
+  #withPlugin(pod: Pod, way: Way, attempt: Attempt, by: string[] | undefined): string[] | undefined {
+    const own = this.#ofPlugin.filter((one) => one.way === way && one.pod === objectKey(pod));
+    if (own.length === 0) return by;
+    const isAllowed = by === undefined && this.#policies.some((one) => isolates(one, way, pod));
+    const [name, allows = isAllowed] =
+      verdictOf(isAllowed ? own.filter(({ isEarly }) => isEarly) : own, attempt) ?? [];
+    if (allows) return undefined;
+    return name === undefined ? [...new Set([...(by ?? []), ...own.map((one) => one.name)])] : [name];
   }
 
   #podHere(ip: string): Pod | undefined {

@@ -1,10 +1,13 @@
 import { Late } from "../../../shared/late";
 import { networkPolicies } from "../../api/kinds/network-policy";
+import type { PluginPolicy } from "../../api/objects/plugin-policy";
+import { PORTS } from "../../api/ports";
 import type { NetworkPolicy } from "../../api/types";
 import { Informer, type InformerHandler } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { Process, Program } from "../../kernel/process";
 import { Signal, type Task } from "../../kernel/task";
+import { SECOND } from "../../kernel/time";
 
 export interface PolicyAgentOptions {
   readonly apiServer: { readonly ip: string; readonly port: number };
@@ -21,7 +24,7 @@ export class Changes {
 
   constructor(process: Process) {
     this.#signal = new Signal(process.kernel);
-    const touch = (): void => this.#touch();
+    const touch = (): void => this.touch();
     this.handler = { onAdd: touch, onUpdate: touch, onDelete: touch };
   }
 
@@ -34,7 +37,7 @@ export class Changes {
     if (this.#count === seen) yield* this.#signal.wait();
   }
 
-  #touch(): void {
+  touch(): void {
     this.#count++;
     this.#signal.notify();
   }
@@ -44,11 +47,32 @@ export class Changes {
 export const tellRules = (process: Process, policies: readonly string[]): void =>
   process.fact("firewall", `nodes/${process.host.name}`, { policies });
 
+/** What a plugin's pod has not said again for so long is forgotten. */
+const MEMORY = 30 * SECOND;
+
+/** Hears what the pod of a network plugin on this node makes of its own kinds. @returns what that is by now */
+function hearPlugin(process: Process, changes: Changes): () => readonly PluginPolicy[] {
+  let heard: readonly PluginPolicy[] = [];
+  const take = (policies: readonly PluginPolicy[]): void => {
+    heard = policies;
+    changes.touch();
+  };
+  const forget = (old: readonly PluginPolicy[]): void => (old === heard ? take([]) : undefined);
+  process.listen(PORTS.policyAgent.port, (exchange) => {
+    // Only the models of plugins can reach this socket.
+    take((exchange.request as { readonly body: readonly PluginPolicy[] }).body);
+    process.after(MEMORY, forget, heard);
+    exchange.respond({ status: 200, headers: {}, body: "" });
+  });
+  return () => heard;
+}
+
 /** What enforcing needs of the agent. */
 export interface Enforcing {
   readonly process: Process;
   readonly client: RestClient;
   readonly policies: Informer<NetworkPolicy>;
+  readonly ofPlugin: () => readonly PluginPolicy[];
   readonly changes: Changes;
 }
 
@@ -67,12 +91,14 @@ export function policyAgentProgram({ apiServer }: PolicyAgentOptions): Program {
     const client = new RestClient(process, { ...apiServer, identity, userAgent: "policy-agent" });
     const policies = new Informer<NetworkPolicy>(client, networkPolicies);
     const changes = new Changes(process);
+    const ofPlugin = hearPlugin(process, changes);
     policies.addHandler(changes.handler);
     policies.start(process);
     yield* policies.synced;
     for (;;) {
       const { count } = changes;
-      if (policies.size > 0) yield* enforcement.get()({ process, client, policies, changes });
+      if (policies.size + ofPlugin().length > 0)
+        yield* enforcement.get()({ process, client, policies, ofPlugin, changes });
       else {
         if (process.host.packetFilter !== undefined) {
           process.host.packetFilter = undefined;

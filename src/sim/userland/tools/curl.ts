@@ -19,6 +19,7 @@ const LONG = {
   verbose: "v",
   output: "o",
   "remote-name": "O",
+  "remote-name-all": "O",
   "write-out": "w",
   header: "H",
   request: "X",

@@ -28,7 +28,7 @@ export const keep: typeof english = {
   delete: "Löschen",
   deleteOf: (name) => `Sitzung ${name} löschen`,
   openFile: "Dateien öffnen…",
-  drop: "Oder ziehe Dateien auf die Seite: gespeicherte Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
+  drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
   line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
   last: (deed) => `zuletzt: ${deed}`,
   offer: "Dort weitermachen, wo du warst?",

@@ -49,6 +49,12 @@ export const simulated: Words["simulated"] = {
         "Was die Control Plane selbst an CPU und Speicher braucht, ist eine feste Zahl.",
       "Auf eigenen Servern sagt jeder Node den Routern des Netzwerks, wo seine Pods sind, wie es BGP-Plugins " +
         "tun; dafür läuft kein Pod.",
+      "Calico und Cilium lassen sich neben dem vorhandenen Netz installieren und fügen nur ihre eigenen Policies " +
+        "hinzu. Die von Calico sind hier eigene Arten, alle in einem Tier, und brauchen seinen Operator. Die von " +
+        "Cilium kennen keine Namen (toFQDNs) und keine Services und prüfen nur eingehendes HTTP. Whisker und " +
+        "Hubble zeigen keine Flows.",
+      "Flux wendet an, was die simulierte Welt hat (podinfo, kleine Charts). Ein Bootstrap geht nicht, weil niemand " +
+        "auf GitHub schreiben kann; Abhängigkeiten, Alarme und Updates von Images kennt es nicht.",
       "NetworkPolicies setzt policy-agent durch, ein Prozess jedes Nodes; echte Netzwerk-Plugins haben dafür Pods. " +
         "Eine offene Verbindung bleibt offen, welche Policy auch kommt.",
       "Die Pods der Control Plane protokollieren das Wichtige in den Worten des Originals, nicht alles, was die " +
@@ -94,7 +100,7 @@ export const simulated: Words["simulated"] = {
       "Operatoren von Datenbanken, Warteschlangen und Ähnlichem (CloudNativePG, Zalando, Percona, MySQL, MongoDB, " +
         "CockroachDB, Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) machen die Pods, Services und " +
         "Claims ihrer Cluster und erhalten deren Zahl. Sie sichern nichts und wechseln keine Primärinstanz. " +
-        "Der von Calico macht dessen Pods; das Netz bleibt, wie es war. Vault behält Geheimnisse, und " +
+        "Vault behält Geheimnisse, und " +
         "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter. " +
         "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
         "kubernetes-workload und startet keine ScaledJobs.",

@@ -43,11 +43,16 @@ export const simulated = {
     items: [
       "The cloud-controller-manager runs as a static pod; clouds install it as a DaemonSet.",
       "kube-proxy makes the rules of iptables in each of its modes.",
-      "metrics-server is installed from the start. Of APIServices, only its own and KEDA’s pass requests on. The control " +
-        "plane’s own use of CPU and memory is a fixed figure.",
+      "metrics-server is installed from the start. Of APIServices, only its own and KEDA’s pass requests on. " +
+        "The control plane’s own use of CPU and memory is a fixed figure.",
       "On-premises, each node tells the routers where its pods are, as BGP plugins do. No pod does that.",
       "On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. " +
         "An open connection stays open when a new policy forbids it.",
+      "Calico and Cilium can be installed beside the network that is there, and add only their own policies. " +
+        "Calico’s are custom kinds here, all of one tier, and need its operator. Cilium’s know no names (toFQDNs) " +
+        "and no Services, and look only at HTTP that comes in. Whisker and Hubble show no flows.",
+      "Flux applies what the simulated world has (podinfo, small charts). It cannot bootstrap, as nobody can write " +
+        "to GitHub, and knows no dependencies, alerts or updates of images.",
       "The control plane’s pods log only what matters, in upstream’s words.",
       "All controllers share one identity; kubeadm gives each a ServiceAccount of its own.",
       "Clients from outside reach the API over plain HTTP on loopback with a token in the address; each is the " +
@@ -86,10 +91,11 @@ export const simulated = {
         "which changes no traffic.",
       "Operators of databases, queues and the like (CloudNativePG, Zalando, Percona, MySQL, MongoDB, CockroachDB, " +
         "Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) make the pods, Services and claims of their " +
-        "clusters and keep their number. They make no backups, and move no primary. That of " +
-        "Calico makes its pods; the network stays as it was. Vault keeps secrets, and no token of it expires. " +
+        "clusters and keep their number. They make no backups, and move no primary. " +
+        "Vault keeps secrets, and no token of it expires. " +
         "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
-        "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, and runs no ScaledJobs.",
+        "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
+        "and runs no ScaledJobs.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; Flannel’s pods add " +
         "nothing to that. Of a configuration file, init reads the subnets, the version and the addresses. Who joins " +

@@ -26,6 +26,7 @@ import { KUARDS } from "./kuard";
 import { LANGUAGES } from "./languages";
 import { MAKERS } from "./makers";
 import { METALLBS } from "./metallb";
+import { NETWORK_PLUGINS } from "./network/images";
 import { NFS_SERVERS } from "./nfs";
 import { NGINXES } from "./nginx/images";
 import { OPERATORS } from "./operators/images";
@@ -75,6 +76,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...MAKERS,
   ...KEDAS,
   ...OPERATORS,
+  ...NETWORK_PLUGINS,
   ...POLICY_ENGINES,
   ...JENKINSES,
   ...METALLBS,

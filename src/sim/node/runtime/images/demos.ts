@@ -16,7 +16,7 @@ interface Front {
   readonly answer: (asked: Asked, call: Call) => Answer;
 }
 
-function front(names: string, { port, portVariable = "", answer }: Front): Entry {
+export function front(names: string, { port, portVariable = "", answer }: Front): Entry {
   const server: Executable = (call) => {
     const ports = [Number(call.variables.get(portVariable)) || port];
     const serving = { ports, latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS, answer } as const;

@@ -8,6 +8,7 @@ import { FileError } from "../../../userland/files";
 import { fetchUrl, parseUrl, type HttpOutcome } from "../../../userland/http";
 import type { Answer, Asked, Behaviour, Passed, Serving } from "./behaviour";
 import type { Call } from "./call";
+import { httpGuards } from "./http-guard";
 import type { Try, Voice } from "./log-lines";
 import { cpuOf } from "./usage";
 
@@ -78,7 +79,7 @@ export class RequestServer {
     const { cpuPerRequest, latency } = this.#serving;
     const now = this.#process.now;
     const asked = askedOf(exchange, port);
-    const answer = this.#answer(asked);
+    const answer = httpGuards.get(this.#process.host)?.(asked, this.#call) ?? this.#answer(asked);
     const cpu = cpuPerRequest + (answer.cpu ?? 0);
     this.inFlight++;
     this.#account(cpu);

@@ -233,7 +233,7 @@ function sourceOf({ metadata, spec }: Custom): Source {
 }
 
 /** How an object fares, as Argo CD judges its kind. */
-function healthOf(kind: string, object: ApiObject): Health {
+export function healthOf(kind: string, object: ApiObject): Health {
   const count = (path: string): number => Number(at(object, path) ?? 0);
   switch (kind) {
     case "Deployment":

@@ -1,6 +1,7 @@
 /** What Argo CD's repo-server does: fetches a repository, and has its tools make manifests of what lies there. */
 import { longHash } from "../../../../../shared/hash";
 import { at, isRecord, recordsIn, textIn, textsIn } from "../../../../../shared/record";
+import { err, ok, type Result } from "../../../../../shared/result";
 import { isApiObject } from "../../../../api/objects/meta";
 import { readYaml } from "../../../../api/text/yaml";
 import type { ApiObject } from "../../../../api/types";
@@ -11,7 +12,7 @@ import type { Call } from "../../programs/call";
 const GITHUB =
   /^(?:https:\/\/|git@|ssh:\/\/git@)github\.com[/:](?<owner>[^/]+)\/(?<name>[^/]+?)(?:\.git)?\/?$/;
 const MANIFEST = /\.(?:ya?ml|json)$/;
-const KUSTOMIZATIONS = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+export const KUSTOMIZATIONS = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 const FAILED = "rpc error: code = Unknown desc = ";
 
 export interface Source {
@@ -36,7 +37,7 @@ export function* manifestsOf(call: Call, source: Source): Task<readonly ApiObjec
   }
   const top = `/tmp/_argocd-repo/${longHash(repoURL + targetRevision, 3)}`;
   const problem = yield* fetched(call, source, top);
-  if (problem !== undefined) return problem;
+  if (problem !== undefined) return `${FAILED}failed to list refs: ${problem}`;
   const folder = `${top}/${source.path}`.replaceAll(/\/\.?(?=\/|$)/g, "");
   const names = call.files.list(folder);
   if (names === undefined) return `${FAILED}${source.path}: app path does not exist`;
@@ -62,15 +63,19 @@ function templateOf({ helm, release, namespace }: Source, chart: readonly string
 }
 
 /** Brings the files of a repository to the disk. @returns why that cannot be */
-function* fetched(call: Call, { repoURL, targetRevision }: Source, top: string): Task<string | undefined> {
+export function* fetched(
+  call: Call,
+  { repoURL, targetRevision }: Pick<Source, "repoURL" | "targetRevision">,
+  top: string,
+): Task<string | undefined> {
   const { owner, name } = GITHUB.exec(repoURL)?.groups ?? {};
   if (owner === undefined || name === undefined)
-    return `${FAILED}failed to list refs: repository not found: of the internet the simulation has parts of GitHub`;
+    return "repository not found: of the internet the simulation has parts of GitHub";
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const raw = `https://raw.githubusercontent.com/${owner}/${name}/`;
   const listed = yield* download(call.process, names, `${raw}${targetRevision}/`);
-  if ("problem" in listed) return `${FAILED}failed to list refs: ${listed.problem}`;
-  if (listed.status !== "200 OK") return `${FAILED}failed to list refs: repository not found`;
+  if ("problem" in listed) return listed.problem;
+  if (listed.status !== "200 OK") return "repository not found";
   for (const line of listed.body.split("\n").filter((one) => one.startsWith(raw))) {
     const file = line.slice(raw.length);
     const found = yield* download(call.process, names, `${raw}${targetRevision}/${file}`);
@@ -79,16 +84,22 @@ function* fetched(call: Call, { repoURL, targetRevision }: Source, top: string):
   return undefined;
 }
 
-/** What a tool prints, as objects. */
-function* made(call: Call, folder: string, words: readonly string[]): Task<readonly ApiObject[] | string> {
-  const [out, err] = ["/tmp/_argocd-out", "/tmp/_argocd-err"];
-  const script = `cd "$0" && "$@" > ${out} 2> ${err}`;
+/** Runs a tool in a folder. @returns what it prints, or what it complains of */
+export function* printed(call: Call, folder: string, words: readonly string[]): Task<Result<string, string>> {
+  const [out, errors] = ["/tmp/_out", "/tmp/_err"];
+  const script = `cd "$0" && "$@" > ${out} 2> ${errors}`;
   const code = yield* call.run(["sh", "-c", script, folder, ...words]);
-  if (code === 0) return objectsIn(call.files.read(out) ?? "");
-  return `${FAILED}Manifest generation error: \`${words.join(" ")}\` failed: ${call.files.read(err) ?? ""}`.trim();
+  return code === 0 ? ok(call.files.read(out) ?? "") : err((call.files.read(errors) ?? "").trim());
 }
 
-function objectsIn(text: string): readonly ApiObject[] | string {
+/** What a tool prints, as objects. */
+function* made(call: Call, folder: string, words: readonly string[]): Task<readonly ApiObject[] | string> {
+  const said = yield* printed(call, folder, words);
+  if (said.ok) return objectsIn(said.value);
+  return `${FAILED}Manifest generation error: \`${words.join(" ")}\` failed: ${said.error}`;
+}
+
+export function objectsIn(text: string): readonly ApiObject[] | string {
   const objects: ApiObject[] = [];
   for (const part of text.split(/^---$/m)) {
     const read = readYaml(part);

@@ -30,6 +30,7 @@ const NAMES =
   "quay.io/opstree/redis-operator ghcr.io/ot-container-kit/redis-operator/redis-operator " +
   "quay.io/keycloak/keycloak-operator ghcr.io/grafana/grafana-operator quay.io/argoproj/argo-rollouts " +
   "jaegertracing/jaeger-operator quay.io/tigera/operator ghcr.io/stakater/reloader stakater/reloader " +
+  "quay.io/calico/node calico/node quay.io/cilium/operator-generic ghcr.io/fluxcd/source-controller " +
   "ghcr.io/tektoncd/pipeline/controller quay.io/argoproj/workflow-controller " +
   "registry.k8s.io/cpa/cluster-proportional-autoscaler registry.k8s.io/sig-storage/nfs-subdir-external-provisioner";
 
@@ -50,4 +51,13 @@ export const OPERATORS: readonly Entry[] = [
     anything: (call) => standInThat(call, sidecars.get()),
   },
   { ...UNKNOWN, names: NAMES, tags: "any", base: [debian], size: 40 * MIB, anything: operator },
+  {
+    ...UNKNOWN,
+    names: "ghcr.io/fluxcd/kustomize-controller ghcr.io/fluxcd/helm-controller",
+    more: ["helm", "kubectl"],
+    tags: "any",
+    base: [debian],
+    size: 50 * MIB,
+    anything: operator,
+  },
 ];

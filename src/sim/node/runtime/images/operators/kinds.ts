@@ -1,8 +1,11 @@
 /** Kinds that somebody else has installed, for those whose programs know them. */
+import { customResourceDefinitions } from "../../../../api/kinds/custom-resource-definition";
 import { defineResource, type ResourceDefinition } from "../../../../api/resource";
 import type { ApiObject } from "../../../../api/types";
 import { Informer } from "../../../../client/informer";
 import type { RestClient } from "../../../../client/rest-client";
+import type { Task } from "../../../../kernel/task";
+import { SECOND } from "../../../../kernel/time";
 import type { Custom } from "./crew";
 
 export function definitionOf(
@@ -20,4 +23,40 @@ export function follow<T extends ApiObject>(client: RestClient, def: ResourceDef
   const informer = new Informer<T>(client, def);
   informer.start(client.process);
   return informer;
+}
+
+interface Shown {
+  readonly shortNames?: readonly string[];
+  readonly columns?: readonly { readonly name: string; readonly type: string; readonly jsonPath: string }[];
+}
+
+/** Installs a kind whose objects may have any fields, unless it is there, or that is not for us to do. */
+export function* define(
+  client: RestClient,
+  def: ResourceDefinition<Custom>,
+  { shortNames, columns }: Shown = {},
+): Task {
+  const { group, kind, resource: plural } = def;
+  const version = {
+    name: def.version,
+    served: true,
+    storage: true,
+    subresources: { status: {} },
+    schema: { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } },
+    ...(columns && { additionalPrinterColumns: columns }),
+  };
+  const names = { kind, plural, ...(shortNames && { shortNames }) };
+  const spec = { group, names, scope: def.namespaced ? "Namespaced" : "Cluster", versions: [version] };
+  const { apiVersion } = customResourceDefinitions;
+  const body = {
+    apiVersion,
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${plural}.${group}` },
+    spec,
+  };
+  for (; ; yield 2 * SECOND) {
+    const made = yield* client.create(customResourceDefinitions, undefined, body);
+    const code = made.ok ? 201 : (made.error.code ?? 0);
+    if (code > 0 && code < 500) return;
+  }
 }

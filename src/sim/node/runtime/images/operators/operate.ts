@@ -6,6 +6,9 @@ import { horizontalPodAutoscalers } from "../../../../api/kinds/horizontal-pod-a
 import { namespaces } from "../../../../api/kinds/namespace";
 import { persistentVolumeClaims } from "../../../../api/kinds/persistent-volume-claim";
 import { pods } from "../../../../api/kinds/pod";
+import { clusterRoles } from "../../../../api/kinds/cluster-role";
+import { clusterRoleBindings } from "../../../../api/kinds/cluster-role-binding";
+import { serviceAccounts } from "../../../../api/kinds/service-account";
 import { replicaSets } from "../../../../api/kinds/replica-set";
 import { secrets } from "../../../../api/kinds/secret";
 import { services } from "../../../../api/kinds/service";
@@ -37,6 +40,9 @@ const INTERVAL = 5 * SECOND;
 
 const KINDS: Readonly<Record<string, ResourceDefinition>> = {
   Namespace: namespaces,
+  ServiceAccount: serviceAccounts,
+  ClusterRole: clusterRoles,
+  ClusterRoleBinding: clusterRoleBindings,
   Secret: secrets,
   Service: services,
   PersistentVolumeClaim: persistentVolumeClaims,
@@ -48,7 +54,7 @@ const KINDS: Readonly<Record<string, ResourceDefinition>> = {
   HorizontalPodAutoscaler: horizontalPodAutoscalers,
 };
 
-function kindIn(text: string): ResourceDefinition<Custom> {
+export function kindIn(text: string): ResourceDefinition<Custom> {
   const [apiVersion = "", kind = "", resource = "", cluster] = text.split(" ");
   return definitionOf(apiVersion, kind, resource, cluster === undefined);
 }
@@ -129,7 +135,11 @@ export class Operator {
       return 0;
     }
     if (def === pods) return isPodReady(known.value) ? 1 : 0;
-    if (def === daemonSets) return numberAt(known.value, "status.numberReady", 0);
+    if (def === daemonSets) {
+      // It counts as one, which is ready when all its pods are.
+      const wanted = numberAt(known.value, "status.desiredNumberScheduled", 0);
+      return wanted > 0 && numberAt(known.value, "status.numberReady", 0) >= wanted ? 1 : 0;
+    }
     if (def === horizontalPodAutoscalers && isNew) {
       const body = { spec: at(object, "spec") };
       yield* this.#client.patch(def, namespace, name, { type: "merge", body });

@@ -1,0 +1,50 @@
+/** A network plugin's own policies, as its pod tells the firewall of its node: addresses in the place of selectors. */
+import { addressBits, isWithin, parseCidr } from "../notation/cidr";
+
+/** Blocks, or single addresses. */
+export interface Addresses {
+  readonly within: readonly string[];
+  readonly except?: readonly string[];
+}
+
+export interface PluginRule {
+  readonly allows: boolean;
+  /** The other end is in one of these; undefined: anybody. */
+  readonly peers?: readonly Addresses[] | undefined;
+  readonly protocol?: string | undefined;
+  /** First and last of each range; undefined: all. */
+  readonly ports?: readonly (readonly [number, number])[] | undefined;
+  /** The only requests that are let in, by regular expressions; undefined: all. */
+  readonly http?: readonly { readonly method: string; readonly path: string }[] | undefined;
+}
+
+/** What one policy says of one pod, one way. The first rule that fits decides. */
+export interface PluginPolicy {
+  /** Both are `namespace/name`. */
+  readonly name: string;
+  readonly pod: string;
+  readonly way: "Ingress" | "Egress";
+  /** Is it asked before the NetworkPolicies? */
+  readonly isEarly: boolean;
+  readonly rules: readonly PluginRule[];
+}
+
+export interface Attempt {
+  /** The other end. */
+  readonly ip: string;
+  readonly protocol: string;
+  readonly port: number;
+}
+
+export function fitsRule({ peers, protocol, ports }: PluginRule, attempt: Attempt): boolean {
+  const isIn = (text: string): boolean => {
+    if (!text.includes("/")) return text === attempt.ip;
+    const [bits, block] = [addressBits(attempt.ip), parseCidr(text)];
+    return bits !== undefined && block !== undefined && isWithin(bits, block);
+  };
+  return (
+    (protocol ?? attempt.protocol) === attempt.protocol &&
+    (ports?.some(([first, last]) => first <= attempt.port && attempt.port <= last) ?? true) &&
+    (peers?.some(({ within, except = [] }) => within.some(isIn) && !except.some(isIn)) ?? true)
+  );
+}

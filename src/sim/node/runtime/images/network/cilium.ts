@@ -1,0 +1,124 @@
+/** Cilium's programs: the operator defines its kinds, the agent enforces them, `cilium-dbg` says what that knows. */
+import { compareText } from "../../../../../shared/compare";
+import { compileExpression, ExpressionError } from "../../../../../shared/expression";
+import { longHash } from "../../../../../shared/hash";
+import { namespaces } from "../../../../api/kinds/namespace";
+import { networkPolicies } from "../../../../api/kinds/network-policy";
+import { pods } from "../../../../api/kinds/pod";
+import { fitsRule, type PluginPolicy } from "../../../../api/objects/plugin-policy";
+import { selectsPod } from "../../../../api/objects/policy-selection";
+import type { ResourceDefinition } from "../../../../api/resource";
+import type { ApiObject } from "../../../../api/types";
+import type { RestClient } from "../../../../client/rest-client";
+import type { Task } from "../../../../kernel/task";
+import { table } from "../../../../userland/tools/columns";
+import type { Answer, Asked } from "../../programs/behaviour";
+import type { Call } from "../../programs/call";
+import { httpGuards } from "../../programs/http-guard";
+import { plain } from "../answers";
+import { define } from "../operators/kinds";
+import { CILIUM, identityOf } from "./cilium-policies";
+import { hasAddress, keepRules } from "./keep-rules";
+
+export function* ciliumOperator(client: RestClient): Task {
+  for (const def of CILIUM.kinds)
+    yield* define(client, def, { shortNames: [def.namespaced ? "cnp" : "ccnp"] });
+}
+
+/** An expression that makes no sense fits nothing. */
+function isWholly(expression: string, text: string): boolean {
+  try {
+    return compileExpression(`^(?:${expression})$`).test(text);
+  } catch (e) {
+    if (e instanceof ExpressionError) return false;
+    throw e;
+  }
+}
+
+/** Refuses a request when all rules that let its connection in name other requests. */
+function refusal(
+  policies: readonly PluginPolicy[],
+  asked: Asked,
+  { context, process }: Call,
+): Answer | undefined {
+  if (asked.ip === process.host.ip || asked.ip === process.ip) return undefined;
+  const key = `${context.sandbox.namespace}/${context.sandbox.name}`;
+  const fitting = policies
+    .filter(({ pod, way }) => pod === key && way === "Ingress")
+    .flatMap(({ rules }) => rules)
+    .filter((rule) => fitsRule(rule, { ip: asked.ip, protocol: "TCP", port: asked.port }));
+  const isLetIn = fitting.some(
+    ({ http }) =>
+      http?.some(({ method, path }) => isWholly(method, asked.method) && isWholly(path, asked.text)) ?? true,
+  );
+  return isLetIn || fitting.length === 0 ? undefined : plain("Access denied\r\n", 403);
+}
+
+export function ciliumAgent(client: RestClient): Task {
+  const { process } = client;
+  return keepRules(client, CILIUM, (policies) =>
+    httpGuards.set(process.host, (asked, call) =>
+      process.alive ? refusal(policies, asked, call) : undefined,
+    ),
+  );
+}
+
+/** A number that is the same for the same text. */
+const numberOf = (text: string, first: number, count: number): string =>
+  String(first + (Number.parseInt(longHash(text, 1), 16) % count));
+
+/** `cilium-dbg endpoint list` */
+export function* ciliumDbg(client: RestClient, { words, out, err, process }: Call): Task<number> {
+  if (words.slice(1).join(" ") !== "endpoint list") {
+    err(`${words[0]}: of its commands the simulation has "endpoint list"\n`);
+    return 1;
+  }
+  const all = function* <T extends ApiObject>(def: ResourceDefinition<T>): Task<readonly T[]> {
+    const found = yield* client.list(def, undefined);
+    return found.ok ? found.value.items : [];
+  };
+  const world = {
+    pods: (yield* all(pods)).filter(hasAddress),
+    namespaces: yield* all(namespaces),
+    nodes: [],
+  };
+  const plainOnes = yield* all(networkPolicies);
+  const own = [];
+  for (const def of CILIUM.kinds) own.push(...(yield* all(def)));
+  const rows = [
+    [
+      "ENDPOINT",
+      "POLICY (ingress)",
+      "POLICY (egress)",
+      "IDENTITY",
+      "LABELS (source:key[=value])",
+      "IPv6",
+      "IPv4",
+      "STATUS",
+    ],
+    ["", "ENFORCEMENT", "ENFORCEMENT"],
+    [numberOf(process.host.name, 1, 4000), "Disabled", "Disabled", "1", "reserved:host", "", "", "ready"],
+  ];
+  for (const pod of world.pods.filter(({ spec }) => spec.nodeName === process.host.name)) {
+    const ways = new Set([
+      ...CILIUM.translate(own, pod, world).map(({ way }) => way),
+      ...plainOnes.filter((one) => selectsPod(one, pod)).flatMap(({ spec }) => spec.policyTypes ?? []),
+    ]);
+    const labels = [...identityOf(pod, world)]
+      .filter(([key]) => key !== "pod-template-hash")
+      .map(([key, value]) => `k8s:${key}=${value}`)
+      .sort(compareText);
+    const [first = "", ...more] = labels;
+    const enforced = ["Ingress", "Egress"].map((way) => (ways.has(way) ? "Enabled" : "Disabled"));
+    const [id, identity] = [numberOf(pod.metadata.uid, 1, 4000), numberOf(labels.join(), 256, 65_000)];
+    rows.push([id, ...enforced, identity, first, "", pod.status.podIP ?? "", "ready"]);
+    rows.push(...more.map((label) => ["", "", "", "", label]));
+  }
+  out(
+    table(
+      rows.map((row) => row.map((cell) => `${cell}  `)),
+      new Set(rows[0]?.keys()),
+    ),
+  );
+  return 0;
+}

@@ -1,0 +1,84 @@
+/** What the pod of a network plugin does on each node: tells the firewall what its own kinds of policies mean there. */
+import { namespaces } from "../../../../api/kinds/namespace";
+import { nodes } from "../../../../api/kinds/node";
+import { pods } from "../../../../api/kinds/pod";
+import { isPodTerminal } from "../../../../api/objects/meta";
+import type { PluginPolicy } from "../../../../api/objects/plugin-policy";
+import { PORTS } from "../../../../api/ports";
+import type { ResourceDefinition } from "../../../../api/resource";
+import type { Namespace, Node, Pod } from "../../../../api/types";
+import type { RestClient } from "../../../../client/rest-client";
+import { Channel } from "../../../../kernel/connection";
+import type { Task } from "../../../../kernel/task";
+import { MS, SECOND } from "../../../../kernel/time";
+import type { Custom } from "../operators/crew";
+import { follow } from "../operators/kinds";
+
+/** What policies are about. */
+export interface World {
+  /** Those with an address of their own. */
+  readonly pods: readonly Pod[];
+  readonly namespaces: readonly Namespace[];
+  readonly nodes: readonly Node[];
+}
+
+export interface Plugin {
+  readonly kinds: readonly ResourceDefinition<Custom>[];
+  /** What policies mean for one pod, in the order in which they are asked. */
+  readonly translate: (policies: readonly Custom[], pod: Pod, world: World) => readonly PluginPolicy[];
+}
+
+const LOOK = 500 * MS;
+/** The firewall forgets what it is not told again. */
+const AGAIN = 10 * SECOND;
+
+export const hasAddress = (pod: Pod): boolean =>
+  pod.status.podIP !== undefined && pod.spec.hostNetwork !== true && !isPodTerminal(pod);
+
+export const addressesOf = (some: readonly Pod[]): readonly string[] =>
+  some.map(({ status }) => status.podIP ?? "");
+
+export const labelsOfNamespace = (pod: Pod, world: World): Readonly<Record<string, string>> =>
+  world.namespaces.find(({ metadata }) => metadata.name === pod.metadata.namespace)?.metadata.labels ?? {};
+
+/** `80`, `8080:8090`, or the name of a port of these pods. */
+export function rangesOf(port: unknown, among: readonly Pod[]): readonly (readonly [number, number])[] {
+  const [, first, last = first] = /^(\d+)(?::(\d+))?$/.exec(String(port)) ?? [];
+  if (first !== undefined) return [[Number(first), Number(last)]];
+  const all = among.flatMap(({ spec }) => spec.containers.flatMap(({ ports = [] }) => ports));
+  return all.filter(({ name }) => name === port).map(({ containerPort: n }) => [n, n]);
+}
+
+/** Other objects are watched only once there is a policy. @param told is given what the firewall has taken */
+export function* keepRules(
+  client: RestClient,
+  { kinds, translate }: Plugin,
+  told?: (policies: readonly PluginPolicy[]) => void,
+): Task {
+  const { process } = client;
+  for (const def of kinds) while (!(yield* client.list(def, undefined, { quiet: true })).ok) yield AGAIN / 2;
+  const own = kinds.map((def) => follow(client, def));
+  while (own.every(({ size }) => size === 0)) yield LOOK;
+  const others = [follow(client, pods), follow(client, namespaces), follow(client, nodes)] as const;
+  let due = 0;
+  const touch = (): void => void (due = 0);
+  for (const informer of [...own, ...others]) {
+    yield* informer.synced;
+    informer.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
+  }
+  const firewall = new Channel(process, process.host.ip, PORTS.policyAgent.port);
+  for (; ; yield LOOK) {
+    if (process.now < due) continue;
+    due = process.now + AGAIN;
+    const world = {
+      pods: others[0].list().filter(hasAddress),
+      namespaces: others[1].list(),
+      nodes: others[2].list(),
+    };
+    const policies = own.flatMap((informer) => informer.list());
+    const here = world.pods.filter(({ spec }) => spec.nodeName === process.host.name);
+    const body = here.flatMap((pod) => translate(policies, pod, world));
+    const request = { method: "PUT", path: "/policies", headers: {}, body };
+    if ((yield* firewall.call(request, { timeout: AGAIN, quiet: true })).ok) told?.(body);
+  }
+}

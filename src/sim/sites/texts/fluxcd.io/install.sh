@@ -1,0 +1,1 @@
+echo "[INFO]  Installing flux to /usr/local/bin/flux"
