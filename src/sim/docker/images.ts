@@ -63,6 +63,12 @@ export function saveImages(
   const texts = {
     [MANIFEST]: JSON.stringify(listed),
     "index.json": JSON.stringify({ schemaVersion: 2, manifests: listed.map(({ id }) => ({ digest: id })) }),
+    ...Object.fromEntries(
+      listed.map((image) => [
+        `blobs/sha256/${image.id.replace(/^.*sha256:/, "")}`,
+        JSON.stringify(inspected(image)),
+      ]),
+    ),
     "oci-layout": '{"imageLayoutVersion":"1.0.0"}',
   };
   const plain = { kind: "file", mode: 0o644, uid: 0, gid: 0, time: 0 } as const;

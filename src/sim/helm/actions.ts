@@ -1,5 +1,5 @@
 /** A release's life: installed, upgraded, rolled back, uninstalled. */
-import { isRecord } from "../../shared/record";
+import { isRecord, recordsIn } from "../../shared/record";
 import { withoutFloats } from "../api/notation/go-float";
 import { formatMicroTime } from "../api/notation/time";
 import { resources } from "../api/registry";
@@ -55,6 +55,14 @@ export function renderRelease(
   { name, namespace, version }: Pick<Release, "name" | "namespace" | "version">,
   event: Event = "install",
 ): Rendered {
+  const missing = recordsIn(chart.metadata["dependencies"])
+    .map((one) => one["name"])
+    .filter((wanted) => !chart.charts.some((inner) => nameOf(inner) === wanted));
+  if (missing.length > 0)
+    throw fail(
+      "an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to " +
+        `fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(", ")}`,
+    );
   const release = {
     Name: name,
     Namespace: namespace,
@@ -133,6 +141,10 @@ export function* makeKinds(context: Context, chart: Chart): Task {
   context.discovery.invalidate();
 }
 
+/** Is what fails to be taken back? */
+export const isAtomic = ({ flags }: Context): boolean =>
+  ["rollback-on-failure", "atomic"].some((name) => flags.has(name) && flags.bool(name));
+
 export const deadlineOf = (context: Context): number =>
   context.io.process.now + context.flags.duration("timeout");
 
@@ -165,7 +177,7 @@ export function* carryOut(
       context,
       had.filter((info) => !infos.some((one) => same(one, info))),
     );
-    if (flags.bool("wait")) yield* waitForAll(context, infos, deadline);
+    if (flags.bool("wait") || isAtomic(context)) yield* waitForAll(context, infos, deadline);
     yield* runHooks(context, run, `post-${event}`, deadline);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;

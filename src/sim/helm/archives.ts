@@ -1,4 +1,5 @@
 /** Packed charts: `helm package shop` makes `shop-0.1.0.tgz`, and such a file can be installed. */
+import { longHash } from "../../shared/hash";
 import { readTar, writeTar } from "../../shared/tar";
 import type { Command } from "../kubectl/cli/command";
 import { fail } from "../kubectl/cli/failure";
@@ -18,7 +19,12 @@ function filesBelow(io: ProgramIo, folder: string): readonly string[] {
 }
 
 /** Writes a chart's archive into a folder. @returns its path */
-export function pack(io: ProgramIo, folder: string, into: string, given: { version?: string } = {}): string {
+export function pack(
+  io: ProgramIo,
+  folder: string,
+  into: string,
+  given: { version?: string; appVersion?: string } = {},
+): string {
   const text = io.files.read(`${folder}/Chart.yaml`);
   if (text === undefined) throw fail("Chart.yaml file is missing");
   const metadata = readValues(text, "Chart.yaml");
@@ -35,7 +41,11 @@ export function pack(io: ProgramIo, folder: string, into: string, given: { versi
     time: TIME,
     text:
       file === "Chart.yaml"
-        ? text.replace(/^version:.*$/m, `version: ${version}`)
+        ? text
+            .replace(/^version:.*$/m, `version: ${version}`)
+            .replace(/^appVersion:.*$/m, (line) =>
+              given.appVersion ? `appVersion: "${given.appVersion}"` : line,
+            )
         : (io.files.read(`${folder}/${file}`) ?? ""),
   }));
   const path = `${into === "/" ? "" : into}/${name}-${version}.tgz`;
@@ -48,7 +58,8 @@ export function unpacked(io: ProgramIo, path: string): string | undefined {
   const entries = readTar(io.files.read(path) ?? "") ?? [];
   const chart = entries.find(({ name }) => /^[^/]+\/Chart\.yaml$/.test(name))?.name.replace(/\/.*$/, "");
   if (chart === undefined) return undefined;
-  const to = resolvePath(io, UNPACKED);
+  // Nothing of another archive of this chart may lie there.
+  const to = resolvePath(io, `${UNPACKED}/${longHash(io.files.read(path) ?? "", 2)}`);
   for (const { kind, name, text } of entries) if (kind === "file") io.files.write(`${to}/${name}`, text);
   return `${to}/${chart}`;
 }
@@ -60,6 +71,7 @@ export const packaging: Command = {
   flags: [
     { name: "destination", short: "d", type: "string", default: ".", help: "Folder to write it to." },
     { name: "version", type: "string", help: "Version that the archive is given." },
+    { name: "app-version", type: "string", help: "Version of what the chart runs." },
   ],
   // eslint-disable-next-line require-yield
   *run(context) {
@@ -67,7 +79,10 @@ export const packaging: Command = {
     if (args.length === 0) throw fail("need at least one argument, the path to the chart");
     for (const chart of args) {
       const into = resolvePath(io, flags.string("destination"));
-      const path = pack(io, resolvePath(io, chart), into, { version: flags.string("version") });
+      const path = pack(io, resolvePath(io, chart), into, {
+        version: flags.string("version"),
+        appVersion: flags.string("app-version"),
+      });
       context.out(`Successfully packaged chart and saved it to: ${path}\n`);
     }
     return 0;

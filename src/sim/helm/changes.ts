@@ -5,20 +5,22 @@ import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { Command, Flag } from "../kubectl/cli/command";
 import { fail, Failure } from "../kubectl/cli/failure";
+import { waitForObject } from "../kubectl/commands/waiting";
 import type { Context } from "../kubectl/context";
 import {
   carryOut,
   clusterOf,
   deadlineOf,
+  isAtomic,
   makeKinds,
   newRelease,
   releaseOf,
   renderRelease,
-  type Event,
 } from "./actions";
-import { loadChart, nameOf } from "./chart";
+import { loadChart, nameOf, type Chart } from "./chart";
 import { count } from "./commands";
-import { OUTPUT_FLAG, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
+import { fetchDependencies } from "./dependencies";
+import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
 import { manifestText, readHooks, readManifests } from "./manifests";
 import { infosOf, removeAll, runHooks } from "./objects";
 import { become, checkName, forget, historyOf, keep, releasesIn, type Release } from "./releases";
@@ -34,6 +36,7 @@ const CHANGE_FLAGS: readonly Flag[] = [
   { name: "no-hooks", type: "bool", help: "Without hooks." },
   TIMEOUT,
   { name: "wait", type: "bool", help: "Until all pods are ready." },
+  { name: "wait-for-jobs", type: "bool", help: "With --wait: also until all Jobs are done." },
 ];
 const CHART_FLAGS: readonly Flag[] = [
   ...CHANGE_FLAGS,
@@ -41,7 +44,38 @@ const CHART_FLAGS: readonly Flag[] = [
   ...SOURCE_FLAGS,
   OUTPUT_FLAG,
   { name: "create-namespace", type: "bool", help: "Make the namespace if there is none." },
+  { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
+  { name: "rollback-on-failure", type: "bool", help: "Wait, and take back what fails." },
+  { name: "atomic", type: "bool", help: "The name that --rollback-on-failure had in Helm 3." },
+  SKIP_KINDS,
 ];
+
+function* chartOf(context: Context, path: string): Task<Chart> {
+  if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, path);
+  return loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+}
+
+/** Does the work; where that fails and `--rollback-on-failure` is given, undoes what has become of the release. */
+function* atomic(
+  context: Context,
+  { name, version }: Release,
+  work: Task<Release>,
+  undone: string,
+  undo: (last: Release, all: readonly Release[]) => Task,
+): Task<Release> {
+  try {
+    return yield* work;
+  } catch (e) {
+    if (!(e instanceof Failure) || !isAtomic(context)) throw e;
+    const all = yield* releasesIn(context, context.namespace, name);
+    const last = all.at(-1);
+    if (last?.version !== version) throw e;
+    yield* undo(last, all);
+    throw fail(
+      `release ${name} failed, and has been ${undone} due to rollback-on-failure being set: ${e.message}`,
+    );
+  }
+}
 
 /** Goes before what went wrong, as Helm says it. */
 function* named<T>(what: string, work: Task<T>): Task<T> {
@@ -67,10 +101,10 @@ function* installRelease(
 ): Task<number> {
   const { flags, namespace } = context;
   checkName(name);
-  const chart = loadChart(context.io, yield* located(context, path), flags.string("version"));
+  const chart = yield* chartOf(context, path);
   const last = before.at(-1);
   const config = givenValues(context);
-  if (!isDry(context)) yield* makeKinds(context, chart);
+  if (!isDry(context) && !flags.bool("skip-crds")) yield* makeKinds(context, chart);
   const version = (last?.version ?? 0) + 1;
   const rendered = renderRelease(chart, config, yield* clusterOf(context), { name, namespace, version });
   const release = releaseOf(context, name, version, chart, config, rendered, "install");
@@ -87,9 +121,12 @@ function* installRelease(
     const made = yield* context.rest.attempt("POST", "/api/v1/namespaces", { body });
     if (made instanceof Failure && made.status?.reason !== "AlreadyExists") throw made;
   }
+  const work = carryOut(context, release, rendered.hooks, "install", "Install complete", before);
   printStatus(
     context,
-    yield* carryOut(context, release, rendered.hooks, "install", "Install complete", before),
+    yield* atomic(context, release, work, "uninstalled", (failed, all) =>
+      uninstallRelease(context, failed, all, false),
+    ),
   );
   return 0;
 }
@@ -140,6 +177,8 @@ export const upgrade: Command = {
     ...CHART_FLAGS,
     { name: "install", short: "i", type: "bool", help: "Install it if there is none." },
     { name: "reuse-values", type: "bool", help: "Keep the values of the last revision under the new ones." },
+    { name: "reset-then-reuse-values", type: "bool", help: "The same here." },
+    { name: "reset-values", type: "bool", help: "Forget the values of the last revision." },
   ],
   *run(context) {
     const [name = "", path = ""] = count(context, 2);
@@ -159,7 +198,7 @@ function* upgradeRelease(
   path: string,
   before: readonly Release[],
 ): Task<number> {
-  const chart = loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+  const chart = yield* chartOf(context, path);
   checkName(name);
   const last = before.at(-1);
   if (last === undefined || !before.some(({ info }) => ["deployed", "failed"].includes(info.status)))
@@ -167,7 +206,9 @@ function* upgradeRelease(
   checkIdle(last);
   const given = givenValues(context);
   // Without any new ones, those of the last revision stay.
-  const stays = context.flags.bool("reuse-values") || Object.keys(given).length === 0;
+  const { flags } = context;
+  const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
+  const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
   const config = stays ? overlay(last.config, given) : given;
   const version = last.version + 1;
   const about = { name, namespace: context.namespace, version };
@@ -177,7 +218,9 @@ function* upgradeRelease(
     printDry(context, release, manifestText(rendered.hooks));
     return 0;
   }
-  const done = yield* carryOut(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
+  const work = carryOut(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
+  const good = before.findLast(({ info }) => ["deployed", "superseded"].includes(info.status)) ?? last;
+  const done = yield* atomic(context, release, work, "rolled back", (_, all) => rollBack(context, good, all));
   if (formatOf(context) === "") context.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
   printStatus(context, done);
   return 0;
@@ -186,6 +229,20 @@ function* upgradeRelease(
 function checkIdle({ info }: Release): void {
   if (info.status.startsWith("pending"))
     throw fail("another operation (install/upgrade/rollback) is in progress");
+}
+
+/** Makes a new revision that is as an earlier one. */
+function* rollBack(context: Context, target: Release, before: readonly Release[]): Task {
+  const about = { ...target, notes: target.info.notes ?? "", version: (before.at(-1)?.version ?? 0) + 1 };
+  const release = newRelease(context, about, "rollback", before[0]);
+  yield* carryOut(
+    context,
+    release,
+    readHooks(target.hooks),
+    "rollback",
+    `Rollback to ${target.version}`,
+    before,
+  );
 }
 
 export const rollback: Command = {
@@ -205,12 +262,7 @@ export const rollback: Command = {
     const wanted = Number(revision) === 0 ? last.version - 1 : Number(revision);
     const target = before.find(({ version }) => version === wanted);
     if (target === undefined) throw fail(`release has no ${wanted} version`);
-    if (!isDry(context)) {
-      const event: Event = "rollback";
-      const about = { ...target, notes: target.info.notes ?? "", version: last.version + 1 };
-      const release = newRelease(context, about, event, before[0]);
-      yield* carryOut(context, release, readHooks(target.hooks), event, `Rollback to ${wanted}`, before);
-    }
+    if (!isDry(context)) yield* rollBack(context, target, before);
     context.out("Rollback was a success! Happy Helming!\n");
     return 0;
   },
@@ -225,6 +277,8 @@ export const uninstall: Command = {
     { name: "ignore-not-found", type: "bool", help: "What is not there is no failure." },
     { name: "keep-history", type: "bool", help: "Remember the release, so that it can be rolled back." },
     { name: "no-hooks", type: "bool", help: "Without hooks." },
+    { name: "dry-run", type: "bool", help: "Remove nothing." },
+    { name: "wait", type: "bool", help: "Until all that it made is gone." },
     TIMEOUT,
   ],
   *run(context) {
@@ -233,22 +287,30 @@ export const uninstall: Command = {
       const last = all.at(-1);
       if (last === undefined && context.flags.bool("ignore-not-found")) continue;
       if (last === undefined) throw fail(`uninstall: Release not loaded: ${name}: release: not found`);
-      yield* uninstallRelease(context, last, all);
+      if (!context.flags.bool("dry-run"))
+        yield* uninstallRelease(context, last, all, context.flags.bool("keep-history"));
       context.out(`release "${name}" uninstalled\n`);
     }
     return 0;
   },
 };
 
-function* uninstallRelease(context: Context, last: Release, all: readonly Release[]): Task {
+function* uninstallRelease(
+  context: Context,
+  last: Release,
+  all: readonly Release[],
+  keepsHistory: boolean,
+): Task {
   const { flags } = context;
-  const keepsHistory = flags.bool("keep-history");
   if (last.info.status === "uninstalled" && keepsHistory)
     throw fail(`the release named "${last.name}" is already deleted`);
   if (last.info.status !== "uninstalled") {
     const hooks = flags.bool("no-hooks") ? [] : readHooks(last.hooks);
     yield* runHooks(context, hooks, "pre-delete", deadlineOf(context));
-    const kept = yield* removeAll(context, yield* infosOf(context, readManifests(last.name, last.manifest)));
+    const infos = yield* infosOf(context, readManifests(last.name, last.manifest));
+    const kept = yield* removeAll(context, infos);
+    for (const info of flags.bool("wait") ? infos.filter((one) => !kept.includes(one)) : [])
+      yield* waitForObject(context, info, deadlineOf(context), (object) => object === undefined);
     if (kept.length > 0) {
       const names = kept.map(({ mapping, name }) => `[${mapping.kind}] ${name}\n`).join("");
       context.err(`These resources were kept due to the resource policy:\n${names}\n`);

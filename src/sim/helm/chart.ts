@@ -69,8 +69,8 @@ function readChart(io: ProgramIo, folder: string): Chart {
     kinds: under("crds/"),
     files: all.filter(({ name }) => !/^(?:templates|crds|charts)\/|^(?:Chart|values)\.yaml$/.test(name)),
     charts: (io.files.list(`${folder}/charts`) ?? [])
-      .filter((name) => name.endsWith("/"))
-      .map((name) => readChart(io, `${folder}/charts/${name.slice(0, -1)}`)),
+      .filter((name) => /\/$|\.tgz$/.test(name))
+      .map((name) => loadChart(io, `${folder}/charts/${name.replace(/\/$/, "")}`)),
   };
 }
 

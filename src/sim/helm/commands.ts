@@ -1,4 +1,6 @@
 /** Commands of Helm that ask or write a disk: charts, and what is known of releases. */
+import { compareText } from "../../shared/compare";
+import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import type { Task } from "../kernel/task";
 import type { Command, Flag } from "../kubectl/cli/command";
 import { fail, Failure, silent } from "../kubectl/cli/failure";
@@ -7,13 +9,14 @@ import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import { ANY_CLUSTER, renderRelease } from "./actions";
 import { chartFolder, loadChart, NO_REPOSITORIES } from "./chart";
-import { OUTPUT_FLAG, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
-import { manifestText } from "./manifests";
+import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
+import { textOf } from "./functions/text";
+import { manifestText, readHooks } from "./manifests";
 import { findRelease, historyOf, releasesIn, type Release } from "./releases";
 import { formatOf, printHistory, printList, printStatus, printValue } from "./report";
 import { located } from "./repositories";
 import { newChart } from "./scaffold";
-import { coalesce, givenValues } from "./values";
+import { coalesce, givenValues, type Values } from "./values";
 
 const REVISION_FLAG: Flag = { name: "revision", type: "int", help: "Which revision; 0: the newest." };
 
@@ -65,6 +68,11 @@ export const template: Command = {
     },
     { name: "include-crds", type: "bool", help: "Also the chart's own kinds." },
     { name: "no-hooks", type: "bool", help: "Without hooks." },
+    { name: "output-dir", type: "string", help: "Write a file for each template into this folder." },
+    { name: "skip-tests", type: "bool", help: "Without the chart's tests." },
+    { name: "create-namespace", type: "bool", help: "Makes no difference: no cluster is asked." },
+    { name: "dry-run", type: "string", bare: "client", help: "Makes no difference: no cluster is asked." },
+    SKIP_KINDS,
   ],
   *run(context) {
     const args = count(context, 1, 2);
@@ -79,18 +87,28 @@ export const template: Command = {
       version: 1,
     };
     const { manifests, hooks } = renderRelease(chart, givenValues(context), ANY_CLUSTER, release);
-    const kinds = context.flags.bool("include-crds") ? chart.kinds : [];
-    const all = [...manifests, ...(context.flags.bool("no-hooks") ? [] : hooks)];
+    const kinds = context.flags.bool("include-crds") && !context.flags.bool("skip-crds") ? chart.kinds : [];
+    const wanted = hooks.filter(
+      ({ events }) => !context.flags.bool("skip-tests") || !events.includes("test"),
+    );
+    const all = [...manifests, ...(context.flags.bool("no-hooks") ? [] : wanted)];
     const only = context.flags.strings("show-only");
     for (const one of only)
       if (!all.some(({ path }) => path.endsWith(`/${one}`)))
         throw fail(`could not find template ${one} in chart`);
     const shown =
       only.length === 0 ? all : all.filter(({ path }) => only.some((one) => path.endsWith(`/${one}`)));
-    context.out(
-      kinds.map(({ name, text }) => `---\n# Source: ${name}\n${text.trim()}\n`).join("") +
-        manifestText(shown),
-    );
+    const folder = context.flags.string("output-dir");
+    for (const path of folder === "" ? [] : new Set(shown.map((one) => one.path))) {
+      const text = manifestText(shown.filter((one) => one.path === path));
+      context.io.files.write(resolvePath(context.io, `${folder}/${path}`), text);
+      context.out(`wrote ${folder}/${path}\n`);
+    }
+    if (folder === "")
+      context.out(
+        kinds.map(({ name, text }) => `---\n# Source: ${name}\n${text.trim()}\n`).join("") +
+          manifestText(shown),
+      );
     return 0;
   },
 };
@@ -99,7 +117,10 @@ export const lint: Command = {
   name: "lint",
   summary: "Looks for mistakes in charts",
   usage: "lint PATH",
-  flags: VALUE_FLAGS,
+  flags: [
+    ...VALUE_FLAGS,
+    { name: "strict", type: "bool", help: "Makes no difference: here are no warnings." },
+  ],
   // eslint-disable-next-line require-yield
   *run(context) {
     const paths = context.args.length === 0 ? ["."] : context.args;
@@ -132,6 +153,14 @@ function problemOf(context: Context, path: string): string | undefined {
 /** What is asked for together; "pending" is each of `pending-install` and its like. */
 const STATES = ["deployed", "failed", "pending", "superseded", "uninstalled", "uninstalling"];
 
+function filterOf(pattern: string): Expression {
+  try {
+    return compileExpression(pattern);
+  } catch (e) {
+    throw e instanceof ExpressionError ? fail(e.message) : e;
+  }
+}
+
 export const list: Command = {
   name: "list",
   aliases: ["ls"],
@@ -141,6 +170,11 @@ export const list: Command = {
     { name: "all", short: "a", type: "bool", help: "Makes no difference: Helm 3 left some out without it." },
     { name: "all-namespaces", short: "A", type: "bool", help: "Of all namespaces." },
     { name: "short", short: "q", type: "bool", help: "Names alone." },
+    { name: "filter", short: "f", type: "string", help: "Only names that this regular expression finds." },
+    { name: "date", short: "d", type: "bool", help: "By the time of their last change." },
+    { name: "reverse", short: "r", type: "bool", help: "In the other order." },
+    { name: "max", short: "m", type: "int", default: "256", help: "So many at most." },
+    { name: "no-headers", type: "bool", help: "Without the first line." },
     ...STATES.map((name): Flag => ({ name, type: "bool", help: `Only those that are ${name}.` })),
     OUTPUT_FLAG,
   ],
@@ -155,8 +189,12 @@ export const list: Command = {
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([, release]) => release)
       .filter(({ info }) => states.length === 0 || states.some((state) => info.status.startsWith(state)));
-    if (flags.bool("short")) context.out(found.map(({ name }) => `${name}\n`).join(""));
-    else printList(context, found);
+    const filter = filterOf(flags.string("filter"));
+    if (flags.bool("date")) found.sort((a, b) => compareText(a.info.last_deployed, b.info.last_deployed));
+    if (flags.bool("reverse")) found.reverse();
+    const shown = found.filter(({ name }) => filter.test(name)).slice(0, flags.int("max") || undefined);
+    if (flags.bool("short")) context.out(shown.map(({ name }) => `${name}\n`).join(""));
+    else printList(context, shown);
     return 0;
   },
 };
@@ -166,10 +204,10 @@ export const history: Command = {
   aliases: ["hist"],
   summary: "Lists the revisions of a release",
   usage: "history RELEASE_NAME",
-  flags: [OUTPUT_FLAG],
+  flags: [OUTPUT_FLAG, { name: "max", type: "int", default: "256", help: "So many of the newest at most." }],
   *run(context) {
     const [name = ""] = count(context, 1);
-    printHistory(context, yield* historyOf(context, name));
+    printHistory(context, (yield* historyOf(context, name)).slice(-context.flags.int("max")));
     return 0;
   },
 };
@@ -219,6 +257,31 @@ export const get: Command = {
   summary: "Shows what a release remembers",
   usage: "get",
   commands: [
+    part("all", "All of these", (context, release) => {
+      const values = (given: Values): string => (Object.keys(given).length === 0 ? "null\n" : toYaml(given));
+      const { chart, config, manifest } = release;
+      const more =
+        `USER-SUPPLIED VALUES:\n${values(config)}\n` +
+        `COMPUTED VALUES:\n${values(coalesce(chart.values ?? {}, config))}\n`;
+      printStatus(
+        context,
+        release,
+        `${more}HOOKS:\n${manifestText(readHooks(release.hooks))}MANIFEST:\n${manifest}\n`,
+      );
+    }),
+    part("hooks", "What it runs before and after a change", (context, { hooks }) =>
+      context.out(manifestText(readHooks(hooks))),
+    ),
+    part(
+      "metadata",
+      "Its chart, and its state",
+      (context, { name, namespace, version, chart: { metadata }, info }) =>
+        context.out(
+          `NAME: ${name}\nCHART: ${textOf(metadata["name"])}\nVERSION: ${textOf(metadata["version"])}\n` +
+            `APP_VERSION: ${textOf(metadata["appVersion"] ?? "")}\nNAMESPACE: ${namespace}\nREVISION: ${version}\n` +
+            `STATUS: ${info.status}\nDEPLOYED_AT: ${info.last_deployed}\n`,
+        ),
+    ),
     part("manifest", "The objects that it made", (context, { manifest }) => context.out(`${manifest}\n`)),
     part("notes", "What the chart had to say", (context, { info }) =>
       context.out(`NOTES:\n${info.notes ?? ""}\n`),
@@ -230,24 +293,35 @@ export const get: Command = {
   ],
 };
 
+const SHOWN = {
+  all: "Chart.yaml and values.yaml",
+  crds: "own kinds",
+  chart: "Chart.yaml",
+  values: "values.yaml",
+  readme: "README, if it has one",
+};
+
 export const show: Command = {
   name: "show",
   aliases: ["inspect"],
   summary: "Shows what a chart says of itself",
   usage: "show",
-  commands: (["chart", "values", "readme"] as const).map((name) => ({
+  commands: (["all", "chart", "crds", "values", "readme"] as const).map((name) => ({
     name,
-    summary: `Its ${{ chart: "Chart.yaml", values: "values.yaml", readme: "README, if it has one" }[name]}`,
+    summary: `Its ${SHOWN[name]}`,
     usage: `show ${name} [CHART]`,
     flags: SOURCE_FLAGS,
     *run(context): Task<number> {
       const [path = ""] = count(context, 1);
       const { io, flags } = context;
       const folder = chartFolder(io, yield* located(context, path), flags.string("version"));
-      const { metadata, files } = loadChart(io, folder);
+      const { metadata, files, kinds } = loadChart(io, folder);
+      const values = io.files.read(`${folder}/values.yaml`) ?? "";
       const text = {
         chart: () => toYaml(metadata),
-        values: () => io.files.read(`${folder}/values.yaml`) ?? "",
+        values: () => values,
+        all: () => `${toYaml(metadata)}\n---\n${values}`,
+        crds: () => kinds.map((kind) => kind.text).join("\n---\n"),
         readme: () => files.find((file) => /^readme(?:\.md|\.txt)?$/i.test(file.name))?.text,
       }[name]();
       if (text !== undefined) context.out(`${text}\n`);
@@ -257,7 +331,7 @@ export const show: Command = {
 };
 
 /** What needs charts from elsewhere. */
-export const elsewhere: readonly Command[] = ["push", "registry", "dependency"].map((name) => ({
+export const elsewhere: readonly Command[] = ["push", "registry"].map((name) => ({
   name,
   summary: "Is not here: it needs charts from elsewhere",
   usage: name,

@@ -5,10 +5,19 @@ export const VALUE_FLAGS: readonly Flag[] = [
   { name: "values", short: "f", type: "strings", help: "File of values; may be repeated." },
   { name: "set", type: "array", help: "Values: a.b=1,c[0]=x; may be repeated." },
   { name: "set-string", type: "array", help: "The same, and all are texts." },
+  { name: "set-file", type: "array", help: "The same, with what is in files: a=path." },
+  { name: "set-json", type: "array", help: 'One value in JSON: a={"b":1}.' },
+  { name: "set-literal", type: "array", help: "One text as it is, commas and all." },
 ];
 export const OUTPUT_FLAG: Flag = { name: "output", short: "o", type: "string", help: "table, json or yaml." };
 /** Which chart of a repository. */
 export const SOURCE_FLAGS: readonly Flag[] = [
   { name: "version", type: "string", help: "Which version of the chart; the newest one without it." },
   { name: "repo", type: "string", help: "Address of a repository that was not added." },
+  { name: "devel", type: "bool", help: "Also versions that are not released: here are none." },
 ];
+export const SKIP_KINDS: Flag = {
+  name: "skip-crds",
+  type: "bool",
+  help: "Without the kinds that lie in crds/.",
+};

@@ -10,6 +10,7 @@ import type { ProgramIo } from "../userland/io";
 import { packaging } from "./archives";
 import { install, rollback, test, uninstall, upgrade } from "./changes";
 import { create, elsewhere, get, history, lint, list, show, status, template } from "./commands";
+import { dependency } from "./dependencies";
 import { pull, repo, search } from "./repositories";
 import { formatOf } from "./report";
 import { versionText } from "./version";
@@ -36,6 +37,7 @@ const ROOT: Command = {
   ],
   commands: [
     create,
+    dependency,
     get,
     history,
     install,

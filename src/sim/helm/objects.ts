@@ -132,6 +132,8 @@ const isThere = (object: AnyObject | undefined): object is Rolling => object !==
 export function* waitForAll(context: Context, infos: readonly Info[], deadline: Micros): Task {
   for (const info of infos) {
     const kind = rolledOutKind(info);
+    if (info.mapping.kind === "Job" && context.flags.bool("wait-for-jobs"))
+      yield* waitForObject(context, info, deadline, (object) => isOver("Job", info.name, object));
     if (kind === undefined) continue;
     yield* waitForObject(context, info, deadline, (object) =>
       isThere(object) ? rolloutState(kind, object, 0).done : false,

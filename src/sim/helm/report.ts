@@ -40,7 +40,10 @@ export function printRows(
 ): void {
   if (formatOf(context) !== "") return printValue(context, rows);
   const head = columns.map((column) => column.toUpperCase().replace("_", " "));
-  context.out(table([head, ...rows.map((row) => columns.map((column) => textOf(row[column] ?? "")))]));
+  const cells = rows.map((row) => columns.map((column) => textOf(row[column] ?? "")));
+  context.out(
+    table(context.flags.has("no-headers") && context.flags.bool("no-headers") ? cells : [head, ...cells]),
+  );
 }
 
 /** @throws Failure for a format that is none */

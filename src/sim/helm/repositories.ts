@@ -7,8 +7,8 @@ import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import type { ProgramIo } from "../userland/io";
-import { pack } from "./archives";
-import { OUTPUT_FLAG } from "./flags";
+import { pack, unpacked } from "./archives";
+import { OUTPUT_FLAG, SOURCE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
 import { printRows } from "./report";
 import { newChart } from "./scaffold";
@@ -21,6 +21,12 @@ const UNNAMED = "repo";
 
 const OWN =
   "\nThis chart is Kubarium's own and smaller than the one of its name: `helm show values` lists all its values.\n";
+
+/** What charts of repositories have beyond a new one, at the end of their Service's port. */
+const NODE_PORT = `      {{- with (.Values.service.nodePorts | default dict).http }}
+      nodePort: {{ . }}
+      {{- end }}
+  selector:`;
 
 /** After this the manifest has definitions of kinds: the chart's of this name, which are made before all else. */
 const KINDS_OF = /\n---\n# crds of (\S+)\n---\n/;
@@ -51,9 +57,9 @@ function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
   throw fail(
     `looks like "${url}" is not a valid chart repository or cannot be reached: ${why}\n` +
       "The simulated world has those of argo, bitnami, cilium, falcosecurity, gatekeeper, grafana, hashicorp,\n" +
-      "ingress-nginx, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner, podinfo,\n" +
-      "prometheus-community, stakater and traefik. Your own Helm has all, and works with this cluster: click the\n" +
-      "plug in the top bar, and paste the line that it shows into your own shell",
+      "ingress-nginx, jenkins, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner,\n" +
+      "podinfo, prometheus-community, stakater and traefik. Your own Helm has all, and works with this cluster:\n" +
+      "click the plug in the top bar, and paste the line that it shows into your own shell",
   );
 }
 
@@ -68,14 +74,24 @@ function chartsOf(io: ProgramIo, name: string): readonly Values[] | undefined {
 /** The argument that finds the chart: another one where `--repo` says whose it is. */
 export function* located(context: Context, argument: string): Task<string> {
   const [, registry, name] = /^oci:\/\/(.+)\/([^/]+)$/.exec(argument) ?? [];
-  if (registry !== undefined) {
-    yield* fetchIndex(context.io, UNNAMED, `https://${registry}`);
-    return `${UNNAMED}/${name}`;
-  }
+  if (registry !== undefined) return yield* fromAddress(context.io, `oci://${registry}`, name ?? "");
   const url = context.flags.string("repo");
-  if (url === "") return argument;
-  yield* fetchIndex(context.io, UNNAMED, url);
-  return `${UNNAMED}/${argument}`;
+  return url === "" ? argument : yield* fromAddress(context.io, url, argument);
+}
+
+/** The argument that finds a chart of the repository at an address, or of one that was added: `@name`. */
+export function* fromAddress(io: ProgramIo, url: string, name: string): Task<string> {
+  if (url.startsWith("@")) return `${url.slice(1)}/${name}`;
+  yield* fetchIndex(io, UNNAMED, url.replace(/^oci:/, "https:"));
+  return `${UNNAMED}/${name}`;
+}
+
+/** The versions that a repository has of `REPOSITORY/NAME`, the newest first. */
+export function versionsOf(io: ProgramIo, argument: string): readonly string[] {
+  const [repository = "", name] = argument.split("/");
+  return (chartsOf(io, repository) ?? [])
+    .filter((one) => one["name"] === name)
+    .map((one) => textOf(one["version"]));
 }
 
 /** Puts a chart of a repository on the disk. @returns its folder */
@@ -97,6 +113,8 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
     for (const file of newChart(name)) {
       if (file.name === "values.yaml")
         write(file.name, toYaml(overlay(readValues(file.text, file.name), values)));
+      else if (file.name.endsWith("/service.yaml"))
+        write(file.name, file.text.replace("  selector:", NODE_PORT));
       else write(file.name, file.name.endsWith("NOTES.txt") ? file.text + OWN : file.text);
     }
   else {
@@ -213,11 +231,38 @@ const remove: Command = {
   },
 };
 
+const index: Command = {
+  name: "index",
+  summary: "Writes the index of the packed charts in a folder",
+  usage: "index [DIR]",
+  flags: [{ name: "url", type: "string", help: "Where the folder is served." }],
+  *run({ args, io, flags }) {
+    yield* [];
+    if (args.length !== 1)
+      throw fail('"helm repo index" requires 1 argument\n\nUsage:  helm repo index [DIR] [flags]');
+    const folder = resolvePath(io, args[0] ?? "");
+    const entries = new Map<string, readonly Values[]>();
+    for (const file of (io.files.list(folder) ?? []).filter((name) => name.endsWith(".tgz"))) {
+      const chart = unpacked(io, `${folder}/${file}`);
+      if (chart === undefined) continue;
+      const metadata = readValues(io.files.read(`${chart}/Chart.yaml`) ?? "", "Chart.yaml");
+      const name = textOf(metadata["name"]);
+      const urls = [flags.string("url").replace(/(.)\/?$/, "$1/") + file];
+      entries.set(name, [{ ...metadata, urls }, ...(entries.get(name) ?? [])]);
+    }
+    io.files.write(
+      `${folder}/index.yaml`,
+      toYaml({ apiVersion: "v1", entries: Object.fromEntries(entries) }),
+    );
+    return 0;
+  },
+};
+
 export const repo: Command = {
   name: "repo",
   summary: "Adds, lists and removes repositories of charts",
   usage: "repo",
-  commands: [add, list, remove, update],
+  commands: [add, index, list, remove, update],
 };
 
 const VERSIONS: Flag = { name: "versions", short: "l", type: "bool", help: "Not only the newest one." };
@@ -263,17 +308,18 @@ export const pull: Command = {
   usage: "pull [CHART]",
   flags: [
     { name: "untar", type: "bool", help: "As a folder, not packed." },
-    { name: "untardir", short: "d", type: "string", default: ".", help: "Where to." },
-    { name: "version", type: "string", help: "Which version." },
-    { name: "repo", type: "string", help: "Address of a repository that was not added." },
+    { name: "destination", short: "d", type: "string", default: ".", help: "Where to." },
+    { name: "untardir", type: "string", default: ".", help: "Where to in there, as a folder." },
+    ...SOURCE_FLAGS,
   ],
   *run(context) {
     const { args, io, flags } = context;
-    const into = resolvePath(io, flags.string("untardir"));
+    const cwd = resolvePath(io, flags.string("destination"));
+    const into = resolvePath({ ...io, cwd }, flags.string("untardir"));
     for (const chart of args) {
       const from = yield* located(context, chart);
       if (flags.bool("untar")) unpack(io, from, flags.string("version"), into);
-      else pack(io, unpack(io, from, flags.string("version")), resolvePath(io, "."));
+      else pack(io, unpack(io, from, flags.string("version")), cwd);
     }
     return 0;
   },

@@ -1,4 +1,5 @@
 /** Values of charts: what `--set` and files say, over what the chart says. */
+import { readJson } from "../../shared/read-json";
 import { isGoMap } from "../api/notation/go-float";
 import { readYaml } from "../api/text/yaml";
 import type { Context } from "../kubectl/context";
@@ -62,16 +63,30 @@ function put(into: unknown, path: readonly (string | number)[], value: unknown):
   return Object.fromEntries(map);
 }
 
+const pathOf = (key: string): readonly (string | number)[] =>
+  [...key.matchAll(KEY)].map(([, name, place]) => (name === undefined ? Number(place) : plain(name)));
+
+/** `--set-json` and `--set-literal`: all that follows the key is its value. */
+function setOne(values: Values, text: string, flag: string): Values {
+  const [key = "", written] = text.split(/=(.*)/s);
+  const value = flag === "set-json" ? readJson(written ?? "") : written;
+  if (value === undefined) throw fail(`failed parsing --${flag} data ${text}`);
+  const made = put(values, pathOf(key), value);
+  return isGoMap(made) ? made : {};
+}
+
 /** @throws Failure for what is no list of `key=value` */
-export function setValues(values: Values, text: string, flag: string): Values {
+export function setValues(
+  values: Values,
+  text: string,
+  flag: string,
+  one: (text: string) => unknown = flag === "set" ? typed : plain,
+): Values {
   let made: unknown = values;
   let end = 0;
   for (const [whole, key = "", sign, value = ""] of text.matchAll(PAIR)) {
     if (sign === "") throw fail(`failed parsing --${flag} data: key "${plain(key)}" has no value`);
-    const path = [...key.matchAll(KEY)].map(([, name, place]) =>
-      name === undefined ? Number(place) : plain(name),
-    );
-    made = put(made, path, read(value, flag === "set" ? typed : plain));
+    made = put(made, pathOf(key), read(value, one));
     end += whole.length;
   }
   if (end < text.length) throw fail(`failed parsing --${flag} data: key "${text.slice(end)}" has no value`);
@@ -80,14 +95,18 @@ export function setValues(values: Values, text: string, flag: string): Values {
 
 /** What the files and flags of a command say, later ones over earlier ones. */
 export function givenValues({ io, flags }: Context): Values {
-  let values: Values = {};
-  for (const file of flags.strings("values")) {
+  const textAt = (file: string): string => {
     const text = io.files.read(resolvePath(io, file));
     if (text === undefined) throw fail(`open ${file}: no such file or directory`);
-    values = overlay(values, readValues(text, file));
-  }
+    return text;
+  };
+  let values: Values = {};
+  for (const file of flags.strings("values")) values = overlay(values, readValues(textAt(file), file));
+  for (const text of flags.strings("set-json")) values = setOne(values, text, "set-json");
   for (const flag of ["set", "set-string"])
     for (const text of flags.strings(flag)) values = setValues(values, text, flag);
+  for (const text of flags.strings("set-file")) values = setValues(values, text, "set-file", textAt);
+  for (const text of flags.strings("set-literal")) values = setOne(values, text, "set-literal");
   return values;
 }
 

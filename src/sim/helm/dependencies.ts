@@ -1,0 +1,90 @@
+/** `helm dependency`: the charts that `Chart.yaml` names come into `charts/`, packed. */
+import { recordsIn } from "../../shared/record";
+import type { Task } from "../kernel/task";
+import type { Command } from "../kubectl/cli/command";
+import { resolvePath } from "../kubectl/config/paths";
+import type { Context } from "../kubectl/context";
+import { toYaml } from "../kubectl/print/yaml";
+import { pack } from "./archives";
+import { loadChart, nameOf } from "./chart";
+import { inRange } from "./functions/versions";
+import { textOf } from "./functions/text";
+import { printRows } from "./report";
+import { fromAddress, unpack, versionsOf } from "./repositories";
+
+function wantedBy({ io }: Context, path: string) {
+  return recordsIn(loadChart(io, path).metadata["dependencies"]).map((one) => ({
+    name: textOf(one["name"] ?? ""),
+    version: textOf(one["version"] ?? ""),
+    repository: textOf(one["repository"] ?? ""),
+  }));
+}
+
+/** Fetches what the chart in a folder depends on. */
+export function* fetchDependencies(context: Context, path: string): Task {
+  const { io } = context;
+  const folder = resolvePath(io, path);
+  const wanted = wantedBy(context, path).filter(({ repository }) => repository !== "");
+  if (wanted.length === 0) return;
+  context.out(`Saving ${wanted.length} charts\n`);
+  const dependencies = [];
+  for (const { name, version, repository } of wanted) {
+    let source = resolvePath({ ...io, cwd: folder }, repository.replace("file://", ""));
+    if (!repository.startsWith("file://")) {
+      context.out(`Downloading ${name} from repo ${repository}\n`);
+      const chart = yield* fromAddress(io, repository, name);
+      source = unpack(
+        io,
+        chart,
+        versionsOf(io, chart).find((one) => inRange(version || "*", one) === true) ?? version,
+      );
+    }
+    for (const old of io.files.list(`${folder}/charts`) ?? [])
+      if (old.startsWith(name) && /^-v?\d.*\.tgz$/.test(old.slice(name.length)))
+        io.files.remove(`${folder}/charts/${old}`);
+    pack(io, source, `${folder}/charts`);
+    dependencies.push({ name, repository, version: loadChart(io, source).metadata["version"] });
+  }
+  io.files.write(`${folder}/Chart.lock`, toYaml({ dependencies }));
+  context.out("Deleting outdated charts\n");
+}
+
+const fetching = (name: string, aliases: readonly string[]): Command => ({
+  name,
+  aliases,
+  summary: "Fetches the charts that a chart depends on",
+  usage: `dependency ${name} CHART`,
+  flags: [{ name: "skip-refresh", type: "bool", help: "Makes no difference here." }],
+  *run(context) {
+    yield* fetchDependencies(context, context.args[0] ?? ".");
+    return 0;
+  },
+});
+
+export const dependency: Command = {
+  name: "dependency",
+  aliases: ["dep", "dependencies"],
+  summary: "Lists and fetches the charts that a chart depends on",
+  usage: "dependency",
+  commands: [
+    fetching("build", []),
+    {
+      name: "list",
+      aliases: ["ls"],
+      summary: "Says which of them are there",
+      usage: "dependency list CHART",
+      *run(context) {
+        yield* [];
+        const [path = "."] = context.args;
+        const there = new Set(loadChart(context.io, path).charts.map(nameOf));
+        const rows = wantedBy(context, path).map((one) => ({
+          ...one,
+          status: there.has(one.name) ? "ok" : "missing",
+        }));
+        printRows(context, rows, ["name", "version", "repository", "status"]);
+        return 0;
+      },
+    },
+    fetching("update", ["up"]),
+  ],
+};
