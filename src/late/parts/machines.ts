@@ -4,6 +4,9 @@ import { isFlag } from "../../sim/cluster/flags";
 import { init } from "../../sim/cluster/kubeadm/init";
 import { join } from "../../sim/cluster/kubeadm/join";
 import { reset } from "../../sim/cluster/kubeadm/reset";
+import { helpOf } from "../../sim/cluster/component-help";
+import { componentHelp } from "../../sim/node/runtime/image-catalog";
+import { ipcalc } from "../../sim/terminal/programs/ipcalc";
 import { convert } from "../../sim/terminal/programs/convert";
 import { aaStatus, apparmorParser } from "../../sim/terminal/programs/apparmor";
 import { crictl } from "../../sim/terminal/programs/crictl/crictl";
@@ -30,6 +33,7 @@ machinePrograms.provide(
     ["apparmor_status", aaStatus],
     ["crictl", crictl],
     ["kubectl-convert", convert],
+    ["ipcalc", ipcalc],
     ["iptables", iptables],
     ["iptables-save", iptablesSave],
     ["journalctl", journalctl],
@@ -47,3 +51,4 @@ machinePrograms.provide(
   ]),
 );
 knownFlags.provide(isFlag);
+componentHelp.provide(helpOf);

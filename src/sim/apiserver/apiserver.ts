@@ -79,7 +79,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     yield START_TIME;
     const port = options.port ?? PORTS.apiServer.port;
     const serve = (exchange: Exchange): void => void process.spawn("request", chain.handle(exchange));
-    process.listen(port, serve, servingCertificate(server, options.certificateNames ?? []));
+    process.listen(port, serve, servingCertificate(server, options));
     klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${port}`);
     inBackground(process, "watch etcd", server.feed.run());
     yield* server.feed.synced;
@@ -98,9 +98,15 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
 }
 
 /** Good for the names and addresses under which pods and people know the API (kubeadm's `apiserver.crt`). */
-function servingCertificate({ process, services }: Server, more: readonly string[]): ServerCertificate {
+function servingCertificate(
+  { process, services }: Server,
+  { certificateNames: more = [], extras }: Pick<ApiServerOptions, "certificateNames" | "extras">,
+): ServerCertificate {
+  const file = process.host.disk.read("/etc/kubernetes/pki/apiserver.crt");
   return {
     issuer: CLUSTER_CA,
+    text: () => (typeof file === "string" ? file : undefined),
+    refusesOldTls: extras?.refusesOldTls === true,
     names: [process.host.name, ...SERVICE_NAMES, services.first, process.ip, ...more],
   };
 }

@@ -15,6 +15,7 @@ import { kubeProxyProgram } from "../node/kube-proxy/kube-proxy";
 import { policyAgentProgram } from "../node/policy/policy-agent";
 import type { KubeletOptions } from "../node/kubelet/options";
 import type { ClusterConfig } from "./commands";
+import { knownFlags } from "./component-flags";
 import { componentPrograms } from "./components";
 import { MAX_WORKERS } from "./config";
 import { COMPONENT_IMAGES } from "./images";
@@ -216,6 +217,7 @@ export class Machines {
       externalCloudProvider: cloud,
       manifestDirectory: MANIFEST_DIRECTORY,
       configFile: CONFIG_FILE,
+      isFlag: (name) => knownFlags.get()(name),
       readYaml: (text) => programs.get().yaml.read(text),
     };
     host.disk.provision(CONFIG_FILE, configurationOf(kubelet));

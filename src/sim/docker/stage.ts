@@ -19,6 +19,15 @@ const EMPTY: Image = { base: [], size: 0, tools: "none" };
 const toolsOf = (tools: Tools, hasCurl: boolean): Tools =>
   hasCurl && (tools === "alpine" || tools === "debian") ? `${tools} with curl` : tools;
 
+/** Options of `useradd` and its like that take a value. */
+const VALUED = /^(?:-[cdgGhsu]|--(?:comment|gecos|gid|groups|home|home-dir|ingroup|shell|uid))$/;
+
+/** The name that such a command is about, and the number that an option gives it. */
+function accountIn(args: readonly string[], option: RegExp): readonly [string, string | undefined] {
+  const name = args.find((arg, i) => !arg.startsWith("-") && !VALUED.test(args[i - 1] ?? ""));
+  return [name ?? "", args.find((arg, i) => /^\d+$/.test(arg) && option.test(args[i - 1] ?? ""))];
+}
+
 export class Stage {
   /** As it stands behind FROM. */
   readonly from: string;
@@ -71,17 +80,28 @@ export class Stage {
     this.installed = [...this.installed, ...(tools === "" ? [name] : tools.split(" "))];
   }
 
-  /** Whom its programs can run as. */
-  addUser(name: string): void {
-    const passwd = this.files["/etc/passwd"] ?? ROOT;
-    const lines = passwd.split("\n").map((line) => line.split(":"));
-    const id =
-      1 + Math.max(FIRST_USER - 1, ...lines.map((line) => Number(line[2] ?? 0)).filter((n) => n < 60_000));
-    if (!lines.some(([known]) => known === name))
-      this.files = {
-        ...this.files,
-        "/etc/passwd": `${passwd}${name}:x:${id}:${id}::/home/${name}:/bin/sh\n`,
-      };
+  /** Whom its programs can run as, by the arguments of `useradd` or `adduser`. */
+  addUser(args: readonly string[]): void {
+    const [name, wanted] = accountIn(args, /^(?:-u|--uid)$/);
+    const group = args.find((_, i) => /^(?:-g|-G|--gid|--ingroup)$/.test(args[i - 1] ?? ""));
+    const gid = /^\d+$/.test(group ?? "") ? group : this.#add("/etc/group", group || name, undefined);
+    this.#add("/etc/passwd", name, wanted, `${gid}::/home/${name}:/bin/sh`);
+  }
+
+  /** By the arguments of `groupadd` or `addgroup`. */
+  addGroup(args: readonly string[]): void {
+    this.#add("/etc/group", ...accountIn(args, /^(?:-g|--gid)$/));
+  }
+
+  /** Writes a line for a name that has none. @returns its number */
+  #add(path: string, name: string, wanted: string | undefined, rest = ""): string {
+    const text = this.files[path] ?? (path === "/etc/passwd" ? ROOT : "root:x:0:\n");
+    const lines = text.split("\n").map((line) => line.split(":"));
+    const known = lines.find(([one]) => one === name)?.[2];
+    const taken = lines.map((line) => Number(line[2] ?? 0)).filter((n) => n < 60_000);
+    const id = known ?? wanted ?? String(1 + Math.max(FIRST_USER - 1, ...taken));
+    if (known === undefined) this.files = { ...this.files, [path]: `${text}${name}:x:${id}:${rest}\n` };
+    return id;
   }
 
   hasFolder(path: string): boolean {

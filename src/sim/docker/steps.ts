@@ -55,7 +55,8 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
   const calls = callsIn(text) ?? [["this script"]];
   const unknown: string[] = [];
   for (const [name = "", ...args] of calls) {
-    if (name === "adduser" || name === "useradd") stage.addUser(args.at(-1) ?? "");
+    if (name === "adduser" || name === "useradd") stage.addUser(args);
+    else if (name === "addgroup" || name === "groupadd") stage.addGroup(args);
     else if (
       INSTALLERS.includes(name) &&
       args.every((arg) => KNOWN_PACKAGES.test(arg) || BRINGING.test(arg))

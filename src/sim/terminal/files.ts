@@ -25,6 +25,7 @@ export const MACHINE_FILES = [
   "/etc/passwd",
   "/etc/group",
   "/etc/resolv.conf",
+  "/etc/shadow",
   "/etc/ssl/certs/ca-certificates.crt",
   "/etc/crictl.yaml",
   "/etc/containerd/config.toml",

@@ -113,6 +113,10 @@ export interface ServerCertificate {
   /** Whom it names, and who signed it, as clients show it. */
   readonly subject?: string;
   readonly issuedBy?: string;
+  /** Its own text, for who looks at that. */
+  readonly text?: () => string | undefined;
+  /** Its server speaks TLS 1.3 alone. */
+  readonly refusesOldTls?: boolean;
   /** Has one of the authorities in a text signed it? Default: the text has the issuer's. */
   readonly isTrustedBy?: (authorities: string) => boolean;
   /** What the server proves to be to a client that asks for a name (SNI), where that is something else. */

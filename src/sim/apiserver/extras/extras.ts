@@ -32,6 +32,8 @@ export interface Extras {
   readonly sealFor?: (key: string, object: ApiObject) => string;
   /** `--etcd-servers`: the address of the member that answers; undefined: the server has given up. */
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
+  /** `--tls-min-version=VersionTLS13` */
+  readonly refusesOldTls?: boolean;
   /** `--anonymous-auth=false` */
   readonly knownOnly?: boolean;
   /** `--authorization-mode=AlwaysAllow` */

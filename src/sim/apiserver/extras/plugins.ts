@@ -7,18 +7,7 @@ import { refuse, type AdmissionPlugin } from "../admission/plugin";
 import { podSecurityStandards } from "../admission/pod-security";
 import type { Extras, OwnFiles } from "./extras";
 import { morePlugins } from "./more-plugins";
-
-/** In the order in which they look at a write. */
-const ORDER = (
-  "AlwaysAdmit NamespaceAutoProvision NamespaceLifecycle NamespaceExists LimitPodHardAntiAffinityTopology " +
-  "LimitRanger ServiceAccount NodeRestriction TaintNodesByCondition AlwaysPullImages ImagePolicyWebhook " +
-  "PodNodeSelector Priority DefaultTolerationSeconds PodTolerationRestriction EventRateLimit " +
-  "ExtendedResourceToleration DefaultStorageClass StorageObjectInUseProtection " +
-  "OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize RuntimeClass CertificateApproval " +
-  "CertificateSigning ClusterTrustBundleAttest CertificateSubjectRestriction DefaultIngressClass " +
-  "PodSecurity PodTopologyLabels DenyServiceExternalIPs MutatingAdmissionPolicy MutatingAdmissionWebhook " +
-  "ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota AlwaysDeny"
-).split(" ");
+import { ORDER } from "./plugin-names";
 
 const listed = (flags: ReadonlyMap<string, string>, name: string): readonly string[] =>
   (flags.get(name) ?? "")

@@ -19,6 +19,7 @@ export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): R
     ...(audit.value && { audit: audit.value }),
     ...(sealFor.value && { sealFor: sealFor.value }),
     ...(plugins.value && { plugins: plugins.value }),
+    refusesOldTls: flags.get("tls-min-version") === "VersionTLS13",
     knownOnly: flags.get("anonymous-auth") === "false",
     allowsAll: (flags.get("authorization-mode") ?? "").split(",").includes("AlwaysAllow"),
   });

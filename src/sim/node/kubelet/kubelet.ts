@@ -33,7 +33,7 @@ import { PodKiller } from "./pods/pod-killer";
 import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
-import { KUBECONFIG, launched } from "./launch";
+import { commandLineOf, launched } from "./launch";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
@@ -53,8 +53,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
     process.memoryBytes = 90 * 1024 * 1024;
     const found = launched(process.host.disk, options);
     const { configFile } = typeof found === "string" ? options : found;
-    if (configFile !== undefined)
-      process.commandLine = () => `/usr/bin/kubelet --kubeconfig=${KUBECONFIG} --config=${configFile}`;
+    if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk, configFile);
     const told = typeof found === "string" ? found : configured(process, found);
     if (typeof told === "string") {
       klogS(process, "E", "run.go:72", "command failed", { err: told });

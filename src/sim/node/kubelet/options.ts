@@ -31,6 +31,8 @@ export interface KubeletOptions {
   readonly manifestDirectory?: string;
   /** Reads YAML, or says why the text is none. Only asked where somebody has written a manifest. */
   readonly readYaml?: (text: string) => Result<unknown, string>;
+  /** Is there a flag of this name? */
+  readonly isFlag?: (name: string) => boolean;
   /** Whether it answers those who prove to be nobody (`authentication.anonymous`), and everybody (`AlwaysAllow`). */
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
   readonly maxPods?: number;

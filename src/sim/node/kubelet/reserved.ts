@@ -30,7 +30,7 @@ const FLAGS = new Map<string, readonly [field: string, between: string]>([
 ]);
 
 /** Where kubeadm's unit looks for more flags. */
-const FLAG_FILES = ["/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet"];
+export const FLAG_FILES = ["/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet"];
 
 /** What somebody has written into the files of flags, as the fields that it stands for. */
 export function flagged(disk: Disk): Settings {

@@ -93,13 +93,21 @@ function component(size: number, programs?: Image["programs"]): Image {
   return program === undefined ? image : { ...image, entrypoint: [`/${program}`], programs: programs ?? {} };
 }
 
-/** A component that somebody calls beside the one that runs: it says its version. */
+/** What a component says of its flags; undefined: nothing, here. */
+export const componentHelp = new Late<(name: string) => string | undefined>("the help of components");
+
+/** A component that somebody calls beside the one that runs: it says its version, or its flags. */
 const asked = (name: string, size: number): Image => ({
   ...component(size),
   programs: {
     *[name]({ words, context: { container }, out, err }) {
       yield* [];
       const version = /:v?([\d.]+)/.exec(container.image)?.[1] ?? "";
+      const help = words.some((word) => /^(?:-h|--help)$/.test(word)) ? componentHelp.get()(name) : undefined;
+      if (help !== undefined) {
+        out(help);
+        return 0;
+      }
       const isAsked = words.includes("--version");
       if (!isAsked) err(`${name}: it runs already; here it says its --version alone\n`);
       else if (name === "etcd")

@@ -6,6 +6,7 @@ import { dateText, readDate, unixTime } from "../../userland/dates";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
+import { unitNamed } from "./systemctl";
 
 const LONG = {
   unit: "u",
@@ -41,7 +42,7 @@ export function* journalctl(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const { host } = io.process;
   const { journal } = host;
-  const unit = given.value("u")?.replace(/\.service$/, "");
+  const unit = given.all("u").map(unitNamed).at(-1);
   const isBare = given.value("o") === "cat";
   const most = Number(given.value("n") ?? (given.has("f") ? 10 : 1e6));
   if (!(most >= 0)) return misused(io, `Failed to parse lines '${given.value("n")}'`);

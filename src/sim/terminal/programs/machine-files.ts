@@ -104,6 +104,7 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
     "nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
   "/etc/group": () => "root:x:0:\ndaemon:x:1:\nnogroup:x:65534:\n",
   "/etc/resolv.conf": () => "nameserver 10.0.0.2\n",
+  "/etc/shadow": () => ["root", "daemon", "nobody"].map((name) => `${name}:*:20454:0:99999:7:::\n`).join(""),
   "/etc/ssl/certs/ca-certificates.crt": () => "",
   "/etc/crictl.yaml": () =>
     `runtime-endpoint: ${RUNTIME}\nimage-endpoint: ${RUNTIME}\ntimeout: 10\ndebug: false\n`,

@@ -15,6 +15,10 @@ const NOT_LOADED = 5;
 const VERBS = ["start", "stop", "restart", "status", "cat", "enable", "disable", "is-active", "is-enabled"];
 const FOLDER = "/usr/lib/systemd/system";
 
+/** Falco's package has a service for each of its drivers: here they are one. */
+export const unitNamed = (name: string): string =>
+  name.replace(/\.service$/, "").replace(/^falco-(?:modern-bpf|bpf|kmod)$/, "falco");
+
 /** All that is installed, or all that is loaded. There are services alone. */
 function listUnits(io: ShellIo, isFiles: boolean, isServices: boolean): void {
   const { host } = io.process;
@@ -82,7 +86,7 @@ export function* systemctl(io: ShellIo): Task<number> {
     return 1;
   }
   let code = 0;
-  for (const name of names.map((n) => n.replace(/\.service$/, ""))) {
+  for (const name of names.map(unitNamed)) {
     const loaded = host.units.includes(name);
     const process = host.processes.get(name);
     if (verb === "is-active") {

@@ -5,9 +5,11 @@ import { misused } from "../../userland/tools/inputs";
 const INSTEAD: Readonly<Record<string, string>> = {
   figlet: "Kubarium writes no large letters: echo says the same",
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
+  strace:
+    "Kubarium's programs make no system calls: falco tells which programs start, and which files they open",
+  sysdig: "Kubarium has no sysdig: a rule of falco with the same condition and fields tells the same",
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
-  telnet: "Kubarium has no telnet: nc -zv HOST PORT and curl HOST:PORT tell whether somebody listens",
   vagrant: "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one",
 };
 

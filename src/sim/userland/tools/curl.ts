@@ -51,6 +51,7 @@ const LONG = {
   proto: "P",
   "proto-redir": "P",
   ciphers: "P",
+  "tls-max": "M",
 };
 
 /** Redirections that `-L` follows. */
@@ -64,7 +65,7 @@ export const limitOf = (text: string | undefined): Micros =>
   Number(text) > 0 ? Math.round(Math.min(Number(text), 1e9) * SECOND) : 0;
 
 export function* curl(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sSkivLfIOcgG0N46", values: "omHXwAduTCEKRryUJP", long: LONG });
+  const given = options(io.args, { flags: "sSkivLfIOcgG0N46", values: "omHXwAduTCEKRryUJPM", long: LONG });
   if (given.problem !== undefined)
     return misused(
       io,
@@ -106,6 +107,8 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
       const hint = hintFor(url, io.place.system.names, outcome);
       return fail(code, hint === undefined ? why : `${why}\n${hint}`);
     }
+    if (Number(given.value("M") ?? 1.3) < 1.3 && outcome.certificate?.refusesOldTls === true)
+      return fail(35, "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version");
     const { status } = outcome;
     const next = given.has("L") ? nextUrl(url, outcome) : undefined;
     if (next !== undefined && turn < REDIRECTS) {

@@ -138,17 +138,50 @@ function* nc(io: ShellIo): Task<number> {
   if (verbose) io.err(`${first} (${address}:${port}) open\n`);
   try {
     if (given.has("z")) return 0;
-    const text = yield* io.input.rest();
-    if (connection === undefined) {
-      io.out(siteSays(first, text));
-      return 0;
-    }
-    const answer = yield* connection.call(text, { timeout: limit });
-    if (answer.ok && typeof answer.value === "string") io.out(answer.value);
+    io.out(yield* exchanged(connection, first, yield* io.input.rest(), limit));
     return 0;
   } finally {
     connection?.close();
   }
+}
+
+/** What a server says to a text; without a connection it is one of the world outside. */
+function* exchanged(
+  connection: Connection | undefined,
+  name: string,
+  text: string,
+  timeout: Micros,
+): Task<string> {
+  if (connection === undefined) return siteSays(name, text);
+  const answer = yield* connection.call(text, { timeout });
+  return answer.ok && typeof answer.value === "string" ? answer.value : "";
+}
+
+/** `telnet HOST PORT`: says whether somebody is there, and hands over what it reads up to an empty line. */
+function* telnet(io: ShellIo): Task<number> {
+  const [name, port = "23"] = io.args;
+  if (name === undefined || !/^\d+$/.test(port)) return misused(io, "usage: telnet HOST [PORT]");
+  const found = yield* resolve(io.process, name, io.place.system.names);
+  if (!found.ok) return misused(io, `bad address '${name}'`);
+  const { address } = found.value;
+  const [problem, connection] = yield* dialled(io.process, address, Number(port), 127 * SECOND);
+  if (problem !== undefined)
+    return misused(
+      io,
+      `can't connect to remote host (${address}): Connection ${problem === "refused" ? problem : "timed out"}`,
+    );
+  io.out(`Connected to ${name}\n`);
+  let stdin = "";
+  for (
+    let line = yield* io.input.line();
+    line !== undefined && line.trim() !== "";
+    line = yield* io.input.line()
+  )
+    stdin += `${line}\n`;
+  if (stdin !== "") io.out(yield* exchanged(connection, name, `${stdin}\n`, 0));
+  connection?.close();
+  io.out("Connection closed by foreign host\n");
+  return 1;
 }
 
 /** What a web server of the world outside answers to a text. */
@@ -243,4 +276,5 @@ export const networkTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
   ["nc", nc],
   ["getent", getent],
   ["ping", ping],
+  ["telnet", telnet],
 ]);

@@ -46,7 +46,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   // There is more in these than anybody models.
   ...Object.fromEntries(
     (
-      "apt-transport-https build-base build-essential ca-certificates coreutils cowsay " +
+      "apparmor-utils apt-transport-https ipcalc build-base build-essential ca-certificates coreutils cowsay " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
       "figlet file g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
       "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +

@@ -3,17 +3,31 @@ import { imageOf } from "../image-catalog";
 
 /** Whom a container runs as: its pod says so, or its image does. */
 export function userOf(config: ContainerConfig): RunAs {
-  const { uid = imageUser(config), gid = 0, groups = [] } = config.user ?? {};
+  const { uid = imageUser(config), gid = groupOf(config, uid), groups = [] } = config.user ?? {};
   return config.strictGroups === true
     ? { uid, gid, groups }
     : { uid, gid, groups: merged(config, uid, groups) };
+}
+
+const rows = (text = ""): string[][] => text.split("\n").map((line) => line.split(":"));
+
+/** The group that the image names beside its user, or else the one that it has for a user. */
+function groupOf(config: ContainerConfig, uid: number): number {
+  const { user = "", files } = imageOf(config) ?? {};
+  const [, named] = config.user?.uid === undefined ? user.split(":") : [];
+  if (named !== undefined)
+    return Number(
+      /^\d+$/.test(named) ? named : (rows(files?.["/etc/group"]).find(([name]) => name === named)?.[2] ?? 0),
+    );
+  return uid === 0
+    ? 0
+    : Number(rows(files?.["/etc/passwd"]).find(([, , id]) => Number(id) === uid)?.[3] ?? 0);
 }
 
 /** With the groups that the image has its user in. */
 function merged(config: ContainerConfig, uid: number, groups: readonly number[]): readonly number[] {
   const { "/etc/passwd": users = "", "/etc/group": known } = imageOf(config)?.files ?? {};
   if (known === undefined) return groups;
-  const rows = (text: string): string[][] => text.split("\n").map((line) => line.split(":"));
   const name = rows(users).find(([, , id]) => Number(id) === uid)?.[0];
   const own = rows(known).filter(([, , , members = ""]) => members.split(",").includes(name ?? "root"));
   return [...new Set([...groups, ...own.map(([, , id]) => Number(id))])];

@@ -7,6 +7,7 @@ import { sha256 } from "../../../../shared/sha256";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../shell-io";
 import { req, verify, x509 } from "./certificates";
+import { client } from "./client";
 import { Desk, Refusal } from "./desk";
 import { publicKeyText } from "./print";
 
@@ -163,6 +164,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   enc: base64,
   rand,
   dgst,
+  s_client: client,
   sha256: dgst,
   *version(io) {
     yield* [];

@@ -21,6 +21,7 @@ export function certificateFrom(text: string): ServerCertificate | undefined {
   const common = read.subject.filter(([type]) => type === "CN").map(([, value]) => value);
   return {
     issuer: text,
+    text: () => text,
     names: (dns.length + ips.length > 0 ? [...dns, ...ips] : common).map((name) => name.toLowerCase()),
     subject: subjectText(read.subject),
     issuedBy: subjectText(read.issuer),

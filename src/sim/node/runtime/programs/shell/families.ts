@@ -19,7 +19,7 @@ const BUSYBOX = [
   ...COMMON,
   ...words(
     "arp ash clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
-      "pidof ping pkill ps rev route sysctl top watch wget",
+      "pidof ping pkill ps rev route sysctl telnet top watch wget",
   ),
 ];
 const ALPINE = [...BUSYBOX, "apk", "getent"];

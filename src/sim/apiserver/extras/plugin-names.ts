@@ -1,0 +1,16 @@
+/** The admission plugins that there are (`pkg/kubeapiserver/options/plugins.go`). */
+
+/** In the order in which they look at a write; `?`: off unless a flag names it. */
+const PLUGINS = (
+  "?AlwaysAdmit ?NamespaceAutoProvision NamespaceLifecycle ?NamespaceExists ?LimitPodHardAntiAffinityTopology " +
+  "LimitRanger ServiceAccount ?NodeRestriction TaintNodesByCondition ?AlwaysPullImages ?ImagePolicyWebhook " +
+  "?PodNodeSelector Priority DefaultTolerationSeconds ?PodTolerationRestriction ?EventRateLimit " +
+  "?ExtendedResourceToleration DefaultStorageClass StorageObjectInUseProtection " +
+  "?OwnerReferencesPermissionEnforcement PersistentVolumeClaimResize RuntimeClass CertificateApproval " +
+  "CertificateSigning ClusterTrustBundleAttest CertificateSubjectRestriction DefaultIngressClass " +
+  "PodSecurity PodTopologyLabels ?DenyServiceExternalIPs MutatingAdmissionPolicy MutatingAdmissionWebhook " +
+  "ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota ?AlwaysDeny"
+).split(" ");
+
+export const ORDER: readonly string[] = PLUGINS.map((name) => name.replace("?", ""));
+export const ON_BY_DEFAULT: readonly string[] = PLUGINS.filter((name) => !name.startsWith("?"));

@@ -1,0 +1,36 @@
+/** `openssl s_client -connect HOST:PORT`: what a server proves to be. */
+import { readCertificate } from "../../../api/pki/read-certificate";
+import { subjectText } from "../../../api/pki/read-names";
+import { certificateFor } from "../../../api/requests/http";
+import type { Task } from "../../../kernel/task";
+import { SECOND } from "../../../kernel/time";
+import { resolve } from "../../resolver";
+import type { ShellIo } from "../../shell-io";
+import { Desk, Refusal } from "./desk";
+
+export function* client(io: ShellIo): Task<number> {
+  const desk = new Desk(io, "showcerts tls1_2 tls1_3 quiet brief", "connect servername CAfile cipher");
+  const [name = "", port = "443"] = (desk.value("connect") ?? desk.rest[0] ?? "localhost:4433").split(":");
+  const found = yield* resolve(io.process, name, io.place.system.names);
+  if (!found.ok) throw new Refusal("error:10080002:BIO routines:BIO_lookup_ex:system lib\nconnect:errno=0");
+  const connection = io.process.connect(found.value.address, Number(port) || 0, {
+    dialTimeout: 127 * SECOND,
+  });
+  const problem = yield* connection.open();
+  const { certificate } = connection;
+  connection.close();
+  if (problem !== undefined) throw new Refusal(`connect:errno=${problem === "refused" ? 111 : 110}`);
+  io.out("CONNECTED(00000003)\n");
+  if (certificate === undefined) throw new Refusal("error:0A00010B:SSL routines::wrong version number");
+  const shown = certificateFor(certificate, desk.value("servername") ?? name);
+  if (desk.has("tls1_2") && shown.refusesOldTls === true)
+    throw new Refusal("error:0A00042E:SSL routines::tlsv1 alert protocol version");
+  const text = shown.text?.() ?? "";
+  const read = readCertificate(text);
+  if (read !== undefined)
+    io.out(
+      `---\nServer certificate\n${text}subject=${subjectText(read.subject)}\nissuer=${subjectText(read.issuer)}\n`,
+    );
+  io.out(`---\nProtocol: TLSv1.${desk.has("tls1_2") ? 2 : 3}\n`);
+  return 0;
+}
