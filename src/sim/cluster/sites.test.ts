@@ -15,7 +15,8 @@ const MANIFEST = /\.(?:ya?ml|json)$/;
  */
 const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +
-    "flannel|linkerd|istio.io/|tekton|projected-svc|audit-policy|seccomp/(?:profiles|kind)|custom-profile|pod-level|" +
+    "flannel|shpod|" +
+    "linkerd|istio.io/|tekton|projected-svc|audit-policy|seccomp/(?:profiles|kind)|custom-profile|pod-level|" +
     "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack",
 );
 

@@ -19,7 +19,7 @@ import {
   type Instruction,
 } from "./dockerfile";
 import { runtimeOf } from "./engine";
-import { imageNamed, saveImages, UNNAMED } from "./images";
+import { imageNamed, loadOnNodes, saveImages, UNNAMED } from "./images";
 import { filesOfContext, filesOfStage, nothing, type Source } from "./sources";
 import { Stage } from "./stage";
 import { copyStep, runStep } from "./steps";
@@ -88,6 +88,8 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
     const record = made.record(whole);
     records.push(record);
     loadImage(io.process.host, record);
+    // After `eval $(minikube docker-env)` it is built where pods run.
+    if (io.env.has("MINIKUBE_ACTIVE_DOCKERD")) loadOnNodes(io, [record.reference]);
     io.err(
       io.name === "podman"
         ? `Successfully tagged ${record.reference}\n`

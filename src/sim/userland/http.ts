@@ -7,6 +7,7 @@ import {
   queryOf,
   type ApiRequest,
   type ApiResponse,
+  type ClientCertificate,
   type HttpMethod,
   type ServerCertificate,
 } from "../api/requests/http";
@@ -50,6 +51,8 @@ export interface HttpOptions {
   readonly connectTimeout?: Micros;
   /** Text with the certificates of those authorities that are trusted; `anybody`: nothing is verified. */
   readonly trust?: string | "anybody";
+  /** Whom it proves to be to a server that speaks TLS. */
+  readonly identity?: ClientCertificate | undefined;
   /** Takes the pieces of an answer that goes on (a watch, a log) as they come; without it they are its body. */
   readonly onPiece?: (text: string) => void;
 }
@@ -129,6 +132,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   if (isReached === true) return { ok: true, ...sites.get().visit(url.host.toLowerCase(), url.path) };
   const connection = process.connect(address, url.port, {
     dialTimeout: Math.max(1, connectEnd - process.now),
+    ...(options.identity !== undefined && { identity: options.identity }),
   });
   const problem =
     failureOf(yield* connection.open(), "unreachable") ?? distrust(connection, url, options.trust);

@@ -50,6 +50,7 @@ interface Plan {
 /** What flags or a file ask for, or why that cannot be. */
 function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   const { host } = io.process;
+  if (given.rest.length > 0) return err("of its phases, init has certs alone here");
   const path = given.value("c");
   const file = path === undefined ? "" : io.files.read(resolvePath(io.cwd, path));
   if (file === undefined)

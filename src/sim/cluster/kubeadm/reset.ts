@@ -28,6 +28,7 @@ export function* reset(io: ShellIo): Task<number> {
     long: { ...COMMON.long, force: "f", "cleanup-tmp-dir": "t" },
   });
   if (given.problem !== undefined) return fail(io, given.problem);
+  if (given.rest.length > 0) return fail(io, "reset has no phases here: it does all of them");
   if (!given.has("f")) {
     io.err(
       "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n",

@@ -8,17 +8,27 @@ import type { ProgramIo } from "../../userland/io";
 export const TALKS = 6;
 const HEADERS = 7;
 const BODIES = 8;
-/** From here on bodies are whole. */
+/** From here on bodies are whole, and requests are lines for curl. */
 const WHOLE = 9;
 const BODY_MAX = 1024;
 const named = (name: string): string => name.replaceAll(/(?:^|-)[a-z]/g, (letter) => letter.toUpperCase());
 
-const listed = (headers: Readonly<Record<string, string | undefined>>): string =>
-  ` headers=<\n${Object.entries(headers)
-    .map(
-      ([name, value]) => `\t${named(name)}: ${/^authorization$/i.test(name) ? "Bearer <masked>" : value}\n`,
-    )
+type Headers = Readonly<Record<string, string | undefined>>;
+
+const linesOf = (headers: Headers): readonly string[] =>
+  Object.entries(headers).map(
+    ([name, value]) => `${named(name)}: ${/^authorization$/i.test(name) ? "Bearer <masked>" : value}`,
+  );
+
+const listed = (headers: Headers): string =>
+  ` headers=<\n${linesOf(headers)
+    .map((line) => `\t${line}\n`)
     .join("")} >`;
+
+const asCurl = ({ method, headers }: ApiRequest, url: string): string =>
+  `curl -v -X${method} ${linesOf(headers)
+    .map((line) => ` -H "${line}"`)
+    .join("")} '${url}'`;
 
 function bodyText(body: unknown, level: number): string {
   const text = body === undefined ? "" : typeof body === "string" ? body : JSON.stringify(body);
@@ -45,10 +55,11 @@ export function talk(
     io.err(`${klogLine(io.process.now, "I", where, text)}\n`);
   const asked = ` verb=${JSON.stringify(request.method)} url=${JSON.stringify(url)}`;
   if (level >= BODIES) say("helper.go:113", `"Request Body" body=${bodyText(request.body, level)}`);
-  if (level >= HEADERS) say("round_trippers.go:527", `"Request"${asked}${listed(request.headers)}`);
+  if (level >= WHOLE) say("round_trippers.go:527", `"Request" curlCommand=<\n\t${asCurl(request, url)}\n >`);
+  else if (level >= HEADERS) say("round_trippers.go:527", `"Request"${asked}${listed(request.headers)}`);
   return ({ status, headers, body }) => {
     const parts = [
-      level >= HEADERS ? "" : asked,
+      level >= HEADERS && level < WHOLE ? "" : asked,
       ` status=${JSON.stringify(statusLine(status))}`,
       level >= BODIES ? listed(headers) : "",
       ` milliseconds=${Math.round((io.process.now - began) / 1000)}`,

@@ -32,6 +32,12 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   kubectl: (io) => io.run(["kubectl", ...io.args.filter((arg, i) => i > 0 || arg !== "--")]),
   service,
   addons,
+  *"docker-env"(io) {
+    yield* [];
+    const isUnset = io.args.some((arg) => /^(?:-u|--unset)$/.test(arg));
+    io.out(isUnset ? "unset MINIKUBE_ACTIVE_DOCKERD;\n" : 'export MINIKUBE_ACTIVE_DOCKERD="minikube"\n');
+    return 0;
+  },
   *tunnel(io) {
     yield* [];
     io.out("Services of type LoadBalancer have addresses here without a tunnel: kubectl get services\n");

@@ -60,7 +60,7 @@ function* hostnamectl(io: ShellIo): Task<number> {
   if (verb === "status")
     io.out(
       ` Static hostname: ${hostname}\nOperating System: ${releaseOf(io, "PRETTY_NAME")}\n` +
-        "          Kernel: Linux 6.12.0\n    Architecture: x86-64\n",
+        "          Kernel: Linux 6.12.48\n    Architecture: x86-64\n",
     );
   return 0;
 }

@@ -1,4 +1,8 @@
 import { resolvePath } from "../../../shared/path";
+import { deepEqual } from "../../api/deep-equal";
+import { holderOf } from "../../api/pki/holder";
+import { readCertificate } from "../../api/pki/read-certificate";
+import { readKey } from "../../api/pki/read-key";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 import { credentials, fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
@@ -101,6 +105,8 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
   };
   for (let turn = 0; ; turn++) {
     if (url === undefined) return fail(3, "URL rejected: Malformed input to a URL function");
+    const wrong = url.scheme === "https" ? pairProblem(io, given) : undefined;
+    if (wrong !== undefined) return fail(58, wrong);
     const outcome = yield* asked(io, given, url);
     if (!outcome.ok) {
       const { code, text: why } = curlFailure(outcome, url);
@@ -186,10 +192,25 @@ function* asked(io: ShellIo, given: Options, url: Url): Task<HttpOutcome> {
       names: namesWith(io, given.all("R"), url),
       timeout: limitOf(given.value("m")),
       trust: trust ?? "",
+      identity: holderOf(pemOf(io, given.value("E"))),
       ...(connectTimeout > 0 ? { connectTimeout } : {}),
       onPiece: (text) => io.out(text),
     },
   );
+}
+
+const pemOf = ({ files, cwd }: ShellIo, name: string | undefined): string =>
+  name === undefined ? "" : (files.read(resolvePath(cwd, name)) ?? "");
+
+/** What is wrong with `--cert` and `--key`; without the second, the key lies with the certificate. */
+function pairProblem(io: ShellIo, given: Options): string | undefined {
+  const name = given.value("E");
+  if (name === undefined) return undefined;
+  const keyName = given.value("K") ?? name;
+  const [certificate, key] = [readCertificate(pemOf(io, name)), readKey(pemOf(io, keyName))];
+  if (certificate === undefined) return `could not load PEM client certificate from ${name}`;
+  const fits = key !== undefined && deepEqual([...key.publicKey], [...certificate.publicKey]);
+  return fits ? undefined : `unable to set private key file: '${keyName}' type PEM`;
 }
 
 /** `--resolve HOST:PORT:ADDRESS` is known before any other name. */

@@ -31,18 +31,31 @@ function* date(io: ShellIo): Task<number> {
   const given = options(args, {
     flags: "uR",
     values: "drs",
-    long: { utc: "u", date: "d", "rfc-email": "R" },
+    long: { utc: "u", date: "d", set: "s", "rfc-email": "R" },
   });
   if (given.problem !== undefined) return misused(io, given.problem);
   const now = unixTime(io.process.now);
-  const text = given.value("d");
+  const text = given.value("s") ?? given.value("d");
   const time = text === undefined ? now : readDate(text, now);
   if (time === undefined) return misused(io, `invalid date '${text}'`);
   const [format] = given.rest;
   if (format !== undefined && !format.startsWith("+")) return misused(io, `invalid date '${format}'`);
   const other = iso !== undefined ? (ISO[iso] ?? "%F") : given.has("R") ? "%a, %d %b %Y %T %z" : undefined;
+  const isRefused = given.has("s") && !maySetClock(io);
+  if (isRefused) misused(io, "cannot set date: Operation not permitted");
   io.out(`${dateText(time, format?.slice(1) ?? other)}\n`);
-  return 0;
+  return isRefused ? 1 : 0;
+}
+
+/** The bit of the capability `SYS_TIME`. */
+const SYS_TIME = 1n << 25n;
+
+/** Who may is told that it is done; all clocks go on as before. */
+function maySetClock({ files, place: { system } }: ShellIo): boolean {
+  const capabilities = /^CapEff:\s*(\w+)/m.exec(files.read("/proc/1/status") ?? "")?.[1];
+  return (
+    system.user.uid === 0 && (capabilities === undefined || (BigInt(`0x${capabilities}`) & SYS_TIME) !== 0n)
+  );
 }
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
@@ -190,7 +203,7 @@ function* uname(io: ShellIo): Task<number> {
   const facts: readonly (readonly [string, string])[] = [
     ["s", "Linux"],
     ["n", name],
-    ["r", isSandboxed === true ? "4.4.0" : "6.12.0"],
+    ["r", isSandboxed === true ? "4.4.0" : "6.12.48"],
     ["v", "#1 SMP"],
     ["m", "x86_64"],
     ["o", "GNU/Linux"],
@@ -202,8 +215,8 @@ function* uname(io: ShellIo): Task<number> {
 }
 
 const BOOT = [
-  "Linux version 6.12.0 (debian-kernel@lists.debian.org)",
-  "Command line: BOOT_IMAGE=/boot/vmlinuz-6.12.0 root=/dev/vda1 ro quiet",
+  "Linux version 6.12.48 (debian-kernel@lists.debian.org)",
+  "Command line: BOOT_IMAGE=/boot/vmlinuz-6.12.48 root=/dev/vda1 ro quiet",
   "AppArmor: AppArmor initialized",
   "EXT4-fs (vda1): mounted filesystem r/w with ordered data mode",
   "eth0: link becomes ready",

@@ -166,7 +166,7 @@ export const simulated: Words["simulated"] = {
       "Volumes der Art NFS lassen sich von Servern mounten, die im Cluster laufen. Andere gibt es nicht.",
       "Platten werden nie voll, also gibt es keinen DiskPressure. Vom Log eines Containers bleiben die neuesten " +
         "1000 Zeilen.",
-      "Eine eigene Uhr für jede Maschine: Alle Uhren gehen gleich.",
+      "Eine eigene Uhr für jede Maschine: Alle Uhren gehen gleich, was date -s auch sagt.",
     ],
   },
 };

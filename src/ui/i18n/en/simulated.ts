@@ -154,7 +154,7 @@ export const simulated = {
         "one restored with another name or address keeps showing that.",
       "Volumes of the kind NFS can be mounted from servers that run in the cluster. There are no others.",
       "Disks never fill up, so nodes know no DiskPressure. A container’s log keeps its newest 1000 lines.",
-      "Machines have no clocks of their own: all clocks agree.",
+      "Machines have no clocks of their own: all clocks agree, whatever date -s says.",
     ],
   },
 };

@@ -31,7 +31,8 @@ export const CLIENTS: readonly Entry[] = [
   },
   {
     ...kubectl,
-    names: "alpine/k8s dtzar/helm-kubectl portainer/kubectl-shell alpine/helm",
+    names:
+      "alpine/k8s dtzar/helm-kubectl portainer/kubectl-shell alpine/helm bretfisher/shpod jpetazzo/shpod",
     more: ["kubectl", "helm"],
     base: [alpine],
     tools: "teaching",

@@ -198,7 +198,7 @@ export const COURSES: readonly Entry[] = [
     answer: () => ({ ...plain("I've been busy.\n"), cpu: SECOND }),
   }),
   {
-    names: "jpetazzo/clock",
+    names: "jpetazzo/clock bretfisher/clock",
     tags: "*",
     base: [busybox],
     size: 0,

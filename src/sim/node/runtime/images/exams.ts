@@ -125,7 +125,38 @@ function* simulateEvents({ process, files, variables, out }: Call): Task<number>
   }
 }
 
+/** Ends well when it has thrown a six: Jobs try it again and again. */
+function* throwDice({ process, out }: Call): Task<number> {
+  yield SECOND;
+  const thrown = 1 + process.kernel.rng("dice").below(6);
+  out(`${thrown}\n`);
+  return thrown === 6 ? 0 : 1;
+}
+
+const frozen = new WeakSet<Process>();
+
+/** Is not ready for `APP_START_DELAY` seconds, and can be told to hang. */
+function delayed({ path }: Asked, { process, variables, context }: Call): Answer {
+  const from = `Message from ${context.sandbox.name} :`;
+  if (path === "/freeze") frozen.add(process);
+  if (frozen.has(process)) return { ...plain(""), wait: 60 * MINUTE };
+  const isLate = process.now - process.startedAt < Number(variables.get("APP_START_DELAY") ?? 0) * SECOND;
+  return isLate
+    ? plain(`${from} I am not ready yet`, 503)
+    : plain(`${from} I am ${path === "/live" ? "live" : "ready"}!`);
+}
+
 export const EXAMS: readonly Entry[] = [
+  hello("kodekloud/webapp-delayed-start", "*", { port: 8080, answer: delayed }),
+  {
+    names: "kodekloud/throw-dice",
+    tags: "*",
+    base: [alpine],
+    size: MIB,
+    tools: "alpine",
+    entrypoint: ["throw-dice.sh"],
+    programs: { "throw-dice.sh": throwDice },
+  },
   hello("dgkanatsios/simpleapp", "*", {
     port: 8080,
     answer: (_, { context }) => plain(`Hello world from ${context.sandbox.name} and version 2.0\n`),

@@ -227,12 +227,15 @@ export const HELLO: readonly Entry[] = [
       return { status: 200, headers: JSON_TYPE, body: spaced(said) };
     },
   }),
-  hello("kodekloud/webapp-color", "=latest v1 v2 v3", {
+  hello("kodekloud/webapp-color kodekloud/simple-webapp", "=latest v1 v2 v3 red green blue", {
     port: 8080,
     size: 30,
     answer: ({ path }, call) => {
       const version = versionOf(call.context, "0").replace(/^v/, "");
-      const usual = own({ 1: "blue", 2: "green" }, version) ?? "red";
+      const usual =
+        own({ 1: "blue", 2: "green" }, version) ??
+        /:(green|blue)$/.exec(call.context.container.image)?.[1] ??
+        "red";
       const name = flagOf(call.words, "color") ?? call.variables.get("APP_COLOR") ?? usual;
       if (path === "/info") return plain(`Hello, Application Version: v${version} ; Color: ${name}`);
       const colour = own(COLOURS, name) ?? name;

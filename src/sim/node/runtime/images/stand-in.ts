@@ -38,8 +38,16 @@ function make(files: Folders, path: string): void {
 /** A program that runs to its end takes this long. */
 const RUN = 2 * SECOND;
 
+const ENTRY = "app";
+/** What people start in an image to look around, or to keep it running. */
+const BY_HAND = /^(?:\/(?:usr\/)?bin\/)?(?:(?:ba|a)?sh|curl|dig|nc|nslookup|ping|sleep|wget)$/;
+
 /** Runs whatever it is called. What somebody execs is done at once, went well, and says what it is. */
-export const standIn = (call: Call): Task<number> => standInThat(call);
+export function standIn(call: Call): Task<number> {
+  // Most images have a command, and no entry point: `kubectl run -it NAME --image=… -- bash` takes its place.
+  const [own, ...words] = call.words;
+  return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call);
+}
 
 /** The same, with answers of its own where there are any. */
 export function* standInThat(call: Call, answer?: Serving["answer"]): Task<number> {
@@ -70,7 +78,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"]): Task<numbe
 /** What an image has of which nobody here knows more than that it is there. */
 export const UNKNOWN = {
   tools: "teaching",
-  entrypoint: ["app"],
+  entrypoint: [ENTRY],
   anything: standIn,
   programs: { grpc_health_probe: grpcHealthProbe },
 } as const;

@@ -52,6 +52,12 @@ const consume: Executable = function* (call) {
   const sleep = flagOf(call.words, "mem-alloc-sleep") ?? "1ms";
   const seconds = (Number.parseFloat(sleep) || 0) / (sleep.endsWith("ms") ? 1000 : 1);
   const cpus = Number(flagOf(call.words, "cpus") ?? 0);
+  const sizes = ["mem-total", "mem-alloc-size"].map((name) => flagOf(call.words, name));
+  call.err(
+    `Allocating "${sizes[0] ?? 0}" memory, in "${sizes[1] ?? "4Ki"}" chunks, ` +
+      `with a ${sleep} sleep between allocations\n`,
+  );
+  for (let i = 0; i < Math.min(cpus, 64); i++) call.err("Spawning a thread to consume CPU\n");
   if (total > 0) call.process.spawn("allocate", allocate(call, total, step, seconds));
   return yield* behave(
     ordinary({ cpuMilli: cpus * 1000, memoryBytes: 2 * MIB, onTerm: { kind: "exit", code: 143 } }),

@@ -107,7 +107,7 @@ export const SYSTEMS: readonly Entry[] = [
   },
   {
     names:
-      "nicolaka/netshoot giantswarm/tiny-tools governmentpaas/curl-ssl arunvelsriram/utils " +
+      "nicolaka/netshoot bretfisher/netshoot giantswarm/tiny-tools governmentpaas/curl-ssl arunvelsriram/utils " +
       "registry.k8s.io/e2e-test-images/jessie-dnsutils gcr.io/kubernetes-e2e-test-images/dnsutils",
     tags: "*",
     base: [alpine],

@@ -1,0 +1,1 @@
+#include k8smastery.com/shpod.yaml
