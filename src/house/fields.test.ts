@@ -16,7 +16,7 @@ import { FILES, isProduct, textOf } from "./code";
 const FREE = `
 v1.AWSElasticBlockStoreVolumeSource fsType readOnly
 v1.AllocatedDeviceStatus networkData shareID
-v1.AllocationResult allocationTimestamp nodeSelector
+v1.AllocationResult allocationTimestamp
 v1.AzureDiskVolumeSource fsType readOnly
 v1.AzureFilePersistentVolumeSource readOnly
 v1.AzureFileVolumeSource readOnly
@@ -34,20 +34,20 @@ v1.ContainerStatus stopSignal volumeMounts
 v1.Counter value
 v1.CounterSet counters name
 v1.CustomResourceDefinitionSpec preserveUnknownFields
-v1.Device allNodes allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode consumesCounters
-v1.Device nodeAllocatableResourceMappings nodeSelector taints
+v1.Device allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode consumesCounters
+v1.Device nodeAllocatableResourceMappings taints
 v1.DeviceAllocationConfiguration opaque
 v1.DeviceAttribute bools ints versions
 v1.DeviceCapacity requestPolicy
 v1.DeviceClaimConfiguration opaque
 v1.DeviceClassConfiguration opaque
-v1.DeviceClassSpec extendedResourceName selectors
-v1.DeviceConstraint distinctAttribute matchAttribute requests
+v1.DeviceClassSpec extendedResourceName
+v1.DeviceConstraint distinctAttribute
 v1.DeviceCounterConsumption counterSet counters
-v1.DeviceRequestAllocationResult adminAccess bindingConditions bindingFailureConditions consumedCapacity device
-v1.DeviceRequestAllocationResult driver pool shareID tolerations
-v1.DeviceSubRequest capacity selectors tolerations
-v1.ExactDeviceRequest adminAccess selectors tolerations
+v1.DeviceRequestAllocationResult adminAccess bindingConditions bindingFailureConditions consumedCapacity
+v1.DeviceRequestAllocationResult shareID tolerations
+v1.DeviceSubRequest tolerations
+v1.ExactDeviceRequest adminAccess tolerations
 v1.ExpressionWarning fieldRef
 v1.ExternalDocumentation description url
 v1.FCVolumeSource fsType readOnly
@@ -89,9 +89,8 @@ v1.QuobyteVolumeSource readOnly user
 v1.RBDPersistentVolumeSource fsType keyring pool readOnly user
 v1.RBDVolumeSource fsType keyring pool readOnly user
 v1.ResourceAttributes labelSelector
-v1.ResourceClaimConsumerReference apiGroup uid
-v1.ResourcePool resourceSliceCount
-v1.ResourceSliceSpec allNodes perDeviceNodeSelection sharedCounters
+v1.ResourceClaimConsumerReference apiGroup
+v1.ResourceSliceSpec perDeviceNodeSelection sharedCounters
 v1.ScaleIOPersistentVolumeSource fsType protectionDomain readOnly sslEnabled storageMode storagePool
 v1.ScaleIOVolumeSource fsType protectionDomain readOnly sslEnabled storageMode storagePool
 v1.StorageOSPersistentVolumeSource fsType readOnly

@@ -65,6 +65,7 @@ const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
 
 /** Whose role upstream gives another name, or to several controllers. */
 const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
+  "resourceclaim-controller": "resource-claim-controller",
   "bootstrap-signer-controller": "bootstrap-signer",
   "certificatesigningrequest-cleaner-controller": "certificate-controller",
   "certificatesigningrequest-signing-controller": "certificate-controller",

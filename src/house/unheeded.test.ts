@@ -13,7 +13,6 @@ const IDLE_ROOMS =
 const NOTHING_TO_DO: Readonly<Record<string, string>> = {
   "a warning is given for every object":
     "MutatingWebhook ValidatingWebhook ValidatingAdmissionPolicySpec ValidatingAdmissionPolicyBindingSpec " +
-    "DeviceClassSpec ResourceClaimSpec ResourceClaimTemplateSpec ResourceSliceSpec " +
     "WebhookConversion APIServiceSpec",
   "pods with such a volume wait, and an Event says why":
     "AWSElasticBlockStoreVolumeSource AzureDiskVolumeSource AzureFilePersistentVolumeSource AzureFileVolumeSource " +
@@ -36,7 +35,9 @@ const NOTHING_TO_DO: Readonly<Record<string, string>> = {
     "CustomResourceDefinitionSpec.preserveUnknownFields",
   "it does something only where somebody has turned its feature on":
     "Lifecycle.stopSignal PodSchedulingGroup ClusterTrustBundleProjection PodCertificateProjection " +
-    "LeaseSpec.preferredHolder",
+    "LeaseSpec.preferredHolder DeviceAttribute.bools DeviceAttribute.ints NodeAllocatableResourceMapping",
+  "it goes with another field, of which a warning is given":
+    "CapacityRequestPolicy Device.bindingFailureConditions Device.bindsToNode",
   "the API server puts it into another field":
     "PodAffinityTerm.mismatchLabelKeys JobSpec.manualSelector " +
     "HorizontalPodAutoscalerSpec.targetCPUUtilizationPercentage",

@@ -23,9 +23,6 @@ const setForRoot: Matters = (value, holders) =>
   );
 
 export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>>> = {
-  PodSpec: {
-    resourceClaims: set,
-  },
   Capabilities: { drop: setForRoot },
   GRPCAction: { service: set },
   PersistentVolumeClaimSpec: { dataSource: set, dataSourceRef: set, volumeAttributesClassName: set },
@@ -34,6 +31,11 @@ export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>
   CSIDriverSpec: { storageCapacity: set },
   ServiceSpec: { healthCheckNodePort: set, trafficDistribution: set },
   Endpoint: { hints: set },
+  DeviceClassSpec: { extendedResourceName: set },
+  DeviceConstraint: { distinctAttribute: set },
+  ExactDeviceRequest: { adminAccess: set },
+  Device: { allowMultipleAllocations: set, bindingConditions: set, consumesCounters: set },
+  ResourceSliceSpec: { perDeviceNodeSelection: set, sharedCounters: set },
   LimitedPriorityLevelConfiguration: { borrowingLimitPercent: set, lendablePercent: set },
   ExemptPriorityLevelConfiguration: { lendablePercent: set, nominalConcurrencyShares: set },
 };

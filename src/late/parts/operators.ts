@@ -9,6 +9,7 @@ import { keepRules } from "../../sim/node/runtime/images/network/keep-rules";
 import { tigera } from "../../sim/node/runtime/images/operators/calico";
 import { DATABASE_OPERATORS } from "../../sim/node/runtime/images/operators/databases";
 import { FOLDERS, makeFolders } from "../../sim/node/runtime/images/operators/folders";
+import { GPUS, offerGpus } from "../../sim/node/runtime/images/operators/gpus";
 import { rollOut } from "../../sim/node/runtime/images/operators/canary";
 import { operators, sidecars } from "../../sim/node/runtime/images/operators/images";
 import { reviewed } from "../../sim/node/runtime/images/operators/sidecars";
@@ -39,6 +40,7 @@ operators.provide((client, call) => {
   if (container.image.includes("cilium/operator")) return ciliumOperator(client);
   if (container.image.includes("cilium/cilium")) return ciliumAgent(client);
   if (container.image.includes("fluxcd/")) return fluxController(client, call);
+  if (container.image.includes(GPUS)) return offerGpus(client, call);
   return new Operator(client, (line) => call.err(`${line}\n`)).run(
     ALL.filter(({ by }) => container.image.includes(by)),
     sandbox.namespace,

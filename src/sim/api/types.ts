@@ -155,9 +155,9 @@ export type ServiceCidr = StoredCluster<{
 export type IpAddress = StoredCluster<{
   spec?: { parentRef?: { group?: string; resource?: string; namespace?: string; name?: string } };
 }>;
-/** What a claim asks for. Nothing here has devices, so of most fields only the schema is known. */
+/** What a claim asks for; of rarer fields only the schema is known. */
 export interface DeviceClaimSpec {
-  devices?: { requests?: DeviceRequest[] };
+  devices?: { requests?: DeviceRequest[]; constraints?: { requests?: string[]; matchAttribute?: string }[] };
 }
 interface DeviceRequest {
   name?: string;
@@ -169,15 +169,35 @@ export interface DeviceSubRequest {
   deviceClassName?: string;
   allocationMode?: string;
   count?: number;
+  selectors?: DeviceSelector[];
 }
-export type DeviceClass = StoredCluster<{ spec?: object }>;
+export interface DeviceSelector {
+  cel?: { expression?: string };
+}
+export interface Device {
+  name: string;
+  attributes?: Record<string, { string?: string; int?: number; bool?: boolean; version?: string }>;
+  capacity?: Record<string, { value: string }>;
+}
+/** A device that a request has got. */
+export type DeviceResult = Record<"request" | "driver" | "pool" | "device", string>;
+export type DeviceClass = StoredCluster<{ spec?: { selectors?: DeviceSelector[] } }>;
 export type ResourceClaim = Stored<{
   spec?: DeviceClaimSpec;
-  status?: { allocation?: object; reservedFor?: object[] };
+  status?: {
+    allocation?: { devices?: { results?: DeviceResult[] }; nodeSelector?: core.NodeSelector };
+    reservedFor?: Record<"resource" | "name" | "uid", string>[];
+  };
 }>;
-export type ResourceClaimTemplate = Stored<{ spec?: { spec?: DeviceClaimSpec } }>;
+export type ResourceClaimTemplate = Stored<{ spec?: { metadata?: meta.ObjectMeta; spec?: DeviceClaimSpec } }>;
 export type ResourceSlice = StoredCluster<{
-  spec?: { nodeName?: string; driver?: string; pool?: { name?: string } };
+  spec?: {
+    nodeName?: string;
+    allNodes?: boolean;
+    driver?: string;
+    pool?: { name?: string };
+    devices?: Device[];
+  };
 }>;
 export interface ComponentStatus extends ApiObject {
   conditions?: { type: string; status: string; message?: string; error?: string }[];

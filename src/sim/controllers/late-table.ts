@@ -8,6 +8,7 @@ import { attachDetachController } from "./volumes/attach-detach";
 import { ephemeralVolumeController } from "./volumes/ephemeral";
 import { volumeExpander } from "./volumes/expander";
 import { claimProtection, volumeProtection } from "./volumes/protection";
+import { resourceClaimController } from "./devices/resource-claim";
 import { serviceCidrController } from "./services/service-cidrs";
 import type { ControllerEntry } from "./table";
 
@@ -24,5 +25,6 @@ export const LATE_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>>
   "ephemeral-volume-controller": ephemeralVolumeController,
   "persistentvolumeclaim-protection-controller": claimProtection,
   "persistentvolume-protection-controller": volumeProtection,
+  "resourceclaim-controller": resourceClaimController,
   "service-cidr-controller": serviceCidrController,
 };

@@ -4,6 +4,8 @@ import { persistentVolumes } from "../api/kinds/persistent-volume";
 import { pods } from "../api/kinds/pod";
 import { isBootstrapToken, secrets } from "../api/kinds/secret";
 import { DEFAULT_SERVICE_CIDR, serviceCidrs } from "../api/kinds/service-address";
+import { resourceClaims } from "../api/kinds/device";
+import { claimsDevices } from "../api/objects/device-claims";
 import { hasEphemeralVolumes } from "../api/objects/pod-claims";
 import type { ControllerContext } from "./framework/context";
 import type { ControllerView } from "./framework/engine";
@@ -79,6 +81,7 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   late("ephemeral-volume-controller", { def: pods, when: hasEphemeralVolumes }),
   late("persistentvolumeclaim-protection-controller", { def: persistentVolumeClaims }),
   late("persistentvolume-protection-controller", { def: persistentVolumes }),
+  late("resourceclaim-controller", { def: pods, when: claimsDevices }, { def: resourceClaims }),
   late("service-cidr-controller", {
     def: serviceCidrs,
     when: ({ metadata }) => metadata.name !== DEFAULT_SERVICE_CIDR,

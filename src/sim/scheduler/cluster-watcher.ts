@@ -202,6 +202,9 @@ function selfChanges(old: Pod, pod: Pod): number {
   if (old.metadata.labels !== pod.metadata.labels && !sameMap(old.metadata.labels, pod.metadata.labels)) {
     kinds |= SELF_LABELS;
   }
+  // Claims that are yet to be made hold a pod back as gates do.
+  if (old.status.resourceClaimStatuses?.length !== pod.status.resourceClaimStatuses?.length)
+    kinds |= SELF_GATES;
   if (old.spec === pod.spec) return kinds;
   if (!deepEqual(old.spec.tolerations, pod.spec.tolerations)) kinds |= SELF_TOLERATIONS;
   if ((old.spec.schedulingGates ?? []).length !== (pod.spec.schedulingGates ?? []).length)

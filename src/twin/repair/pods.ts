@@ -3,7 +3,8 @@ import { isPodTerminal } from "../../sim/api/objects/meta";
 import { TOKEN_PATH, tokenVolume } from "../../sim/api/objects/token-volume";
 import { qosClass } from "../../sim/api/objects/qos";
 import { pods } from "../../sim/api/kinds/pod";
-import type { Pod, Volume } from "../../sim/api/types";
+import type { Container, Pod, Volume } from "../../sim/api/types";
+import { templateOf, withTemplate } from "./templates";
 import type { Repair } from "./cluster";
 
 /**
@@ -41,5 +42,24 @@ export const renewTokens: Repair = (cluster) => ({
         spec: { ...spec, volumes: spec.volumes.map((one) => (isToken(one) ? tokenVolume(one.name) : one)) },
       },
     ];
+  }),
+});
+
+/** A twin has no drivers of devices: its pods do without these, where they would wait for ever. */
+export const forgetDevices: Repair = (cluster) => ({
+  put: cluster.all.flatMap((object) => {
+    const template = templateOf(object);
+    if (template?.spec?.resourceClaims === undefined) return [];
+    const { resourceClaims: _claims, containers, initContainers, ...rest } = template.spec;
+    const plain = ({
+      resources: { claims: _own, ...resources } = {},
+      ...container
+    }: Container): Container => ({ ...container, resources });
+    const spec = {
+      ...rest,
+      containers: containers.map(plain),
+      ...(initContainers && { initContainers: initContainers.map(plain) }),
+    };
+    return [withTemplate(object, { ...template, spec })];
   }),
 });

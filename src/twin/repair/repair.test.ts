@@ -363,3 +363,16 @@ it("lets programs that are modelled here ask the API, where a dump has no roles"
   const made = find(whole, "ClusterRoleBinding", "accounts-of-the-dump");
   expect(made?.["subjects"]).toContainEqual(expect.objectContaining({ kind: "ServiceAccount" }));
 });
+
+it("lets pods do without the devices that they had claimed", async () => {
+  const containers = [{ name: "train", image: "acme/train", resources: { claims: [{ name: "gpu" }] } }];
+  const spec = {
+    nodeName: "node-0",
+    containers,
+    resourceClaims: [{ name: "gpu", resourceClaimName: "gpu" }],
+  };
+  const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "train", namespace: "default" }, spec };
+  const made = find(await twinOf([...CLUSTER, pod]), "Pod", "train");
+  expect(at(made, "spec.containers.0.name")).toBe("train");
+  expect(JSON.stringify(made)).not.toContain("gpu");
+});

@@ -1,4 +1,4 @@
-/** Devices that pods can claim: stored as upstream does, though no machine here has any. */
+/** Devices that pods can claim. */
 import { ageColumn, column, nameColumn } from "../columns";
 import { deepEqual } from "../deep-equal";
 import { invalid } from "../field-error";
@@ -6,13 +6,11 @@ import { lateRules } from "../late-rules";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from "../types";
-import { storedOnly } from "../warnings/stored-only";
 
 const GROUP = {
   group: "resource.k8s.io",
   version: "v1",
   spec: true,
-  warnings: storedOnly("has no devices to give"),
 } as const;
 
 const SETTLED = "field is immutable";

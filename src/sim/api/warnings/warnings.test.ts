@@ -190,11 +190,11 @@ describe("warnings of kinds", () => {
     const drops = { securityContext: { capabilities: { drop: ["ALL"] } } };
     const at = "spec.template.spec";
     const probe = `${at}.containers[1].livenessProbe.grpc.service`;
-    const text = `nothing in the simulation acts on ${probe}, ${at}.resourceClaims`;
-    const odd = made({ livenessProbe }, { resourceClaims: [{ name: "gpu" }] });
+    const text = `nothing in the simulation acts on ${probe}, ${at}.containers[1].securityContext.capabilities.drop`;
+    const odd = made({ livenessProbe, ...drops });
     expect(unheededWarnings(odd, undefined)).toEqual([text]);
     expect(unheededWarnings(odd, odd)).toEqual([]);
-    expect(unheededWarnings(made({}, { resourceClaims: [] }), undefined)).toEqual([]);
+    expect(unheededWarnings(made({ securityContext: { capabilities: { drop: [] } } }), undefined)).toEqual([]);
     expect(unheededWarnings(made(drops), undefined)).toHaveLength(1);
     expect(unheededWarnings(made(drops, { securityContext: { runAsNonRoot: true } }), undefined)).toEqual([]);
   });

@@ -336,6 +336,8 @@ const KUBE_SCHEDULER: readonly PolicyRule[] = [
   rule(READ, "scheduling.k8s.io", "priorityclasses"),
   rule(READ, "storage.k8s.io", "storageclasses"),
   rule([...READ, "update", "patch"], "", "persistentvolumeclaims", "persistentvolumes"),
+  rule(READ, "resource.k8s.io", "deviceclasses", "resourceslices"),
+  rule([...READ, "update", "patch"], "resource.k8s.io", "resourceclaims", "resourceclaims/status"),
   rule(["create"], "authentication.k8s.io", "tokenreviews"),
   rule(["create"], "authorization.k8s.io", "subjectaccessreviews"),
 ];

@@ -6,6 +6,7 @@ import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { pods } from "../../api/kinds/pod";
 import { parseFieldRequirements } from "../../api/requests/field-selector";
 import { SelectorError } from "../../api/requests/selector";
+import { deviceClaimsOf } from "../../api/objects/device-claims";
 import { claimKeysOf } from "../../api/objects/pod-claims";
 import type { Pod, PolicyRule } from "../../api/types";
 import type { Caches } from "../cache/caches";
@@ -55,6 +56,8 @@ export class NodeAuthorizer {
           const { claimRef } = this.#caches.find(persistentVolumes, "", asked.name)?.spec ?? {};
           return claim === `${claimRef?.namespace}/${claimRef?.name}`;
         });
+      case "resource.k8s.io/resourceclaims":
+        return this.#claimed(node, asked);
       case "/serviceaccounts":
         return this.#serviceAccount(node, asked);
       case "/nodes":
@@ -100,6 +103,16 @@ export class NodeAuthorizer {
       return refused("cannot get subresource");
     }
     for (const pod of this.#podsOf(node)) if (claimKeysOf(pod).some(isIt)) return ALLOWED;
+    return unrelated(node);
+  }
+
+  /** Claims of devices: one by name, if a pod of this node has it. */
+  #claimed(node: string, { verb, subresource, namespace, name }: AuthorizationAttributes): Decision {
+    if (verb !== "get" || subresource !== "")
+      return refused("can only get individual resources of this type");
+    for (const pod of this.#podsOf(node))
+      if (pod.metadata.namespace === namespace && [...deviceClaimsOf(pod).values()].includes(name))
+        return ALLOWED;
     return unrelated(node);
   }
 

@@ -28,6 +28,13 @@ export const STORAGE_CONTROLLERS: Readonly<Record<string, readonly PolicyRule[]>
     rule([...READ, "create"], "", "persistentvolumeclaims"),
     EVENTS,
   ],
+  "resource-claim-controller": [
+    rule(READ, "", "pods"),
+    rule(["update", "patch"], "", "pods/finalizers", "pods/status"),
+    rule([...READ, "create", "delete", "update", "patch"], "resource.k8s.io", "resourceclaims"),
+    rule(["update", "patch"], "resource.k8s.io", "resourceclaims/status"),
+    EVENTS,
+  ],
   "expand-controller": [
     rule([...READ, "patch", "update"], "", "persistentvolumes"),
     rule(["patch", "update"], "", "persistentvolumeclaims/status"),

@@ -36,6 +36,7 @@ const WORDS = {
     "key",
     "I",
   ],
+  "resourceclaim-controller": ["controller.go:434", "%k: %e"],
   "ephemeral-volume-controller": ["controller.go:173", "%k failed with: %e"],
   "garbage-collector-controller": ["garbagecollector.go:360", "error syncing item %k: %e"],
   "garbage-collector-controller/orphan": [

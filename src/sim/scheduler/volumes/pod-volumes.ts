@@ -1,14 +1,22 @@
 /**
  * Pods that use claims. Ordinary clusters have none, so what it takes to schedule them is made for the first such pod:
- * copies of claims, volumes and classes, and plugins whose code is handed in late.
+ * copies of claims, volumes and classes, and plugins whose code is handed in late. The same goes for claims of devices.
  */
 import { Late } from "../../../shared/late";
+import { claimsDevices, deviceClaimsOf } from "../../api/objects/device-claims";
 import { hasClaims } from "../../api/objects/pod-claims";
 import type { Node, Pod } from "../../api/types";
 import type { InformerFactory } from "../../client/informer-factory";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
-import { NODE_ADDED, NODE_LABELS, POD_DELETED, STORAGE, type EventInterest } from "../framework/events";
+import {
+  NODE_ADDED,
+  NODE_LABELS,
+  POD_DELETED,
+  SELF_GATES,
+  STORAGE,
+  type EventInterest,
+} from "../framework/events";
 import type { NodeFilter, Plugin, Rejection } from "../framework/plugin";
 import type { PodInfo } from "../pod-info";
 import type { SchedulingQueue } from "../queue/scheduling-queue";
@@ -41,6 +49,27 @@ export const volumeScheduling = new Late<(tools: VolumeTools) => VolumeSchedulin
   "how pods with claims are scheduled",
 );
 
+export const deviceScheduling = new Late<(tools: VolumeTools) => VolumeScheduling>(
+  "how devices are given out",
+);
+
+export const DEVICES = "DynamicResources";
+
+/** One after the other. */
+function both(first: Reservation | undefined, second: Reservation | undefined): Reservation | undefined {
+  if (first === undefined || second === undefined) return first ?? second;
+  return {
+    *bind() {
+      return (yield* first.bind()) ?? (yield* second.bind());
+    },
+    cancel: () => first.cancel(),
+    release() {
+      first.release();
+      second.release();
+    },
+  };
+}
+
 const STORAGE_CHANGED: EventInterest = {
   kinds: STORAGE,
   helps: (pod, event) => event.what === "storage" && (event.claim === undefined || event.claim(pod)),
@@ -53,8 +82,19 @@ export class PodVolumes {
     this.#plugin("VolumeRestrictions", [STORAGE_CHANGED, { kinds: POD_DELETED }]),
     this.#plugin("VolumeBinding", [STORAGE_CHANGED, NODES_CHANGED]),
     this.#plugin("VolumeZone", [STORAGE_CHANGED, NODES_CHANGED]),
+    {
+      name: DEVICES,
+      events: [STORAGE_CHANGED, NODES_CHANGED, { kinds: SELF_GATES }],
+      preEnqueue: (pod) =>
+        claimsDevices(pod) && [...deviceClaimsOf(pod).values()].includes(undefined)
+          ? "ResourceClaim not created yet"
+          : undefined,
+      prepareFilter: (pod, snapshot) =>
+        claimsDevices(pod.pod) ? this.#devices?.prepareFilter(DEVICES, pod, snapshot) : undefined,
+    },
   ];
   #made: VolumeScheduling | undefined;
+  #devices: VolumeScheduling | undefined;
 
   #plugin(name: string, events: readonly EventInterest[]): Plugin {
     return {
@@ -67,13 +107,17 @@ export class PodVolumes {
 
   /** To be waited for before a pod is scheduled. */
   *prepare(pod: Pod, tools: VolumeTools): Task {
-    if (this.#made !== undefined || !hasClaims(pod)) return;
-    this.#made = volumeScheduling.get()(tools);
+    const forVolumes = this.#made === undefined && hasClaims(pod);
+    const forDevices = this.#devices === undefined && claimsDevices(pod);
+    if (!forVolumes && !forDevices) return;
+    if (forVolumes) this.#made = volumeScheduling.get()(tools);
+    if (forDevices) this.#devices = deviceScheduling.get()(tools);
     tools.informers.start(tools.client.process);
     yield* tools.informers.waitForSync();
   }
 
   reserve(pod: Pod, node: Node): Reservation | undefined {
-    return hasClaims(pod) ? this.#made?.reserve(pod, node) : undefined;
+    const volumes = hasClaims(pod) ? this.#made?.reserve(pod, node) : undefined;
+    return claimsDevices(pod) ? both(volumes, this.#devices?.reserve(pod, node)) : volumes;
   }
 }

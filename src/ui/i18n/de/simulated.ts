@@ -136,13 +136,16 @@ export const simulated: Words["simulated"] = {
   missing: {
     title: "Noch nicht da",
     items: [
-      "Policies, die Objekte ändern, API-Dienste anderer, Claims für Geräte und weitere Bereiche für " +
-        "Services werden gespeichert, und eine Warnung sagt, dass nichts danach handelt.",
+      "API-Dienste anderer werden gespeichert, und eine Warnung sagt, dass nichts danach handelt.",
+      "Geräte kommen nur vom Beispieltreiber, und seine ResourceSlices bleiben, wenn er geht. Claims kennen " +
+        "Selektoren, Anzahlen, Alternativen und matchAttribute; keine Konfiguration, Taints, Teile und Admin-Zugriffe.",
+      "Das Kubelet gibt keinem Container eigene CPUs: cpuManagerPolicy und die Policies für Topologie und Speicher " +
+        "tun nichts. Ein Provider der Art kms markiert Werte in etcd und fragt kein Plugin.",
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
       "Metriken von Pods und Objekten für Autoscaler: Nichts bedient custom.metrics.k8s.io.",
       "Snapshots und Kopien von Volumes; Volumes, die geleert werden sollen (Recycle), scheitern.",
       "Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt, Webhooks konvertieren nicht.",
-      "Von kubectl: create --edit; es sagt das. Die Hilfe ist in eigenen Worten.",
+      "Die Hilfe von kubectl ist in eigenen Worten.",
       "Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups " +
         "nehmen jede Menge, wie sie ist.",
       "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: " +

@@ -127,13 +127,16 @@ export const simulated = {
   missing: {
     title: "Not there yet",
     items: [
-      "Policies that change objects, API services of others, claims of devices and further ranges for " +
-        "Services are stored, and a warning says that nothing acts on them.",
+      "API services of others are stored, and a warning says that nothing acts on them.",
+      "Devices come from the example driver alone, and its ResourceSlices stay when it goes. Claims know " +
+        "selectors, counts, alternatives and matchAttribute; no configuration, taints, parts or admin access.",
+      "The kubelet gives no container CPUs of its own: cpuManagerPolicy and the policies for topology and memory " +
+        "do nothing. A provider of the kind kms marks values in etcd, and asks no plugin.",
       `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
       "Metrics of pods and objects for autoscalers: nothing serves custom.metrics.k8s.io.",
       "Snapshots and clones of volumes; volumes that are to be recycled fail.",
       "Custom kinds: patterns of more than some thousand parts are refused, webhooks do not convert.",
-      "kubectl has no create --edit, and says so. Its help is in our own words.",
+      "The help of kubectl is in our own words.",
       "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
         "amount as it is.",
       "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +

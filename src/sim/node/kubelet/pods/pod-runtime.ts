@@ -4,6 +4,8 @@ import { conditionHolds } from "../../../api/objects/meta";
 import { runtimeClasses } from "../../../api/kinds/runtime-class";
 import type { Container, Pod, PodStatus, RuntimeClass } from "../../../api/types";
 import { ItemBackoff } from "../../../client/item-backoff";
+import { claimsDevices } from "../../../api/objects/device-claims";
+import { devices } from "../devices/late";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
 import type { RestClient } from "../../../client/rest-client";
 import type { Future } from "../../../kernel/future";
@@ -191,6 +193,14 @@ export class PodRuntime {
     const last = newest(status, container.name);
     const held = this.#heldBack(pod, container, status);
     if (held !== undefined) return err(held);
+    const claimed = claimsDevices(pod)
+      ? yield* devices.get().prepare(this.#parts.client, pod, container)
+      : undefined;
+    if (claimed?.ok === false) {
+      const text = `Failed to prepare dynamic resources: prepare dynamic resources: ${claimed.error}`;
+      this.#parts.recorder.event(objectRef(pod), "Warning", "FailedPrepareDynamicResources", text);
+      return err({ reason: "ContainerCreating", message: "" });
+    }
     for (const wanted of [...imagesMounted(pod, container), container]) {
       const image = yield* this.#parts.images.ensure(pod, wanted, cancel);
       if (!image.ok) return err(this.#failed(pod, container, image.error.reason, image.error));
@@ -202,7 +212,8 @@ export class PodRuntime {
       const error = { reason: "CreateContainerConfigError", message: config.error };
       return err(this.#failed(pod, container, config.error, error));
     }
-    return yield* this.#createAndStart(pod, container, sandboxId, config.value, podIp, cancel);
+    const whole = claimed ? { ...config.value, env: [...config.value.env, ...claimed.value] } : config.value;
+    return yield* this.#createAndStart(pod, container, sandboxId, whole, podIp, cancel);
   }
 
   *#config(

@@ -1,4 +1,5 @@
 import { formatTime, parseTime } from "../../../api/notation/time";
+import { claimsDevices } from "../../../api/objects/device-claims";
 import type { Pod, PodStatus } from "../../../api/types";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
 import type { Process } from "../../../kernel/process";
@@ -6,6 +7,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
 import type { PodStatus as CriPod } from "../../runtime/cri/types";
+import { devices } from "../devices/late";
 import type { Allocations } from "../resize/allocations";
 import type { ContainerFacts } from "../status/container-statuses";
 import type { MirrorPods } from "./mirror-pods";
@@ -133,6 +135,7 @@ export class KubeletPodSyncer implements PodSyncer {
   *terminated(worker: PodWorker): Task {
     const { pod, uid } = worker;
     this.#parts.volumes.lasting?.release(uid);
+    if (pod !== undefined && claimsDevices(pod)) yield* devices.get().release(this.#parts.process, uid);
     if (pod !== undefined) this.#parts.statuses.finish(pod);
     this.#parts.onFinished(worker);
   }

@@ -31,6 +31,7 @@ const NAMES =
   "quay.io/keycloak/keycloak-operator ghcr.io/grafana/grafana-operator quay.io/argoproj/argo-rollouts " +
   "jaegertracing/jaeger-operator quay.io/tigera/operator ghcr.io/stakater/reloader stakater/reloader " +
   "quay.io/calico/node calico/node quay.io/cilium/operator-generic ghcr.io/fluxcd/source-controller " +
+  "registry.k8s.io/dra-example-driver/dra-example-driver " +
   "ghcr.io/tektoncd/pipeline/controller quay.io/argoproj/workflow-controller " +
   "registry.k8s.io/cpa/cluster-proportional-autoscaler registry.k8s.io/sig-storage/nfs-subdir-external-provisioner";
 

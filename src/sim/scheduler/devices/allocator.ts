@@ -1,0 +1,131 @@
+/** Finds devices for claims among those that a node can reach (`k8s.io/dynamic-resource-allocation/structured`). */
+import { cel } from "../../api/cel/slot";
+import { Quantity } from "../../api/cel/values";
+import { milliValue } from "../../api/notation/quantity";
+import type { Device, DeviceClass, DeviceResult, DeviceSubRequest, ResourceClaim } from "../../api/types";
+
+/** A device, and whose it is. */
+export interface Offer {
+  readonly driver: string;
+  readonly pool: string;
+  readonly device: Device;
+}
+
+/** So many choices are tried for one node: upstream gives up after ten seconds. */
+const MOST_TRIES = 20_000;
+
+export const keyOf = ({ driver, pool, device }: Omit<DeviceResult, "request">): string =>
+  `${driver}/${pool}/${device}`;
+
+/** By domain, then by name; a name without a domain is the driver's. */
+function byDomain<T>(driver: string, given: Readonly<Record<string, T>>, read: (one: T) => unknown): object {
+  const found = new Map<string, object>([[driver, {}]]);
+  for (const [key, one] of Object.entries(given)) {
+    const [domain = "", name = ""] = key.includes("/") ? key.split("/") : [driver, key];
+    found.set(domain, { ...found.get(domain), [name]: read(one) });
+  }
+  return Object.fromEntries(found);
+}
+
+function fits({ driver, device }: Offer, request: DeviceSubRequest, of: DeviceClass | undefined): boolean {
+  const seen = {
+    driver,
+    attributes: byDomain(
+      driver,
+      device.attributes ?? {},
+      (one) => one.string ?? one.int ?? one.bool ?? one.version,
+    ),
+    capacity: byDomain(driver, device.capacity ?? {}, ({ value }) => new Quantity(milliValue(value))),
+  };
+  return [...(of?.spec.selectors ?? []), ...(request.selectors ?? [])].every((selector) => {
+    const said = cel
+      .get()
+      .value(selector.cel?.expression ?? "true", (name) => (name === "device" ? seen : undefined));
+    return said.ok && said.value === true;
+  });
+}
+
+/** The ways in which each request of a claim can be met, the best first, with what results call them. */
+export function choicesOf({ spec }: ResourceClaim): (readonly (readonly [string, DeviceSubRequest])[])[] {
+  return (spec.devices?.requests ?? []).map(({ name = "", exactly, firstAvailable = [] }) =>
+    exactly === undefined ? firstAvailable.map((one) => [`${name}/${one.name}`, one]) : [[name, exactly]],
+  );
+}
+
+interface Pick {
+  readonly claim: ResourceClaim;
+  readonly request: string;
+  readonly offer: Offer;
+}
+
+/** Do the devices that a claim has so far agree in the attributes that it names? */
+function agree(claim: ResourceClaim, picks: readonly Pick[]): boolean {
+  return (claim.spec.devices?.constraints ?? []).every(({ requests = [], matchAttribute: name }) => {
+    if (name === undefined) return true;
+    const values = picks
+      .filter((one) => one.claim === claim)
+      .filter(
+        ({ request }) => requests.length === 0 || requests.some((one) => `${request}/`.startsWith(`${one}/`)),
+      )
+      .map(
+        ({ offer: { driver, device } }) =>
+          device.attributes?.[name] ?? device.attributes?.[name.replace(`${driver}/`, "")],
+      );
+    return values.every(
+      (value) => value !== undefined && JSON.stringify(value) === JSON.stringify(values[0]),
+    );
+  });
+}
+
+/** @param taken keys of the devices that others have @returns undefined: not all claims can be met */
+export function allocate(
+  claims: readonly ResourceClaim[],
+  offers: readonly Offer[],
+  taken: ReadonlySet<string>,
+  classOf: (name: string) => DeviceClass | undefined,
+): ReadonlyMap<ResourceClaim, DeviceResult[]> | undefined {
+  const wishes = claims.flatMap((claim) =>
+    choicesOf(claim).map((choices) =>
+      choices.map(([request, wanted]) => {
+        const fitting = offers.filter((offer) => fits(offer, wanted, classOf(wanted.deviceClassName ?? "")));
+        const count = wanted.allocationMode === "All" ? Math.max(1, fitting.length) : (wanted.count ?? 1);
+        const free = fitting.filter((offer) => !taken.has(keyOf({ ...offer, device: offer.device.name })));
+        return { count, candidates: free.map((offer): Pick => ({ claim, request, offer })) };
+      }),
+    ),
+  );
+  let tries = 0;
+  const meet = (i: number, picks: readonly Pick[]): readonly Pick[] | undefined => {
+    if (i === wishes.length) return picks;
+    for (const { count, candidates } of wishes[i] ?? []) {
+      const found = choose(i, picks, candidates, count);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  };
+  const choose = (
+    i: number,
+    picks: readonly Pick[],
+    from: readonly Pick[],
+    count: number,
+  ): readonly Pick[] | undefined => {
+    if (count <= 0) return meet(i + 1, picks);
+    for (const [at, pick] of from.slice(0, Math.max(0, from.length - count + 1)).entries()) {
+      if (++tries > MOST_TRIES) return undefined;
+      const more = [...picks, pick];
+      if (picks.some(({ offer }) => offer === pick.offer) || !agree(pick.claim, more)) continue;
+      const found = choose(i, more, from.slice(at + 1), count - 1);
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  };
+  const picks = meet(0, []);
+  const resultOf = ({ request, offer }: Pick): DeviceResult => ({
+    ...offer,
+    request,
+    device: offer.device.name,
+  });
+  return (
+    picks && new Map(claims.map((claim) => [claim, picks.filter((one) => one.claim === claim).map(resultOf)]))
+  );
+}

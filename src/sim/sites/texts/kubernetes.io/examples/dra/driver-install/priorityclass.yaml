@@ -1,0 +1,6 @@
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: dra-driver-high-priority
+value: 1000000
+description: For the pods of drivers, which others wait for.
