@@ -12,6 +12,7 @@ import { choosers } from "../../sim/terminal/programs/kubectx";
 import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
 import { kubesec } from "../../sim/terminal/programs/scanners/kubesec";
 import { bom, trivy } from "../../sim/terminal/programs/scanners/trivy";
+import { kompose } from "../../sim/terminal/programs/kompose";
 import { make } from "../../sim/terminal/programs/make";
 import { istioctl, linkerd } from "../../sim/terminal/programs/meshes";
 import { lsof } from "../../sim/terminal/programs/lsof";
@@ -45,6 +46,7 @@ workshopPrograms.provide(
     ["gzip", gzip],
     ...loadTools,
     ["istioctl", istioctl],
+    ["kompose", kompose],
     ["kube-bench", kubeBench],
     ["kubectl-argo", rollouts],
     ["kubectl-argo-rollouts", rollouts],

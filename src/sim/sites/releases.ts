@@ -37,7 +37,11 @@ const RELEASES: readonly Release[] = [
     address: /^get\.helm\.sh\/helm-(?<version>v[\d.]+)-(?<folder>linux-\w+)\.tar\.gz$/,
     packed: { folder: "", programs: "helm" },
   },
-  { address: new RegExp(`${GITHUB}(?<name>argocd|kubectl-argo-rollouts|minikube)-linux-(?:amd|arm)64$`) },
+  {
+    address: new RegExp(
+      `${GITHUB}(?<name>argocd|kompose|kubectl-argo-rollouts|minikube)-linux-(?:amd|arm)64$`,
+    ),
+  },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
   ...["cilium", "flux", "kube-bench", "kubesec", "trivy"].map((program) => ({
     address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),

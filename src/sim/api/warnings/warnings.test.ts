@@ -194,7 +194,9 @@ describe("warnings of kinds", () => {
     const odd = made({ livenessProbe, ...drops });
     expect(unheededWarnings(odd, undefined)).toEqual([text]);
     expect(unheededWarnings(odd, odd)).toEqual([]);
-    expect(unheededWarnings(made({ securityContext: { capabilities: { drop: [] } } }), undefined)).toEqual([]);
+    expect(unheededWarnings(made({ securityContext: { capabilities: { drop: [] } } }), undefined)).toEqual(
+      [],
+    );
     expect(unheededWarnings(made(drops), undefined)).toHaveLength(1);
     expect(unheededWarnings(made(drops, { securityContext: { runAsNonRoot: true } }), undefined)).toEqual([]);
   });

@@ -24,6 +24,7 @@ import { KEDAS } from "./keda/images";
 import { KIADAS } from "./kiada";
 import { KUARDS } from "./kuard";
 import { LANGUAGES } from "./languages";
+import { LUNCHES } from "./lunches";
 import { MAKERS } from "./makers";
 import { METALLBS } from "./metallb";
 import { NETWORK_PLUGINS } from "./network/images";
@@ -61,6 +62,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...CLIENTS,
   ...DEMOS,
   ...BOOKS,
+  ...LUNCHES,
   ...KUARDS,
   ...KIADAS,
   ...PATTERNS,

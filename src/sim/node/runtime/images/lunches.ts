@@ -1,0 +1,211 @@
+/** The applications of "Learn Kubernetes in a Month of Lunches": what its exercises ask of them. */
+import { resolvePath } from "../../../../shared/path";
+import { programText } from "../../../../shared/program-text";
+import { readJson } from "../../../../shared/read-json";
+import { isRecord } from "../../../../shared/record";
+import { formatTime } from "../../../api/notation/time";
+import type { Task } from "../../../kernel/task";
+import { MS, SECOND } from "../../../kernel/time";
+import { FileError } from "../../../userland/files";
+import { MIB } from "../image-catalog";
+import type { Answer, Asked } from "../programs/behaviour";
+import type { Call, Executable } from "../programs/call";
+import { behave } from "../programs/interpreter";
+import { html, JSON_TYPE, plain } from "./answers";
+import { alpine, ordinary, type Entry } from "./entry";
+import { nginxWith } from "./nginx/images";
+
+const PAGES = "/usr/share/nginx/html";
+const NUMBER = "/sixeyed/kiamol/master/ch03/numbers/rng";
+/** More places of pi are not worked out here, though the time for them passes. */
+const MOST_PLACES = 2000;
+
+const page = (...lines: readonly string[]): string =>
+  `<html>\n<body>\n${lines.join("\n")}\n</body>\n</html>\n`;
+
+/** Settings as .NET reads them: nested names joined by `:`, in any case. Of `sources` the last counts. */
+function settingsOf({ files, variables }: Call, ...sources: readonly string[]): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  const add = (name: string, value: unknown): void => {
+    if (!isRecord(value)) found.set(name.slice(1).toLowerCase(), String(value));
+    else for (const [key, inner] of Object.entries(value)) add(`${name}:${key}`, inner);
+  };
+  for (const source of sources)
+    if (source === "env") for (const [key, value] of variables) add(`:${key.replaceAll("__", ":")}`, value);
+    else add("", readJson(files.read(source) ?? "") ?? {});
+  return found;
+}
+
+/** @param said what it logs as it starts */
+function serve(
+  call: Call,
+  answer: (asked: Asked) => Answer,
+  said = ["Application started. Press Ctrl+C to shut down."],
+): Task<number> {
+  const serving = { ports: [80], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  return behave(
+    ordinary({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, voice: { start: () => said } }),
+    call,
+  );
+}
+
+/** An image that runs one assembly, which a volume may have hidden. */
+function dotnet(names: string, assembly: string, main: Executable, more: Partial<Entry> = {}): Entry {
+  const run: Executable = function* (call) {
+    if (call.files.isFile(resolvePath(call.cwd, call.words[1] ?? ""))) return yield* main(call);
+    call.err(`The application '${call.words[1] ?? ""}' does not exist.\nNo .NET SDKs were found.\n`);
+    return 145;
+  };
+  const files = {
+    [`/app/${assembly}`]: programText(assembly, "1"),
+    "/app/appsettings.json": "{}\n",
+    ...more.files,
+  };
+  const common = { tags: "*", base: [alpine], size: 45 * MIB, tools: "alpine", folder: "/app" } as const;
+  return { names, ...common, entrypoint: ["dotnet", assembly], programs: { dotnet: run }, ...more, files };
+}
+
+/** Fails for good after so many numbers, if it is told to. */
+const numbersApi: Executable = (call) => {
+  const most = Number(call.variables.get("FailAfterCallCount")) || Infinity;
+  let given = 0;
+  return serve(call, ({ path }) => {
+    const isHealth = /^\/healthz?$/.test(path);
+    if (!isHealth && path !== "/rng" && path !== NUMBER) return plain("", 404);
+    if (given >= most)
+      return { status: 500, headers: JSON_TYPE, body: `{"message":"Unhealthy${isHealth ? "" : "!"}"}` };
+    if (isHealth) return plain("Ok");
+    given++;
+    return plain(String(call.process.kernel.rng("programs").below(100)));
+  });
+};
+
+const numbersWeb: Executable = (call) => {
+  const url = call.variables.get("RngApi__Url") ?? `http://numbers-api${NUMBER}`;
+  const shown = (...lines: readonly string[]): Answer =>
+    html(page("<h1>KIAMOL Random Number Generator</h1>", ...lines));
+  const told = (text: string): Answer => shown(`<p>${text}</p>`, `<p>(Using API at: ${url})</p>`);
+  const otherwise = (): Answer => told("RNG service unavailable!");
+  const read = (body: string, { status }: Answer): Answer =>
+    status === 200 ? told(`Here it is: ${body}`) : otherwise();
+  return serve(call, ({ method }) =>
+    method === "POST"
+      ? { status: 200, body: "", passes: { url, method: "GET", read }, otherwise }
+      : shown('<form method="post"><input type="submit" value="Go!"/></form>'),
+  );
+};
+
+/** By Machin's formula. */
+function piTo(wanted: number): string {
+  const places = Math.min(wanted, MOST_PLACES);
+  const one = BigInt(`1${"0".repeat(places + 10)}`);
+  const arctan = (of: bigint): bigint => {
+    let sum = 0n;
+    for (let term = one / of, n = 1n; term !== 0n; term /= -of * of, n += 2n) sum += term / n;
+    return sum;
+  };
+  return `3.${String(16n * arctan(5n) - 4n * arctan(239n)).slice(1, places + 1)}`;
+}
+
+const pi: Executable = function* (call) {
+  const flag = (name: string): string | undefined => call.words.find((_, i) => call.words[i - 1] === name);
+  const places = (text: string | undefined, usual: number): number =>
+    Math.min(Number(/^\d+$/.exec(text ?? "")?.[0] ?? usual), 1e6);
+  if (flag("-m") !== "web") {
+    call.out(`${piTo(places(flag("-dp"), 20))}\n`);
+    return 0;
+  }
+  const answer = ({ query }: Asked): Answer => {
+    const wanted = places(query["dp"], 6);
+    // 30,000 places take a processor about a second.
+    const cpu = Math.round((wanted * wanted) / 900);
+    const head = `<h1>Pi to ${wanted} decimal places, from: ${call.context.sandbox.name}</h1>`;
+    return { ...html(page(head, `<p>${piTo(wanted)}</p>`)), cpu };
+  };
+  return yield* serve(call, answer, ["Running in web mode..."]);
+};
+
+/** Writes to a file, and nothing to its log: the book puts a container beside it for that. */
+const timecheck: Executable = function* (call) {
+  const settings = settingsOf(call, "/app/appsettings.json", "/config/appsettings.json", "env");
+  const [place, version] = ["environment", "version"].map((name) => settings.get(`application:${name}`));
+  const what = `Environment: ${place}; version: ${version}`;
+  const path = "/logs/timecheck.log";
+  for (;;) {
+    yield Math.max(1, Number(settings.get("timer:intervalseconds")) || 5) * SECOND;
+    const [day, time = ""] = formatTime(call.process.now).split(/[TZ]/);
+    const line = `${day} ${time}.000 +00:00 [INF] ${what}; time check: ${time.replace(/:(?=\d+$)/, ".")}\n`;
+    try {
+      call.files.write(path, (call.files.read(path) ?? "") + line);
+    } catch (e) {
+      if (!(e instanceof FileError)) throw e;
+    }
+  }
+};
+
+/** Reads its settings anew for each request. Its list stays empty: nobody here fills in its form. */
+const todoList: Executable = (call) =>
+  serve(
+    call,
+    ({ path }) => {
+      const files = ["config/logging", "config/config", "secrets/secrets"].map((name) => `/app/${name}.json`);
+      const settings = settingsOf(call, "env", ...files);
+      if (path !== "/config")
+        return /^\/(?:list|new)?$/.test(path) ? html(page("<h1>To-do list</h1>")) : plain("", 404);
+      if (settings.get("configcontroller:enabled")?.toLowerCase() !== "true") {
+        call.out("warn: ToDoList.Pages.ConfigModel[0]\n      Attempt to view config settings\n");
+        return plain("Status Code: 404; Not Found", 404);
+      }
+      if (settings.get("logging:loglevel:todolist.pages") === "Debug")
+        call.out("dbug: ToDoList.Pages.ConfigModel[0]\n      GET /config called\n");
+      return html(page(...Array.from(settings, ([key, value]) => `<p>${key}: ${value}</p>`)));
+    },
+    [],
+  );
+
+const TIMECHECK = { Application: { Version: "1.0", Environment: "DEV" }, Timer: { IntervalSeconds: "5" } };
+const vweb = nginxWith("kiamol/ch09-vweb", "=v1 v2 v3", {});
+
+export const LUNCHES: readonly Entry[] = [
+  nginxWith("kiamol/ch02-hello-kiamol", "*", {
+    [`${PAGES}/index.html`]: page("<h1>Hello from Chapter 2!</h1>"),
+  }),
+  {
+    names: "kiamol/ch03-sleep",
+    tags: "*",
+    base: [alpine],
+    size: 2 * MIB,
+    tools: "alpine with curl",
+    more: ["jq"],
+    cmd: ["sh", "-c", "trap : TERM INT; (while true; do sleep 1000; done) & wait"],
+  },
+  {
+    ...vweb,
+    entrypoint: ["vweb"],
+    programs: {
+      ...vweb.programs,
+      // One entry stands for all tags, and the third is broken on purpose.
+      *vweb(call) {
+        const tag = call.context.container.image.replace(/^.*:/, "");
+        if (tag === "v3") return yield* call.run(["sh", "-c", "this-will-fail"]);
+        const write = `printf %s "$0" > v.txt; echo "<h1>$0</h1>" > index.html`;
+        yield* call.run(["sh", "-c", `cd ${PAGES} && { ${write}; } 2>/dev/null`, tag]);
+        return yield* call.run(call.words.slice(1));
+      },
+    },
+  },
+  dotnet("kiamol/ch02-whoami", "whoami.dll", (call) =>
+    serve(call, () => ({
+      status: 200,
+      headers: JSON_TYPE,
+      body: `"I'm ${call.context.sandbox.name} running on Linux"`,
+    })),
+  ),
+  dotnet("kiamol/ch03-numbers-api", "Numbers.Api.dll", numbersApi),
+  dotnet("kiamol/ch03-numbers-web", "Numbers.Web.dll", numbersWeb),
+  dotnet("kiamol/ch04-todo-list", "ToDoList.dll", todoList),
+  dotnet("kiamol/ch05-pi", "Pi.Web.dll", pi, { cmd: ["-m", "console", "-dp", "6"] }),
+  dotnet("kiamol/ch07-timecheck", "TimeCheck.dll", timecheck, {
+    files: { "/app/appsettings.json": JSON.stringify(TIMECHECK) },
+  }),
+];
