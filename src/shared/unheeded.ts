@@ -23,7 +23,11 @@ const setForRoot: Matters = (value, holders) =>
   );
 
 export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>>> = {
-  Capabilities: { drop: setForRoot },
+  // Of what root may do, only giving files away depends on a capability.
+  Capabilities: {
+    drop: (value, holders) =>
+      setForRoot(value, holders) && !/"(?:ALL|(?:CAP_)?CHOWN)"/.test(JSON.stringify(value)),
+  },
   GRPCAction: { service: set },
   PersistentVolumeClaimSpec: { dataSource: set, dataSourceRef: set, volumeAttributesClassName: set },
   PersistentVolumeSpec: { mountOptions: set },

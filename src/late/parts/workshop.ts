@@ -13,6 +13,8 @@ import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
 import { kubesec } from "../../sim/terminal/programs/scanners/kubesec";
 import { bom, trivy } from "../../sim/terminal/programs/scanners/trivy";
 import { kompose } from "../../sim/terminal/programs/kompose";
+import { kubeseal } from "../../sim/terminal/programs/kubeseal";
+import { kustomize } from "../../sim/terminal/programs/kustomize";
 import { make } from "../../sim/terminal/programs/make";
 import { istioctl, linkerd } from "../../sim/terminal/programs/meshes";
 import { lsof } from "../../sim/terminal/programs/lsof";
@@ -51,6 +53,8 @@ workshopPrograms.provide(
     ["kubectl-argo", rollouts],
     ["kubectl-argo-rollouts", rollouts],
     ["kubesec", kubesec],
+    ["kubeseal", kubeseal],
+    ["kustomize", kustomize],
     ["linkerd", linkerd],
     ["lsof", lsof],
     ["make", make],

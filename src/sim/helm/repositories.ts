@@ -58,8 +58,8 @@ function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
     `looks like "${url}" is not a valid chart repository or cannot be reached: ${why}\n` +
       "The simulated world has those of argo, bitnami, cilium, falcosecurity, gatekeeper, grafana, hashicorp,\n" +
       "ingress-nginx, jenkins, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner,\n" +
-      "podinfo, prometheus-community, stakater and traefik. Your own Helm has all, and works with this cluster:\n" +
-      "click the plug in the top bar, and paste the line that it shows into your own shell",
+      "podinfo, prometheus-community, sealed-secrets, stakater and traefik. Your own Helm has all, and works with\n" +
+      "this cluster: click the plug in the top bar, and paste the line that it shows into your own shell",
   );
 }
 

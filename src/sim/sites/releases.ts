@@ -43,7 +43,7 @@ const RELEASES: readonly Release[] = [
     ),
   },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
-  ...["cilium", "flux", "kube-bench", "kubesec", "trivy"].map((program) => ({
+  ...["cilium", "flux", "kube-bench", "kubeseal", "kubesec", "trivy"].map((program) => ({
     address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),
     packed: { folder: ".", programs: program },
   })),

@@ -75,7 +75,7 @@ export interface Folders extends Files {
   /** Makes a symbolic link; absent: there are none. */
   link?(target: string, path: string): void;
   /** Lays a folder of other files over a path; absent: nothing can be mounted here. */
-  mount?(path: string, files: Folders, folder: string): void;
+  mount?(path: string, files: Folders, folder: string, readOnly?: boolean): void;
 }
 
 /** What the file of a program holds: no text. */

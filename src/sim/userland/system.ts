@@ -18,6 +18,8 @@ export interface System {
   readonly isSandboxed?: boolean;
   /** May a container do what only the machine's own root may? */
   readonly isPrivileged?: boolean;
+  /** Of a container: the millicores that it can have. */
+  readonly mostCpu?: () => number;
   readonly user: {
     readonly name: string;
     readonly uid: number;

@@ -187,7 +187,7 @@ describe("warnings of kinds", () => {
       return { apiVersion: "apps/v1", kind: "Deployment", spec: { template } } as unknown as Deployment;
     };
     const livenessProbe = { grpc: { port: 80, service: "one" } };
-    const drops = { securityContext: { capabilities: { drop: ["ALL"] } } };
+    const drops = { securityContext: { capabilities: { drop: ["NET_RAW"] } } };
     const at = "spec.template.spec";
     const probe = `${at}.containers[1].livenessProbe.grpc.service`;
     const text = `nothing in the simulation acts on ${probe}, ${at}.containers[1].securityContext.capabilities.drop`;

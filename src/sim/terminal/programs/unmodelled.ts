@@ -3,11 +3,13 @@ import type { ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 
 const INSTEAD: Readonly<Record<string, string>> = {
+  brew: "Kubarium's programs are there already: go on with the next step",
   figlet: "Kubarium writes no large letters: echo says the same",
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
   strace:
     "Kubarium's programs make no system calls: falco tells which programs start, and which files they open",
   sysdig: "Kubarium has no sysdig: a rule of falco with the same condition and fields tells the same",
+  k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
   vagrant: "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one",

@@ -1,6 +1,8 @@
 /** Programs about files as things: their rights and owners, links, names, sizes. */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
+import { MINUTE } from "../../kernel/time";
+import { keepBusy } from "../busy";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
 import { modeText, owner } from "./file-tools";
@@ -167,6 +169,10 @@ function fill(io: ShellIo, name: string, size: number): void {
   else io.files.write(path, "\0".repeat(size));
 }
 
+function* forever(): Task<number> {
+  for (;;) yield 60 * MINUTE;
+}
+
 function* dd(io: ShellIo): Task<number> {
   const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
   const block = bytesOf(given.get("bs") ?? "512");
@@ -186,6 +192,7 @@ function* dd(io: ShellIo): Task<number> {
   const target = given.get("of");
   if (size === Number.POSITIVE_INFINITY && target === undefined)
     return misused(io, "an endless copy goes nowhere here");
+  if (size === Number.POSITIVE_INFINITY && target === "/dev/null") return yield* keepBusy(io, forever());
   // A disk writes so many bytes in a microsecond.
   yield Math.round(Math.min(size, LONGEST_FILE * 1000) / 500);
   if (target === undefined) io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));

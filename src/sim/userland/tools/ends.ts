@@ -128,7 +128,9 @@ function* firstBytes(io: ShellIo, input: Pipe, { count, sign }: { count: number;
 
 function* tail(io: ShellIo): Task<number> {
   const long = { ...LONG, follow: "f", retry: "F" };
-  const given = options(io.args, { flags: "qfFvz", values: "ncs", long, number: "n" });
+  // As it was written long ago: `tail +2`.
+  const args = /^\+\d+$/.test(io.args[0] ?? "") ? ["-n", ...io.args] : io.args;
+  const given = options(args, { flags: "qfFvz", values: "ncs", long, number: "n" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const asked = countOf(given);
   if (typeof asked === "string") return misused(io, asked);

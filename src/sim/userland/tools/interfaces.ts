@@ -194,7 +194,7 @@ function* ifconfig(io: ShellIo): Task<number> {
     const link = device === LOOPBACK ? "Local Loopback" : `Ethernet  HWaddr ${mac.toUpperCase()}`;
     const lines = io.place.system.dialect.busybox
       ? [
-          `${name.padEnd(10)}Link encap:${link}`,
+          `${name.padEnd(9)} Link encap:${link}`,
           address && `          inet addr:${address}  Mask:${mask}`,
           `          ${flags}  MTU:${mtu}  Metric:1`,
         ]

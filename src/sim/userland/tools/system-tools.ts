@@ -1,4 +1,5 @@
 /** Small programs about the machine and the terminal itself. */
+import { keepBusy } from "../busy";
 import { dateText, readDate, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
@@ -318,18 +319,12 @@ function* xargs(io: ShellIo): Task<number> {
 /** So many lines at a time: whoever reads them may have had enough. */
 const YES_LINES = 100;
 
-function* yes(io: ShellIo): Task<number> {
+function* affirm(io: ShellIo): Task<number> {
   const line = `${io.args.length === 0 ? "y" : io.args.join(" ")}\n`;
-  io.process.cpuMilli += 1000;
-  try {
-    for (;;) {
-      io.out(line.repeat(YES_LINES));
-      yield MS;
-    }
-  } finally {
-    io.process.cpuMilli -= 1000;
-  }
+  for (; ; yield MS) io.out(line.repeat(YES_LINES));
 }
+
+const yes: ShellProgram = (io) => keepBusy(io, affirm(io));
 
 /** Exit code of what had no more time. */
 const TOO_LATE = 124;

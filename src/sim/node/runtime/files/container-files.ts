@@ -12,7 +12,7 @@ import { deniesWrite } from "./confinement";
 import { containerRoot, imageRoot } from "./container-root";
 import { userOf } from "./container-user";
 import { kernelSettings, SETTINGS } from "./kernel-settings";
-import { processFiles } from "./process-status";
+import { isCapable, processFiles } from "./process-status";
 import { copyBetween, TreeFiles } from "./tree-files";
 
 /** The files of a container that has just been made. */
@@ -101,9 +101,9 @@ class ContainerFiles implements Folders {
     this.#profile = config.apparmor;
   }
 
-  mount(at: string, files: Folders, inner: string): void {
+  mount(at: string, files: Folders, inner: string, readOnly = false): void {
     if (this.#mounts.some((mounted) => mounted.at === at)) return;
-    this.#mounts = [{ at, files, inner, readOnly: false }, ...this.#mounts].toSorted(
+    this.#mounts = [{ at, files, inner, readOnly }, ...this.#mounts].toSorted(
       (a, b) => b.at.length - a.at.length,
     );
   }
@@ -229,6 +229,9 @@ class ContainerFiles implements Folders {
 
   chown(path: string, uid: number | undefined, gid: number | undefined): void {
     const place = this.#owned(path);
+    const was = place.files.stat(place.path);
+    const changes = was !== undefined && ((uid ?? was.uid) !== was.uid || (gid ?? was.gid) !== was.gid);
+    if (changes && !isCapable(this.#config, "CHOWN")) throw new FileError(path, "Operation not permitted");
     place.files.chown?.(place.path, uid, gid);
   }
 

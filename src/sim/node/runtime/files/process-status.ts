@@ -12,17 +12,25 @@ const CAPABILITIES = (
   "MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE"
 ).split(" ");
 /** What containerd leaves to containers of which nobody says anything. */
-const USUAL =
-  "CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD " +
-  "AUDIT_WRITE SETFCAP";
+const USUAL = new Set(
+  (
+    "CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD " +
+    "AUDIT_WRITE SETFCAP"
+  ).split(" "),
+);
 
-function allowed({ privileged, capabilities: { add = [], drop = [] } = {} }: ContainerConfig): string {
-  const named = (list: readonly string[], name: string): boolean =>
+/** Has root this capability in a container? */
+export function isCapable(
+  { privileged, capabilities: { add = [], drop = [] } = {} }: ContainerConfig,
+  name: string,
+): boolean {
+  const named = (list: readonly string[]): boolean =>
     list.some((one) => ["ALL", name].includes(one.replace(/^CAP_/, "")));
-  const usual = USUAL.split(" ");
-  const bits = CAPABILITIES.map((name) =>
-    privileged === true || named(add, name) || (usual.includes(name) && !named(drop, name)) ? "1" : "0",
-  );
+  return privileged === true || named(add) || (USUAL.has(name) && !named(drop));
+}
+
+function allowed(config: ContainerConfig): string {
+  const bits = CAPABILITIES.map((name) => (isCapable(config, name) ? "1" : "0"));
   return BigInt(`0b${bits.reverse().join("")}`)
     .toString(16)
     .padStart(16, "0");

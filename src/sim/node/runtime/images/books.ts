@@ -70,6 +70,7 @@ const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): E
     size: 250,
     tools: "debian with curl",
     more: { voice: kubiaVoice },
+    image: { more: ["ping", "ps", "wget"] },
     answer,
   });
 
@@ -147,6 +148,9 @@ export const BOOKS: readonly Entry[] = [
   ),
   kubia("luksa/kubia-pet luksa/kubia-pet-peers", pet),
   runs("luksa/batch-job", "*", "batch", batch),
+  runs("luksa/memoryhog", "*", "memoryhog", (call) =>
+    behave(ordinary({ memoryBytes: Number(call.words[1]) || MIB }), call),
+  ),
   runs("docker/whalesay", "*", "cowsay", cowsay),
   runs("luksa/fortune", "=latest env arg args", "fortuneloop.sh", fortune),
   hello("wardviaene/k8s-demo", "*", {

@@ -35,6 +35,7 @@ import { POLICY_ENGINES } from "./policies/images";
 import { PATTERNS } from "./patterns";
 import { REDISES } from "./redis";
 import { SCANNERS } from "./scanners";
+import { SEALED_SECRETS } from "./sealed-secrets";
 import { STRESS } from "./stress";
 import { SYSTEMS } from "./systems";
 import { TRAEFIKS } from "./traefik";
@@ -73,6 +74,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...INGRESS_NGINXES,
   ...TRAEFIKS,
   ...VAULTS,
+  ...SEALED_SECRETS,
   ...GATEWAYS,
   ...CERTGENS,
   ...MAKERS,

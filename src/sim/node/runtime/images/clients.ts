@@ -7,6 +7,14 @@ const kubectl = { tags: "*", more: ["kubectl"], size: 20 * MIB } as const;
 export const CLIENTS: readonly Entry[] = [
   {
     ...kubectl,
+    // Beside a container that asks the API without a token of its own.
+    names: "luksa/kubectl-proxy k8spatterns/kubeapi-proxy",
+    base: [alpine],
+    tools: "alpine with curl",
+    entrypoint: ["kubectl", "proxy", "--accept-paths=^.*"],
+  },
+  {
+    ...kubectl,
     names: "bitnami/kubectl bitnamilegacy/kubectl",
     base: [debian],
     tools: "debian with curl",

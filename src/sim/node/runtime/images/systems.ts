@@ -64,7 +64,19 @@ export const SYSTEMS: readonly Entry[] = [
     tools: "old busybox",
     cmd: ["sh"],
   },
-  { names: "alpine", tags: "2.6-7 3.1-24", base: [alpine], size: 1, tools: "alpine", cmd: ["/bin/sh"] },
+  {
+    names: "alpine",
+    tags: "2.6-7 3.1-24",
+    base: [alpine],
+    size: 1,
+    tools: "alpine",
+    cmd: ["/bin/sh"],
+    files: {
+      "/etc/passwd":
+        "root:x:0:0:root:/root:/bin/sh\nguest:x:405:100:guest:/dev/null:/sbin/nologin\n" +
+        "nobody:x:65534:65534:nobody:/:/sbin/nologin\n",
+    },
+  },
   {
     names: "bash",
     tags: "3.0-2 4.0-4 5.0-3",
@@ -108,6 +120,7 @@ export const SYSTEMS: readonly Entry[] = [
   {
     names:
       "nicolaka/netshoot bretfisher/netshoot giantswarm/tiny-tools governmentpaas/curl-ssl arunvelsriram/utils " +
+      "tutum/dnsutils tutum/curl " +
       "registry.k8s.io/e2e-test-images/jessie-dnsutils gcr.io/kubernetes-e2e-test-images/dnsutils",
     tags: "*",
     base: [alpine],

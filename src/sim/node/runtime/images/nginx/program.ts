@@ -18,8 +18,13 @@ import { accessLogOf, answerOf, certificateFile, portsOf, type Site } from "./ro
 
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 const PID_FILE = "/run/nginx.pid";
+const WORKERS = 101;
 /** Numbers of the system's errors. */
-const ERRORS: Readonly<Record<string, number>> = { "Permission denied": 13, "Read-only file system": 30 };
+const ERRORS: Readonly<Record<string, number>> = {
+  "Operation not permitted": 1,
+  "Permission denied": 13,
+  "Read-only file system": 30,
+};
 
 /** The configuration that each nginx runs with: `nginx -s reload` gives it another. */
 const running = new WeakMap<Process, { site: Site }>();
@@ -89,6 +94,9 @@ function prepare(call: Call, { http, errorLog, pidFile }: Site): void {
   const bodies =
     http.find(({ name }) => name === "client_body_temp_path")?.args[0] ?? "/var/cache/nginx/client_temp";
   need(`mkdir() "${bodies}"`, () => files.mkdir(bodies));
+  // Root gives it to the user of its workers.
+  if (call.context.user.uid === 0)
+    need(`chown("${bodies}", ${WORKERS})`, () => files.chown?.(bodies, WORKERS, undefined));
   need(`open() "${pidFile}"`, () => {
     try {
       files.write(pidFile, "1\n");
@@ -172,6 +180,7 @@ function signalled(call: Call, signal: string, site: Site): number {
     call.err(`nginx: invalid option: "-s ${signal}"\n`);
     return 1;
   }
+  call.err(`${slashed(call.process.now)} [notice] 1#1: signal process started\n`);
   return 0;
 }
 

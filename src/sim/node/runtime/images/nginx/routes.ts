@@ -177,9 +177,16 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
     switch (found.kind) {
       case "page": {
         const type = found.type ?? argsOf(chain, "default_type")?.[0] ?? "text/plain";
+        // Texts are never packed here, and a real browser would believe it: only who asks for no body is told.
+        const isPacked =
+          asked.method === "HEAD" &&
+          argsOf(chain, "gzip")?.[0] === "on" &&
+          asked.headers["accept-encoding"]?.includes("gzip") === true &&
+          ["text/html", ...(argsOf(chain, "gzip_types") ?? [])].includes(type);
+        const form = isPacked ? { "content-encoding": "gzip" } : { "accept-ranges": "bytes" };
         return {
           status: 200,
-          headers: { "content-type": type, "accept-ranges": "bytes", ...headers },
+          headers: { "content-type": type, ...form, ...headers },
           body: found.text,
         };
       }

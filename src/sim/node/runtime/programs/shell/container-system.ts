@@ -7,11 +7,15 @@ import type { System } from "../../../../userland/system";
 import type { ContainerContext } from "../../container-context";
 import { tellOf } from "../../cri/deeds";
 import { hostnameOf } from "../../files/container-root";
+import { controlGroup } from "../../files/control-group";
 import { containersOn } from "../../shims";
+import { shareOf } from "../usage";
 import { hasTool, programOf } from "./commands";
 import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
+
+const CGROUP = "/sys/fs/cgroup";
 
 /** A program takes at least this long: a fork, an exec. */
 export const FORK = 2 * MS;
@@ -61,6 +65,8 @@ function processesOf(process: Process, context: ContainerContext): Processes {
     context.files.mount?.(`/proc/${main.pid}/root`, files, "");
   }
   if (!mains.has(process)) mains.set(process, addMain(process, context, found, pidOf(process)));
+  if (!context.files.isFolder(CGROUP))
+    context.files.mount?.(CGROUP, controlGroup(process, context), "", true);
   return found;
 }
 
@@ -127,6 +133,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     machine: context.host.ip,
     isSandboxed: sandbox.runtimeHandler === "runsc",
     isPrivileged: context.container.privileged === true,
+    mostCpu: () => shareOf(context, Infinity),
     user: { ...user, name: nameOf(files, user.uid) },
     files,
     names: { hosts: () => files.read("/etc/hosts"), dns: sandbox.dns },

@@ -1,0 +1,41 @@
+/** `/sys/fs/cgroup` of a container: its requests and limits as the kernel has them, and what it uses. */
+import type { Process } from "../../../kernel/process";
+import type { Folders } from "../../../userland/files";
+import type { ContainerContext } from "../container-context";
+import { fileTree } from "../cri/file-tree";
+import { TreeFiles } from "./tree-files";
+
+/** Microseconds in which a quota is to be used. */
+const PERIOD = 100_000;
+
+/** As runc makes a weight of shares, of which a processor is 1024. */
+const weightOf = (milli: number): number =>
+  1 + Math.floor(((Math.max(2, Math.floor(milli * 1.024)) - 2) * 9999) / 262_142);
+
+/** Each file says what is so when it is read. */
+export function controlGroup(process: Process, context: ContainerContext): Folders {
+  const of = () => context.container.resources;
+  const last = Math.ceil(context.host.cpuMilli / 1000) - 1;
+  const texts: Readonly<Record<string, () => string | number>> = {
+    "cgroup.controllers": () => "cpuset cpu io memory hugetlb pids rdma misc",
+    "cpu.max": () => `${(of().cpuLimit * PERIOD) / 1000 || "max"} ${PERIOD}`,
+    "cpu.stat": () => `usage_usec ${Math.round(process.cpuTime)}`,
+    "cpu.weight": () => weightOf(of().cpuRequest),
+    "cpuset.cpus.effective": () => (last === 0 ? 0 : `0-${last}`),
+    "memory.current": () => process.memoryBytes,
+    "memory.max": () => of().memoryLimit || "max",
+    "memory.swap.max": () => 0,
+  };
+  const tree = fileTree({ mode: 0o555, uid: 0, gid: 0 });
+  for (const [name, text] of Object.entries(texts))
+    tree.root.entries.set(name, {
+      kind: "file",
+      mode: 0o444,
+      uid: 0,
+      gid: 0,
+      get content() {
+        return `${text()}\n`;
+      },
+    });
+  return new TreeFiles(tree, tree.root, context.user);
+}

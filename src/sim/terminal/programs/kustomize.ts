@@ -1,0 +1,132 @@
+/** kustomize as a program of its own: builds as kubectl does, and writes what it is told into a kustomization. */
+import { resolvePath } from "../../../shared/path";
+import { isRecord, listIn, recordsIn } from "../../../shared/record";
+import type { Task } from "../../kernel/task";
+import { programs } from "../../userland/programs";
+import type { ShellIo } from "../../userland/shell-io";
+import { options, type Options } from "../../userland/tools/options";
+
+const NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as const;
+const HEAD = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
+const HERE =
+  "Here: kustomize build, create, version; edit set image, namespace, nameprefix, namesuffix, replicas; " +
+  "edit add resource, label, annotation, configmap, secret, patch; edit remove resource";
+const LONG = {
+  autodetect: "A",
+  resources: "r",
+  namespace: "n",
+  nameprefix: "p",
+  "from-literal": "l",
+  "from-file": "f",
+  "from-env-file": "e",
+  path: "P",
+};
+
+type Fields = Readonly<Record<string, unknown>>;
+/** Gives the fields that change. */
+type Edit = (old: Fields, words: readonly string[], given: Options) => Fields;
+
+/** Entries of a list, with these in the place of those that have their names. */
+const replaced = (list: unknown, fresh: readonly Fields[]): readonly Fields[] => [
+  ...recordsIn(list).filter(({ name }) => !fresh.some((one) => one["name"] === name)),
+  ...fresh,
+];
+
+/** `NAME=NEW:TAG`, `NAME:TAG`, `NAME@DIGEST` */
+function imageOf(word: string): Fields {
+  const [, name, image = "", newTag, digest] =
+    /^(?:([^=]+)=)?(.*?)(?::([^:/@]+))?(?:@(.+))?$/.exec(word) ?? [];
+  return name === undefined ? { name: image, newTag, digest } : { name, newName: image, newTag, digest };
+}
+
+const paired =
+  (field: string): Edit =>
+  (old, words) => {
+    const pairs = words
+      .flatMap((word) => word.split(","))
+      .map((pair) => [pair.replace(/:.*$/, ""), pair.replace(/^[^:]*:?/, "")]);
+    return { [field]: { ...(isRecord(old[field]) && old[field]), ...Object.fromEntries(pairs) } };
+  };
+
+const generated =
+  (field: string): Edit =>
+  (old, [name], given) => {
+    const lists = Object.entries({ envs: "e", files: "f", literals: "l" }).filter(([, flag]) =>
+      given.has(flag),
+    );
+    return {
+      [field]: replaced(old[field], [
+        { name, ...Object.fromEntries(lists.map(([key, flag]) => [key, given.all(flag)])) },
+      ]),
+    };
+  };
+
+const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
+  ["set image", (old, words) => ({ images: replaced(old["images"], words.map(imageOf)) })],
+  ["set namespace", (_, [namespace]) => ({ namespace })],
+  ["set nameprefix", (_, [namePrefix]) => ({ namePrefix })],
+  ["set namesuffix", (_, [nameSuffix]) => ({ nameSuffix })],
+  [
+    "set replicas",
+    (old, words) => {
+      const counts = words
+        .map((word) => word.split("="))
+        .map(([name, count]) => ({ name, count: Number(count) }));
+      return { replicas: replaced(old["replicas"], counts) };
+    },
+  ],
+  ["add resource", (old, words) => ({ resources: [...new Set([...listIn(old["resources"]), ...words])] })],
+  [
+    "remove resource",
+    (old, words) => ({
+      resources: listIn(old["resources"]).filter((one) => !words.some((word) => word === one)),
+    }),
+  ],
+  ["add label", paired("commonLabels")],
+  ["add annotation", paired("commonAnnotations")],
+  ["add configmap", generated("configMapGenerator")],
+  ["add secret", generated("secretGenerator")],
+  ["add patch", (old, _, given) => ({ patches: [...listIn(old["patches"]), { path: given.value("P") }] })],
+]);
+
+export function* kustomize(io: ShellIo): Task<number> {
+  const [verb = "", ...rest] = io.args;
+  if (verb === "build") return yield* io.run(["kubectl", "kustomize", ...rest]);
+  if (verb === "version")
+    return yield* io.runLine("kubectl version --client | sed -n 's/^Kustomize Version: //p'");
+  const failed = (why: string): number => {
+    io.err(`Error: ${why}\n`);
+    return 1;
+  };
+  const { yaml } = programs.get();
+  const given = options(rest, { flags: "A", values: "rnplfeP", long: LONG });
+  if (given.problem !== undefined) return failed(given.problem);
+  const read = (name: string): string | undefined => io.files.read(resolvePath(io.cwd, name));
+  const file = NAMES.find((name) => read(name) !== undefined);
+  const write = (fields: Fields): number => {
+    io.files.write(
+      resolvePath(io.cwd, file ?? NAMES[0]),
+      yaml.write(JSON.parse(JSON.stringify({ ...HEAD, ...fields }))),
+    );
+    return 0;
+  };
+  if (verb === "create" || verb === "init") {
+    if (file !== undefined) return failed("kustomization file already exists");
+    const names = given.has("A") ? (io.files.list(io.cwd) ?? []) : [];
+    const found = names.filter((name) => /\.ya?ml$/.test(name) && /^kind:/m.test(read(name) ?? ""));
+    const resources = [...given.all("r").flatMap((list) => list.split(",")), ...found];
+    return write({
+      ...(resources.length > 0 && { resources }),
+      namespace: given.value("n"),
+      namePrefix: given.value("p"),
+    });
+  }
+  const edit = verb === "edit" ? EDITS.get(given.rest.slice(0, 2).join(" ")) : undefined;
+  if (edit === undefined) return failed(HERE);
+  if (file === undefined) return failed("Missing kustomization file 'kustomization.yaml'.");
+  if (given.rest.length < 3 && !given.has("P")) return failed(`must specify a ${given.rest[1]}`);
+  const old = yaml.read(read(file) ?? "");
+  if (!old.ok) return failed(`invalid Kustomization: ${old.error}`);
+  const fields = isRecord(old.value) ? old.value : {};
+  return write({ ...fields, ...edit(fields, given.rest.slice(2), given) });
+}
