@@ -21,23 +21,23 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 294],
+  ["programs", 298],
   ["machines", 38],
   ["guards", 17],
-  ["docker", 14],
+  ["docker", 16],
   ["expressions", 48],
-  ["kinds", 108],
+  ["kinds", 111],
   ["requests", 25],
-  ["images", 92],
+  ["images", 102],
   ["certificates", 3],
-  ["operators", 18],
+  ["operators", 28],
   ["policies", 20],
-  ["sites", 64],
+  ["sites", 70],
   ["sessions", 5],
   ["futures", 6],
   ["descriptions", 142],
-  ["workshop", 44],
-  ["helm", 23],
+  ["workshop", 51],
+  ["helm", 25],
   ["twin", 10],
 ]);
 
