@@ -37,6 +37,16 @@ function flagsOf({ container: { command, args } }: ContainerContext): readonly F
 export const flagOf = (context: ContainerContext, name: string): string | undefined =>
   flagsOf(context).findLast((flag) => flag.name === name)?.value;
 
+/** Where on the host a path of the container lies: in a volume, or in what goes with the container. */
+export function hostPathOf({ container, sandbox }: ContainerContext, path: string): string {
+  const plain = path.replace(/(?<=.)\/+$/, "");
+  const inside = container.mounts.find(
+    ({ containerPath }) => plain === containerPath || plain.startsWith(`${containerPath}/`),
+  );
+  if (inside !== undefined) return inside.hostPath + plain.slice(inside.containerPath.length);
+  return `/run/containerd/${sandbox.podUid}-${container.attempt}${plain}`;
+}
+
 /** A program that looks at its flags first. */
 export const withFlags =
   (host: Host, program: ImageProgram): ImageProgram =>
@@ -44,7 +54,11 @@ export const withFlags =
     const { files } = context;
     for (const { name, value, usual } of flagsOf(context)) {
       const isFile = IS_FILE.test(value);
-      if (isFile && (usual ? host.disk.read(value) === undefined : !files.isFile(value)))
+      if (
+        isFile &&
+        (!usual || host.disk.read(hostPathOf(context, value)) === undefined) &&
+        !context.files.isFile(value)
+      )
         return failing(`stat ${value}: no such file or directory`);
       if (isFile && value.endsWith(".conf") && !usual && files.read(value) === "")
         return failing("invalid configuration: no configuration has been provided");

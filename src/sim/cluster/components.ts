@@ -40,7 +40,7 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
   // As pods find the API server: through the node's packet rules.
   const inside = { ip: network.api, port: 443 };
   return {
-    [`${REGISTRY}/etcd`]: etcdContainer,
+    [`${REGISTRY}/etcd`]: (context) => etcdContainer(context, isRestored),
     [`${REGISTRY}/kube-apiserver`]: checked((context) => {
       const extras: Result<Extras, string> = isRestored ? ok({}) : extrasOf(context);
       if (!extras.ok) return failing(extras.error);

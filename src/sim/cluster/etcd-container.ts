@@ -4,14 +4,24 @@ import { etcd } from "../etcd/server";
 import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { ContainerContext } from "../node/runtime/container-context";
+import { hostPathOf } from "./component-flags";
 
 /** etcd keeps 10 000 and 5000 entries; what a page keeps in memory must be less. */
 const LOG_LENGTH = { snapshotCount: 2000, catchUpEntries: 1000 } as const;
 
+const FILE_FLAGS = ["cert-file", "key-file", "trusted-ca-file"].flatMap((flag) => [flag, `peer-${flag}`]);
+
 /** Makes the main program of a container of etcd's image. */
-export function etcdContainer(context: ContainerContext): Program {
+export function etcdContainer(context: ContainerContext, isRestored: boolean): Program {
   const { command, args } = context.container;
   const flags = flagsOf([...command.slice(1), ...args]);
+  const lost = (isRestored ? [] : FILE_FLAGS)
+    .flatMap((flag) => flags.get(flag) ?? [])
+    .find(
+      (path) =>
+        context.host.disk.read(hostPathOf(context, path)) === undefined && !context.files.isFile(path),
+    );
+  if (lost !== undefined) return failing(`open ${lost}: no such file or directory`);
   const name = flags.get("name") ?? "default";
   const founded = parseInitialCluster(
     flags.get("initial-cluster") ?? `default=http://${context.host.ip}:2380`,
@@ -46,16 +56,6 @@ function flagsOf(words: readonly string[]): ReadonlyMap<string, string> {
     else found.set(name, words[++i] as string);
   }
   return found;
-}
-
-/** Where on the host a path of the container lies: in a volume, or in what goes with the container. */
-function hostPathOf({ container, sandbox }: ContainerContext, path: string): string {
-  const plain = path.replace(/(?<=.)\/+$/, "");
-  const inside = container.mounts.find(
-    ({ containerPath }) => plain === containerPath || plain.startsWith(`${containerPath}/`),
-  );
-  if (inside !== undefined) return inside.hostPath + plain.slice(inside.containerPath.length);
-  return `/run/containerd/${sandbox.podUid}-${container.attempt}${plain}`;
 }
 
 const failing = (msg: string): Program =>

@@ -33,7 +33,7 @@ import { PodKiller } from "./pods/pod-killer";
 import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
-import { commandLineOf, launched } from "./launch";
+import { commandLineOf, launched, noRuntimeAt } from "./launch";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
@@ -279,6 +279,7 @@ class Kubelet {
   #runtimeReached(up: boolean): void {
     this.#runtimeState.setUp(up, this.#process.now);
     if (!up) {
+      klogS(this.#process, "E", "log.go:32", "Status from runtime service failed", { err: noRuntimeAt() });
       const wait = Math.max(0, (this.#runtimeState.nextChange ?? 0) - this.#process.now);
       this.#process.after(wait, (agent: NodeAgent) => agent.poke(), this.#nodeAgent, true);
       return;

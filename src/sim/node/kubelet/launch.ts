@@ -8,6 +8,10 @@ export const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.con
 export const KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 const PROGRAM = "/usr/bin/kubelet";
 
+export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): string =>
+  `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ` +
+  `dial unix ${endpoint.replace("unix://", "")}: connect: no such file or directory"`;
+
 /** Options as the files have them; a text: why nothing starts. As kubeadm has written them they are no texts yet. */
 export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | string {
   const unit = disk.read(DROP_IN);
@@ -17,11 +21,14 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   if (program !== PROGRAM)
     return `kubelet.service: Unable to locate executable '${program}': No such file or directory`;
   const written = FLAG_FILES.map((file) => disk.read(file)).filter((file) => typeof file === "string");
-  const unknown = written
-    .flatMap(flagsIn)
+  const flags = written.flatMap(flagsIn);
+  const unknown = flags
     .map((flag) => flag.replace(/=.*/, ""))
     .find((flag) => options.isFlag?.(flag.slice(2)) === false);
   if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: ${unknown}`;
+  const runtime = flags.findLast((flag) => flag.startsWith("--container-runtime-endpoint="))?.split("=")[1];
+  if (runtime !== undefined && !/^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(runtime))
+    return `failed to run Kubelet: validate service connection: ${noRuntimeAt(runtime)}`;
   const path = /--kubeconfig=([^\s"]+)/.exec(text)?.[1] ?? KUBECONFIG;
   const configFile = /--config=([^\s"]+)/.exec(text)?.[1] ?? options.configFile;
   const kubeconfig = disk.read(path);

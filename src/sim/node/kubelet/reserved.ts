@@ -39,6 +39,7 @@ export function flagged(disk: Disk): Settings {
     const text = disk.read(file);
     if (typeof text !== "string") continue;
     for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)[= ]"?([^\s"']+)/g)) {
+      if (name === "max-pods" && /^\d+$/.test(list)) found["maxPods"] = Number(list);
       const rule = FLAGS.get(name);
       if (rule === undefined) continue;
       const [field, between] = rule;

@@ -1,3 +1,4 @@
+import { baseName } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import type { Program } from "../../kernel/process";
 import type { Folders } from "../../userland/files";
@@ -29,12 +30,16 @@ export function entrypointOf(
   config: ContainerConfig,
   programs: ImagePrograms,
   filesOf: () => Folders,
+  isCast = false,
 ): Result<Entrypoint, string> {
   const reference = parseImageReference(config.runs ?? config.image);
   const image = reference && findImage(reference);
   if (reference === undefined || image === undefined) return err(`image "${config.image}": not found`);
   const component = programs[originOf(reference.repository)];
-  if (component !== undefined) return ok({ program: component, stop: COMPONENT });
+  // Command lines of a dump are of programs that are not ours.
+  const [called = reference.repository] = isCast ? [] : config.command;
+  if (component !== undefined && baseName(called) === baseName(reference.repository))
+    return ok({ program: component, stop: COMPONENT });
   const argv = firstProcessOf(config, image);
   const [executable = "/entrypoint"] = argv;
   const place = {

@@ -161,7 +161,7 @@ export class ContainerService {
     const { programs = {}, cast } = this.#options;
     const played = cast?.entrypointOf(config, sandbox.config);
     const held = startProblem(this.#process.host, config);
-    const own = played === undefined ? entrypointOf(config, programs, files) : ok(played);
+    const own = played === undefined ? entrypointOf(config, programs, files, cast !== undefined) : ok(played);
     const entrypoint = held === undefined ? own : err(held);
     if (!entrypoint.ok) {
       const message = entrypoint.error;

@@ -199,13 +199,16 @@ export function keepBuilt(image: Image, made: string, version: string): string {
   return `${repository}:${version}`;
 }
 
+/** Kubernetes' own images have nothing behind their version but the number of a release to come. */
+const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
+
 /** What the registries say of a reference. */
 export function askRegistry(reference: ImageReference): Image | Absent {
   const { repository, tag } = reference;
   const made = built.get(repository);
   if (made !== undefined) return made;
   const image = own(IMAGES, repository);
-  if (image !== undefined) return VERSION.test(tag) ? image : "no tag";
+  if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";
   if (repository.startsWith(TEACHING)) return "no repository";
   return worldImages.get()(reference);
 }

@@ -108,8 +108,9 @@ export const simulated: Words["simulated"] = {
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel fügen dem nichts hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
         "Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
-      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts.",
-      "Von den Capabilities von root im Container ändert nur CHOWN, was er darf. /dev zeigt keine Geräte.",
+      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts; " +
+        "die Dateien in /etc/cni auch nicht.",
+      "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. /dev zeigt keine Geräte.",
       "Mitglieder von etcd haben kleine Zahlen als IDs.",
       "etcd macht alle 2000 Einträge einen Snapshot statt alle 10 000, um den Speicher der Seite zu schonen; " +
         "keine Quota, keine Alarme.",
