@@ -17,7 +17,7 @@ import { kubeadmConfig } from "../kubeadm-config";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
 import { kubeProxy } from "../proxy-addon";
 import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
-import { COMMON, fail, preflight, say, send, startKubelet, until } from "./phases";
+import { COMMON, fail, isPort, preflight, say, send, startKubelet, until } from "./phases";
 
 const RULES = {
   flags: "u",
@@ -47,6 +47,27 @@ interface Plan {
   readonly api: string;
 }
 
+function rangeProblem(pods: string, services: string): string | undefined {
+  const invalid = (field: string, range: string, why: string): string =>
+    `networking.${field}: Invalid value: "${range}": ${why}`;
+  const maskOf = (range: string): number => Number(range.split("/")[1]);
+  if (parseCidr(pods) === undefined) return invalid("podSubnet", pods, "couldn't parse subnet");
+  if (parseCidr(services) === undefined) return invalid("serviceSubnet", services, "couldn't parse subnet");
+  if (pods.includes(":")) return "in Kubarium pods have addresses of IPv4";
+  if (maskOf(pods) > 24)
+    return invalid(
+      "podSubnet",
+      pods,
+      `the size of pod subnet with mask ${maskOf(pods)} is smaller than the size of node subnet with mask 24`,
+    );
+  if (maskOf(services) > 28)
+    return invalid("serviceSubnet", services, "subnet with at least 10 addresses is required");
+  const [first] = usualNetwork(0).services.split("/");
+  return services.startsWith(`${first}/`)
+    ? undefined
+    : `in Kubarium the addresses of Services begin at ${first}`;
+}
+
 /** What flags or a file ask for, or why that cannot be. */
 function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   const { host } = io.process;
@@ -62,13 +83,8 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
     asked("p", "podSubnet"),
     asked("s", "serviceSubnet"),
   ];
-  if (parseCidr(pods) === undefined)
-    return err(`networking.podSubnet: Invalid value: "${pods}": couldn't parse subnet`);
-  if (parseCidr(services) === undefined)
-    return err(`networking.serviceSubnet: Invalid value: "${services}": couldn't parse subnet`);
-  const [first] = usual.services.split("/");
-  if (!services.startsWith(`${first}/`))
-    return err(`in Kubarium the addresses of Services begin at ${first}`);
+  const wrong = rangeProblem(pods, services);
+  if (wrong !== undefined) return err(wrong);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
   if ((given.value("n") ?? host.name) !== host.name)
     return err(`in Kubarium a node has the name of its machine: ${host.name}`);
@@ -78,6 +94,7 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
     return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
   const [name = "", port = ADDRESSES.apiPort] = (asked("e", "controlPlaneEndpoint") ?? host.ip).split(":");
+  if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
   const endpoint = yield* resolve(io.process, name, io.place.system.names);
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
   return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}` });
@@ -195,5 +212,13 @@ export function* init(io: ShellIo): Task<number> {
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
   io.out(farewell(join));
+  const others = [...host.kernel.network.hosts.values()].filter(
+    (one) => one !== host && one.isTaken(one.ip, ADDRESSES.apiPort),
+  );
+  if (others.length > 0)
+    io.err(
+      `\nThe old cluster still runs on ${others.map(({ name }) => name).join(", ")}, and Kubarium's load balancer ` +
+        "leads to both: `kubeadm reset` there ends that.\n",
+    );
   return 0;
 }

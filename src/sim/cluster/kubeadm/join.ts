@@ -16,7 +16,7 @@ import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
 import { options, type Options } from "../../userland/tools/options";
 import { PKI } from "../certificates";
-import { COMMON, fail, preflight, say, startKubelet, until } from "./phases";
+import { COMMON, fail, isPort, preflight, say, startKubelet, until } from "./phases";
 
 const AUTHORITY = `${PKI}/ca.crt`;
 const DISCOVERY = 5 * MINUTE;
@@ -94,7 +94,7 @@ export function* join(io: ShellIo): Task<number> {
   const { process } = io;
   const { name } = process.host;
   const [server = "", port] = (given.rest[0] ?? "").split(":");
-  if (port === undefined) return fail(io, `address ${server}: missing port in address`);
+  if (!isPort(port ?? "")) return fail(io, `address ${given.rest[0]}: missing port in address`);
   const address = yield* resolve(process, server, io.place.system.names);
   if (!address.ok) return fail(io, `dial tcp: lookup ${server}: no such host`, "preflight");
   const client = (who: Partial<RestClientOptions>): RestClient =>

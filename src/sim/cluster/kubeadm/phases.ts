@@ -21,6 +21,8 @@ export const COMMON = {
   long: { "ignore-preflight-errors": "I", "cri-socket": "R", v: "v" },
 } as const;
 
+export const isPort = (text: string): boolean => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65_535;
+
 export const say = (io: ShellIo, phase: string, ...lines: readonly string[]): void =>
   io.out(lines.map((line) => `[${phase}] ${line}\n`).join(""));
 
