@@ -102,7 +102,8 @@ export const simulated = {
         "asks for no certificate.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and changes nothing; " +
         "nor do the files in /etc/cni.",
-      "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. /dev has no devices to list.",
+      "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. " +
+        "/dev has no devices to list.",
       "Members of etcd have small numbers as ids.",
       "etcd takes a snapshot every 2000 entries instead of 10 000, to spare the memory of the page; " +
         "no quota, no alarms.",
