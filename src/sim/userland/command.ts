@@ -7,7 +7,7 @@ import { builtins } from "./builtins";
 import { download } from "./download";
 import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
-import { expandNumber, expandText } from "./values";
+import { expandNumber, expandText, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
 import { FileError, interpreterOf, mayDo, ProgramFile } from "./files";
 import type { Interpreter } from "./interpreter";
@@ -27,7 +27,7 @@ class BrokenPipe extends Error {}
 
 export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<number> {
   const { state, place } = shell;
-  const typed = yield* expandWords(command.words, shell.surroundings());
+  const typed = yield* expandCommand(command.words, shell.surroundings());
   const words = aliased(shell, typed, command.words[0]);
   const given = new Map<string, string>();
   for (const assignment of command.assignments)
@@ -46,6 +46,20 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   if (words.length > 0) return yield* execute(shell.with(streams), words, given);
   const parts = [...command.words, ...command.assignments.map((a) => a.value)].flat();
   return parts.some((part) => part.kind === "command") ? state.status : 0;
+}
+
+const DECLARES = /^(?:declare|export|local|readonly|typeset)$/;
+
+const plainStart = ([part]: Word): string => (part?.kind === "text" && !part.quoted ? part.text : "");
+
+/** What follows `export` and its like in the form of an assignment is one: neither split, nor matched against files. */
+function* expandCommand(words: readonly Word[], at: Surroundings): Task<string[]> {
+  if (!DECLARES.test(plainStart(words[0] ?? []))) return yield* expandWords(words, at);
+  const found: string[] = [];
+  for (const word of words)
+    if (/^\w+=/.test(plainStart(word)) && word.length > 1) found.push(yield* expandText(word, at));
+    else found.push(...(yield* expandWords([word], at)));
+  return found;
 }
 
 /** @param given where it goes when it is for one command alone. @returns false: it is too long */
