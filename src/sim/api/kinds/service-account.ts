@@ -1,5 +1,4 @@
 import { ageColumn, nameColumn } from "../columns";
-import { integerColumn } from "../printing/cells";
 import { defineResource } from "../resource";
 import { TOKEN } from "../requests/subresources";
 import type { ServiceAccount } from "../types";
@@ -12,9 +11,5 @@ export const serviceAccounts = defineResource<ServiceAccount>({
   shortNames: ["sa"],
   namespaced: true,
   subresources: { token: TOKEN },
-  columns: [
-    nameColumn(),
-    integerColumn("Secrets", (account) => account.secrets?.length, "How many secrets it may use."),
-    ageColumn(),
-  ],
+  columns: [nameColumn(), ageColumn()],
 });

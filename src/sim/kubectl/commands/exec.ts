@@ -165,6 +165,8 @@ function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): T
     echo?.expect(data);
     stream.exchange.send({ channel: CHANNEL.stdin, data });
   }
+  // At a terminal Ctrl+D is a key: it also reaches a container whose input stays open for the next one who attaches.
+  if (echo !== undefined) stream.exchange.send({ channel: CHANNEL.stdin, data: "\u0004" });
   stream.exchange.send({ channel: CHANNEL.close, data: String(CHANNEL.stdin) });
 }
 
