@@ -171,6 +171,9 @@ const createTls = creator({
       return text;
     };
     const data = { "tls.crt": read(flags.string("cert")), "tls.key": read(flags.string("key")) };
+    for (const what of ["cert", "key"])
+      if (!read(flags.string(what)).includes("-----BEGIN "))
+        throw fail(`tls: failed to find any PEM data in ${what === "key" ? what : "certificate"} input`);
     return { metadata: { name }, data: encoded(data), type: "kubernetes.io/tls" };
   },
 });
