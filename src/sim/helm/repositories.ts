@@ -10,6 +10,7 @@ import type { ProgramIo } from "../userland/io";
 import { pack, unpacked } from "./archives";
 import { OUTPUT_FLAG, SOURCE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
+import { HUB } from "./hub";
 import { printRows } from "./report";
 import { newChart } from "./scaffold";
 import { overlay, readValues, type Values } from "./values";
@@ -56,10 +57,8 @@ function* fetchIndex(io: ProgramIo, name: string, url: string): Task<void> {
       : `failed to fetch ${address} : ${answer.status}`;
   throw fail(
     `looks like "${url}" is not a valid chart repository or cannot be reached: ${why}\n` +
-      "The simulated world has those of argo, bitnami, cilium, falcosecurity, gatekeeper, grafana, hashicorp,\n" +
-      "ingress-nginx, jenkins, jetstack, kedacore, kyverno, metrics-server, nfs-subdir-external-provisioner,\n" +
-      "podinfo, prometheus-community, sealed-secrets, stakater and traefik. Your own Helm has all, and works with\n" +
-      "this cluster: click the plug in the top bar, and paste the line that it shows into your own shell",
+      "The simulated world has those that `helm search hub --list-repo-url` shows. Your own Helm has all, and works\n" +
+      "with this cluster: click the plug in the top bar, and paste the line that it shows into your own shell",
   );
 }
 
@@ -267,11 +266,53 @@ export const repo: Command = {
 
 const VERSIONS: Flag = { name: "versions", short: "l", type: "bool", help: "Not only the newest one." };
 
+const ABOUT = ["chart_version", "app_version", "description"];
+
+/** Those charts of a repository that have all words which are looked for; `all`: also older versions. */
+function found({ args }: Context, of: string, charts: readonly Values[], all: boolean): readonly Values[] {
+  return charts.flatMap(({ name, version, appVersion, description }, i) => {
+    const full = `${of}/${textOf(name)}`;
+    const words = `${full} ${textOf(description)}`.toLowerCase();
+    const isFound =
+      args.every((word) => words.includes(word.toLowerCase())) && (all || charts[i - 1]?.["name"] !== name);
+    return isFound ? [{ name: full, chart_version: version, app_version: appVersion, description }] : [];
+  });
+}
+
+function printFound(context: Context, rows: readonly Values[], columns: readonly string[]): number {
+  if (rows.length === 0) context.out("No results found\n");
+  else printRows(context, rows, columns);
+  return 0;
+}
+
 export const search: Command = {
   name: "search",
   summary: "Looks for charts",
   usage: "search",
   commands: [
+    {
+      name: "hub",
+      summary: "Looks in all repositories that there are",
+      usage: "hub [KEYWORD]",
+      flags: [{ name: "list-repo-url", type: "bool", help: "Also where each is to be had." }, OUTPUT_FLAG],
+      *run(context) {
+        const rows: Values[] = [];
+        for (const [of, address] of Object.entries(HUB)) {
+          yield* fetchIndex(context.io, UNNAMED, `https://${address}`);
+          for (const { name, ...row } of found(context, of, chartsOf(context.io, UNNAMED) ?? [], false))
+            rows.push({
+              url: `https://artifacthub.io/packages/helm/${textOf(name)}`,
+              ...row,
+              repo_url: `https://${address}`,
+            });
+        }
+        return printFound(context, rows, [
+          "url",
+          ...ABOUT,
+          ...(context.flags.bool("list-repo-url") ? ["repo_url"] : []),
+        ]);
+      },
+    },
     {
       name: "repo",
       summary: "Looks in the repositories that were added",
@@ -279,23 +320,12 @@ export const search: Command = {
       flags: [VERSIONS, OUTPUT_FLAG],
       // eslint-disable-next-line require-yield
       *run(context) {
-        const { io, args, flags } = context;
+        const { io, flags } = context;
         if (addresses(io).length === 0) throw fail("no repositories configured");
-        const seen = new Set<string>();
-        const rows = addresses(io).flatMap(({ name: of }) =>
-          (chartsOf(io, textOf(of)) ?? []).flatMap(({ name, version, appVersion, description }) => {
-            const full = `${textOf(of)}/${textOf(name)}`;
-            const isOld = seen.has(full);
-            seen.add(full);
-            const row = { name: full, chart_version: version, app_version: appVersion, description };
-            const words = `${full} ${textOf(description)}`.toLowerCase();
-            const isFound = args.every((word) => words.includes(word.toLowerCase()));
-            return isFound && (!isOld || flags.bool("versions")) ? [row] : [];
-          }),
+        const rows = addresses(io).flatMap(({ name }) =>
+          found(context, textOf(name), chartsOf(io, textOf(name)) ?? [], flags.bool("versions")),
         );
-        if (rows.length === 0) context.out("No results found\n");
-        else printRows(context, rows, ["name", "chart_version", "app_version", "description"]);
-        return 0;
+        return printFound(context, rows, ["name", ...ABOUT]);
       },
     },
   ],

@@ -153,5 +153,21 @@ export const LANGUAGES: readonly Entry[] = [
     { variable: "GOLANG_VERSION", newest: "1.25.5" },
   ),
   language("ruby", "2.0-7 3.0-5 4.0", 330, { irb: runner("irb ", "3.4.8"), ruby: runner("ruby ", "3.4.8") }),
+  // Nothing but the language: no shell, and no tools.
+  ...Object.entries({
+    node: [
+      "nodejs",
+      ...[18, 20, 22, 24].flatMap((n) => [11, 12, 13].map((base) => `nodejs${n}-debian${base}`)),
+    ],
+    python3: ["python3", "python3-debian12", "python3-debian13"],
+  }).map(([program, names]): Entry => ({
+    names: names.map((name) => `gcr.io/distroless/${name}`).join(" "),
+    tags: "=latest nonroot",
+    base: [],
+    size: 45 * MIB,
+    tools: "none",
+    entrypoint: [program],
+    programs: { [program]: program === "node" ? node : python },
+  })),
   language("openjdk", "*", 300, { jshell: java, java }),
 ];

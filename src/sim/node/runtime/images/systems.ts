@@ -108,7 +108,7 @@ export const SYSTEMS: readonly Entry[] = [
   },
   {
     names: "curlimages/curl quay.io/curl/curl alpine/curl k8spatterns/curl-jq",
-    tags: "7.60-88 8.0-20",
+    tags: "3.14 7.60-88 8.0-20",
     base: [alpine],
     size: 6 * MIB,
     tools: "teaching",

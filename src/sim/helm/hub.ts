@@ -1,0 +1,23 @@
+/** The repositories of charts that the simulated world has, by the names that people give them. */
+export const HUB: Readonly<Record<string, string>> = {
+  argo: "argoproj.github.io/argo-helm",
+  bitnami: "charts.bitnami.com/bitnami",
+  cilium: "helm.cilium.io",
+  falcosecurity: "falcosecurity.github.io/charts",
+  gatekeeper: "open-policy-agent.github.io/gatekeeper/charts",
+  grafana: "grafana.github.io/helm-charts",
+  hashicorp: "helm.releases.hashicorp.com",
+  "ingress-nginx": "kubernetes.github.io/ingress-nginx",
+  jenkins: "charts.jenkins.io",
+  jetstack: "charts.jetstack.io",
+  kedacore: "kedacore.github.io/charts",
+  kyverno: "kyverno.github.io/kyverno",
+  "metrics-server": "kubernetes-sigs.github.io/metrics-server",
+  "nfs-subdir-external-provisioner": "kubernetes-sigs.github.io/nfs-subdir-external-provisioner",
+  nginx: "helm.nginx.com/stable",
+  podinfo: "stefanprodan.github.io/podinfo",
+  "prometheus-community": "prometheus-community.github.io/helm-charts",
+  "sealed-secrets": "bitnami-labs.github.io/sealed-secrets",
+  stakater: "stakater.github.io/stakater-charts",
+  traefik: "traefik.github.io/charts",
+};
