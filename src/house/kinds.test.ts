@@ -65,7 +65,6 @@ const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
 
 /** Whose role upstream gives another name, or to several controllers. */
 const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
-  "resourceclaim-controller": "resource-claim-controller",
   "bootstrap-signer-controller": "bootstrap-signer",
   "certificatesigningrequest-cleaner-controller": "certificate-controller",
   "certificatesigningrequest-signing-controller": "certificate-controller",
@@ -88,8 +87,8 @@ const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
   "taint-eviction-controller": "node-controller",
   "token-cleaner-controller": "token-cleaner",
 };
-/** It makes the tokens with which the others come. */
-const WITHOUT_ROLE = "serviceaccount-token-controller";
+/** One makes the tokens with which the others come; the rights of the other are in the controller manager's role. */
+const WITHOUT_ROLE = new Set(["serviceaccount-token-controller", "resourceclaim-controller"]);
 
 /** The first role that may do this with a kind. */
 function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Role {
@@ -142,7 +141,7 @@ describe("a kind of the API", () => {
 
 it("has a role for each controller", () => {
   const roles = new Set(BOOTSTRAP_ROLES.map(({ name }) => name));
-  const names = CONTROLLERS.map(({ name }) => name).filter((name) => name !== WITHOUT_ROLE);
+  const names = CONTROLLERS.map(({ name }) => name).filter((name) => !WITHOUT_ROLE.has(name));
   const lacking = names.filter(
     (name) => !roles.has(`system:controller:${ROLES_OF_CONTROLLERS[name] ?? name}`),
   );

@@ -15,7 +15,7 @@ const MANIFEST = /\.(?:ya?ml|json)$/;
  */
 const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +
-    "flannel|fluxcd/flux2|shpod|" +
+    "kind-multinode|flannel|fluxcd/flux2|shpod|" +
     "linkerd|istio.io/|tekton|projected-svc|audit-policy|seccomp/(?:profiles|kind)|custom-profile|pod-level|" +
     "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack",
 );

@@ -6,7 +6,7 @@
 import type { PolicyRule, Subject } from "../../api/types";
 import { NAMESPACE_ROLES, subjectsOf } from "./namespace-roles";
 import { EVENTS, LIST_WATCH, READ, rule, WRITE } from "./policy-rule";
-import { STORAGE_CONTROLLERS } from "./storage-roles";
+import { DEVICE_CLAIMS, STORAGE_CONTROLLERS } from "./storage-roles";
 import { AUTHENTICATED, MASTERS, UNAUTHENTICATED } from "./user";
 
 export interface BootstrapRole {
@@ -408,7 +408,7 @@ export const BOOTSTRAP_ROLES: readonly BootstrapRole[] = [
     rule(["create"], "authentication.k8s.io", "tokenreviews"),
     rule(["create"], "authorization.k8s.io", "subjectaccessreviews"),
   ]),
-  clusterRole("system:kube-controller-manager", KUBE_CONTROLLER_MANAGER),
+  clusterRole("system:kube-controller-manager", [...KUBE_CONTROLLER_MANAGER, ...DEVICE_CLAIMS]),
   clusterRole("system:kube-scheduler", KUBE_SCHEDULER),
   clusterRole("system:cloud-controller-manager", CLOUD_CONTROLLER_MANAGER),
   clusterRole("system:node-proxier", KUBE_PROXY),

@@ -28,13 +28,6 @@ export const STORAGE_CONTROLLERS: Readonly<Record<string, readonly PolicyRule[]>
     rule([...READ, "create"], "", "persistentvolumeclaims"),
     EVENTS,
   ],
-  "resource-claim-controller": [
-    rule(READ, "", "pods"),
-    rule(["update", "patch"], "", "pods/finalizers", "pods/status"),
-    rule([...READ, "create", "delete", "update", "patch"], "resource.k8s.io", "resourceclaims"),
-    rule(["update", "patch"], "resource.k8s.io", "resourceclaims/status"),
-    EVENTS,
-  ],
   "expand-controller": [
     rule([...READ, "patch", "update"], "", "persistentvolumes"),
     rule(["patch", "update"], "", "persistentvolumeclaims/status"),
@@ -49,3 +42,11 @@ export const STORAGE_CONTROLLERS: Readonly<Record<string, readonly PolicyRule[]>
   ],
   "pv-protection-controller": [rule([...READ, "update"], "", "persistentvolumes"), EVENTS],
 };
+
+/** What the controller of claims of devices needs. The controller manager has it: no role more at each boot. */
+export const DEVICE_CLAIMS: readonly PolicyRule[] = [
+  rule(["get"], "", "pods"),
+  rule(["update", "patch"], "", "pods/finalizers", "pods/status"),
+  rule([...READ, "create", "delete", "update", "patch"], "resource.k8s.io", "resourceclaims"),
+  rule(["update", "patch"], "resource.k8s.io", "resourceclaims/status"),
+];
