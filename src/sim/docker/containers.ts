@@ -226,7 +226,14 @@ export function* inspect(io: ShellIo, cri: CriClient, known: Known): Task<object
     Running: status?.state === "RUNNING",
     ExitCode: status?.exitCode ?? 0,
   };
-  return { Id: known.id, Name: `/${known.name}`, State: state, NetworkSettings: { IPAddress: ip } };
+  const config = { Image: shortName(status?.image ?? "").replace(/:latest$/, "") };
+  return {
+    Id: known.id,
+    Name: `/${known.name}`,
+    State: state,
+    Config: config,
+    NetworkSettings: { IPAddress: ip },
+  };
 }
 
 const stateOf = (status: ContainerStatus | undefined): string =>

@@ -91,7 +91,7 @@ export function diskFiles(disk: Disk): Folders {
       const kind = text === undefined ? "folder" : "file";
       const isPlain = kind === "file" && !(content(path) instanceof ProgramFile);
       const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
-      const mode = modeOf(path) ?? usual;
+      const mode = modeOf(path) ?? (path === "/tmp" ? 0o1777 : usual);
       return { kind, mode, uid: 0, gid: 0, size: text?.length ?? 4096 };
     },
     chmod: setMode,
