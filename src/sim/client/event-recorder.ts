@@ -116,7 +116,7 @@ export class EventRecorder {
     const { kernel } = this.#client.process;
     for (;;) {
       const item: Queued = yield* this.#queue.receive();
-      kernel.adopt({ ...item.context });
+      kernel.adopt(item.context);
       const { ref } = item;
       const object = identityOf(ref);
       const { type, reason, message } = item;

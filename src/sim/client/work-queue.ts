@@ -106,8 +106,7 @@ export class WorkQueue {
     const context = this.#dirty.get(key);
     this.#dirty.delete(key);
     this.#processing.add(key);
-    // A copy: what this worker records as a fact is not the story of others that the same event woke.
-    if (context !== undefined) this.#kernel.adopt({ ...context });
+    if (context !== undefined) this.#kernel.adopt(context);
     return key;
   }
 

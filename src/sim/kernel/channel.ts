@@ -28,7 +28,7 @@ export class Channel {
 
   /** Sends a request over the living connection and waits for its answer. */
   *call(request: unknown, options?: CallOptions): Task<RpcResult> {
-    return yield* this.get().start(request, options).response;
+    return yield this.get().start(request, options).response;
   }
 
   /** Sends a request; the exchange tells what comes back. */

@@ -7,7 +7,7 @@ import type { Kernel } from "./kernel";
 import { Lane } from "./lane";
 import { RETRANSMIT } from "./links";
 import type { Listener } from "./listener";
-import { makeMessage, type Message, type MessageKind } from "./message";
+import { Message, type MessageKind } from "./message";
 import type { Network } from "./network";
 import type { ConnectOptions, Process } from "./process";
 import type { Task } from "./task";
@@ -114,7 +114,7 @@ export class Connection {
 
   /** Sends a request and waits for its answer. */
   *call(request: unknown, options: CallOptions = {}): Task<RpcResult> {
-    return yield* this.start(request, options).response;
+    return yield this.start(request, options).response;
   }
 
   /** Sends a request; the exchange tells what comes back. Dials when that was not done yet. */
@@ -187,7 +187,7 @@ export class Connection {
     const { route } = lane;
     const port = this.port;
     const seq = lane.nextSeq();
-    const message = makeMessage(this.#kernel, kind, from, to, route, port, payload, exchange, seq, quiet);
+    const message = new Message(kind, from, to, route, port, payload, quiet, exchange, seq);
     if (kind !== "cancel") this.#kernel.trace.addMessage(message);
     if (this.#severed) {
       message.dropped = true;
@@ -349,7 +349,7 @@ export class Connection {
   #resend(lane: Lane): void {
     if (!lane.holding) return;
     for (const lost of lane.release()) {
-      const message: Message = { ...lost, sent: this.#kernel.now, dropped: false };
+      const message = lost.again();
       if (message.kind !== "cancel") this.#kernel.trace.addMessage(message);
       const delay = RETRANSMIT + this.#network.delay(lane.route, true);
       this.#kernel.withCause(lost.cause, lost.quiet, () => this.#launch(lane, message, delay));

@@ -89,7 +89,7 @@ describe("dialing by packet rules", () => {
     expect(connection.state).toBe("closed");
     expect(w.kernel.network.connections.size).toBe(0);
     w.kernel.runUntil(200 * SECOND);
-    expect(w.kernel.pending().filter((e) => !e.over && e.run.name !== "wake")).toEqual([]);
+    expect(w.kernel.pending().filter((e) => !e.over && e.run?.name !== "wake")).toEqual([]);
   });
 
   it("reaches 127.0.0.1 within its own host, or its own pod", () => {

@@ -1,7 +1,7 @@
 import type { Connection } from "./connection";
 import type { Host } from "./host";
 import type { Listener } from "./listener";
-import { makeMessage } from "./message";
+import { Message } from "./message";
 import type { Network } from "./network";
 import { SECOND, type Micros } from "./time";
 
@@ -58,7 +58,7 @@ export class Dial {
   /** The address that the SYN comes from. */
   get #source(): string {
     if (this.#masquerade !== undefined) return this.#masquerade;
-    return this.#proxies[this.#proxies.length - 1]?.listener.process.ip ?? this.#connection.source;
+    return this.#proxies.at(-1)?.listener.process.ip ?? this.#connection.source;
   }
 
   /** The SYN goes on from the last host of the route so far. `incoming`: it has just come in there. */
@@ -112,7 +112,7 @@ export class Dial {
     const { kernel } = this.#network;
     const receiver = this.#network.hostOf(ip, host)?.listener(ip, port)?.process;
     const route = [...this.route];
-    const syn = makeMessage(kernel, "syn", client, receiver, route, port, by, undefined, 0, this.#quiet);
+    const syn = new Message("syn", client, receiver, route, port, by, this.#quiet);
     syn.id = kernel.newId();
     syn.dropped = true;
     kernel.trace.addMessage(syn);
@@ -170,7 +170,7 @@ export class Dial {
 
   /** A proxy whose target refused, or did not answer, may try another one. */
   #retryOrRefuse(): void {
-    const proxy = this.#proxies[this.#proxies.length - 1];
+    const proxy = this.#proxies.at(-1);
     if (proxy === undefined || !proxy.listener.process.alive || this.#attempt >= PROXY_RETRIES) {
       this.#refuse();
       return;

@@ -6,7 +6,7 @@ import type { Micros } from "./time";
  * An event is the causal context of all that is done while it runs: what it schedules inherits `story` (the
  * newest fact in its chain of causes) and `quiet` (it only serves heartbeats and the like).
  */
-export interface KernelEvent {
+export class KernelEvent {
   readonly at: Micros;
   readonly id: number;
   /** Id of the event that scheduled this one; 0 for none. */
@@ -14,10 +14,30 @@ export interface KernelEvent {
   /** Id of the newest fact that led here. */
   readonly story: number;
   readonly quiet: boolean;
-  run: (arg: never) => void;
+  readonly run: ((arg: never) => void) | undefined;
   arg: unknown;
   /** It has run or was cancelled: it will not run (again). */
   over: boolean;
+
+  /** Without `run` it never happens, and is a context alone: one in whose name something goes on. */
+  constructor(
+    at: Micros,
+    id: number,
+    cause: number,
+    story: number,
+    quiet: boolean,
+    run?: (arg: never) => void,
+    arg?: unknown,
+  ) {
+    this.at = at;
+    this.id = id;
+    this.cause = cause;
+    this.story = story;
+    this.quiet = quiet;
+    this.run = run;
+    this.arg = arg;
+    this.over = run === undefined;
+  }
 }
 
 /** Virtual time is cut into slots of 2^20 µs, a little more than a second. */

@@ -24,7 +24,7 @@ export interface CallOptions {
   /** The caller's limit for the answer; default 60 s. Streams: for the first answer. 0: none. */
   readonly timeout?: Micros;
   /** Serves heartbeats and the like; default: as the event that sends it. */
-  readonly quiet?: boolean;
+  readonly quiet?: boolean | undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { assert, AssertionError } from "../../shared/assert";
 import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/hash";
-import { EventQueue, type KernelEvent } from "./event-queue";
+import { EventQueue, KernelEvent } from "./event-queue";
 import { Future, type Waiter } from "./future";
 import { Network } from "./network";
 import { Rng } from "./rng";
@@ -40,11 +40,6 @@ export interface KernelOptions {
 /** `program`: whose code it was, as `host/process`. What the engine says of the error must stay out of the world. */
 export type OnFault = (error: Error, program: string) => void;
 
-/** A causal context: what comes before every event, or what goes on in the name of one. */
-function context(at: Micros, id: number, cause: number, story: number, quiet: boolean): KernelEvent {
-  return { at, id, cause, story, quiet, run: nothing, arg: undefined, over: true };
-}
-
 /**
  * One virtual clock, one event queue, one seed. `runUntil` is synchronous: no promise, timer or microtask
  * takes part, so the same seed and the same calls give the same run, to the byte.
@@ -62,7 +57,7 @@ export class Kernel {
   /** By event id modulo its length: the newest fact in the event's name. */
   readonly #stories = new Float64Array(STORY_RING);
   /** The context outside of every event: no cause, no story. */
-  readonly #origin = context(0, 0, 0, 0, false);
+  readonly #origin = new KernelEvent(0, 0, 0, 0, false);
   #now: Micros = 0;
   #lastId = 0;
   #executed = 0;
@@ -131,17 +126,8 @@ export class Kernel {
   schedule<A>(delay: Micros, run: (arg: A) => void, arg: A, quiet = this.#current.quiet): KernelEvent {
     // Not by `assert`: a closure here would cost an allocation an event.
     if (!(delay >= 0 && delay <= LONGEST)) throw new AssertionError(`cannot schedule after ${delay} µs`);
-    const current = this.#current;
-    const event: KernelEvent = {
-      at: this.#now + Math.ceil(delay),
-      id: ++this.#lastId,
-      cause: current.id,
-      story: current.story,
-      quiet,
-      run: run as (arg: never) => void,
-      arg,
-      over: false,
-    };
+    const { id, story } = this.#current;
+    const event = new KernelEvent(this.#now + Math.ceil(delay), ++this.#lastId, id, story, quiet, run, arg);
     this.#queue.push(event);
     return event;
   }
@@ -172,13 +158,19 @@ export class Kernel {
 
   /** From here on, what the current task does counts as done on behalf of `of` (a work item's, say). */
   adopt(of: KernelEvent): void {
-    if (of !== this.#current) this.#current = context(this.#now, of.id, of.cause, of.story, of.quiet);
+    if (of !== this.#current) this.#current = new KernelEvent(this.#now, of.id, of.cause, of.story, of.quiet);
+  }
+
+  /** From here on, what the current task does follows from this fact. */
+  follow(story: number): void {
+    const c = this.#current;
+    if (c.story !== story) this.#current = new KernelEvent(this.#now, c.id, c.cause, story, c.quiet);
   }
 
   /** From here on, what the current task does is quiet (it only serves heartbeats and the like), or is not. */
   setQuiet(quiet: boolean): void {
     const c = this.#current;
-    if (c.quiet !== quiet) this.#current = context(c.at, c.id, c.cause, c.story, quiet);
+    if (c.quiet !== quiet) this.#current = new KernelEvent(c.at, c.id, c.cause, c.story, quiet);
   }
 
   /** Runs `fn` with `cause` (an event id) as the cause of what it does; for effects of batched entries. */
@@ -186,7 +178,7 @@ export class Kernel {
     const before = this.#current;
     const known = cause > 0 && this.#lastId - cause < STORY_RING;
     const story = known ? (this.#stories[cause % STORY_RING] as number) : before.story;
-    this.#current = context(this.#now, cause || before.id, cause, story, quiet);
+    this.#current = new KernelEvent(this.#now, cause || before.id, cause, story, quiet);
     try {
       fn();
     } finally {
@@ -213,7 +205,7 @@ export class Kernel {
       data,
     });
     // A context of its own: whoever kept the one before must not inherit what came later.
-    if (this.#busy) this.#current = context(c.at, c.id, c.cause, fact.id, c.quiet);
+    if (this.#busy) this.#current = new KernelEvent(c.at, c.id, c.cause, fact.id, c.quiet);
     if (c.id > 0 && this.#lastId - c.id < STORY_RING) this.#stories[c.id % STORY_RING] = fact.id;
     this.#mixText(kind);
     this.#mixText(subject);
@@ -244,7 +236,7 @@ export class Kernel {
     if (!this.#busy) this.runUntil(this.#now);
     const before = this.#current;
     const busy = this.#busy;
-    const event = context(this.#now, ++this.#lastId, 0, 0, false);
+    const event = new KernelEvent(this.#now, ++this.#lastId, 0, 0, false);
     this.#stories[event.id % STORY_RING] = 0;
     this.#mix(event);
     this.#current = event;

@@ -1,6 +1,5 @@
 import type { Exchange } from "./exchange";
 import type { Host } from "./host";
-import type { Kernel } from "./kernel";
 import type { Process } from "./process";
 import type { Micros } from "./time";
 
@@ -11,9 +10,9 @@ import type { Micros } from "./time";
 export type MessageKind = "syn" | "request" | "input" | "response" | "stream" | "end" | "cancel" | "datagram";
 
 /** A message on the network: one that was sent, whether it arrives or not. */
-export interface Message {
+export class Message {
   /** Id of the event that delivers it; of no event while it does not get through. */
-  id: number;
+  id = 0;
   readonly cause: number;
   /** Newest fact in its chain of causes. */
   readonly story: number;
@@ -33,38 +32,40 @@ export interface Message {
   readonly exchange: Exchange | undefined;
   /** Place among those of its connection and direction, from 0. */
   readonly seq: number;
-  dropped: boolean;
-}
+  dropped = false;
 
-/** The record of a message that sets off now, caused by what happens now. */
-export function makeMessage(
-  kernel: Kernel,
-  kind: MessageKind,
-  from: Process,
-  to: Process | undefined,
-  route: readonly Host[],
-  port: number | string,
-  payload: unknown,
-  exchange: Exchange | undefined,
-  seq: number,
-  quiet: boolean,
-): Message {
-  const context = kernel.context;
-  return {
-    id: 0,
-    cause: context.id,
-    story: context.story,
-    quiet,
-    kind,
-    from,
-    to,
-    route,
-    port,
-    sent: kernel.now,
-    received: kernel.now,
-    payload,
-    exchange,
-    seq,
-    dropped: false,
-  };
+  /** It sets off now, caused by what happens now, or by what caused the one that it repeats. */
+  constructor(
+    kind: MessageKind,
+    from: Process,
+    to: Process | undefined,
+    route: readonly Host[],
+    port: number | string,
+    payload: unknown,
+    quiet: boolean,
+    exchange?: Exchange,
+    seq = 0,
+    repeated?: Message,
+  ) {
+    const { context, now } = from.kernel;
+    this.cause = repeated?.cause ?? context.id;
+    this.story = repeated?.story ?? context.story;
+    this.quiet = quiet;
+    this.kind = kind;
+    this.from = from;
+    this.to = to;
+    this.route = route;
+    this.port = port;
+    this.sent = now;
+    this.received = now;
+    this.payload = payload;
+    this.exchange = exchange;
+    this.seq = seq;
+  }
+
+  /** The same, sent once more now. */
+  again(): Message {
+    const { kind, from, to, route, port, payload, quiet, exchange, seq } = this;
+    return new Message(kind, from, to, route, port, payload, quiet, exchange, seq, this);
+  }
 }

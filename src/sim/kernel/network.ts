@@ -3,7 +3,7 @@ import { Connection } from "./connection";
 import { Host, type HostOptions, type Translation } from "./host";
 import type { Kernel } from "./kernel";
 import { Links, type LinkFault } from "./links";
-import { makeMessage, type Message } from "./message";
+import { Message } from "./message";
 import type { ConnectOptions, Process } from "./process";
 import type { Micros } from "./time";
 
@@ -161,19 +161,7 @@ export class Network {
     const now = this.kernel.now;
     const arrival = delay < 0 ? now : Math.max(now + delay, path.lastArrival);
     const receiver = to.listener(targetIp, targetPort)?.process;
-    const { route } = path;
-    const message = makeMessage(
-      this.kernel,
-      "datagram",
-      from,
-      receiver,
-      route,
-      port,
-      payload,
-      undefined,
-      0,
-      quiet,
-    );
+    const message = new Message("datagram", from, receiver, path.route, port, payload, quiet);
     message.received = arrival;
     message.dropped = delay < 0;
     this.kernel.trace.addMessage(message);

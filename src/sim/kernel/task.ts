@@ -141,7 +141,7 @@ export class Mailbox<T> {
 
   /** Waits until there is an item, and takes it. */
   *receive(): Task<T> {
-    while (this.size === 0) yield* this.nonEmpty();
+    while (this.size === 0) yield this.nonEmpty();
     return this.take() as T;
   }
 }

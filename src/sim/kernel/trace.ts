@@ -138,7 +138,7 @@ export class Trace {
     const stored = of as Fact;
     this.#facts.push(stored);
     const aged = this.#facts.length - 1 - this.#fresh;
-    const old = this.#facts[aged];
+    const old = aged < 0 ? undefined : this.#facts[aged];
     if (old !== undefined && this.#slim !== undefined) this.#facts[aged] = this.#slim(old);
     if (this.#facts.length > this.#factsKept * SLACK) {
       const drop = this.#facts.length - this.#factsKept;

@@ -23,7 +23,8 @@ export function stepFollower(r: Raft, m: Message): void {
     case "MsgReadIndex":
     case "MsgTransferLeader":
       // Whoever sent this took us for the leader. Pass it on once; never back to where it came from.
-      if (r.lead !== NONE && r.lead !== m.from) r.send({ ...m, to: r.lead });
+      if (r.lead !== NONE && r.lead !== m.from)
+        r.send(Object.assign(r.message(m.type, NONE), m, { to: r.lead }));
       break;
     case "MsgReadIndexResp":
       r.answerRead(m.index, m.context);

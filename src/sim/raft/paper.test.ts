@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { DEFAULT_RAFT_CONFIG } from "./config";
 import { Raft } from "./raft";
 import { seededRandom, TestCluster } from "./test-cluster";
-import type { Entry, Message, MessageFields, MessageType, Proposal, Snapshot } from "./types";
-import { newMessage } from "./types";
+import type { Entry, Message, MessageType, Proposal, Snapshot } from "./types";
+import { MessageFields } from "./types";
 
 const MEMBERSHIP = { voters: [1, 2, 3], learners: [] };
 
@@ -31,7 +31,7 @@ function message(
   term: number,
   fields: Partial<MessageFields> = {},
 ): Message {
-  return { ...newMessage(type, from, 1, term), ...fields };
+  return Object.assign(new MessageFields(type, from, 1, term), fields);
 }
 
 /** Everything that the member sends until it rests, its disk being instant. */

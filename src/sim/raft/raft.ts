@@ -8,9 +8,9 @@ import { changeMembership, NO_MEMBERS } from "./membership";
 import { Progress } from "./progress";
 import { ReadQueue } from "./reads";
 import type { Ready } from "./ready";
-import type { ConfChange, Entry, Membership, Message, MessageFields, MessageType } from "./types";
+import type { ConfChange, Entry, Membership, Message, MessageType } from "./types";
 import type { NodeId, Proposal, ReadState, Role, Snapshot } from "./types";
-import { newMessage, NO_ENTRIES, NONE } from "./types";
+import { MessageFields, NO_ENTRIES, NONE } from "./types";
 
 /** Never added to. */
 const NO_MESSAGES: Message[] = [];
@@ -131,7 +131,7 @@ export class Raft {
       quiet &&= q;
       return { term: 0, index: 0, kind, data, cause, quiet: q };
     });
-    const m = newMessage("MsgProp", this.id, this.lead, 0);
+    const m = new MessageFields("MsgProp", this.id, this.lead, 0);
     m.entries = entries;
     m.quiet = quiet;
     this.send(m);
@@ -144,7 +144,7 @@ export class Raft {
    */
   readIndex(context: number, quiet: boolean): boolean {
     if (this.lead === NONE) return false;
-    const m = newMessage("MsgReadIndex", this.id, this.lead, 0);
+    const m = new MessageFields("MsgReadIndex", this.id, this.lead, 0);
     m.context = context;
     m.quiet = quiet;
     if (this.role === "leader") stepLeader(this, m);
@@ -155,7 +155,7 @@ export class Raft {
   /** Hands leadership to a voter that has caught up, as soon as it has; gives up after an election timeout. */
   transferLeadership(to: NodeId): void {
     if (this.lead === NONE) return;
-    const m = newMessage("MsgTransferLeader", this.id, this.lead, 0);
+    const m = new MessageFields("MsgTransferLeader", this.id, this.lead, 0);
     m.hint = to;
     if (this.role === "leader") stepLeader(this, m);
     else this.send(m);
@@ -298,7 +298,7 @@ export class Raft {
   }
 
   message(type: MessageType, to: NodeId): MessageFields {
-    return newMessage(type, this.id, to, this.term);
+    return new MessageFields(type, this.id, to, this.term);
   }
 
   answerRead(index: number, context: number): void {

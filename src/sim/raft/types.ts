@@ -90,50 +90,39 @@ export type MessageType =
  * | MsgReadIndex(Resp) | index to wait for | | | asker's tag | |
  * | MsgTransferLeader | | | | the new leader's id | |
  */
-export interface Message {
-  readonly type: MessageType;
-  readonly from: NodeId;
-  readonly to: NodeId;
+export class MessageFields {
+  type: MessageType;
+  from: NodeId;
+  to: NodeId;
   /** Sender's term; 0 for what is not bound to a term (MsgProp, MsgReadIndex, MsgTransferLeader). */
-  readonly term: number;
-  readonly index: number;
-  readonly logTerm: number;
-  readonly commit: number;
-  readonly context: number;
-  readonly hint: number;
-  readonly reject: boolean;
+  term: number;
+  index = 0;
+  logTerm = 0;
+  commit = 0;
+  context = 0;
+  hint = 0;
+  reject = false;
   /** In MsgProp these have term and index 0. */
-  readonly entries: readonly Entry[];
-  readonly snapshot: Snapshot | null;
+  entries = NO_ENTRIES;
+  snapshot: Snapshot | null = null;
   /** Opaque to the protocol: the host's tag of the group, to tell another's messages by. */
-  readonly group: number;
+  group = 0;
   /** True for what only keeps the group alive: heartbeats, and appends all of whose news is quiet. */
-  readonly quiet: boolean;
+  quiet = false;
+
+  /** All other fields are at rest; the sender fills in what its type uses. */
+  constructor(type: MessageType, from: NodeId, to: NodeId, term: number) {
+    this.type = type;
+    this.from = from;
+    this.to = to;
+    this.term = term;
+  }
 }
 
-export type MessageFields = { -readonly [K in keyof Message]: Message[K] };
+/** A message that was sent. */
+export type Message = Readonly<MessageFields>;
 
-export const NO_ENTRIES: readonly Entry[] = Object.freeze([]) as readonly Entry[];
-
-/** A message with all fields at rest; the sender fills in what its type uses. */
-export function newMessage(type: MessageType, from: NodeId, to: NodeId, term: number): MessageFields {
-  return {
-    type,
-    from,
-    to,
-    term,
-    index: 0,
-    logTerm: 0,
-    commit: 0,
-    context: 0,
-    hint: 0,
-    reject: false,
-    entries: NO_ENTRIES,
-    snapshot: null,
-    group: 0,
-    quiet: false,
-  };
-}
+export const NO_ENTRIES: readonly Entry[] = [];
 
 /** Answer to a linearizable read: serve it once everything up to `index` is applied. */
 export interface ReadState {

@@ -90,10 +90,10 @@ export function decode(value: unknown, revision: number): ApiObject {
 export function recordWrite(kernel: Kernel, write: Write): void {
   if (write.quiet) return;
   if (write.fact > 0) {
-    kernel.adopt({ ...kernel.context, story: write.fact });
+    kernel.follow(write.fact);
     return;
   }
-  kernel.adopt({ ...kernel.context, story: write.story });
+  kernel.follow(write.story);
   const { verb, type, prev, next, user } = write;
   const data: ObjectFact = { verb, type, prev, next, user };
   write.fact = kernel.fact("object", write.subject, data, { host: write.host, process: write.process }).id;
