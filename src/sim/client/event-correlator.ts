@@ -32,83 +32,102 @@ export interface EventRecord {
   readonly firstTimestamp: string;
 }
 
+/** Events that count as one: those with the same message, or all of one kind that are combined. */
+export interface EventKey {
+  /** Undefined: they are combined. */
+  readonly message: string | undefined;
+  written: EventRecord | undefined;
+  used: Micros;
+}
+
 /** What is to be written: a new Event, or a count for one that exists. */
 export interface Correlated {
-  readonly key: string;
+  readonly key: EventKey;
   readonly message: string;
   readonly previous: EventRecord | undefined;
 }
 
+/** What was said of an object for one reason. Few keys get past its bucket. */
 interface Similar {
-  messages: Set<string>;
+  readonly type: string;
+  readonly reason: string;
+  messages: readonly string[];
+  keys: readonly EventKey[];
   last: Micros;
 }
 
-/** A map that forgets its least recently used entry when it is full, and what has been useless for long. */
-class RecentMap<V> {
-  readonly #map = new Map<string, { value: V; used: Micros }>();
+/** What one source has said of one object. */
+interface Said {
+  readonly bucket: TokenBucket;
+  similar: readonly Similar[];
+  used: Micros;
+}
 
-  get(key: string, now: Micros): V | undefined {
-    const entry = this.#map.get(key);
-    if (entry === undefined || now - entry.used > KEPT) return undefined;
-    entry.used = now;
-    this.#map.delete(key);
-    this.#map.set(key, entry);
-    return entry.value;
+export class EventCorrelator {
+  /** The least recently used first. */
+  readonly #said = new Map<string, Said>();
+
+  /** What to write for an Event; undefined: drop it. */
+  correlate(event: EventContent, now: Micros): Correlated | undefined {
+    const said = this.#of(`${event.source}|${event.object}`, now);
+    const similar = similarTo(event, said, now);
+    const combined = tooManyAlike(similar, event.message, now);
+    if (!said.bucket.tryTake(now)) return undefined;
+    const key = keyOf(similar, combined ? undefined : event.message, now);
+    return {
+      key,
+      message: combined ? COMBINED_PREFIX + event.message : event.message,
+      previous: key.written,
+    };
   }
 
-  set(key: string, value: V, now: Micros): void {
-    this.#map.delete(key);
-    this.#map.set(key, { value, used: now });
-    for (const [oldest, { used }] of this.#map) {
-      if (this.#map.size <= CACHE_SIZE && now - used <= KEPT) return;
-      this.#map.delete(oldest);
+  /** An Event was written. */
+  wrote(key: EventKey, record: EventRecord): void {
+    key.written = record;
+  }
+
+  #of(about: string, now: Micros): Said {
+    let said = this.#said.get(about);
+    if (said === undefined) this.#makeRoom(now);
+    else this.#said.delete(about);
+    said ??= { bucket: new TokenBucket(SPAM_QPS, SPAM_BURST), similar: [], used: now };
+    said.used = now;
+    this.#said.set(about, said);
+    return said;
+  }
+
+  /** Forgets what has been useless for long, and the least recently used when there are too many. */
+  #makeRoom(now: Micros): void {
+    for (const [oldest, { used }] of this.#said) {
+      if (this.#said.size < CACHE_SIZE && now - used <= KEPT) return;
+      this.#said.delete(oldest);
     }
   }
 }
 
-export class EventCorrelator {
-  readonly #similar = new RecentMap<Similar>();
-  readonly #written = new RecentMap<EventRecord>();
-  readonly #spam = new RecentMap<TokenBucket>();
-  #now: Micros = 0;
+function similarTo({ type, reason }: EventContent, said: Said, now: Micros): Similar {
+  const known = said.similar.find((similar) => similar.reason === reason && similar.type === type);
+  if (known !== undefined) return known;
+  const made: Similar = { type, reason, messages: [], keys: [], last: now };
+  said.similar = said.similar.concat(made);
+  return made;
+}
 
-  /** What to write for an Event; undefined: drop it. */
-  correlate(event: EventContent, now: Micros): Correlated | undefined {
-    this.#now = now;
-    const group = `${event.source}|${event.object}|${event.type}|${event.reason}`;
-    const combined = this.#tooManyAlike(group, event.message, now);
-    const message = combined ? COMBINED_PREFIX + event.message : event.message;
-    const key = combined ? group : `${group}|${message}`;
-    if (!this.#allowed(`${event.source}|${event.object}`, now)) return undefined;
-    return { key, message, previous: this.#written.get(key, now) };
-  }
+function tooManyAlike(similar: Similar, message: string, now: Micros): boolean {
+  const recent = now - similar.last > SIMILAR_INTERVAL ? [] : similar.messages;
+  const messages = recent.includes(message) ? recent : recent.concat(message);
+  const tooMany = messages.length >= MAX_SIMILAR;
+  similar.last = now;
+  // Room for the next one, so that they stay at the brink.
+  similar.messages = tooMany ? messages.slice(1) : messages;
+  return tooMany;
+}
 
-  /** An Event was written. */
-  wrote(key: string, record: EventRecord): void {
-    this.#written.set(key, record, this.#now);
-  }
-
-  #tooManyAlike(group: string, message: string, now: Micros): boolean {
-    let similar = this.#similar.get(group, now);
-    if (similar === undefined || now - similar.last > SIMILAR_INTERVAL) {
-      similar = { messages: new Set(), last: now };
-      this.#similar.set(group, similar, now);
-    }
-    similar.last = now;
-    similar.messages.add(message);
-    if (similar.messages.size < MAX_SIMILAR) return false;
-    // Make room for the next one, so that the set stays at the brink.
-    for (const first of similar.messages) {
-      similar.messages.delete(first);
-      break;
-    }
-    return true;
-  }
-
-  #allowed(key: string, now: Micros): boolean {
-    let bucket = this.#spam.get(key, now);
-    if (bucket === undefined) this.#spam.set(key, (bucket = new TokenBucket(SPAM_QPS, SPAM_BURST)), now);
-    return bucket.tryTake(now);
-  }
+function keyOf(similar: Similar, message: string | undefined, now: Micros): EventKey {
+  const kept = similar.keys.filter(({ used }) => now - used <= KEPT);
+  const known = kept.find((key) => key.message === message);
+  const key = known ?? { message, written: undefined, used: now };
+  key.used = now;
+  if (known === undefined) similar.keys = kept.concat(key);
+  return key;
 }
