@@ -9,3 +9,16 @@
 export function copyWith<T extends object, C extends object>(original: T, changes: C): T & C {
   return Object.assign({}, original, changes);
 }
+
+/** The beginning of a copy. To delete members from a whole one would make it slow for all who read it. */
+export function membersBefore(
+  value: Readonly<Record<string, unknown>>,
+  end: string,
+): Record<string, unknown> {
+  const made: Record<string, unknown> = {};
+  for (const key in value) {
+    if (key === end) break;
+    made[key] = value[key];
+  }
+  return made;
+}

@@ -18,6 +18,13 @@ export function deepEqual(a: unknown, b: unknown): boolean {
     : recordsEqual(a as Record<string, unknown>, b as Record<string, unknown>);
 }
 
+/** Whether two lists have the very same items. */
+export function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  if (a.length !== b.length) return false;
+  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
+  return true;
+}
+
 function listsEqual(a: readonly unknown[], b: readonly unknown[]): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (!deepEqual(a[i], b[i])) return false;

@@ -143,7 +143,9 @@ export const resources: readonly ResourceDefinition[] = [
   volumeAttributesClasses,
 ];
 
-const byPath = new Map(resources.map((r) => [`${r.group}/${r.version}/${r.resource}`, r]));
+const byPlural = new Map(
+  resources.map(({ resource }) => [resource, resources.filter((r) => r.resource === resource)]),
+);
 const byKind = new Map(resources.map((r) => [`${r.apiVersion}/${r.kind}`, r]));
 const byName = new Map<string, ResourceDefinition>();
 // Earlier entries win, so that `events` means the core ones, as for kubectl.
@@ -161,7 +163,7 @@ export function findResource(
   version: string,
   resource: string,
 ): ResourceDefinition | undefined {
-  return byPath.get(`${group}/${version}/${resource}`);
+  return byPlural.get(resource)?.find((r) => r.group === group && r.version === version);
 }
 
 /** The resource whose objects say `apiVersion` and `kind`. */

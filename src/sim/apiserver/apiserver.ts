@@ -28,6 +28,7 @@ import { kubernetesService } from "./hooks/kubernetes-service";
 import { ensureServiceCidr } from "./hooks/service-cidr";
 import { HandlerChain } from "./http/handler-chain";
 import { Health } from "./http/health";
+import { RequestCounts } from "./http/request-counts";
 import { ServiceAllocator } from "./registry/service-allocator";
 import { ServedResources } from "./served-resources";
 import type { Server } from "./server";
@@ -144,7 +145,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
       extras.plugins?.(PLUGINS, () => server),
     ),
     authenticator: new Authenticator(caches, tokens, options.tokens ?? [], extras.knownOnly),
-    requests: new Map(),
+    requests: new RequestCounts(),
     audit: extras.audit,
     authorizer,
     tokens,

@@ -13,6 +13,7 @@ import type { WatchClock } from "./cache/watch-clock";
 import type { WatchFeed } from "./cache/watch-feed";
 import type { Extras } from "./extras/extras";
 import type { ServedResources } from "./served-resources";
+import type { RequestCounts } from "./http/request-counts";
 import type { ServiceAllocator } from "./registry/service-allocator";
 import type { EventLeases } from "./storage/event-leases";
 import type { Storage } from "./storage/storage";
@@ -29,8 +30,7 @@ export interface Server {
   readonly admission: AdmissionChain;
   readonly authenticator: Authenticator;
   readonly authorizer: Authorizer;
-  /** How many there were, by `CODE VERB GROUP VERSION RESOURCE SUBRESOURCE`. */
-  readonly requests: Map<string, number>;
+  readonly requests: RequestCounts;
   /** Notes each request; undefined: nobody asked for that. */
   readonly audit: Extras["audit"];
   readonly tokens: ServiceAccountTokens;

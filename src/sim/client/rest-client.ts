@@ -3,10 +3,11 @@
  * asks for (client-go `rest/request.go`, `rest/with_retry.go`). Failures are values: the server's Status,
  * or one with code 0 and reason `Transport`.
  */
+import { copyWith } from "../api/copy";
 import type { ApiRequest, ApiResponse, ClientCertificate, HttpMethod } from "../api/requests/http";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiList, ApiObject, DeleteOptions, Status } from "../api/types";
-import { Channel, type CallOptions, type RpcResult } from "../kernel/connection";
+import { Channel, type Exchange, type RpcResult } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
@@ -94,6 +95,10 @@ const PATCH_TYPES: Readonly<Record<PatchType, string>> = {
 };
 const MAX_RETRIES = 10;
 
+function headersOf(userAgent: string, contentType: string): Headers {
+  return { accept: "application/json", "user-agent": userAgent, "content-type": contentType };
+}
+
 /** The path of a collection, an object or a subresource. */
 export function resourcePath(
   def: Pick<ResourceDefinition, "group" | "version" | "apiVersion" | "namespaced" | "resource">,
@@ -118,7 +123,6 @@ export class RestClient {
   readonly #bucket: TokenBucket;
   readonly #timeout: Micros;
   readonly #json: Headers;
-  readonly #patches: Readonly<Record<PatchType, Headers>>;
 
   constructor(process: Process, options: RestClientOptions, channel?: Channel) {
     this.process = process;
@@ -128,14 +132,7 @@ export class RestClient {
     this.#channel = channel ?? new Channel(process, ip, port, identity && { identity });
     this.#bucket = new TokenBucket(options.qps ?? 5, options.burst ?? 10);
     this.#timeout = options.timeout ?? 60 * SECOND;
-    const base = { accept: "application/json", "user-agent": options.userAgent };
-    this.#json = { ...base, "content-type": "application/json" };
-    this.#patches = {
-      merge: { ...base, "content-type": PATCH_TYPES.merge },
-      strategic: { ...base, "content-type": PATCH_TYPES.strategic },
-      json: { ...base, "content-type": PATCH_TYPES.json },
-      apply: { ...base, "content-type": PATCH_TYPES.apply },
-    };
+    this.#json = headersOf(options.userAgent, "application/json");
   }
 
   /** A client with limits of its own over the same connection. */
@@ -207,7 +204,7 @@ export class RestClient {
     patch: PatchOptions,
   ): Task<Result<T, Status>> {
     const path = resourcePath(def, namespace, name, patch.subresource);
-    const headers = this.#patches[patch.type];
+    const headers = headersOf(this.userAgent, PATCH_TYPES[patch.type]);
     const { manager } = patch;
     const query = manager === undefined ? NO_QUERY : { fieldManager: manager, force: "true" };
     return this.#call<T>("PATCH", path, query, patch.body, patch.quiet ?? false, patch.timeout, headers);
@@ -267,12 +264,10 @@ export class RestClient {
       body: undefined,
     };
     yield* this.#throttle();
-    const connection = this.#channel.get();
-    const exchange = connection.start(request, this.#callOptions(options.quiet, options.timeout));
-    const answer: RpcResult = yield* exchange.response;
-    if (!answer.ok)
-      return err(transportStatus(request, this.#address, answer.error, connection.server !== undefined));
-    const response = answer.value as ApiResponse;
+    const exchange = this.#start(request, options.quiet, options.timeout);
+    const answer = this.#answerOf(request, exchange, yield exchange.response);
+    if (!answer.ok) return answer;
+    const response = answer.value;
     if (response.status !== 200) return err(response.body as Status);
     return ok(new WatchStream<T>(exchange));
   }
@@ -281,21 +276,17 @@ export class RestClient {
   *raw(request: ApiRequest, options: RequestOptions = {}): Task<Result<ApiResponse, Status>> {
     yield* this.#throttle();
     const known = { ...request, headers: this.#headers(request.headers) };
-    return yield* this.#send(known, options.quiet, options.timeout);
+    const exchange = this.#start(known, options.quiet, options.timeout);
+    return this.#answerOf(known, exchange, yield exchange.response);
   }
 
   #headers(usual: Headers): Headers {
     const token = this.#options.token?.();
-    return token === undefined ? usual : { ...usual, authorization: `Bearer ${token}` };
+    return token === undefined ? usual : copyWith(usual, { authorization: `Bearer ${token}` });
   }
 
   get #address(): string {
     return `${this.#channel.ip}:${this.#channel.port}`;
-  }
-
-  #callOptions(quiet: boolean | undefined, timeout: Micros | undefined): CallOptions {
-    const limit = timeout ?? this.#timeout;
-    return quiet === undefined ? { timeout: limit } : { timeout: limit, quiet };
   }
 
   *#throttle(): Task {
@@ -316,7 +307,8 @@ export class RestClient {
       const pause = this.#bucket.reserve(this.process.kernel.now);
       if (pause > 0) yield pause;
       const request: ApiRequest = { method, path, query, headers: this.#headers(headers), body };
-      const result = yield* this.#send(request, quiet, timeout);
+      const exchange = this.#start(request, quiet, timeout);
+      const result = this.#answerOf(request, exchange, yield exchange.response);
       let wait: number | undefined;
       if (result.ok) {
         const { status, body } = result.value;
@@ -333,13 +325,11 @@ export class RestClient {
     }
   }
 
-  *#send(
-    request: ApiRequest,
-    quiet: boolean | undefined,
-    timeout: Micros | undefined,
-  ): Task<Result<ApiResponse, Status>> {
-    const connection = this.#channel.get();
-    const answer = yield* connection.start(request, this.#callOptions(quiet, timeout)).response;
+  #start(request: ApiRequest, quiet: boolean | undefined, timeout = this.#timeout): Exchange {
+    return this.#channel.start(request, { timeout, quiet });
+  }
+
+  #answerOf(request: ApiRequest, { connection }: Exchange, answer: RpcResult): Result<ApiResponse, Status> {
     if (answer.ok) return ok(answer.value as ApiResponse);
     return err(transportStatus(request, this.#address, answer.error, connection.server !== undefined));
   }

@@ -2,7 +2,14 @@ import { PORTS } from "../api/ports";
 import { ERR_COMPACTED, NO_END, prefixEnd } from "./client/wire";
 import type { Result } from "../../shared/result";
 import { err, ok } from "../../shared/result";
-import { Channel, STREAM_END, type Exchange, type TransportError } from "../kernel/connection";
+import {
+  Channel,
+  STREAM_END,
+  type Exchange,
+  type RpcResult,
+  type TransportError,
+} from "../kernel/connection";
+import type { Future } from "../kernel/future";
 import type { ConnectOptions, Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
@@ -74,19 +81,9 @@ export interface EtcdTxnResult {
   readonly found: readonly (KeyValue | undefined)[];
 }
 
-export interface EtcdEvent {
-  readonly type: "put" | "delete";
-  readonly key: string;
-  /** undefined for deletions. */
-  readonly value: unknown;
-  readonly revision: number;
-  /** The version before; undefined for creations. */
-  readonly prev: KeyValue | undefined;
-}
-
 export type EtcdWatchItem =
   /** Changes in order. An empty list says: everything up to `revision` has been told. */
-  | { readonly type: "events"; readonly events: readonly EtcdEvent[]; readonly revision: number }
+  | { readonly type: "events"; readonly events: readonly WatchEvent[]; readonly revision: number }
   /** History before this revision is gone: read everything anew. */
   | { readonly type: "compacted"; readonly revision: number }
   /** The stream broke; it may be begun again from where it stopped. */
@@ -136,7 +133,7 @@ export class EtcdClient {
       serializable: range.serializable ?? false,
     };
     for (let tries = 0; ; tries++) {
-      const result = yield* this.#call<RangeResponse>(request, options);
+      const result = replyOf<RangeResponse>(yield this.#start(request, options));
       if (result.ok) {
         const { revision, kvs, more, count } = result.value;
         return ok({ revision, entries: kvs, more, count });
@@ -157,7 +154,7 @@ export class EtcdClient {
       success: txn.success.map(toOp),
       failure: txn.failure.map(toOp),
     };
-    const result = yield* this.#call<TxnResponse>(request, options);
+    const result = replyOf<TxnResponse>(yield this.#start(request, options));
     if (!result.ok) return result;
     const { succeeded, revision, responses } = result.value;
     return ok({
@@ -256,13 +253,17 @@ export class EtcdClient {
   }
 
   *#call<T>(request: EtcdRequest, options: EtcdCallOptions): Reply<T> {
-    const timeout = options.timeout ?? DEFAULT_TIMEOUT;
-    const call = options.quiet === undefined ? { timeout } : { timeout, quiet: options.quiet };
-    const result = yield* this.#channel.start(request, call).response;
-    if (!result.ok) return err(transportFailure(result.error));
-    const reply = result.value as EtcdReply;
-    return reply.ok ? ok(reply.value as T) : err(reply.error);
+    return replyOf<T>(yield this.#start(request, options));
   }
+
+  #start(request: EtcdRequest, { timeout = DEFAULT_TIMEOUT, quiet }: EtcdCallOptions): Future<RpcResult> {
+    return this.#channel.start(request, { timeout, quiet }).response;
+  }
+}
+
+function replyOf<T>(result: RpcResult): Result<T, EtcdError> {
+  // A member answers each method with a reply of that method's type.
+  return result.ok ? (result.value as Result<T, EtcdError>) : err(transportFailure(result.error));
 }
 
 /** A watch that goes on; `next` waits for what comes. After an item other than `events` it is over. */
@@ -291,17 +292,12 @@ export class EtcdWatch {
     }
     const batch = item as WatchBatch;
     if (batch.error !== undefined) return ended(batch.error, batch.revision);
-    return { type: "events", events: batch.events.map(eventOf), revision: batch.revision };
+    return { type: "events", events: batch.events, revision: batch.revision };
   }
 
   cancel(): void {
     this.#exchange.cancel();
   }
-}
-
-/** In the clients' form. */
-function eventOf({ type, kv, prevKv }: WatchEvent): EtcdEvent {
-  return { type, key: kv.key, value: kv.value, revision: kv.modRevision, prev: prevKv };
 }
 
 function ended(error: EtcdError, revision: number): EtcdWatchItem {

@@ -71,8 +71,8 @@ function* watcher(clients: EtcdClient[], rng: Rng, log: Log): Task<number> {
       const item = yield* watch.next();
       if (item.type !== "events") break;
       for (const e of item.events) {
-        log.watched.push({ key: e.key, revision: e.revision });
-        from = e.revision + 1;
+        log.watched.push({ key: e.kv.key, revision: e.kv.modRevision });
+        from = e.kv.modRevision + 1;
       }
     }
     yield 50 * MS;

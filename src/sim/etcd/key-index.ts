@@ -12,7 +12,7 @@ export interface KeyRecord {
 }
 
 /** A leaf is split beyond this many keys; small enough for insertion by moving references. */
-const LEAF_SIZE = 512;
+const LEAF_SIZE = 128;
 
 /**
  * All keys: by name in a map, and in order in a list of sorted leaves (a B-tree of two levels). A range costs
@@ -32,8 +32,8 @@ export class KeyIndex {
 
   /** Adds a key that is not there yet. */
   insert(record: KeyRecord): void {
-    assert(!this.#byKey.has(record.key), () => `${record.key} is in the index already`);
-    this.#byKey.set(record.key, record);
+    const { size } = this.#byKey;
+    assert(this.#byKey.set(record.key, record).size > size, () => `${record.key} is in the index already`);
     if (this.#leaves.length === 0) {
       this.#leaves.push([record]);
       return;

@@ -12,7 +12,8 @@ function follow(group: TestGroup, watch: EtcdWatch): string[] {
     (function* () {
       for (;;) {
         const item: EtcdWatchItem = yield* watch.next();
-        if (item.type === "events") seen.push(...item.events.map((e) => `${e.type} ${e.key}@${e.revision}`));
+        if (item.type === "events")
+          seen.push(...item.events.map((e) => `${e.type} ${e.kv.key}@${e.kv.modRevision}`));
         else {
           seen.push(item.type === "compacted" ? `compacted ${item.revision}` : item.message);
           return item;

@@ -1,5 +1,5 @@
 import { PORTS } from "../api/ports";
-import { Future } from "../kernel/future";
+import { Future, type Waiter } from "../kernel/future";
 import type { KernelEvent } from "../kernel/event-queue";
 import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
@@ -75,12 +75,14 @@ export class EtcdMember {
   readonly #revoking = new Set<number>();
   /** Ten times a second: made once, not for each tick. */
   readonly #tick: (member: EtcdMember) => void;
+  readonly #afterSync: Waiter;
 
   constructor(process: Process, options: EtcdOptions, serveRead: (exchange: Exchange) => void) {
     this.process = process;
     this.options = options;
     this.#kernel = process.kernel;
     this.#tick = process.own(tickMember);
+    this.#afterSync = { settled: process.own(() => this.#synced()) };
     this.removed = new Future(this.#kernel);
     this.#wal = new Wal(process.host.disk, options.dataDir ?? DATA_DIR, {
       member: options.id,
@@ -277,7 +279,7 @@ export class EtcdMember {
     this.#syncBegan = this.#kernel.now;
     this.#covered = this.#writes.length;
     this.#trimAfterSync = this.#trimTo;
-    this.#wal.sync().addWaiter({ settled: this.process.own(() => this.#synced()) });
+    this.#wal.sync().addWaiter(this.#afterSync);
   }
 
   #synced(): void {

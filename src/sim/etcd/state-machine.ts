@@ -104,20 +104,20 @@ export class StateMachine {
 
   #txn(body: TxnRequest): Applied {
     // Judged here, by everyone alike, because a lease may end between proposal and application.
-    const unknown = this.#unknownLease(body);
-    if (unknown) return failed(ERR_LEASE_NOT_FOUND);
+    if (this.#unknownLease(body)) return failed(ERR_LEASE_NOT_FOUND);
     const result = this.store.txn(body);
     if (!result.ok) return failed(result.error);
     const { succeeded, responses, events } = result.value;
     return { reply: { ok: true, value: { revision: this.store.revision, succeeded, responses } }, events };
   }
 
-  #unknownLease(body: TxnBody): boolean {
-    for (const op of this.store.holds(body.compare) ? body.success : body.failure) {
-      if (op.op === "put" && op.lease !== 0 && this.lessor.get(op.lease) === undefined) return true;
-    }
-    return false;
+  #unknownLease({ compare, success, failure }: TxnBody): boolean {
+    if (!success.some(this.#lacksLease) && !failure.some(this.#lacksLease)) return false;
+    return (this.store.holds(compare) ? success : failure).some(this.#lacksLease);
   }
+
+  readonly #lacksLease = (op: Op): boolean =>
+    op.op === "put" && op.lease !== 0 && this.lessor.get(op.lease) === undefined;
 
   #ok(value: object, events: readonly WatchEvent[] = NO_EVENTS): Applied {
     return { reply: { ok: true, value: { revision: this.store.revision, ...value } }, events };

@@ -145,7 +145,6 @@ export class Wal {
   }
 
   #noteEnd(record: WalRecord): void {
-    const last = record.entries[record.entries.length - 1];
-    this.#ends.push(last?.index ?? this.#ends[this.#ends.length - 1] ?? 0);
+    this.#ends.push(record.entries.at(-1)?.index ?? this.#ends.at(-1) ?? 0);
   }
 }

@@ -118,23 +118,22 @@ export function* watch(session: Session, words: readonly string[]): Task<number>
         `watch is canceled by the server (etcdserver: mvcc: required revision has been compacted)`,
       );
     if (item.type === "broken") throw new CommandFailure(`watch is canceled by the server (${item.message})`);
-    for (const event of item.events) {
-      if (!flags.has("prefix") && event.key !== key) continue;
+    for (const { type, kv, prevKv } of item.events) {
+      if (!flags.has("prefix") && kv.key !== key) continue;
       if (json) {
-        const { key, value, revision } = event;
         writeJson(session, {
           Header: header(status.member, item.revision, status.term),
           Events: [
             {
-              type: event.type === "put" ? 0 : 1,
-              kv: { key, value: valueText(value), mod_revision: revision },
+              type: type === "put" ? 0 : 1,
+              kv: { key: kv.key, value: valueText(kv.value), mod_revision: kv.modRevision },
             },
           ],
         });
       } else {
-        io.out(`${event.type.toUpperCase()}\n`);
-        if (flags.has("prev-kv") && event.prev) io.out(`${event.prev.key}\n${valueText(event.prev.value)}\n`);
-        io.out(`${event.key}\n${event.type === "put" ? valueText(event.value) : ""}\n`);
+        io.out(`${type.toUpperCase()}\n`);
+        if (flags.has("prev-kv") && prevKv) io.out(`${prevKv.key}\n${valueText(prevKv.value)}\n`);
+        io.out(`${kv.key}\n${type === "put" ? valueText(kv.value) : ""}\n`);
       }
     }
   }

@@ -15,6 +15,8 @@ export interface Difference {
   readonly removed: MaybeSet;
 }
 
+type ByMembers = Granularity & { as: "struct" | "map" };
+
 export const SAME: Difference = { changed: undefined, removed: undefined };
 const CHANGED_LEAF: Difference = { changed: LEAF, removed: undefined };
 const REMOVED_LEAF: Difference = { changed: undefined, removed: LEAF };
@@ -25,9 +27,12 @@ interface Branches {
   readonly children: FieldSet[];
 }
 
-function branch(to: Branches, element: string, child: FieldSet): void {
+/** Most places have one branch: a list that begins empty would make room for seventeen. */
+function branch(to: Branches | undefined, element: string, child: FieldSet): Branches {
+  if (to === undefined) return { elements: [element], children: [child] };
   to.elements.push(element);
   to.children.push(child);
+  return to;
 }
 
 function setOf(branches: Branches | undefined, member: boolean): MaybeSet {
@@ -36,13 +41,13 @@ function setOf(branches: Branches | undefined, member: boolean): MaybeSet {
 }
 
 /** Collects the differences of the parts of one value. */
-class Parts {
+export class Parts {
   #changed: Branches | undefined;
   #removed: Branches | undefined;
 
   add(element: string, { changed, removed }: Difference): void {
-    if (changed !== undefined) branch((this.#changed ??= { elements: [], children: [] }), element, changed);
-    if (removed !== undefined) branch((this.#removed ??= { elements: [], children: [] }), element, removed);
+    if (changed !== undefined) this.#changed = branch(this.#changed, element, changed);
+    if (removed !== undefined) this.#removed = branch(this.#removed, element, removed);
   }
 
   finish(isNew: boolean, isGone: boolean): Difference {
@@ -57,6 +62,7 @@ export function compare(before: unknown, after: unknown, shape: Shape | undefine
   const left = before ?? undefined;
   const right = after ?? undefined;
   if (left === right) return SAME;
+  if (typeof shape === "string") return compareLeaves(left, right);
   const how = granularityOf(shape, left, right);
   if (how.as === "leaf" || (isEmpty(left) && isEmpty(right) && alwaysThere(shape).length === 0)) {
     return compareLeaves(left, right);
@@ -85,29 +91,30 @@ function isEmpty(value: unknown): boolean {
   return true;
 }
 
+function compareMember(name: string, before: unknown, after: unknown, how: ByMembers, parts: Parts): void {
+  if (before === after) return;
+  const found = compare(before, after, memberShape(how, name));
+  if (found !== SAME) parts.add(fieldElement(name), found);
+}
+
 function compareMembers(
   left: Record<string, unknown> | undefined,
   right: Record<string, unknown> | undefined,
-  how: Granularity & { as: "struct" | "map" },
+  how: ByMembers,
   parts: Parts,
 ): void {
   const always = alwaysThere(how.shape);
-  const seen = (name: string, before: unknown, after: unknown): void => {
-    if (before === after) return;
-    const found = compare(before, after, memberShape(how, name));
-    if (found !== SAME) parts.add(fieldElement(name), found);
-  };
   for (const name in left) {
-    if (!always.includes(name)) seen(name, left[name], right?.[name]);
+    if (!always.includes(name)) compareMember(name, left[name], right?.[name], how, parts);
   }
   for (const name in right) {
     if (always.includes(name) || (left !== undefined && Object.hasOwn(left, name))) continue;
-    seen(name, undefined, right[name]);
+    compareMember(name, undefined, right[name], how, parts);
   }
   for (const name of always) {
     const before = left === undefined ? undefined : (left[name] ?? emptyMember(name));
     const after = right === undefined ? undefined : (right[name] ?? emptyMember(name));
-    seen(name, before, after);
+    compareMember(name, before, after, how, parts);
   }
 }
 
@@ -117,9 +124,16 @@ function compareLists(
   shape: ListShape,
   parts: Parts,
 ): void {
-  const names = namesInStep(left, right, shape);
-  if (names !== undefined) {
-    for (let i = 0; i < names.length; i++) parts.add(names[i]!, compare(left[i], right[i], shape.list));
+  const rightNames = shortNames(right, shape);
+  const leftNames = rightNames && shortNames(left, shape);
+  if (leftNames !== undefined && rightNames !== undefined) {
+    for (const [i, name] of rightNames.entries()) {
+      const at = leftNames.indexOf(name);
+      parts.add(name, compare(at < 0 ? undefined : left[at], right[i], shape.list));
+    }
+    for (const [i, name] of leftNames.entries()) {
+      if (!rightNames.includes(name)) parts.add(name, compare(left[i], undefined, shape.list));
+    }
     return;
   }
   const before = byElement(left, shape);
@@ -132,27 +146,14 @@ function compareLists(
   }
 }
 
-/** Lists as long as this are gone through in step. */
+/** In lists as long as this, items are looked for one by one. */
 const SHORT = 12;
 
-/**
- * The elements of two lists that have the same ones in the same order, each once, as most writes leave them; undefined
- * if they are not so.
- */
-function namesInStep(
-  left: readonly unknown[],
-  right: readonly unknown[],
-  shape: ListShape,
-): string[] | undefined {
-  if (left.length !== right.length || left.length > SHORT) return undefined;
-  const names: string[] = [];
-  for (let i = 0; i < left.length; i++) {
-    const name = itemElement(left[i], shape);
-    if (name === undefined || names.includes(name)) return undefined;
-    if (left[i] !== right[i] && itemElement(right[i], shape) !== name) return undefined;
-    names.push(name);
-  }
-  return names;
+/** The elements of a short list that has each of them once, as nearly all have; else undefined. */
+function shortNames(items: readonly unknown[], shape: ListShape): string[] | undefined {
+  if (items.length > SHORT) return undefined;
+  const names = items.map((item) => itemElement(item, shape) ?? "");
+  return names.every((name, i) => name !== "" && names.indexOf(name) === i) ? names : undefined;
 }
 
 /** Items that have the same key are one leaf, whatever they are (`visitListItems`). */

@@ -6,22 +6,15 @@
 import { compareText } from "../../../shared/compare";
 import { readJson } from "../../../shared/read-json";
 import { isRecord } from "../../../shared/record";
+import { remembered } from "../../../shared/remembered";
 
 /** Members of an object in their own order, as keys of list items have it. */
 type KeyFields = Readonly<Record<string, unknown>>;
 
-export function fieldElement(name: string): string {
-  const known = fields.get(name);
-  if (known !== undefined) return known;
-  if (fields.size >= FIELDS_MAX) fields.clear();
-  const made = `f:${name}`;
-  fields.set(name, made);
-  return made;
-}
+/** Elements that are remembered: kinds have some hundred names, labels and annotations any number. */
+const REMEMBERED = 4096;
 
-/** Elements of members by their name: kinds have some hundred names, labels and annotations any number. */
-const FIELDS_MAX = 4096;
-const fields = new Map<string, string>();
+export const fieldElement: (name: string) => string = remembered(REMEMBERED, (name) => `f:${name}`);
 
 export function valueElement(value: unknown): string {
   return `v:${JSON.stringify(sortedValue(value))}`;
@@ -33,10 +26,18 @@ export function valueElement(value: unknown): string {
  */
 const KEY_DEFAULTS: Readonly<Record<string, string>> = { protocol: "TCP" };
 
+/** Nearly all lists have one key, a text: `type` of conditions, `name` of containers. */
+const namedBy = remembered(REMEMBERED, (key: string) =>
+  remembered(REMEMBERED, (name: string) => `k:${JSON.stringify({ [key]: name })}`),
+);
+
 /** The item of a list of type map; `keys` in alphabetical order. Undefined for an item without any of its keys. */
 export function keyElement(item: unknown, keys: readonly string[]): string | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const fields = item as KeyFields;
+  const [only = ""] = keys;
+  const name = fields[only];
+  if (keys.length === 1 && typeof name === "string") return namedBy(only)(name);
   let text = "";
   for (const key of keys) {
     const value = fields[key] ?? KEY_DEFAULTS[key];
@@ -89,19 +90,11 @@ export function compareElements(a: string, b: string): number {
   return compareValues(parsedElement(a), parsedElement(b));
 }
 
-const PARSED_MAX = 4096;
-const parsed = new Map<string, unknown>();
-
 /** The value of an element `k:` or `v:`, of an object its names and values in turn. */
-function parsedElement(element: string): unknown {
-  const known = parsed.get(element);
-  if (known !== undefined) return known;
-  if (parsed.size >= PARSED_MAX) parsed.clear();
+const parsedElement = remembered(REMEMBERED, (element: string): unknown => {
   const value = JSON.parse(element.slice(2)) as unknown;
-  const flat = element.startsWith("k") ? Object.entries(value as object).flat() : value;
-  parsed.set(element, flat);
-  return flat;
-}
+  return element.startsWith("k") ? Object.entries(value as object).flat() : value;
+});
 
 /** Numbers, then texts, then booleans, then lists, then objects (`value.Compare`). */
 function rank(value: unknown): number {

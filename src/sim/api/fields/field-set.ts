@@ -5,11 +5,13 @@
  * template share what their managers own, and most questions are answered by comparing references. What was made is
  * forgotten in time; an equal node that is made later is another object then, which costs a little and changes nothing.
  */
+import { FNV_PRIME, FNV_START, mixText } from "../../../shared/hash";
+import { sameItems } from "../deep-equal";
 import { compareElements } from "./element";
 
 export interface FieldSet {
-  /** For the table of nodes; says nothing otherwise. */
-  readonly id: number;
+  /** For the table of nodes; equal sets have the same. */
+  readonly hash: number;
   /** Whether the place itself is in the set, rather than only places below it. */
   readonly member: boolean;
   /** Elements in their order, with what is below them. */
@@ -20,17 +22,14 @@ export interface FieldSet {
 /** A set, or nothing where nothing is in it. */
 export type MaybeSet = FieldSet | undefined;
 
-const NOTHING: readonly never[] = Object.freeze([]);
-
 /** The place itself, and nothing below it. */
-export const LEAF: FieldSet = Object.freeze({ id: 0, member: true, elements: NOTHING, children: NOTHING });
+export const LEAF: FieldSet = { hash: 0, member: true, elements: [], children: [] };
 
 /** Nodes that are remembered: at least this many of those used last, at most twice as many. */
 const REMEMBERED = 1024;
 
-let lastId = 0;
-let young = new Map<string, FieldSet>();
-let old = new Map<string, FieldSet>();
+let young = new Map<number, FieldSet>();
+let old = new Map<number, FieldSet>();
 
 /** The set of these elements, which are in order and differ; undefined if it is empty. */
 export function makeSet(
@@ -39,16 +38,21 @@ export function makeSet(
   member: boolean,
 ): FieldSet | undefined {
   if (elements.length === 0) return member ? LEAF : undefined;
-  let key = member ? "." : "";
-  for (let i = 0; i < elements.length; i++) key += `${elements[i]}\u0000${children[i]!.id}\u0001`;
-  const known = young.get(key);
-  if (known !== undefined) return known;
-  const made = old.get(key) ?? { id: ++lastId, member, elements, children };
+  let hash = member ? FNV_START : FNV_PRIME;
+  for (let i = 0; i < elements.length; i++) hash = mixText(hash + children[i]!.hash, elements[i]!);
+  // Small integers are the quickest keys.
+  hash >>>= 2;
+  const recent = young.get(hash);
+  const known = recent ?? old.get(hash);
+  const isKnown =
+    known?.member === member && sameItems(known.children, children) && sameItems(known.elements, elements);
+  if (isKnown && known === recent) return known;
+  const made = isKnown ? known : { hash, member, elements, children };
   if (young.size >= REMEMBERED) {
     old = young;
     young = new Map();
   }
-  young.set(key, made);
+  young.set(hash, made);
   return made;
 }
 

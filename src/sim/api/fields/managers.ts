@@ -36,7 +36,7 @@ export interface Manager {
   readonly subresource: string;
 }
 
-export const NO_MANAGERS: Managers = Object.freeze([]);
+export const NO_MANAGERS: Managers = [];
 /** Managers with operation Update that an object remembers one by one (`--max-update-managers`). */
 const UPDATERS_MAX = 10;
 const ANCIENT = "ancient-changes";
@@ -145,6 +145,7 @@ function secondsOf(time: string | undefined): number {
 /** The entries in order, with the oldest updaters of each version put together if there are too many of them. */
 export function settle(entries: readonly ManagedFieldsEntry[]): Managers {
   const sorted = isSorted(entries) ? entries : [...entries].sort(compareEntries);
+  if (sorted.length <= UPDATERS_MAX) return sorted;
   const updaters = sorted.filter((entry) => entry.operation === "Update");
   return updaters.length <= UPDATERS_MAX ? sorted : capUpdaters(sorted, updaters);
 }

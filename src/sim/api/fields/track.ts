@@ -5,8 +5,9 @@
 import type { Shape, StructShape } from "../schema/shape";
 import type { ApiObject } from "../types";
 import { alwaysThere, emptyMember } from "./always";
-import { compare, SAME, type Difference } from "./compare";
-import { below, difference, makeUnordered, single, union, type FieldSet, type MaybeSet } from "./field-set";
+import { compare, Parts, SAME, type Difference } from "./compare";
+import { fieldElement } from "./element";
+import { below, difference, single, union, type MaybeSet } from "./field-set";
 import {
   isEntryOf,
   makeEntry,
@@ -83,17 +84,17 @@ export function compareObjects({ before, after, shape }: Versioned, reset: Reset
     )
       return;
     if (name === "metadata") {
-      parts.add(name, compare(ownable(left[name]), ownable(right[name]), shape?.fields[name]));
+      parts.add(fieldElement(name), compare(ownable(left[name]), ownable(right[name]), shape?.fields[name]));
       return;
     }
     const empty = always.includes(name) ? emptyMember(name) : undefined;
     const isNew = name === "spec" && left[name] === undefined;
     const difference = isNew ? compareNew : compare;
-    parts.add(name, difference(left[name] ?? empty, right[name] ?? empty, shape?.fields[name]));
+    parts.add(fieldElement(name), difference(left[name] ?? empty, right[name] ?? empty, shape?.fields[name]));
   };
   for (const name in right) look(name);
   for (const name in left) if (right[name] === undefined) look(name);
-  const found = parts.finish();
+  const found = parts.finish(false, false);
   if (reset.except === undefined || found === SAME) return found;
   return { changed: through(found.changed, reset), removed: through(found.removed, reset) };
 }
@@ -113,32 +114,6 @@ function compareNew(before: unknown, after: unknown, shape: Shape | undefined): 
   const difference = compare(before, after, shape);
   comparedNew.set(after, { shape, difference });
   return difference;
-}
-
-class Parts {
-  readonly #changed: string[] = [];
-  readonly #changedSets: FieldSet[] = [];
-  readonly #removed: string[] = [];
-  readonly #removedSets: FieldSet[] = [];
-
-  add(name: string, { changed, removed }: Difference): void {
-    if (changed !== undefined) {
-      this.#changed.push(`f:${name}`);
-      this.#changedSets.push(changed);
-    }
-    if (removed !== undefined) {
-      this.#removed.push(`f:${name}`);
-      this.#removedSets.push(removed);
-    }
-  }
-
-  finish(): Difference {
-    if (this.#changed.length === 0 && this.#removed.length === 0) return SAME;
-    return {
-      changed: makeUnordered(this.#changed, this.#changedSets, false),
-      removed: makeUnordered(this.#removed, this.#removedSets, false),
-    };
-  }
 }
 
 /** The part of an object's metadata that somebody can own. */
@@ -203,7 +178,8 @@ function lose(entry: ManagedFieldsEntry, differences: Differences): ManagedField
 export class Differences {
   readonly #at: AtVersion;
   readonly #reset: ResetFields;
-  readonly #known = new Map<string, Difference | undefined>();
+  /** Nearly always one. */
+  #known: readonly { readonly apiVersion: string; readonly found: Difference | undefined }[] = [];
 
   constructor(at: AtVersion, reset: ResetFields) {
     this.#at = at;
@@ -212,10 +188,10 @@ export class Differences {
 
   /** Undefined for versions that are not served. */
   of(apiVersion: string): Difference | undefined {
-    if (this.#known.has(apiVersion)) return this.#known.get(apiVersion);
+    for (const known of this.#known) if (known.apiVersion === apiVersion) return known.found;
     const versioned = this.#at(apiVersion);
     const found = versioned === undefined ? undefined : compareObjects(versioned, this.#reset);
-    this.#known.set(apiVersion, found);
+    this.#known = [...this.#known, { apiVersion, found }];
     return found;
   }
 }

@@ -4,7 +4,8 @@
  * Copies only what changes; a patch that changes nothing returns its target.
  */
 import { isRecord } from "../../../shared/record";
-import { deepEqual } from "../deep-equal";
+import { membersBefore } from "../copy";
+import { deepEqual, sameItems } from "../deep-equal";
 import { goText } from "../notation/go-text";
 import { isReplaced, listSchema, memberSchema, type MergeSchema } from "./merge-keys";
 import { PatchError } from "./patch-error";
@@ -138,12 +139,12 @@ function unknownDirective(directive: unknown, patch: JsonObject): PatchError {
 }
 
 /** Lists of which all items are plain values, or all are objects. */
-function checkItems(...lists: readonly (readonly unknown[])[]): void {
-  const types = new Set(lists.flatMap((list) => list.map((item) => goTypeOf(item))));
-  if (lists.some((list) => list.some((item) => Array.isArray(item)))) {
+function checkItems(before: readonly unknown[], patch: readonly unknown[]): void {
+  const items = [...before, ...patch];
+  if (items.some((item) => Array.isArray(item)))
     throw new PatchError("lists of lists are not supported", 422);
-  }
-  if (types.size > 1) throw new PatchError(`list element types are not identical: ${goText(lists)}`, 500);
+  if (items.some((item) => goTypeOf(item) !== goTypeOf(items[0])))
+    throw new PatchError(`list element types are not identical: ${goText([before, patch])}`, 500);
 }
 
 function mergeList(before: readonly unknown[], patch: readonly unknown[], schema: MergeSchema): unknown[] {
@@ -154,7 +155,7 @@ function mergeList(before: readonly unknown[], patch: readonly unknown[], schema
     const merged = [...new Set([...before, ...patch])];
     return inOrder(merged, patch, before, undefined);
   }
-  const deleted = new Set<unknown>();
+  let deleted: Set<unknown> | undefined;
   const items: JsonObject[] = [];
   let replace = false;
   for (const item of patch) {
@@ -162,16 +163,13 @@ function mergeList(before: readonly unknown[], patch: readonly unknown[], schema
     const directive = item[DIRECTIVE];
     if (directive === undefined) items.push(item);
     else if (directive === "replace") replace = true;
-    else if (directive === "delete") deleted.add(keyOf(item, mergeKey));
+    else if (directive === "delete") (deleted ??= new Set()).add(keyOf(item, mergeKey));
     else if (directive === "merge") throw new PatchError(NO_MERGE_DIRECTIVE, 500);
     else throw unknownDirective(directive, item);
   }
   if (replace) return items.map((item) => withoutDirectives(item));
-  const merged = before.filter((m) => !isRecord(m) || !deleted.has(m[mergeKey]));
-  const places = new Map<unknown, number>();
-  for (const [i, item] of merged.entries()) {
-    if (isRecord(item) && !places.has(item[mergeKey])) places.set(item[mergeKey], i);
-  }
+  const merged = before.filter((m) => !isRecord(m) || deleted?.has(m[mergeKey]) !== true);
+  const places = positions(merged, mergeKey);
   for (const item of items) {
     const key = keyOf(item, mergeKey);
     const at = places.get(key);
@@ -180,7 +178,7 @@ function mergeList(before: readonly unknown[], patch: readonly unknown[], schema
       merged.push(withoutDirectives(item));
     } else merged[at] = mergeObject(merged[at] as JsonObject, item, itemSchema);
   }
-  return inOrder(merged, items, before, mergeKey);
+  return follows(merged, items, mergeKey) ? merged : inOrder(merged, items, before, mergeKey);
 }
 
 function keyOf(item: JsonObject, mergeKey: string): unknown {
@@ -222,7 +220,9 @@ function mergeOrdered(
   }
   if (merged === undefined) return;
   const { mergeKey } = listSchema(schema);
-  const ordered = inOrder(merged, order, liveOrder(original ?? [], merged, mergeKey), mergeKey);
+  const ordered = follows(merged, order, mergeKey)
+    ? merged
+    : inOrder(merged, order, liveOrder(original ?? [], merged, mergeKey), mergeKey);
   if (original === undefined || !sameItems(ordered, original)) result.set(key, ordered);
 }
 
@@ -259,12 +259,18 @@ function checkOrder(
   }
 }
 
-function sameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((item, i) => item === b[i]);
-}
-
 function identity(item: unknown, mergeKey: string | undefined): unknown {
   return mergeKey !== undefined && isRecord(item) ? item[mergeKey] : item;
+}
+
+/** Short lists are gone through item by item. */
+const SHORT = 12;
+
+/** Whether a short list has just the items of an order, each once and in that order: most patches leave it so. */
+function follows(list: readonly unknown[], order: readonly unknown[], mergeKey: string | undefined): boolean {
+  if (list.length !== order.length || list.length > SHORT) return false;
+  const keys = list.map((item) => identity(item, mergeKey));
+  return keys.every((key, i) => key === identity(order[i], mergeKey) && keys.indexOf(key) === i);
 }
 
 /**
@@ -301,8 +307,8 @@ export function inOrder(
 
 function positions(list: readonly unknown[], mergeKey: string | undefined): Map<unknown, number> {
   const at = new Map<unknown, number>();
-  for (const [i, item] of list.entries()) {
-    const key = identity(item, mergeKey);
+  for (let i = 0; i < list.length; i++) {
+    const key = identity(list[i], mergeKey);
     if (!at.has(key)) at.set(key, i);
   }
   return at;
@@ -317,15 +323,24 @@ function omit(object: JsonObject, key: string): JsonObject {
 function withoutDirectives<T>(value: T): T {
   if (Array.isArray(value)) {
     const kept = (value as unknown[]).filter((item) => !isRecord(item) || item[DIRECTIVE] === undefined);
-    return kept.map((item) => withoutDirectives(item)) as T;
+    const made = kept.map((item) => withoutDirectives(item));
+    return sameItems(made, value) ? value : (made as T);
   }
   if (!isRecord(value)) return value;
-  const made: Record<string, unknown> = {};
-  for (const key of Object.keys(value)) {
-    const member: unknown = (value as JsonObject)[key];
-    if (member === null || key === DIRECTIVE || key === RETAIN_KEYS || key === "__proto__") continue;
-    if (key.startsWith(SET_ORDER) || key.startsWith(DELETE_PRIMITIVES)) continue;
-    made[key] = withoutDirectives(member);
+  let made: Record<string, unknown> | undefined;
+  for (const key in value) {
+    const member: unknown = value[key];
+    const goes = member === null || isDirective(key);
+    const plain = goes ? undefined : withoutDirectives(member);
+    if (goes || plain !== member) made ??= membersBefore(value, key);
+    if (made !== undefined && !goes) made[key] = plain;
   }
-  return made as T;
+  return (made ?? value) as T;
+}
+
+function isDirective(key: string): boolean {
+  if (!key.startsWith("$")) return key === "__proto__";
+  return (
+    key === DIRECTIVE || key === RETAIN_KEYS || key.startsWith(SET_ORDER) || key.startsWith(DELETE_PRIMITIVES)
+  );
 }

@@ -1,6 +1,7 @@
 /**
  * What a request is about, read from its method and path (apiserver `pkg/endpoints/request/requestinfo.go`).
  */
+import { remembered } from "../../../shared/remembered";
 import type { Verb } from "../resource";
 import { isPathSegment } from "../validation/names";
 import { parseFieldRequirements } from "./field-selector";
@@ -23,18 +24,20 @@ export interface ResourcePath {
   /** `""` for collections. */
   readonly name: string;
   readonly subresource: string;
+  /** The same for all paths that differ in nothing but the name of their object. */
+  readonly collection: string;
 }
 
 export interface RequestInfo extends ResourcePath {
   /** The API verb; for paths that name no resource, the HTTP method in lower case. */
   readonly verb: Verb | string;
+  /** `name`, unless a field selector has given that. */
+  readonly nameInPath: string;
   /** The query, decoded; of repeated keys the last one. */
   readonly query: Readonly<Record<string, string>>;
 }
 
 const NO_QUERY: Readonly<Record<string, string>> = Object.freeze({});
-const CACHE_SIZE = 8192;
-const paths = new Map<string, ResourcePath>();
 
 /** Reads a request's target, e.g. `("GET", "/api/v1/namespaces/default/pods?watch=1")`. */
 export function parseRequestInfo(method: string, target: string): RequestInfo {
@@ -50,7 +53,7 @@ export function requestInfoOf(
   query: Readonly<Record<string, string>>,
 ): RequestInfo {
   const of = parsePath(target);
-  const { isResource, path, statedVerb, group, version, namespace, resource, subresource } = of;
+  const { isResource, path, statedVerb, group, version, namespace, resource, subresource, collection } = of;
   const verb = isResource ? verbOf(method, of, query) : method.toLowerCase();
   // Who may read certain objects may list and watch each of them, too: the selector says which one.
   const selects = statedVerb === "" && (verb === "list" || verb === "watch");
@@ -67,6 +70,8 @@ export function requestInfoOf(
     resource,
     name,
     subresource,
+    collection,
+    nameInPath: of.name,
     query,
   };
 }
@@ -114,14 +119,7 @@ export function isTrue(value: string | undefined): boolean {
 }
 
 /** Reads a path; remembered, as few thousand paths make up nearly all requests. */
-export function parsePath(path: string): ResourcePath {
-  const known = paths.get(path);
-  if (known !== undefined) return known;
-  const parsed = parsePathUncached(path);
-  if (paths.size >= CACHE_SIZE) paths.clear();
-  paths.set(path, parsed);
-  return parsed;
-}
+export const parsePath: (path: string) => ResourcePath = remembered(8192, parsePathUncached);
 
 function other(path: string): ResourcePath {
   return {
@@ -134,6 +132,7 @@ function other(path: string): ResourcePath {
     resource: "",
     name: "",
     subresource: "",
+    collection: `path ${path}`,
   };
 }
 
@@ -154,18 +153,23 @@ function parsePathUncached(target: string): ResourcePath {
     namespace = rest[1]!;
     if (rest.length > 2 && !NAMESPACE_SUBRESOURCES.has(rest[2]!)) rest = rest.slice(2);
   }
-  const [resource = "", name = "", subresource = ""] = rest;
+  const [resource = "", name = "", last = ""] = rest;
+  const group = core ? "" : parts[1]!;
+  const version = parts[prefixLength - 1]!;
+  // What follows there is a path of what is asked.
+  const subresource = statedVerb === "proxy" ? "" : last;
+  const collection = `resource ${group}/${version}/${namespace}/${resource}/${subresource}`;
   return {
     isResource: true,
     path,
     statedVerb,
-    group: core ? "" : parts[1]!,
-    version: parts[prefixLength - 1]!,
+    group,
+    version,
     namespace,
     resource,
     name,
-    // What follows there is a path of what is asked.
-    subresource: statedVerb === "proxy" ? "" : subresource,
+    subresource,
+    collection,
   };
 }
 

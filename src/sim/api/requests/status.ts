@@ -2,6 +2,7 @@
  * The `Status` objects with which the server refuses a request: codes, reasons, messages and details as upstream
  * (apimachinery `pkg/api/errors/errors.go`).
  */
+import { copyWith } from "../copy";
 import { aggregateText, toCause } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { Status, StatusCause, StatusDetails } from "../types";
@@ -21,8 +22,8 @@ export function resourceName(of: GroupResource): string {
 const HEAD = { kind: "Status", apiVersion: "v1" } as const;
 
 function failure(code: number, reason: string, message: string, details?: StatusDetails): Status {
-  const outcome = { ...HEAD, metadata: {}, status: "Failure", message, reason } as const;
-  return details === undefined ? { ...outcome, code } : { ...outcome, details, code };
+  const outcome = copyWith(HEAD, { metadata: {}, status: "Failure", message, reason } as const);
+  return Object.assign(outcome, details === undefined ? { code } : { details, code });
 }
 
 /** Details naming the object; empty parts are left out, as upstream's encoding does. */

@@ -5,6 +5,7 @@
  */
 import { afterFirst } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
+import { membersBefore } from "../copy";
 import type { ApiObject } from "../types";
 import {
   plainBase64,
@@ -160,7 +161,6 @@ function decode(value: unknown, shape: Shape, place: Place): unknown {
   return decodeStruct(value, shape, place);
 }
 
-// Copies are made by spread: Object.assign takes a member `__proto__`, which JSON may have, for the prototype.
 function decodeStruct(value: unknown, shape: StructShape, place: Place): unknown {
   if (!isRecord(value)) throw mismatch(value, shape, place);
   const { fields, struct, omitted } = shape;
@@ -168,17 +168,15 @@ function decodeStruct(value: unknown, shape: StructShape, place: Place): unknown
   for (const key in value) {
     const member = value[key];
     const field = fields[key];
-    if (typeof field === "string" && fits(member, field) && (member || !omitted?.has(key))) continue;
-    if (field === undefined && member !== undefined) note(within(place, struct, key, "field"));
-    let decoded =
-      field === undefined || member === null || member === undefined
-        ? undefined
-        : decode(member, field, within(place, struct, key, "field"));
-    if (isZero(decoded) && omitted?.has(key)) decoded = undefined;
-    if (decoded === member && decoded !== undefined) continue;
-    made ??= { ...value };
-    if (decoded === undefined) delete made[key];
-    else made[key] = decoded;
+    let decoded = member;
+    if (typeof field !== "string" || !fits(member, field)) {
+      if (field === undefined && member !== undefined) note(within(place, struct, key, "field"));
+      const isThere = field !== undefined && member !== null && member !== undefined;
+      decoded = isThere ? decode(member, field, within(place, struct, key, "field")) : undefined;
+    }
+    if (omitted !== undefined && isZero(decoded) && omitted.has(key)) decoded = undefined;
+    if (decoded !== member || decoded === undefined) made ??= membersBefore(value, key);
+    if (made !== undefined && decoded !== undefined) made[key] = decoded;
   }
   return made ?? value;
 }
@@ -208,6 +206,7 @@ function decodeList(value: unknown, shape: ListShape, place: Place): unknown {
   return made ?? value;
 }
 
+// Copies are made by spread: Object.assign takes a member `__proto__`, which JSON may have, for the prototype.
 function decodeMap(value: unknown, shape: MapShape, place: Place): unknown {
   if (!isRecord(value)) throw mismatch(value, shape, place);
   const { map: item } = shape;

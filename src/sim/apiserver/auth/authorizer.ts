@@ -6,7 +6,6 @@ import { forbidden } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { Caches } from "../cache/caches";
 import { ALLOWED, type AuthorizationAttributes, type Decision } from "./attributes";
-import { ByPath } from "./by-path";
 import { NodeAuthorizer } from "./node-authorizer";
 import { RbacAuthorizer } from "./rbac";
 import { MASTERS } from "./user";
@@ -16,9 +15,6 @@ const ALWAYS_ALLOWED_PATHS = new Set(["/healthz", "/livez", "/readyz"]);
 export class Authorizer {
   readonly rbac: RbacAuthorizer;
   readonly #node: NodeAuthorizer;
-  /** RBAC's answers by the rules of a user; new rules begin with none. */
-  readonly #decisions = new WeakMap<object, ByPath<Decision>>();
-
   readonly #allowsAll: boolean;
 
   /** @param allowsAll nobody is refused anything (`AlwaysAllow`) */
@@ -28,29 +24,17 @@ export class Authorizer {
     this.#node = new NodeAuthorizer(caches);
   }
 
-  authorize(asked: AuthorizationAttributes): Decision {
+  /** @param collection of a request: what is found out is remembered for others about the same */
+  authorize(asked: AuthorizationAttributes, collection?: string): Decision {
     const { user } = asked;
     if (this.#allowsAll || user.groups.includes(MASTERS)) return ALLOWED;
     if (!asked.isResource && ALWAYS_ALLOWED_PATHS.has(asked.path)) return ALLOWED;
     const byNode = this.#node.authorize(asked);
     if (byNode.allowed) return ALLOWED;
-    const byRbac = this.#byRbac(asked);
+    const byRbac = this.rbac.authorize(asked, collection);
     if (byRbac.allowed) return ALLOWED;
     const reasons = [byNode.reason, byRbac.reason].filter((reason) => reason !== "");
     return { allowed: false, reason: reasons.join(", ") };
-  }
-
-  #byRbac(asked: AuthorizationAttributes): Decision {
-    const rules = this.rbac.rulesOf(asked.user);
-    // A path says all that a decision depends on, unless a field selector names an object.
-    if (asked.path === "" || asked.fieldSelector !== "") return this.rbac.authorize(asked);
-    let decisions = this.#decisions.get(rules);
-    if (decisions === undefined) this.#decisions.set(rules, (decisions = new ByPath()));
-    const known = decisions.get(asked.path, asked.verb);
-    if (known !== undefined) return known;
-    const decision = this.rbac.authorize(asked);
-    decisions.set(asked.path, asked.verb, decision);
-    return decision;
   }
 }
 

@@ -1,20 +1,16 @@
-/** Paths that are remembered; beyond, the memory starts anew. */
-const PATHS = 16_384;
+/** Collections that are remembered; beyond, the memory starts anew. */
+const COLLECTIONS = 4096;
 
-/** What was found out about requests, by their path and verb. */
-export class ByPath<T> {
-  readonly #known = new Map<string, Map<string, T>>();
+/** What was found out about requests, by their collection and verb. */
+export class ByCollection<T> {
+  readonly #known = new Map<string, { readonly verb: string; readonly found: T }[]>();
 
-  get(path: string, verb: string): T | undefined {
-    return this.#known.get(path)?.get(verb);
+  get(collection: string, verb: string): T | undefined {
+    return this.#known.get(collection)?.find((known) => known.verb === verb)?.found;
   }
 
-  set(path: string, verb: string, found: T): void {
-    let ofPath = this.#known.get(path);
-    if (ofPath === undefined) {
-      if (this.#known.size >= PATHS) this.#known.clear();
-      this.#known.set(path, (ofPath = new Map()));
-    }
-    ofPath.set(verb, found);
+  set(collection: string, verb: string, found: T): void {
+    if (this.#known.size >= COLLECTIONS) this.#known.clear();
+    this.#known.set(collection, [...(this.#known.get(collection) ?? []), { verb, found }]);
   }
 }

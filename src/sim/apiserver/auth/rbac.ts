@@ -9,6 +9,7 @@ import { roles } from "../../api/kinds/role";
 import type { ClusterRoleBinding, PolicyRule, RoleBinding, RoleRef, Subject } from "../../api/types";
 import type { Caches } from "../cache/caches";
 import { ALLOWED, type AuthorizationAttributes, type Decision } from "./attributes";
+import { ByCollection } from "./by-collection";
 import type { User } from "./user";
 
 /** The rules that a user has: everywhere, and in single namespaces. */
@@ -17,6 +18,8 @@ interface Rules {
   readonly inNamespace: ReadonlyMap<string, readonly PolicyRule[]>;
   /** Bindings whose role does not exist. */
   readonly errors: readonly string[];
+  /** Those that allow a request if it is about the right object. */
+  readonly fitting: ByCollection<readonly PolicyRule[]>;
 }
 
 export class RbacAuthorizer {
@@ -34,13 +37,14 @@ export class RbacAuthorizer {
     }
   }
 
-  authorize(attributes: AuthorizationAttributes): Decision {
-    const rules = this.rulesOf(attributes.user);
-    for (const rule of rules.everywhere) if (ruleAllows(rule, attributes)) return ALLOWED;
-    if (attributes.namespace !== "") {
-      const own = rules.inNamespace.get(attributes.namespace);
-      if (own !== undefined) for (const rule of own) if (ruleAllows(rule, attributes)) return ALLOWED;
+  authorize(asked: AuthorizationAttributes, collection?: string): Decision {
+    const rules = this.rulesOf(asked.user);
+    let fitting = collection === undefined ? undefined : rules.fitting.get(collection, asked.verb);
+    if (fitting === undefined) {
+      fitting = this.rulesIn(asked.user, asked.namespace).filter((rule) => ruleFits(rule, asked));
+      if (collection !== undefined) rules.fitting.set(collection, asked.verb, fitting);
     }
+    if (fitting.some((rule) => nameFits(rule, asked))) return ALLOWED;
     const reason = rules.errors.length === 0 ? "" : `RBAC: [${rules.errors.join(", ")}]`;
     return { allowed: false, reason: rules.errors.length === 1 ? `RBAC: ${rules.errors[0]}` : reason };
   }
@@ -84,7 +88,7 @@ export class RbacAuthorizer {
       if (list === undefined) inNamespace.set(namespace, [...rules]);
       else list.push(...rules);
     }
-    return { everywhere, inNamespace, errors };
+    return { everywhere, inNamespace, errors, fitting: new ByCollection() };
   }
 
   #rulesOfRole(ref: RoleRef, namespace: string, errors: string[]): readonly PolicyRule[] {
@@ -112,7 +116,8 @@ export function appliesTo(subjects: readonly Subject[] | undefined, user: User, 
         break;
       case "ServiceAccount": {
         const where = subject.namespace ?? namespace;
-        if (where !== "" && user.name === `system:serviceaccount:${where}:${subject.name}`) return true;
+        if (where === "" || !user.name.endsWith(subject.name)) break;
+        if (user.name === `system:serviceaccount:${where}:${subject.name}`) return true;
         break;
       }
       default:
@@ -123,13 +128,24 @@ export function appliesTo(subjects: readonly Subject[] | undefined, user: User, 
 
 /** Whether a rule allows what is asked. */
 export function ruleAllows(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
+  return ruleFits(rule, asked) && nameFits(rule, asked);
+}
+
+/** The same, whatever object is asked for. */
+function ruleFits(rule: PolicyRule, asked: AuthorizationAttributes): boolean {
   if (!rule.verbs.includes("*") && !rule.verbs.includes(asked.verb)) return false;
   if (!asked.isResource) return rule.nonResourceURLs?.some((url) => pathMatches(url, asked.path)) ?? false;
-  const { apiGroups, resources, resourceNames } = rule;
+  const { apiGroups, resources } = rule;
   if (apiGroups === undefined || resources === undefined) return false;
   if (!apiGroups.includes("*") && !apiGroups.includes(asked.group)) return false;
-  if (!resourceMatches(resources, asked)) return false;
-  return resourceNames === undefined || resourceNames.length === 0 || resourceNames.includes(asked.name);
+  return resourceMatches(resources, asked);
+}
+
+function nameFits(
+  { resourceNames = [] }: PolicyRule,
+  { isResource, name }: AuthorizationAttributes,
+): boolean {
+  return !isResource || resourceNames.length === 0 || resourceNames.includes(name);
 }
 
 function resourceMatches(resources: readonly string[], asked: AuthorizationAttributes): boolean {

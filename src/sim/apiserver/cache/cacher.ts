@@ -30,7 +30,8 @@ export class Cacher {
   readonly listeners: ((event: CacheEvent) => void)[] = [];
   readonly #objects: Objects = new Map();
   readonly #byTrigger = new Map<string, Objects>();
-  readonly #byNamespace = new Map<string, Objects>();
+  /** Made when somebody asks for a namespace: of events and leases, which are many, hardly anybody does. */
+  #byNamespace: Map<string, Objects> | undefined;
   readonly #unfiled = new Set<Watcher>();
   readonly #filed = new Map<string, Set<Watcher>>();
   #sorted: readonly ApiObject[] | undefined;
@@ -75,7 +76,7 @@ export class Cacher {
         const found = this.#objects.get(this.prefix + indexKey);
         pool = found === undefined ? [] : [found];
       } else pool = inKeyOrder(this.#byTrigger.get(indexKey));
-    } else pool = namespace === "" ? this.all() : inKeyOrder(this.#byNamespace.get(namespace));
+    } else pool = namespace === "" ? this.all() : inKeyOrder(this.#ofNamespace(namespace));
     return wholeNamespace ? pool : pool.filter((obj) => selection.matches(obj));
   }
 
@@ -86,7 +87,7 @@ export class Cacher {
 
   /** The objects of a namespace, in the order in which they came. */
   inNamespace(namespace: string): Iterable<ApiObject> {
-    return this.#byNamespace.get(namespace)?.values() ?? [];
+    return this.#ofNamespace(namespace)?.values() ?? [];
   }
 
   /** The value by which a watch or list can be narrowed; undefined when it pins none. */
@@ -164,9 +165,18 @@ export class Cacher {
     this.#dispatch(event);
   }
 
+  #ofNamespace(namespace: string): Objects | undefined {
+    if (this.#byNamespace === undefined && this.def.namespaced) {
+      this.#byNamespace = new Map();
+      for (const [key, obj] of this.#objects)
+        refile(this.#byNamespace, obj.metadata.namespace ?? "", key, obj);
+    }
+    return this.#byNamespace?.get(namespace);
+  }
+
   #index(key: string, prev: ApiObject | undefined, next: ApiObject | undefined): void {
     this.#sorted = undefined;
-    if (this.def.namespaced) {
+    if (this.#byNamespace !== undefined) {
       const namespace = (next ?? prev)?.metadata.namespace ?? "";
       refile(this.#byNamespace, namespace, key, next);
     }

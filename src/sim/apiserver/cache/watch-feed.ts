@@ -6,8 +6,8 @@
  */
 import { assert } from "../../../shared/assert";
 import { klog } from "../../api/klog";
-import type { EtcdEvent, EtcdWatch } from "../../etcd/client";
-import type { KeyValue } from "../../etcd/records";
+import type { EtcdWatch } from "../../etcd/client";
+import type { KeyValue, WatchEvent } from "../../etcd/records";
 import { Future } from "../../kernel/future";
 import type { Kernel } from "../../kernel/kernel";
 import type { Process } from "../../kernel/process";
@@ -159,23 +159,23 @@ export class WatchFeed {
     }
   }
 
-  #apply(event: EtcdEvent): void {
-    this.#revision = event.revision;
-    const cacher = this.#caches.forKey(event.key);
+  #apply({ type, kv: { key, value, modRevision: revision } }: WatchEvent): void {
+    this.#revision = revision;
+    const cacher = this.#caches.forKey(key);
     if (cacher === undefined) return;
     const { now } = this.#kernel;
-    if (event.type === "put") {
-      const object = decode(event.value, event.revision);
-      assert(event.value instanceof StoredValue, "a key of a resource holds an object");
-      const { write } = event.value;
+    if (type === "put") {
+      const object = decode(value, revision);
+      assert(value instanceof StoredValue, "a key of a resource holds an object");
+      const { write } = value;
       recordWrite(this.#kernel, write);
-      cacher.apply(event.key, object, event.revision, now, write.quiet);
+      cacher.apply(key, object, revision, now, write.quiet);
       return;
     }
-    const known = cacher.get(event.key);
+    const known = cacher.get(key);
     const write = known === undefined ? undefined : removalOf(known);
     if (write !== undefined) recordWrite(this.#kernel, write);
-    cacher.apply(event.key, undefined, event.revision, now, write?.quiet ?? true);
+    cacher.apply(key, undefined, revision, now, write?.quiet ?? true);
   }
 
   #wake(): void {

@@ -11,7 +11,7 @@ import { priorityLevelConfigurations } from "../../api/kinds/priority-level-conf
 import type { RequestInfo } from "../../api/requests/request-info";
 import type { FlowSchema, PriorityLevelConfiguration } from "../../api/types";
 import type { Kernel } from "../../kernel/kernel";
-import { ByPath } from "../auth/by-path";
+import { ByCollection } from "../auth/by-collection";
 import type { User } from "../auth/user";
 import type { Caches } from "../cache/caches";
 import { JSON_HEADERS } from "../http/reply";
@@ -41,8 +41,8 @@ export class FlowControl {
   #levels = new Map<string, PriorityLevel>();
   /** In the order in which they are asked; undefined when that has to be worked out anew. */
   #flows: readonly Flow[] | undefined;
-  /** By user. A path and a verb say all that the rest depends on. */
-  #known = new WeakMap<User, ByPath<Flow>>();
+  /** By user. A collection and a verb say all that the rest depends on. */
+  #known = new WeakMap<User, ByCollection<Flow>>();
 
   constructor(kernel: Kernel, caches: Caches) {
     this.#kernel = kernel;
@@ -58,23 +58,22 @@ export class FlowControl {
   /** The flow of a request: that of the first schema that is about it. */
   flowOf(user: User, info: RequestInfo): Flow {
     let ofUser = this.#known.get(user);
-    if (ofUser === undefined) this.#known.set(user, (ofUser = new ByPath()));
-    const known = ofUser.get(info.path, info.verb);
+    if (ofUser === undefined) this.#known.set(user, (ofUser = new ByCollection()));
+    const known = ofUser.get(info.collection, info.verb);
     if (known !== undefined) return known;
     const flows = (this.#flows ??= this.#build());
     // Everybody is authenticated or is not, so that the last schema is about every request.
     const found =
       flows.find(({ schema }) => matches(schema.spec.rules, user, info)) ?? (flows.at(-1) as Flow);
-    ofUser.set(info.path, info.verb, found);
+    ofUser.set(info.collection, info.verb, found);
     return found;
   }
 
   /** Seats that a request takes: lists take more of them, the more objects there are. */
-  seatsOf({ level }: Flow, info: RequestInfo, stored: () => number): number {
+  seatsOf({ level }: Flow, info: RequestInfo, stored: number): number {
     if (info.verb !== "list" || info.name !== "") return 1;
     const limit = Number(info.query["limit"] ?? 0);
-    const all = stored();
-    const objects = limit > 0 ? Math.min(limit, all) : all;
+    const objects = limit > 0 ? Math.min(limit, stored) : stored;
     return Math.max(1, Math.min(Math.ceil(objects / OBJECTS_PER_SEAT), level.widest));
   }
 

@@ -8,7 +8,7 @@ import { bindings } from "../../api/kinds/virtual";
 import { pods } from "../../api/kinds/pod";
 import { serviceAccounts } from "../../api/kinds/service-account";
 import { hubOf } from "../../api/registry";
-import { parsePath, type RequestInfo } from "../../api/requests/request-info";
+import type { RequestInfo } from "../../api/requests/request-info";
 import type { ResourceDefinition, Subresource, Verb } from "../../api/resource";
 import {
   badRequest,
@@ -85,7 +85,7 @@ export function* dispatch(
   const def = server.served.find(info.group, info.version, info.resource);
   // The old paths `/api/v1/proxy/…` are gone; those that state `watch` still work.
   if (def === undefined || info.verb === "proxy")
-    return refusal(kindNotFound(request.method, info, parsePath(request.path).name));
+    return refusal(kindNotFound(request.method, info, info.nameInPath));
   const hub = hubOf(def);
   const { context } = server.kernel;
   const scope: Scope = {
@@ -94,8 +94,7 @@ export function* dispatch(
     def,
     hub,
     namespace: def.namespaced ? info.namespace : "",
-    // A list by field selector is about a name, but it is not the path of an object.
-    name: parsePath(request.path).name,
+    name: info.nameInPath,
     subresource: info.subresource,
     manager: info.query["fieldManager"] || managerOfAgent(request.headers["user-agent"]),
     query: info.query,
@@ -166,7 +165,8 @@ function* serveObject(call: Call): Task<ApiResponse | undefined> {
   const { body } = request;
   switch (scope.verb) {
     case "create":
-      return scope.def.virtual ? yield* serveVirtual(call) : yield* serveCreate(call);
+      if (scope.def.virtual) return yield* serveVirtual(call);
+      return showObject(call, yield* createObject(server, scope, body), 201);
     case "get":
       return showObject(
         call,
@@ -193,12 +193,6 @@ function* serveObject(call: Call): Task<ApiResponse | undefined> {
     default:
       return refusal(methodNotSupported(scope.def, scope.verb));
   }
-}
-
-function* serveCreate({ server, scope, request, shown }: Call): Task<ApiResponse> {
-  const created = yield* createObject(server, scope, request.body);
-  if (!created.ok) return refusal(created.error);
-  return reply(201, presentObject(shown, created.value, server.kernel.now));
 }
 
 function* serveVirtual({ server, scope, request }: Call): Task<ApiResponse> {
@@ -296,9 +290,9 @@ function answer(status: number, result: Result<unknown, Status>): ApiResponse {
   return result.ok ? reply(status, result.value) : refusal(result.error);
 }
 
-function showObject({ server, shown }: Call, result: Result<ApiObject, Status>): ApiResponse {
+function showObject({ server, shown }: Call, result: Result<ApiObject, Status>, status = 200): ApiResponse {
   return result.ok
-    ? reply(200, presentObject(shown, result.value, server.kernel.now))
+    ? reply(status, presentObject(shown, result.value, server.kernel.now))
     : refusal(result.error);
 }
 

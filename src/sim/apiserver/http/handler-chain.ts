@@ -2,7 +2,7 @@
  * The way of every request (apiserver `pkg/server/config.go` DefaultBuildHandlerChain): what is it about, who asks,
  * is there room for it (`flow/`), may they, and then to whoever serves it.
  */
-import { ok, type Result } from "../../../shared/result";
+import { err, ok, type Result } from "../../../shared/result";
 import { copyWith } from "../../api/copy";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { klogS } from "../../api/klog";
@@ -57,51 +57,49 @@ export class HandlerChain {
   /** Serves one request from its arrival to its answer. */
   *handle(exchange: Exchange): Task {
     this.requestsTotal++;
-    const response = yield* this.#recovered(exchange, exchange.request as ApiRequest);
+    const request = exchange.request as ApiRequest;
+    const { kernel, process, requests, audit } = this.#server;
+    const { identity, source } = exchange.connection;
+    const asked = kernel.now;
+    let response: ApiResponse | undefined;
+    try {
+      const info = requestInfoOf(request.method, request.path, request.query);
+      const user = this.#whoAsks(identity, request, info);
+      if (user.ok) {
+        response = yield* this.#serve(info, user.value, request, exchange);
+        requests.count(info, response?.status ?? 200);
+        audit?.(process, { info, user: user.value, request, response, source, asked });
+      } else response = refusal(user.error);
+    } catch (error) {
+      response = this.#recover(error, exchange, request);
+    }
     if (response === undefined) return;
     if (response.status >= 400) this.refusedTotal++;
     exchange.respond(response);
   }
 
   /**
-   * Serves a request; an error that nobody expected ends this one request, as a panic does upstream
+   * An error that nobody expected ends this one request, as a panic does upstream
    * (apiserver `pkg/server/filters/wrap.go` WithPanicRecovery).
    */
-  *#recovered(exchange: Exchange, request: ApiRequest): Task<ApiResponse | undefined> {
-    try {
-      return yield* this.#serve(exchange, request);
-    } catch (error) {
-      const { process } = this.#server;
-      process.kernel.fault(error, process.id);
-      const { method, path } = request;
-      klogS(process, "E", "runtime.go:142", "Observed a panic", { panic: FAULT });
-      klogS(process, "E", "wrap.go:69", "apiserver panic'd", { method, URI: path });
-      if (!exchange.streaming) return refusal(internalError(PANIC));
-      exchange.end();
-      return undefined;
-    }
+  #recover(error: unknown, exchange: Exchange, { method, path }: ApiRequest): ApiResponse | undefined {
+    const { process } = this.#server;
+    process.kernel.fault(error, process.id);
+    klogS(process, "E", "runtime.go:142", "Observed a panic", { panic: FAULT });
+    klogS(process, "E", "wrap.go:69", "apiserver panic'd", { method, URI: path });
+    if (!exchange.streaming) return refusal(internalError(PANIC));
+    exchange.end();
+    return undefined;
   }
 
-  *#serve(exchange: Exchange, request: ApiRequest): Task<ApiResponse | undefined> {
+  #whoAsks(identity: unknown, { headers }: ApiRequest, info: RequestInfo): Result<User, Status> {
     const { authenticator, feed, kernel } = this.#server;
-    const info = requestInfoOf(request.method, request.path, request.query);
-    const { identity } = exchange.connection;
-    const caller = authenticator.authenticate(identity, request.headers["authorization"], kernel.now);
-    if (caller === undefined) return refusal(unauthorized());
+    const caller = authenticator.authenticate(identity, headers["authorization"], kernel.now);
+    if (caller === undefined) return err(unauthorized());
     // Without its caches the server knows no roles, and would refuse what it ought to allow.
     if (info.isResource && !feed.synced.settled)
-      return refusal(tooManyRequests("storage is (re)initializing", 1));
-    const acting = this.#actingAs(caller, request.headers);
-    if (!acting.ok) return refusal(acting.error);
-    const user = acting.value;
-    const asked = kernel.now;
-    const response = yield* this.#served(info, user, request, exchange);
-    const { verb, group, version, resource, subresource } = info;
-    const what = `${response?.status ?? 200} ${verb} ${group} ${version} ${resource} ${subresource}`;
-    this.#server.requests.set(what, (this.#server.requests.get(what) ?? 0) + 1);
-    const { source } = exchange.connection;
-    this.#server.audit?.(this.#server.process, { info, user, request, response, source, asked });
-    return response;
+      return err(tooManyRequests("storage is (re)initializing", 1));
+    return this.#actingAs(caller, headers);
   }
 
   /** Whom a request is to be treated as coming from: nearly always whoever sends it. */
@@ -113,7 +111,8 @@ export class HandlerChain {
     return this.#impersonation.apply(caller, headers);
   }
 
-  *#served(
+  /** Serves a request when its level has room for it. Of a watch only the beginning takes up room. */
+  *#serve(
     info: RequestInfo,
     user: User,
     request: ApiRequest,
@@ -123,28 +122,18 @@ export class HandlerChain {
       return this.#denied(info, user) ?? (yield* this.#answer(info, user, request, exchange, undefined));
     }
     const flow = this.#flows.flowOf(user, info);
-    const response = yield* this.#inFlow(flow, info, user, request, exchange);
-    return response === undefined ? undefined : withFlow(response, flow);
-  }
-
-  /** Serves a request when its level has room for it. Of a watch only the beginning takes up room. */
-  *#inFlow(
-    flow: Flow,
-    info: RequestInfo,
-    user: User,
-    request: ApiRequest,
-    exchange: Exchange,
-  ): Task<ApiResponse | undefined> {
     const { level } = flow;
-    const seats = this.#flows.seatsOf(flow, info, () => this.#stored(info));
+    const seats = this.#flows.seatsOf(flow, info, info.verb === "list" ? this.#stored(info) : 0);
     if (!level.take(seats)) {
       const key = this.#flows.keyOf(flow, user, info);
       const seated = yield* level.wait(key, seats, patienceOf(info), exchange.closed);
-      if (!seated) return refusal(tooManyRequests("Too many requests, please try again later.", 1));
+      if (!seated)
+        return withFlow(refusal(tooManyRequests("Too many requests, please try again later.", 1)), flow);
     }
     this.#working++;
     try {
-      return this.#denied(info, user) ?? (yield* this.#answer(info, user, request, exchange, flow));
+      const response = this.#denied(info, user) ?? (yield* this.#answer(info, user, request, exchange, flow));
+      return response && withFlow(response, flow);
     } finally {
       this.#working--;
       level.release(seats);
@@ -160,7 +149,7 @@ export class HandlerChain {
   /** What a user is told who may not do this. */
   #denied(info: RequestInfo, user: User): ApiResponse | undefined {
     const asked = attributesOf(user, info);
-    const decision = this.#server.authorizer.authorize(asked);
+    const decision = this.#server.authorizer.authorize(asked, info.collection);
     return decision.allowed ? undefined : refusal(accessDenied(asked, decision.reason));
   }
 

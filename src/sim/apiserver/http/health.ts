@@ -27,6 +27,8 @@ const HOOKS = (
   "autoregister-completion apiservice-openapi-controller apiservice-openapiv3-controller"
 ).split(" ");
 
+const FINE = reply(200, "ok", TEXT_HEADERS);
+
 interface Check {
   readonly name: string;
   run(): boolean | Task<boolean>;
@@ -68,22 +70,20 @@ export class Health {
     if (all === undefined) return undefined;
     const checks = slash < 0 ? all : this.#all.filter(({ name }) => name === path.slice(slash + 1));
     if (checks.length === 0) return undefined;
-    const excluded = (query["exclude"] ?? "").split(",");
-    const lines: string[] = [];
-    let failed = false;
+    const excluded = query["exclude"]?.split(",") ?? [];
+    const failed: Check[] = [];
     for (const check of checks) {
-      if (excluded.includes(check.name)) {
-        lines.push(`[+]${check.name} excluded: ok`);
-        continue;
-      }
+      if (excluded.includes(check.name)) continue;
       const outcome = check.run();
-      const fine = typeof outcome === "boolean" ? outcome : yield* outcome;
-      if (!fine) failed = true;
-      lines.push(fine ? `[+]${check.name} ok` : `[-]${check.name} failed: reason withheld`);
+      if (!(typeof outcome === "boolean" ? outcome : yield* outcome)) failed.push(check);
     }
-    if (failed) return reply(500, `${lines.join("\n")}\n${group} check failed\n`, TEXT_HEADERS);
-    if (query["verbose"] === undefined) return reply(200, "ok", TEXT_HEADERS);
-    return reply(200, `${lines.join("\n")}\n${group} check passed\n`, TEXT_HEADERS);
+    if (failed.length === 0 && query["verbose"] === undefined) return FINE;
+    const lines = checks.map((check) => {
+      if (failed.includes(check)) return `[-]${check.name} failed: reason withheld\n`;
+      return `[+]${check.name} ${excluded.includes(check.name) ? "excluded: " : ""}ok\n`;
+    });
+    const [status, verdict] = failed.length === 0 ? [200, "passed"] : [500, "failed"];
+    return reply(status, `${lines.join("")}${group} check ${verdict}\n`, TEXT_HEADERS);
   }
 
   *#checkEtcd(): Task<boolean> {

@@ -39,11 +39,10 @@ export function metricsAnswer(server: Server): ApiResponse {
     minor,
     platform,
   };
-  const counted = Array.from(requests, ([key, count]): Row => {
-    const [code = "", verb = "", group = "", version = "", resource = "", subresource = ""] = key.split(" ");
+  const counted = requests.all().map(({ code, verb, group, version, resource, subresource, count }): Row => {
     return [
       {
-        code,
+        code: String(code),
         component: "apiserver",
         dry_run: "",
         group,

@@ -1,6 +1,7 @@
 /**
  * Answers: status, headers, body, in the form that the client accepts.
  */
+import { copyWith } from "../../api/copy";
 import type { ApiResponse } from "../../api/requests/http";
 import type { ResourceDefinition } from "../../api/resource";
 import type { ApiList, ApiObject, Status } from "../../api/types";
@@ -80,5 +81,5 @@ export function reply(status: number, body: unknown, headers: Headers = JSON_HEA
 export function refusal(status: Status): ApiResponse {
   const seconds = status.details?.retryAfterSeconds;
   if (seconds === undefined || !isFailure(status)) return reply(status.code, status);
-  return reply(status.code, status, { ...JSON_HEADERS, "retry-after": String(seconds) });
+  return reply(status.code, status, copyWith(JSON_HEADERS, { "retry-after": String(seconds) }));
 }
