@@ -7,6 +7,14 @@ const ESCAPED = 0xdc00;
 /** Characters that are put together at once. */
 const PIECE = 8192;
 
+/** A text in one piece. One that is added to character by character is a chain of them, thirty times as large. */
+export function textOfUnits(units: readonly number[]): string {
+  let text = "";
+  for (let at = 0; at < units.length; at += PIECE)
+    text += String.fromCharCode(...units.slice(at, at + PIECE));
+  return text;
+}
+
 export function textOfBytes(bytes: Uint8Array): string {
   const parts: string[] = [];
   let units: number[] = [];

@@ -13,3 +13,9 @@ export function remembered<A, R>(most: number, answer: (asked: A) => R): (asked:
     return made;
   };
 }
+
+/** Something that is made when it is first asked for. */
+export function once<T extends object>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => (made ??= make());
+}

@@ -39,8 +39,14 @@ export function noteUid(kernel: Kernel, key: string, uid: string | undefined): v
 export function uuid([a, second, third, d]: Scattered): string {
   const b = (second & 0xffff0fff) | 0x4000;
   const c = (third & 0x3fffffff) | 0x80000000;
-  const head = `${hex4(a >>> 16)}${hex4(a)}-${hex4(b >>> 16)}-${hex4(b)}`;
-  return `${head}-${hex4(c >>> 16)}-${hex4(c)}${hex4(d >>> 16)}${hex4(d)}`;
+  // Joined, it is one text; added up, it would be a tree of its parts for as long as its object lasts.
+  return [
+    hex4(a >>> 16) + hex4(a),
+    hex4(b >>> 16),
+    hex4(b),
+    hex4(c >>> 16),
+    hex4(c) + hex4(d >>> 16) + hex4(d),
+  ].join("-");
 }
 
 /** The low 16 bits. */

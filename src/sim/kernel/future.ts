@@ -69,10 +69,11 @@ export class Future<T> {
   }
 }
 
-/** What a generator would do here, without being one: most waits of a simulation go through it. */
+/** What a generator would do here, without being one, and its own result: most waits of a simulation go through it. */
 class Wait<T> implements Iterator<Future<T>, T, T> {
+  done = false;
+  value: Future<T> | T | undefined;
   readonly #future: Future<T>;
-  #begun = false;
 
   constructor(future: Future<T>) {
     this.#future = future;
@@ -80,8 +81,10 @@ class Wait<T> implements Iterator<Future<T>, T, T> {
 
   next(value?: T): IteratorResult<Future<T>, T> {
     const future = this.#future;
-    if (this.#begun) return { done: true, value: value as T };
-    this.#begun = true;
-    return future.settled ? { done: true, value: future.value as T } : { done: false, value: future };
+    const hasWaited = this.value === future;
+    this.done = hasWaited || future.settled;
+    this.value = hasWaited ? value : this.done ? future.value : future;
+    // Until it is done its value is the future, and then the future's.
+    return this as IteratorResult<Future<T>, T>;
   }
 }

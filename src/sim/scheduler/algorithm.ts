@@ -87,8 +87,7 @@ export class Algorithm {
       const allowed = node !== undefined && (only === undefined || only.has(node.name));
       if (allowed && this.check(pod, filters, node) === undefined) return { feasible: [node], rejected };
     }
-    const all = this.#snapshot.nodes;
-    const nodes = only === undefined ? all : all.filter((node) => only.has(node.name));
+    const nodes = this.#among(only);
     const wanted = feasibleNodesToFind(nodes.length);
     const feasible: NodeInfo[] = [];
     const n = nodes.length;
@@ -101,6 +100,13 @@ export class Algorithm {
     }
     if (n > 0) this.#start = (this.#start + i) % n;
     return { feasible, rejected };
+  }
+
+  /** Each pod of a DaemonSet names one node: that is not looked for among all. */
+  #among(only: ReadonlySet<string> | undefined): readonly NodeInfo[] {
+    if (only === undefined) return this.#snapshot.nodes;
+    if (only.size > 1) return this.#snapshot.nodes.filter((node) => only.has(node.name));
+    return [...only].flatMap((name) => this.#snapshot.node(name) ?? []);
   }
 
   /** The node with the highest sum; each pod has an order of its own, which looks random, for those that are equal. */

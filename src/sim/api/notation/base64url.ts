@@ -1,36 +1,41 @@
+import { textOfUnits } from "../../../shared/bytes-text";
+
 const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-const VALUES = new Map(Array.from(ALPHABET, (c, i) => [c, i]));
+const PADDING = "=".charCodeAt(0);
+/** By the code of a character, of either alphabet; -1: it is none. */
+const VALUES = Array.from({ length: 128 }, (_, code) =>
+  ALPHABET.indexOf(String.fromCharCode(code).replace("+", "-").replace("/", "_")),
+);
 
 /** Base64url without padding, of ASCII text. */
 export function encodeBase64Url(text: string): string {
-  let made = "";
+  const made: number[] = [];
   for (let i = 0; i < text.length; i += 3) {
     const a = text.charCodeAt(i);
     const b = i + 1 < text.length ? text.charCodeAt(i + 1) : 0;
     const c = i + 2 < text.length ? text.charCodeAt(i + 2) : 0;
     const bits = (a << 16) | (b << 8) | c;
-    made += ALPHABET.charAt((bits >> 18) & 63) + ALPHABET.charAt((bits >> 12) & 63);
-    if (i + 1 < text.length) made += ALPHABET.charAt((bits >> 6) & 63);
-    if (i + 2 < text.length) made += ALPHABET.charAt(bits & 63);
+    made.push(ALPHABET.charCodeAt((bits >> 18) & 63), ALPHABET.charCodeAt((bits >> 12) & 63));
+    if (i + 1 < text.length) made.push(ALPHABET.charCodeAt((bits >> 6) & 63));
+    if (i + 2 < text.length) made.push(ALPHABET.charCodeAt(bits & 63));
   }
-  return made;
+  return textOfUnits(made);
 }
 
 /** The text behind it, padded or not, either alphabet; undefined when it is none. */
 export function decodeBase64Url(encoded: string): string | undefined {
-  let made = "";
+  const made: number[] = [];
   let bits = 0;
   let count = 0;
-  for (const c of encoded) {
-    if (c === "=") break;
-    const value = VALUES.get(c === "+" ? "-" : c === "/" ? "_" : c);
-    if (value === undefined) return undefined;
+  for (let i = 0; i < encoded.length && encoded.charCodeAt(i) !== PADDING; i++) {
+    const value = VALUES[encoded.charCodeAt(i)] ?? -1;
+    if (value < 0) return undefined;
     bits = ((bits << 6) | value) & 0xfff;
     count += 6;
     if (count >= 8) {
       count -= 8;
-      made += String.fromCharCode((bits >> count) & 0xff);
+      made.push((bits >> count) & 0xff);
     }
   }
-  return made;
+  return textOfUnits(made);
 }

@@ -8,6 +8,9 @@ import { addressBits } from "../notation/cidr";
 /** What an IPv6 address begins with that stands for an IPv4 one. */
 const MAPPED = "0".repeat(80) + "1".repeat(16);
 
+/** As nearly all are written. */
+const PLAIN_IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;
+
 interface Reading {
   /** 32 or 128. */
   readonly bits: string;
@@ -39,6 +42,7 @@ export function isIpv6(text: string): boolean {
 
 /** Complaints about an address. */
 export function ipComplaints(text: string): readonly string[] {
+  if (PLAIN_IPV4.test(text)) return [];
   const found = read(text);
   if (found === undefined) return ["must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"];
   if (found.leadingZeros) return ["must not have leading 0s"];

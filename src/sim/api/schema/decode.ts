@@ -47,13 +47,16 @@ export interface Decoded {
   readonly unknown: readonly string[];
 }
 
-/** Decodes `body`, whose own `kind` has been checked to be `kind`. */
-export function decodeObject(apiVersion: string, kind: string, body: ApiObject): Decoded {
+/**
+ * Decodes `body`, whose own `kind` has been checked to be `kind`.
+ * @param known one that was decoded before: what the two share is not looked at again
+ */
+export function decodeObject(apiVersion: string, kind: string, body: ApiObject, known?: ApiObject): Decoded {
   const shape = shapeOf(apiVersion, kind);
   const unknown: string[] = [];
   const root: Place = { parent: undefined, struct: kind, key: "", kind: "item", depth: 0, unknown };
   try {
-    const object = shape === undefined ? withoutNulls(body, 0) : decodeStruct(body, shape, root);
+    const object = shape === undefined ? withoutNulls(body, 0) : decodeStruct(body, shape, root, known);
     return { object: object as ApiObject, problem: undefined, unknown };
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
@@ -147,7 +150,7 @@ function reflectKind(value: unknown): string {
   return typeof value === "string" ? "string" : "map";
 }
 
-function decode(value: unknown, shape: Shape, place: Place): unknown {
+function decode(value: unknown, shape: Shape, place: Place, known?: unknown): unknown {
   if (shape === "time" || shape === "microTime") {
     if (typeof value !== "string") throw mismatch(value, "string", place);
     return decodeTime(value, shape);
@@ -156,23 +159,29 @@ function decode(value: unknown, shape: Shape, place: Place): unknown {
   if (typeof shape === "string") {
     return readScalar(value, shape, place);
   }
-  if ("list" in shape) return decodeList(value, shape, place);
+  if ("list" in shape) return decodeList(value, shape, place, known);
   if ("map" in shape) return decodeMap(value, shape, place);
-  return decodeStruct(value, shape, place);
+  return decodeStruct(value, shape, place, known);
 }
 
-function decodeStruct(value: unknown, shape: StructShape, place: Place): unknown {
+function decodeStruct(value: unknown, shape: StructShape, place: Place, known: unknown): unknown {
   if (!isRecord(value)) throw mismatch(value, shape, place);
   const { fields, struct, omitted } = shape;
+  const before = isRecord(known) ? known : undefined;
   let made: Record<string, unknown> | undefined;
   for (const key in value) {
     const member = value[key];
+    const was = before?.[key];
+    if (was !== undefined && was === member) {
+      if (made !== undefined) made[key] = member;
+      continue;
+    }
     const field = fields[key];
     let decoded = member;
     if (typeof field !== "string" || !fits(member, field)) {
       if (field === undefined && member !== undefined) note(within(place, struct, key, "field"));
       const isThere = field !== undefined && member !== null && member !== undefined;
-      decoded = isThere ? decode(member, field, within(place, struct, key, "field")) : undefined;
+      decoded = isThere ? decode(member, field, within(place, struct, key, "field"), was) : undefined;
     }
     if (omitted !== undefined && isZero(decoded) && omitted.has(key)) decoded = undefined;
     if (decoded !== member || decoded === undefined) made ??= membersBefore(value, key);
@@ -192,13 +201,14 @@ function note(place: Place): void {
   if (place.unknown.length < UNKNOWN_MAX) place.unknown.push(fullPath(place));
 }
 
-function decodeList(value: unknown, shape: ListShape, place: Place): unknown {
+function decodeList(value: unknown, shape: ListShape, place: Place, known: unknown): unknown {
   if (!Array.isArray(value)) throw mismatch(value, shape, place);
   const { list: item } = shape;
   const items = value as unknown[];
+  const before: readonly unknown[] = Array.isArray(known) ? known : [];
   let made: unknown[] | undefined;
   for (let i = 0; i < items.length; i++) {
-    const decoded = decodeItem(items[i], item, place, i);
+    const decoded = decodeItem(items[i], item, place, i, before.at(i));
     if (decoded === items[i]) continue;
     made ??= items.slice();
     made[i] = decoded;
@@ -221,10 +231,17 @@ function decodeMap(value: unknown, shape: MapShape, place: Place): unknown {
 }
 
 /** An item of a list or a value of a map: a null is what Go has when nothing is said. */
-function decodeItem(member: unknown, item: Shape, place: Place, key: string | number): unknown {
+function decodeItem(
+  member: unknown,
+  item: Shape,
+  place: Place,
+  key: string | number,
+  known?: unknown,
+): unknown {
+  if (known !== undefined && known === member) return member;
   if (typeof item === "string" && fits(member, item)) return member;
   if (member === null || member === undefined) return zeroOf(item);
-  return decode(member, item, within(place, place.struct, key, "item"));
+  return decode(member, item, within(place, place.struct, key, "item"), known);
 }
 
 function zeroOf(shape: Shape): unknown {

@@ -95,7 +95,6 @@ export function maxLengthText(length: number, unit = "characters"): string {
   return `must be no more than ${length} ${unit}`;
 }
 
-const validSubdomains = new ValidSet();
 const validLabels = new ValidSet();
 const validQualified = new ValidSet();
 const validValues = new ValidSet();
@@ -107,12 +106,10 @@ function maskTrailingDash(name: string): string {
 
 /** DNS-1123 subdomain, at most 253 bytes: most names. */
 export const isDns1123Subdomain: NameRule = (name, prefix) => {
-  if (validSubdomains.has(name)) return NONE;
   const value = prefix ? maskTrailingDash(name) : name;
   const errors: string[] = [];
   if (value.length > 253) errors.push(maxLengthText(253));
   if (!subdomainShape(value)) errors.push(DNS_SUBDOMAIN);
-  if (errors.length === 0 && !prefix) validSubdomains.add(name);
   return errors;
 };
 

@@ -45,9 +45,10 @@ function find(
   const within = [...holders, value];
   const fields = UNHEEDED[shape.struct];
   for (const key in value) {
+    const isSet = fields?.[key]?.(value[key], within) === true;
+    if (!isSet && typeof value[key] !== "object") continue;
     const at = path === "" ? key : `${path}.${key}`;
-    const name = `${shape.struct}.${key}`;
-    if (fields?.[key]?.(value[key], within) === true && !found.has(name)) found.set(name, at);
+    if (isSet && !found.has(`${shape.struct}.${key}`)) found.set(`${shape.struct}.${key}`, at);
     const inner = shape.fields[key];
     if (inner !== undefined && key !== "status") find(value[key], inner, at, within, found);
   }

@@ -100,27 +100,11 @@ function decodeBody(
   const whole = body as unknown as ApiObject;
   const { custom } = scope.def;
   if (custom !== undefined) return decodeCustom(scope, whole, custom, refuse);
-  const part = known === undefined ? whole : changedMembers(body, known);
-  const { object, problem, unknown } = decodeObject(apiVersion, kind, part);
+  const { object, problem, unknown } = decodeObject(apiVersion, kind, whole, known);
   if (problem !== undefined) return err(refuse(problem));
   const strict = reportFields(scope, unknown);
   if (strict !== undefined) return err(refuse({ text: strict, converter: strict }));
-  if (object === part) return ok(whole);
-  return ok(part === whole ? object : withMembers(whole, part, object));
-}
-
-function changedMembers(body: Record<string, unknown>, known: ApiObject): ApiObject {
-  const before = known as unknown as Record<string, unknown>;
-  const changed: Record<string, unknown> = {};
-  for (const key in body) if (body[key] !== before[key]) changed[key] = body[key];
-  return changed as unknown as ApiObject;
-}
-
-/** The whole with what became of its part. */
-function withMembers(whole: ApiObject, part: ApiObject, decoded: ApiObject): ApiObject {
-  const made: Record<string, unknown> = { ...whole, ...decoded };
-  for (const key in part) if (!(key in decoded)) delete made[key];
-  return made as unknown as ApiObject;
+  return ok(object);
 }
 
 /** Of a custom kind the metadata is as of all kinds; the rest loses what its schema does not know. */

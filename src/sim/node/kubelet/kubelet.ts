@@ -24,7 +24,7 @@ import { clusterDomainOf, dnsConfigOf } from "./containers/dns-config";
 import { MirrorPods } from "./pods/mirror-pods";
 import { NodeAgent } from "./machine/node-agent";
 import { NodeLease } from "./machine/node-lease";
-import { nodeLabels, nodeResources, type NodeFacts } from "./machine/node-object";
+import { nodeLabels, allocatableOf, type NodeFacts } from "./machine/node-object";
 import type { KubeletOptions } from "./options";
 import { Pleg } from "./pleg";
 import type { PodPlace } from "./containers/pod-fields";
@@ -124,7 +124,7 @@ class Kubelet {
     const place: PodPlace = {
       podIp: "",
       hostIp: process.host.ip,
-      allocatable: nodeResources(this.#facts).allocatable ?? {},
+      allocatable: allocatableOf(this.#facts),
     };
     this.#volumes = new VolumeManager({
       process,
@@ -404,7 +404,7 @@ class Kubelet {
 
   #room(): NodeRoom {
     return {
-      allocatable: toResources(nodeResources(this.#facts).allocatable),
+      allocatable: toResources(allocatableOf(this.#facts)),
       maxPods: this.#facts.maxPods,
       node: this.#nodeInformer.get(this.#nodeName),
       memoryPressure: this.#eviction.memoryPressure,

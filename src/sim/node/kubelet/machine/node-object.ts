@@ -83,7 +83,7 @@ export function nodeLabels(facts: NodeFacts, own: Readonly<Record<string, string
 const DISK_FOR_PODS = "94Gi";
 
 /** Capacity, and what of it is left for pods. */
-export function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocatable"> {
+function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocatable"> {
   if (facts.size !== undefined) return facts.size;
   const { reserved = NOTHING_RESERVED } = facts;
   const { cpuMilli, memoryBytes } = facts.host;
@@ -126,6 +126,10 @@ export function nodeStatus(
 }
 
 const known = new WeakMap<NodeFacts, NodeStatus>();
+
+/** What pods can have of a node. */
+export const allocatableOf = (facts: NodeFacts): NonNullable<NodeStatus["allocatable"]> =>
+  unchanging(facts).allocatable ?? {};
 
 /** What a kubelet says of its node all its life long. */
 function unchanging(facts: NodeFacts): NodeStatus {
@@ -173,9 +177,15 @@ function nodeConditions(health: NodeHealth, before: readonly NodeCondition[], no
   const at = formatTime(now);
   let list = before as NodeCondition[];
   const put = (type: string, status: boolean, reason: string, message: string): void => {
-    const condition = { type, status: status ? "True" : "False", reason, message };
-    const next = setCondition(list, { ...condition, lastHeartbeatTime: at, lastTransitionTime: at });
-    list = next;
+    const said = status ? "True" : "False";
+    list = setCondition(list, {
+      type,
+      status: said,
+      reason,
+      message,
+      lastHeartbeatTime: at,
+      lastTransitionTime: at,
+    });
   };
   const { memoryPressure, errors } = health;
   if (memoryPressure) {

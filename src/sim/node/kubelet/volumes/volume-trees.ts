@@ -51,12 +51,12 @@ export function limitProblem(host: Host, { metadata, spec }: Pod): string | unde
 export function showFiles(host: Host, path: string, pod: Pod, files: VolumeFiles): void {
   const trees = mountsOf(host);
   const known = trees.get(path);
-  const name = folderName(host.kernel.now, path);
-  if (typeof known === "object") fill(known, pod, files, name);
+  const { now } = host.kernel;
+  if (typeof known === "object") fill(known, pod, files, folderName(now, path));
   else {
     trees.set(path, () => {
       const tree = fileTree(owned(pod, 0o1777));
-      fill(tree, pod, files, name);
+      fill(tree, pod, files, folderName(now, path));
       return tree;
     });
   }

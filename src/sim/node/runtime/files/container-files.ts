@@ -1,5 +1,7 @@
+import { assertDefined } from "../../../../shared/assert";
 import { own } from "../../../../shared/own";
 import { baseName } from "../../../../shared/path";
+import { once } from "../../../../shared/remembered";
 import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";
@@ -9,7 +11,7 @@ import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types"
 import { imageOf, textsOf } from "../image-catalog";
 import { PortableProgram } from "../programs/call";
 import { deniesWrite } from "./confinement";
-import { containerRoot, imageRoot } from "./container-root";
+import { containerRoot, imageRoot, type ContainerPlace } from "./container-root";
 import { userOf } from "./container-user";
 import { kernelSettings, SETTINGS } from "./kernel-settings";
 import { isCapable, processFiles } from "./process-status";
@@ -21,16 +23,14 @@ export function containerFiles(
   { config: sandbox, ip }: { readonly config: SandboxConfig; readonly ip: string },
   config: ContainerConfig,
 ): Folders {
-  const image = imageOf(config);
-  const root = containerRoot({ host, sandbox, ip }, textsOf(image), image?.scripts);
-  return new ContainerFiles(host, root, sandbox, config, userOf(config));
+  return new ContainerFiles({ host, sandbox, ip }, config, userOf(config));
 }
 
 /** Something that is mounted into a container. */
-interface Mounted {
+interface Mounted<F = Folders> {
   /** Where, without a slash at the end: "" for the container's own files. */
   readonly at: string;
-  readonly files: Folders;
+  readonly files: F;
   /** The path in `files` that lies there. */
   readonly inner: string;
   readonly readOnly: boolean;
@@ -63,57 +63,53 @@ class ContainerFiles implements Folders {
   readonly #sandbox: SandboxConfig;
   /** Of AppArmor, on its node. */
   #profile: string | undefined;
-  /** What is known of its image is only that it is there. */
-  readonly #unknown: { readonly files: Folders; readonly program: PortableProgram } | undefined;
+  /** Made when somebody looks: many programs read nothing but their volumes. */
+  readonly #root: () => FileTree;
   /** Longest path first. */
-  #mounts: readonly Mounted[];
+  #mounts: readonly Mounted<Folders | (() => Folders)>[];
 
-  constructor(host: Host, root: FileTree, sandbox: SandboxConfig, config: ContainerConfig, user: RunAs) {
+  constructor(place: ContainerPlace, config: ContainerConfig, user: RunAs) {
+    const { host, sandbox } = place;
     this.#user = user;
     this.#host = host;
     this.#config = config;
     this.#sandbox = sandbox;
-    const ownFiles = new TreeFiles(root, root.root, user);
     const mounts = config.mounts.map((mount) => mounted(host, mount, user));
-    const { terminationMessage, workingDir } = config;
-    const settings = kernelSettings(host, sandbox.sysctls);
-    const readOnly = config.privileged !== true;
-    mounts.push({ at: SETTINGS, files: new TreeFiles(settings, settings.root, user), inner: "", readOnly });
+    const { terminationMessage } = config;
     if (terminationMessage !== undefined) mounts.push(lastWords(terminationMessage.path, user));
-    if (workingDir !== undefined) makeFolders(root.root, workingDir, ROOT);
-    mounts.sort((a, b) => b.at.length - a.at.length);
-    for (const { at, files, inner } of mounts) showIn(root, at, files.isFile(inner));
-    makeFolders(root.root, "/proc/1", { ...ROOT, ...user });
-    for (const path of ["/proc/mounts", "/proc/1/mounts"]) ownFiles.write(path, mountTable(host, config));
-    for (const [name, text] of Object.entries(processFiles({ host, sandbox, container: config, user })))
-      ownFiles.write(`/proc/1/${name}`, text);
-    const { anything, home } = imageOf(config) ?? {};
-    if (home !== undefined) makeFolders(root.root, home, { ...ROOT, ...user });
-    if (anything !== undefined)
-      this.#unknown = {
-        files: new TreeFiles(root, root.root, { ...ROOT, groups: [] }),
-        program: new PortableProgram(anything),
-      };
+    const onTop = (tree: () => FileTree): (() => Folders) =>
+      once(() => new TreeFiles(tree(), tree().root, user));
+    const settings = onTop(once(() => kernelSettings(host, sandbox.sysctls)));
+    this.#root = once(() => ownTree(place, config, user, mounts));
     this.#mounts = [
       ...mounts,
-      { at: "", files: ownFiles, inner: "", readOnly: config.readOnlyRoot === true },
-    ];
+      { at: SETTINGS, files: settings, inner: "", readOnly: config.privileged !== true },
+      { at: "", files: onTop(this.#root), inner: "", readOnly: config.readOnlyRoot === true },
+    ].sort(longestFirst);
     this.#profile = config.apparmor;
   }
 
   mount(at: string, files: Folders, inner: string, readOnly = false): void {
     if (this.#mounts.some((mounted) => mounted.at === at)) return;
-    this.#mounts = [{ at, files, inner, readOnly }, ...this.#mounts].toSorted(
-      (a, b) => b.at.length - a.at.length,
-    );
+    this.#mounts = [{ at, files, inner, readOnly }, ...this.#mounts].sort(longestFirst);
   }
 
   /** Where a path lies. */
   #find(path: string): Mounted & { readonly path: string } {
     const plain = path === "/" ? "" : real(path);
-    const found = this.#mounts.find(({ at }) => plain === at || plain.startsWith(`${at}/`)) as Mounted;
-    const inside = found.at === "" ? plain.replace(OWN_PROCESS, "/proc/1") : plain.slice(found.at.length);
-    return { ...found, path: found.inner + inside || "/" };
+    const found = this.#mounts.find(({ at }) => plain === at || plain.startsWith(`${at}/`));
+    const { at, files, inner, readOnly } = assertDefined(
+      found,
+      "every path lies in the container's own files",
+    );
+    const inside = at === "" ? plain.replace(OWN_PROCESS, "/proc/1") : plain.slice(at.length);
+    return {
+      at,
+      files: typeof files === "function" ? files() : files,
+      inner,
+      readOnly,
+      path: inner + inside || "/",
+    };
   }
 
   content(path: string): unknown {
@@ -213,12 +209,13 @@ class ContainerFiles implements Folders {
       this.put(path, new PortableProgram(command));
       return true;
     }
-    if (this.#unknown === undefined || this.#find(path).at !== "" || this.stat(path) !== undefined)
-      return false;
-    const { files, program } = this.#unknown;
+    // What is known of such an image is only that it is there.
+    const anything = imageOf(this.#config)?.anything;
+    if (anything === undefined || this.#find(path).at !== "" || this.stat(path) !== undefined) return false;
     if (path.includes("*")) return true;
+    const files = new TreeFiles(this.#root(), this.#root().root, { ...ROOT, groups: [] });
     if (kind === "folder") files.mkdir(path);
-    else files.put(path, program);
+    else files.put(path, new PortableProgram(anything));
     return true;
   }
 
@@ -310,6 +307,30 @@ function mountTable(host: Host, { mounts, readOnlyRoot }: ContainerConfig): stri
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
 /** What a mount shows from now on: the folder or file itself, whatever takes its name later. */
+const longestFirst = (a: Mounted<unknown>, b: Mounted<unknown>): number => b.at.length - a.at.length;
+
+/** A container's own files: its image's, the places where others are mounted, and what it knows of its process. */
+function ownTree(
+  place: ContainerPlace,
+  config: ContainerConfig,
+  user: RunAs,
+  mounts: readonly Mounted[],
+): FileTree {
+  const { host, sandbox } = place;
+  const image = imageOf(config);
+  const tree = containerRoot(place, textsOf(image), image?.scripts);
+  const files = new TreeFiles(tree, tree.root, user);
+  if (config.workingDir !== undefined) makeFolders(tree.root, config.workingDir, ROOT);
+  for (const mount of mounts.toSorted(longestFirst)) showIn(tree, mount.at, mount.files.isFile(mount.inner));
+  showIn(tree, SETTINGS, false);
+  makeFolders(tree.root, "/proc/1", { ...ROOT, ...user });
+  for (const path of ["/proc/mounts", "/proc/1/mounts"]) files.write(path, mountTable(host, config));
+  for (const [name, text] of Object.entries(processFiles({ host, sandbox, container: config, user })))
+    files.write(`/proc/1/${name}`, text);
+  if (image?.home !== undefined) makeFolders(tree.root, image.home, { ...ROOT, ...user });
+  return tree;
+}
+
 function mounted(
   host: Host,
   { containerPath, hostPath, subPath = "", readOnly, image, group }: Mount,
