@@ -25,6 +25,7 @@ import { createObject } from "./create";
 import { guaranteedUpdate, type Outcome, type Plan } from "./guaranteed-update";
 import { trackWrite, withManagers, type Manage } from "./manage";
 import { chargeQuotas, isQuotaed } from "./quota";
+import { renewalOf } from "./renewal";
 import { groupResource, type Scope } from "./scope";
 import { warnOf } from "./warnings";
 
@@ -47,11 +48,16 @@ export interface Updated {
 export function* updateObject(server: Server, scope: Scope, body: unknown): Task<Result<Updated, Status>> {
   const known =
     scope.def === scope.hub ? server.caches.find(scope.hub, scope.namespace, scope.name) : undefined;
-  const read = readObject(scope, body, known);
+  const renewed = known && renewalOf(scope, body, known, server.kernel.now);
+  const read = renewed === undefined ? readObject(scope, body, known) : ok(renewed);
   if (!read.ok) return read;
   const misnamed = checkName(read.value, scope.name);
   if (misnamed !== undefined) return err(misnamed);
-  const updated = yield* changeObject(server, scope, () => read);
+  const updated = yield* guaranteedUpdate(server, scope, (existing, taken) =>
+    renewed !== undefined && existing !== undefined && existing === known
+      ? planRenewal(server, scope, renewed, existing)
+      : planChange(server, scope, () => read, trackWrite, existing, taken),
+  );
   if (updated.ok) return ok({ object: updated.value.object, created: false });
   const creates = scope.hub.allowCreateOnUpdate && scope.subresource === "" && updated.error.code === 404;
   if (!creates) return updated;
@@ -96,6 +102,20 @@ function* planChange(
   if (scope.subresource === "status") return yield* planStatus(server, scope, managed, existing);
   if (scope.subresource === "approval") return planApproval(server, scope, managed, existing);
   return ok(planFinalize(managed, existing));
+}
+
+/** Only admission has a say; where that changes the object, it goes the long way from there. */
+function* planRenewal(
+  server: Server,
+  scope: Scope,
+  renewed: ApiObject,
+  existing: ApiObject,
+): Task<Result<Plan, Status>> {
+  const attributes = updateAttributes(scope, existing, renewed);
+  const refused = yield* server.admission.admit(attributes);
+  if (refused !== undefined) return err(refused);
+  if (attributes.object === renewed) return ok({ act: "put", object: renewed, type: "update" });
+  return yield* planAdmitted(server, scope, attributes, existing, new Set());
 }
 
 function checkPreconditions(scope: Scope, wanted: ApiObject, existing: ApiObject): Status | undefined {
@@ -164,10 +184,21 @@ function* planObject(
   existing: ApiObject,
   taken: ReadonlySet<string>,
 ): Task<Result<Plan, Status>> {
-  const { hub } = scope;
   const attributes = updateAttributes(scope, existing, wanted);
   const refused = yield* server.admission.admit(attributes);
-  if (refused !== undefined) return err(refused);
+  return refused === undefined
+    ? yield* planAdmitted(server, scope, attributes, existing, taken)
+    : err(refused);
+}
+
+function* planAdmitted(
+  server: Server,
+  scope: Scope,
+  attributes: AdmissionAttributes,
+  existing: ApiObject,
+  taken: ReadonlySet<string>,
+): Task<Result<Plan, Status>> {
+  const { hub } = scope;
   const admitted = attributes.object as ApiObject;
   const escalated = checkEscalation(server.authorizer, { ...attributes, object: admitted });
   if (escalated !== undefined) return err(escalated);

@@ -1,3 +1,4 @@
+import { copyWith } from "../../../api/copy";
 import { goDuration } from "../go-duration";
 import { klogS } from "../../../api/klog";
 import { leases } from "../../../api/kinds/lease";
@@ -51,9 +52,9 @@ export class NodeLease {
     for (let attempt = 0; attempt < LEASE_UPDATE_RETRIES; attempt++) {
       const lease = this.#lease;
       if (lease === undefined) return false;
-      const spec = { ...lease.spec, renewTime: formatMicroTime(this.#process.now) };
+      const spec = copyWith(lease.spec, { renewTime: formatMicroTime(this.#process.now) });
       const options = { quiet: true, timeout: TIMEOUT };
-      const updated = yield* this.#client.update<Lease>(leases, { ...lease, spec }, options);
+      const updated = yield* this.#client.update<Lease>(leases, copyWith(lease, { spec }), options);
       if (updated.ok) {
         this.#lease = updated.value;
         return true;

@@ -1,0 +1,45 @@
+/**
+ * Nearly all writes of an idle cluster set the `renewTime` of a Lease. What such a write makes of the object is known
+ * without decoding, comparing and validating it. `renewals.test` holds it to what the long way gives.
+ */
+import { copyWith } from "../../api/copy";
+import { has } from "../../api/fields/field-set";
+import { isEntryOf, managersOf, setOfEntry } from "../../api/fields/managers";
+import { leases } from "../../api/kinds/lease";
+import { formatTime } from "../../api/notation/time";
+import { fits } from "../../api/schema/scalars";
+import type { ApiObject, Lease } from "../../api/types";
+import type { Micros } from "../../kernel/time";
+import { isRecord } from "../../../shared/record";
+import { managerOf, withManagers } from "./manage";
+import type { Scope } from "./scope";
+
+const RENEW_TIME = ["f:spec", "f:renewTime"];
+
+/** The Lease that is to be stored, if a body is `known` with another time, by the one manager that it has. */
+export function renewalOf(scope: Scope, body: unknown, known: ApiObject, now: Micros): ApiObject | undefined {
+  if (scope.def !== leases || !scope.quiet || known.metadata.deletionTimestamp !== undefined)
+    return undefined;
+  // What is stored under this definition is a Lease.
+  const { spec } = known as Lease;
+  if (!differsIn("spec", body, known) || !differsIn("renewTime", body["spec"], spec)) return undefined;
+  const { renewTime } = body["spec"];
+  const managers = managersOf(known);
+  const [entry] = managers;
+  if (!fits(renewTime, "microTime") || entry === undefined || managers.length > 1) return undefined;
+  if (!isEntryOf(entry, managerOf(scope, "", "Update")) || !has(setOfEntry(entry), RENEW_TIME))
+    return undefined;
+  if (entry.time === undefined) return undefined;
+  return withManagers(copyWith(known, { spec: body["spec"] }), [copyWith(entry, { time: formatTime(now) })]);
+}
+
+/** Whether a value has the very members that another has, but for one. */
+function differsIn(name: string, value: unknown, other: unknown): value is Readonly<Record<string, unknown>> {
+  if (!isRecord(value) || !isRecord(other)) return false;
+  let members = 0;
+  for (const key in value) {
+    if (other[key] === undefined || (value[key] === other[key]) === (key === name)) return false;
+    members++;
+  }
+  return members === Object.keys(other).length && other[name] !== undefined;
+}
