@@ -1,4 +1,5 @@
 /** What is in the files of volumes whose content comes from the API: ConfigMaps, Secrets, tokens, the pod itself. */
+import { deepEqual } from "../../../api/deep-equal";
 import { serviceAccounts } from "../../../api/kinds/service-account";
 import type { Pod, TokenRequest, Volume } from "../../../api/types";
 import type { RestClient } from "../../../client/rest-client";
@@ -16,6 +17,11 @@ export interface VolumeFile {
 
 /** By their paths in the volume. */
 export type VolumeFiles = ReadonlyMap<string, VolumeFile>;
+
+/** Files that are as they were are not written again (`pkg/volume/util/atomic_writer.go` shouldWritePayload). */
+export function sameFiles(before: VolumeFiles | undefined, now: VolumeFiles): boolean {
+  return before?.size === now.size && [...now].every(([path, file]) => deepEqual(before.get(path), file));
+}
 
 /** Where the contents come from. */
 export interface VolumeSources {

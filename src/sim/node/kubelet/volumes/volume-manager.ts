@@ -9,7 +9,7 @@ import { mountsOf } from "../../runtime/cri/file-tree";
 import { ConfigSources } from "../containers/config-data";
 import { hostPathProblem } from "./host-path";
 import { isLasting, lastingVolumes, type LastingVolumes, type MountProblem } from "./lasting-volumes";
-import { volumeFiles, type VolumeFiles } from "./volume-files";
+import { sameFiles, volumeFiles, type VolumeFiles } from "./volume-files";
 import { isContent, PODS, volumePath } from "./volume-paths";
 import type { VolumeParts } from "./volume-parts";
 import { limitProblem, makeEmptyDir, showFiles } from "./volume-trees";
@@ -38,6 +38,8 @@ interface Held {
   /** When its files are read again. */
   timer: KernelEvent | undefined;
   renewTokens: Micros;
+  /** What each volume shows, by its path. */
+  shown: Map<string, VolumeFiles> | undefined;
 }
 
 /**
@@ -79,6 +81,7 @@ export class VolumeManager {
       retryAt: 0,
       timer: undefined,
       renewTokens: Infinity,
+      shown: undefined,
     };
     const path = unseen && volumePath(pod.metadata.uid, unseen);
     if (path !== undefined && !mountsOf(host).has(path)) showFiles(host, path, pod, NO_FILES);
@@ -184,7 +187,10 @@ export class VolumeManager {
     const made = yield* volumeFiles(volume, { client, config, pod, place });
     if (!made.ok) return made.error;
     // The pod may have gone while the API answered.
-    if (this.#pods.get(pod.metadata.uid) === held) showFiles(host, path, pod, made.value);
+    if (this.#pods.get(pod.metadata.uid) !== held || sameFiles(held.shown?.get(path), made.value))
+      return undefined;
+    (held.shown ??= new Map()).set(path, made.value);
+    showFiles(host, path, pod, made.value);
     return undefined;
   }
 
