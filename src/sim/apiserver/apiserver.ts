@@ -88,7 +88,6 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     while (!(yield* ensureServiceCidr(server))) yield RETRY;
     while (!(yield* ensureFlowControl(server))) yield RETRY;
     health.bootstrapped = true;
-    inBackground(process, "bookmarks", server.clock.run());
     inBackground(process, "compact", compactor(server.storage.etcd));
     inBackground(process, "namespaces", keepNamespaces(server));
     inBackground(process, "flow control", keepFlowControl(server));
@@ -139,7 +138,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
     caches,
     served,
     feed,
-    clock: new WatchClock(kernel, () => feed.revision),
+    clock: new WatchClock(process, () => feed.revision),
     admission: new AdmissionChain(
       { caches, storage, rng, process, served },
       extras.plugins?.(PLUGINS, () => server),

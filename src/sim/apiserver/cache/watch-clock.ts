@@ -1,8 +1,7 @@
 /**
- * Ends watches at their deadlines and sends bookmarks about once a minute, from one timer for all watches.
+ * Ends watches at their deadlines and sends bookmarks about once a minute. All that are due in a second share a timer.
  */
-import type { Kernel } from "../../kernel/kernel";
-import type { Task } from "../../kernel/task";
+import type { Process } from "../../kernel/process";
 import { MINUTE, SECOND } from "../../kernel/time";
 import type { Watcher } from "./watcher";
 
@@ -11,42 +10,41 @@ const BOOKMARK_PERIOD = 1 * MINUTE;
 const LOOK_PERIOD = 30 * MINUTE;
 
 export class WatchClock {
-  readonly #kernel: Kernel;
+  readonly #process: Process;
   readonly #revision: () => number;
   /** By the second at which something is due. */
   readonly #due = new Map<number, Watcher[]>();
 
-  constructor(kernel: Kernel, revision: () => number) {
-    this.#kernel = kernel;
+  constructor(process: Process, revision: () => number) {
+    this.#process = process;
     this.#revision = revision;
   }
 
   add(watcher: Watcher): void {
-    const { now } = this.#kernel;
+    const { now } = this.#process;
     const period = watcher.bookmarks ? BOOKMARK_PERIOD : LOOK_PERIOD;
     const next = Math.min(now + period, watcher.deadline);
     const second = Math.ceil(next / SECOND);
     const due = this.#due.get(second);
-    if (due === undefined) this.#due.set(second, [watcher]);
-    else due.push(watcher);
+    if (due !== undefined) {
+      due.push(watcher);
+      return;
+    }
+    this.#due.set(second, [watcher]);
+    this.#process.after(second * SECOND - now, (at: number) => this.#tick(at), second, true);
   }
 
-  /** Ticks for ever. Run it in a quiet context. */
-  *run(): Task {
-    for (;;) {
-      const { now } = this.#kernel;
-      const second = Math.floor(now / SECOND) + 1;
-      yield second * SECOND - now;
-      const due = this.#due.get(second);
-      if (due === undefined) continue;
-      this.#due.delete(second);
-      for (const watcher of due) this.#serve(watcher);
-    }
+  #tick(second: number): void {
+    const due = this.#due.get(second) ?? [];
+    this.#due.delete(second);
+    // Time alone has brought it, not the watch that was the first to be due.
+    this.#process.kernel.follow(0);
+    for (const watcher of due) this.#serve(watcher);
   }
 
   #serve(watcher: Watcher): void {
     if (!watcher.exchange.open) return;
-    if (this.#kernel.now >= watcher.deadline) {
+    if (this.#process.now >= watcher.deadline) {
       watcher.settled();
       watcher.exchange.end();
       return;
