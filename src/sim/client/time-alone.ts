@@ -1,16 +1,7 @@
-import type { KernelEvent } from "../kernel/event-queue";
+import { KernelEvent } from "../kernel/event-queue";
 import type { Kernel } from "../kernel/kernel";
 
-const NOBODY: KernelEvent = {
-  at: 0,
-  id: 0,
-  cause: 0,
-  story: 0,
-  quiet: true,
-  run: () => {},
-  arg: undefined,
-  over: true,
-};
+const NOBODY = new KernelEvent(0, 0, 0, 0, true);
 
 /**
  * From here on the current task acts in nobody's name: for loops that look at the clock. Else all that they find

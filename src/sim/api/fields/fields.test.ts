@@ -242,3 +242,18 @@ describe("remove", () => {
     );
   });
 });
+
+it("tells two sets apart that have the same hash", () => {
+  const byHash = new Map<number, string>();
+  let element = "f:0";
+  for (let i = 1; !byHash.has(single([element]).hash); i++) {
+    byHash.set(single([element]).hash, element);
+    element = `f:${Math.imul(i, 0x9e3779b9).toString(36)}`;
+  }
+  const other = byHash.get(single([element]).hash)!;
+  expect([other, element, other].map((one) => pathsOf(single([one])))).toEqual([
+    [[other]],
+    [[element]],
+    [[other]],
+  ]);
+});

@@ -4,6 +4,7 @@
  * Exact: the number is held in billionths as a bigint, the finest that the notation knows. Texts recur endlessly, so
  * parsing is remembered in a bounded table and the hot path is one map look-up.
  */
+import { remembered } from "../../../shared/remembered";
 
 type QuantityFormat = "BinarySI" | "DecimalSI" | "DecimalExponent";
 
@@ -31,7 +32,6 @@ const NANO = 1_000_000_000n;
 /** More than this is taken for it: the largest integer of 64 bits. */
 const MAX = (2n ** 63n - 1n) * NANO;
 const CACHE_SIZE = 4096;
-const known = new Map<string, Quantity | string>();
 
 /** Parses a quantity. Throws `QuantityError` with upstream's message. */
 export function parseQuantity(text: string): Quantity {
@@ -65,14 +65,7 @@ export function compareQuantities(a: string, b: string): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-function lookUp(text: string): Quantity | string {
-  const found = known.get(text);
-  if (found !== undefined) return found;
-  const parsed = parseUncached(text);
-  if (known.size >= CACHE_SIZE) known.clear();
-  known.set(text, parsed);
-  return parsed;
-}
+const lookUp = remembered(CACHE_SIZE, parseUncached);
 
 /** Builds a quantity from billionths. */
 function quantityOf(nano: bigint, format: QuantityFormat): Quantity {
@@ -192,18 +185,11 @@ function formatBinary(whole: bigint): string {
   return `${mantissa}${BINARY_SUFFIXES[step]!}`;
 }
 
-const canonical = new Map<string, string>();
-
 /** The canonical form of a text, as the server stores it (`0.5` → `500m`); what is no quantity stays as it is. */
-export function canonicalQuantity(text: string): string {
-  const found = canonical.get(text);
-  if (found !== undefined) return found;
+export const canonicalQuantity = remembered(CACHE_SIZE, (text: string): string => {
   const parsed = lookUp(text);
-  const made = typeof parsed === "string" ? text : formatQuantity(parsed);
-  if (canonical.size >= CACHE_SIZE) canonical.clear();
-  canonical.set(text, made);
-  return made;
-}
+  return typeof parsed === "string" ? text : formatQuantity(parsed);
+});
 
 /** `a` and `b` together (`sign` 1), or what `b` leaves of `a` (-1), in the notation of `a` unless that is nothing. */
 export function sumQuantities(a: string, b: string, sign: 1 | -1): string {

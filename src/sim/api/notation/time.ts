@@ -6,6 +6,7 @@
  * current day and second is kept because most calls in a row fall into the same second.
  */
 import { assert } from "../../../shared/assert";
+import { remembered } from "../../../shared/remembered";
 import { civilFromDays, daysFromCivil } from "./civil";
 
 const SECOND = 1_000_000;
@@ -60,20 +61,14 @@ function dateText(days: number): string {
 const PARSE_CACHE_SIZE = 4096;
 /** Of texts up to this length, without decimals: the others hardly ever come twice. */
 const PARSE_CACHE_LENGTH = 20;
-const parsed = new Map<string, number>();
+const parseShort = remembered(PARSE_CACHE_SIZE, parseUncached);
 
 /**
  * Microseconds of an RFC 3339 time (any number of decimals, `Z` or a numeric offset).
  * NaN if the text is no such time; callers that accept user input check with `Number.isNaN`.
  */
 export function parseTime(text: string): number {
-  if (text.length > PARSE_CACHE_LENGTH) return parseUncached(text);
-  const known = parsed.get(text);
-  if (known !== undefined) return known;
-  const value = parseUncached(text);
-  if (parsed.size >= PARSE_CACHE_SIZE) parsed.clear();
-  parsed.set(text, value);
-  return value;
+  return text.length > PARSE_CACHE_LENGTH ? parseUncached(text) : parseShort(text);
 }
 
 function parseUncached(text: string): number {

@@ -1,6 +1,7 @@
 /**
  * Field selectors: `spec.nodeName=worker-1,status.phase!=Failed` (apimachinery `pkg/fields/selector.go`).
  */
+import { remembered } from "../../../shared/remembered";
 import type { ResourceDefinition } from "../resource";
 import { SelectorError } from "./selector";
 import type { ApiObject } from "../types";
@@ -21,20 +22,12 @@ export interface FieldSelector {
   readonly requirements: readonly FieldRequirement[];
 }
 
-const CACHE_SIZE = 1024;
-const parsed = new Map<string, readonly FieldRequirement[]>();
-
 /** Parses the text. Throws `SelectorError` with upstream's message. */
-export function parseFieldRequirements(text: string): readonly FieldRequirement[] {
-  const known = parsed.get(text);
-  if (known !== undefined) return known;
-  const made = splitTerms(text)
+export const parseFieldRequirements = remembered(1024, (text: string): readonly FieldRequirement[] =>
+  splitTerms(text)
     .filter((term) => term !== "")
-    .map(parseTerm);
-  if (parsed.size >= CACHE_SIZE) parsed.clear();
-  parsed.set(text, made);
-  return made;
-}
+    .map(parseTerm),
+);
 
 /**
  * Compiles a field selector for a resource. Throws `SelectorError`: a malformed text, or

@@ -4,6 +4,7 @@
  */
 import { compareText } from "../../../shared/compare";
 import { assert } from "../../../shared/assert";
+import { remembered } from "../../../shared/remembered";
 import type { LabelSelector, Labels } from "../types";
 import { isLabelValue, isQualifiedName } from "../validation/names";
 
@@ -155,19 +156,10 @@ export function compileLabelMap(labels: Labels | undefined): Selector {
   return made;
 }
 
-const CACHE_SIZE = 1024;
-const parsed = new Map<string, Selector>();
-
 /** Compiles the string form, e.g. `app=web,tier in (a,b),!beta`. Throws `SelectorError` with upstream's message. */
-export function parseLabelSelector(text: string): Selector {
-  if (text === "") return EVERYTHING;
-  const known = parsed.get(text);
-  if (known !== undefined) return known;
-  const made = new RequirementList(new Parser(text).parse());
-  if (parsed.size >= CACHE_SIZE) parsed.clear();
-  parsed.set(text, made);
-  return made;
-}
+export const parseLabelSelector = remembered(1024, (text: string): Selector =>
+  text === "" ? EVERYTHING : new RequirementList(new Parser(text).parse()),
+);
 
 /** Tokens of the grammar; `identifier` covers keys, values and the words `in` and `notin`. */
 type Token = { readonly type: "identifier" | "symbol" | "end"; readonly text: string };

@@ -2,6 +2,7 @@
  * Notes in an object who owns which of its fields, with every write
  * (apimachinery `pkg/util/managedfields/fieldmanager.go`, apiserver `pkg/endpoints/handlers/{create,update,patch}.go`).
  */
+import { remembered } from "../../../shared/remembered";
 import { copyWith } from "../../api/copy";
 import { forbiddenField, invalid as invalidField, required, tooLong } from "../../api/field-error";
 import type { FieldError } from "../../api/field-error";
@@ -20,13 +21,9 @@ import type { Scope } from "./scope";
 const NAME_MAX = 128;
 /** Letters, marks, numbers, punctuation and symbols, and of spaces the plain one (Go's `unicode.IsPrint`). */
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
-const AGENTS_MAX = 1000;
-const byAgent = new Map<string, string>();
 
 /** Who writes, when the client does not say: the beginning of its user agent, up to a slash (`managerOrUserAgent`). */
-export function managerOfAgent(userAgent = ""): string {
-  const known = byAgent.get(userAgent);
-  if (known !== undefined) return known;
+export const managerOfAgent = remembered(1000, (userAgent: string | undefined = ""): string => {
   let name = "";
   let bytes = 0;
   for (const character of userAgent.split("/", 1)[0] ?? "") {
@@ -35,10 +32,8 @@ export function managerOfAgent(userAgent = ""): string {
     if (bytes > NAME_MAX) break;
     name += character;
   }
-  if (byAgent.size >= AGENTS_MAX) byAgent.clear();
-  byAgent.set(userAgent, name);
   return name;
-}
+});
 
 function utf8Length(text: string): number {
   let bytes = 0;

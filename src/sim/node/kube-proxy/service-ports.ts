@@ -2,6 +2,7 @@
  * The ports of Services with their endpoints, worked out once for each Service and its slices and shared by the
  * kube-proxies of all nodes (`pkg/proxy/serviceport.go`, `pkg/proxy/topology.go`).
  */
+import { sameItems } from "../../api/deep-equal";
 import type { EndpointSlice, Service } from "../../api/types";
 import { parseCidr, type Block } from "../../api/notation/cidr";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -54,16 +55,10 @@ const known = new WeakMap<Service, Made[]>();
 /** `slices` in a fixed order. The same list for the same objects. */
 export function servicePorts(service: Service, slices: readonly EndpointSlice[]): readonly ServicePortInfo[] {
   const versions = known.get(service) ?? [];
-  for (const made of versions) if (sameObjects(made.slices, slices)) return made.ports;
+  for (const made of versions) if (sameItems(made.slices, slices)) return made.ports;
   const ports = make(service, slices);
   known.set(service, [{ slices, ports }, ...versions.slice(0, REMEMBERED - 1)]);
   return ports;
-}
-
-function sameObjects(a: readonly unknown[], b: readonly unknown[]): boolean {
-  if (a.length !== b.length) return false;
-  for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
-  return true;
 }
 
 const DEFAULT_AFFINITY_SECONDS = 10_800;

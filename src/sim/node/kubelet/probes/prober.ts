@@ -107,9 +107,11 @@ export class Prober {
       this.#channel?.close();
       this.#channel = new Channel(this.#process, ip, port);
     }
-    const agent = `kube-probe/${minorOf(versionOf(this.#process))}`;
-    const headers = headersOf(this.#probe.httpGet ?? NO_HEADERS, { "user-agent": agent, accept: "*/*" });
-    this.#request ??= { method: "GET", path, query: {}, headers, body: undefined };
+    if (this.#request === undefined) {
+      const agent = `kube-probe/${minorOf(versionOf(this.#process))}`;
+      const headers = headersOf(this.#probe.httpGet ?? NO_HEADERS, { "user-agent": agent, accept: "*/*" });
+      this.#request = { method: "GET", path, query: {}, headers, body: undefined };
+    }
     const answer = yield* this.#channel.call(this.#request, { timeout: this.#timeout, quiet: true });
     if (answer.ok) return answer;
     const connected = this.#channel.get().state === "open";
