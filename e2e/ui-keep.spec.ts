@@ -1,4 +1,5 @@
 /** What was done is kept in the browser, and can be sent: by a link, by a file. */
+import { mkdirSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -117,6 +118,37 @@ test("a file opens as editors save it; anything else is refused in a sentence", 
   await choose(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]));
   await expect(page.getByText("class.json was not opened")).toBeVisible();
   expect(await hash(page)).toBe(before);
+});
+
+test("the folder of a course lies on the workstation as a clone would, chosen or dropped", async ({
+  page,
+}, info) => {
+  const course = (name: string): string => {
+    mkdirSync(info.outputPath(name, "ch 1"), { recursive: true });
+    writeFileSync(info.outputPath(name, "README.md"), "# A course\n");
+    const map = `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: ${name}\r\n`;
+    writeFileSync(info.outputPath(name, "ch 1", "map.yaml"), map);
+    return info.outputPath(name);
+  };
+  const rows = page.locator(".xterm-rows > div");
+  const apply = async (name: string): Promise<void> => {
+    await expect(page.getByText(`kubectl apply -R -f ~/${name}`).first()).toBeVisible();
+    await expect(rows.filter({ hasText: `ls ~/${name}` })).toHaveCount(1);
+    await page.locator(".xterm-helper-textarea").focus();
+    await page.keyboard.type(`kubectl apply -R -f ~/${name}\n`);
+    await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
+  };
+  await open(page);
+  await page.getByRole("button", { name: "Keep and share" }).click();
+  const chooser = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Open a folder…" }).click();
+  await (await chooser).setFiles(course("chosen"));
+  await apply("chosen");
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [course("dropped")], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", { type, x: 400, y: 300, data });
+  await apply("dropped");
 });
 
 test("manifests that are opened lie on the workstation, are shown and applied; what is no text is refused", async ({

@@ -159,6 +159,11 @@ function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): Rea
 function Sessions(): ReactNode {
   const { all, own } = useKeeping();
   const chooser = useRef<HTMLInputElement>(null);
+  const choose = (folder: boolean): void => {
+    if (chooser.current === null) return;
+    chooser.current.webkitdirectory = folder;
+    chooser.current.click();
+  };
   return (
     <section aria-label={text.keep.sessions}>
       <h3 className="mb-2 font-semibold">{text.keep.sessions}</h3>
@@ -168,8 +173,9 @@ function Sessions(): ReactNode {
           <Row key={kept.id} kept={kept} own={kept.id === own?.kept.id} />
         ))}
       </ul>
-      <p className="mb-0 mt-3 flex items-center gap-2">
-        <Button onClick={() => chooser.current?.click()}>{text.keep.openFile}</Button>
+      <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">
+        <Button onClick={() => choose(false)}>{text.keep.openFile}</Button>
+        <Button onClick={() => choose(true)}>{text.keep.openFolder}</Button>
         <small className="text-mut">{text.keep.drop}</small>
         <input
           ref={chooser}

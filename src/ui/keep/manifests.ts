@@ -61,8 +61,9 @@ export async function bringFolders({ archive, tops, leftOut }: Packed): Promise<
   const path = "/tmp/dropped.tar";
   await run({ type: "write-file", path, text: archive });
   useUi.setState({ dock: "kubectl" });
-  const shown = tops.map((top) => `~/${top}`).join(" ");
-  const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${shown}`]);
+  const homes = tops.map((top) => `~/${top}`);
+  const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${homes.join(" ")}`]);
   if (waits) toast("info", text.keep.waits, text.keep.folderWaits);
+  else toast("info", text.keep.folderThere, text.keep.notApplied(homes.join(" -f ")));
   if (leftOut > 0) toast("info", text.keep.leftOut(leftOut), text.keep.leftOutWhy(LONGEST / 1e6));
 }

@@ -28,6 +28,7 @@ export const keep: typeof english = {
   delete: "Löschen",
   deleteOf: (name) => `Sitzung ${name} löschen`,
   openFile: "Dateien öffnen…",
+  openFolder: "Ordner öffnen…",
   drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
   line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
   last: (deed) => `zuletzt: ${deed}`,
@@ -47,6 +48,9 @@ export const keep: typeof english = {
   waitsWhy:
     "Die Dateien liegen auf der Workstation. Sie werden angewandt, sobald der laufende Befehl endet " +
     "(Strg+C beendet ihn).",
+  folderThere: "Der Ordner liegt auf der Workstation",
+  notApplied: (folder) =>
+    `Nichts wurde angewandt. So wendest du alle seine Manifeste an: kubectl apply -R -f ${folder}`,
   folderWaits: "Der Ordner wird entpackt, sobald der laufende Befehl endet (Strg+C beendet ihn).",
   leftOut: (count) => `${count} ${count === 1 ? "Datei" : "Dateien"} ausgelassen`,
   leftOutWhy: (millions) =>

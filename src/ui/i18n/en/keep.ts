@@ -27,6 +27,7 @@ export const keep = {
   delete: "Delete",
   deleteOf: (name: string) => `Delete the session ${name}`,
   openFile: "Open files…",
+  openFolder: "Open a folder…",
   drop: "Or drop files on the page: saved sessions, manifests, the folder of a course, or any text.",
   line: (actions: number, span: string) => `${plural(actions, "thing")} done · ${span}`,
   last: (deed: string) => `last: ${deed}`,
@@ -45,6 +46,9 @@ export const keep = {
   waits: "The terminal is busy",
   waitsWhy:
     "The files are on the workstation. They are applied when the running command ends (Ctrl+C ends it).",
+  folderThere: "The folder is on the workstation",
+  notApplied: (folder: string) =>
+    `Nothing was applied. This applies all its manifests: kubectl apply -R -f ${folder}`,
   folderWaits: "The folder is unpacked when the running command ends (Ctrl+C ends it).",
   leftOut: (count: number) => `${plural(count, "file")} left out`,
   leftOutWhy: (millions: number) =>
