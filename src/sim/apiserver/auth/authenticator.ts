@@ -2,6 +2,7 @@
  * Who makes a request: client certificate, then bearer token, else anonymous
  * (apiserver `pkg/authentication/request/*`, `pkg/kubeapiserver/authenticator/config.go`).
  */
+import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import type { ClientCertificate } from "../../api/requests/http";
 import { compareText } from "../../../shared/compare";
 import { parseTime } from "../../api/notation/time";
@@ -24,7 +25,6 @@ export interface StaticToken {
 }
 
 const BEARER = "bearer ";
-const BOOTSTRAP_TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 
 export class Authenticator {
   readonly #caches: Caches;

@@ -2,6 +2,7 @@
 import { resolvePath } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { parseCidr } from "../../api/notation/cidr";
+import { tokenProblem } from "../../api/pki/bootstrap-token";
 import { minorOf, KUBERNETES_VERSION } from "../../api/version";
 import { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
@@ -47,21 +48,26 @@ interface Plan {
   readonly api: string;
 }
 
+/** As `cmd/kubeadm/app/apis/kubeadm/validation` has it, but for what Kubarium cannot do. */
 function rangeProblem(pods: string, services: string): string | undefined {
-  const invalid = (field: string, range: string, why: string): string =>
-    `networking.${field}: Invalid value: "${range}": ${why}`;
+  const ofPods = (why: string): string => `networking.podSubnet: Invalid value: "${pods}": ${why}`;
+  const ofServices = (why: string): string =>
+    `networking.serviceSubnet: Invalid value: "${services}": ${why}`;
   const maskOf = (range: string): number => Number(range.split("/")[1]);
-  if (parseCidr(pods) === undefined) return invalid("podSubnet", pods, "couldn't parse subnet");
-  if (parseCidr(services) === undefined) return invalid("serviceSubnet", services, "couldn't parse subnet");
-  if (pods.includes(":")) return "in Kubarium pods have addresses of IPv4";
-  if (maskOf(pods) > 24)
-    return invalid(
-      "podSubnet",
-      pods,
-      `the size of pod subnet with mask ${maskOf(pods)} is smaller than the size of node subnet with mask 24`,
+  const [podMask, serviceMask] = [maskOf(pods), maskOf(services)];
+  if ((pods + services).includes(":")) return "in Kubarium pods and Services have addresses of IPv4 alone";
+  if (parseCidr(pods) === undefined) return ofPods("couldn't parse subnet");
+  if (parseCidr(services) === undefined) return ofServices("couldn't parse subnet");
+  if (podMask > 24)
+    return ofPods(
+      `the size of pod subnet with mask ${podMask} is smaller than the size of node subnet with mask 24`,
     );
-  if (maskOf(services) > 28)
-    return invalid("serviceSubnet", services, "subnet with at least 10 addresses is required");
+  if (podMask < 8)
+    return ofPods(`pod subnet mask (${podMask}) and node-mask (24) difference is greater than 16`);
+  if (serviceMask > 28)
+    return ofServices(`subnet with ${1 << (32 - serviceMask)} address(es) is too small, the minimum is 10`);
+  if (serviceMask < 12)
+    return ofServices("specified service subnet is too large; for 32-bit addresses, the mask must be >= 12");
   const [first] = usualNetwork(0).services.split("/");
   return services.startsWith(`${first}/`)
     ? undefined
@@ -83,7 +89,8 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
     asked("p", "podSubnet"),
     asked("s", "serviceSubnet"),
   ];
-  const wrong = rangeProblem(pods, services);
+  const token = given.value("t");
+  const wrong = rangeProblem(pods, services) ?? (token === undefined ? undefined : tokenProblem(token));
   if (wrong !== undefined) return err(wrong);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
   if ((given.value("n") ?? host.name) !== host.name)
@@ -207,13 +214,12 @@ export function* init(io: ShellIo): Task<number> {
     }
     io.out(`${done}\n`);
   }
-  const token = (given.value("t") ?? "").replaceAll(/[^\w.]/g, "");
-  const join = yield* io.output(`kubeadm token create ${token} --print-join-command`);
+  const join = yield* io.output(`kubeadm token create ${given.value("t") ?? ""} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
   io.out(farewell(join));
   const others = [...host.kernel.network.hosts.values()].filter(
-    (one) => one !== host && one.isTaken(one.ip, ADDRESSES.apiPort),
+    (one) => one !== host && one.kind === "master" && one.isTaken(one.ip, ADDRESSES.apiPort),
   );
   if (others.length > 0)
     io.err(

@@ -1,6 +1,7 @@
 /** `kubeadm join`: a blank machine finds a cluster, makes sure that it is the right one, and becomes a worker of it. */
 import { err, ok, type Result } from "../../../shared/result";
 import { sha256 } from "../../../shared/sha256";
+import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import { configMaps } from "../../api/kinds/config-map";
 import { nodes } from "../../api/kinds/node";
 import { decodeBase64 } from "../../api/notation/base64";
@@ -42,7 +43,7 @@ function problemOf({ process: { host } }: ShellIo, given: Options): string | und
   const token = given.value("t");
   if (given.rest.length === 0 || token === undefined)
     return 'discovery: Invalid value: "": bootstrapToken or file must be set';
-  if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
+  if (!BOOTSTRAP_TOKEN.test(token))
     return 'discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid';
   if (!given.has("h") && !given.has("u"))
     return (

@@ -1,4 +1,5 @@
 /** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. */
+import { tokenProblem } from "../../../api/pki/bootstrap-token";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
 import { parseGoDuration } from "../../../kubectl/cli/duration";
@@ -112,10 +113,8 @@ function* createToken(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return io.complain(given.problem);
   const token = given.rest[0] ?? newToken(io);
   const [id = "", secret = ""] = token.split(".");
-  if (!/^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
-    return io.complain(
-      `the bootstrap token ${JSON.stringify(token)} was not of the form "[a-z0-9]{6}.[a-z0-9]{16}"`,
-    );
+  const wrong = tokenProblem(token);
+  if (wrong !== undefined) return io.complain(wrong);
   const ttl = parseGoDuration(given.value("t") ?? "24h");
   if (typeof ttl === "string")
     return io.complain(`invalid argument ${JSON.stringify(given.value("t"))} for "--ttl" flag: ${ttl}`);

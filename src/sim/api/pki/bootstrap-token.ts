@@ -1,0 +1,8 @@
+/** The token with which a machine joins: its id, and its secret. */
+export const BOOTSTRAP_TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
+
+/** What kubeadm says of a text that is none. */
+export const tokenProblem = (token: string): string | undefined =>
+  BOOTSTRAP_TOKEN.test(token)
+    ? undefined
+    : `the bootstrap token ${JSON.stringify(token)} was not of the form "[a-z0-9]{6}.[a-z0-9]{16}"`;
