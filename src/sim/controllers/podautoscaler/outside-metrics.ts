@@ -1,8 +1,8 @@
 /** Metrics that are not of resources (`pkg/controller/podautoscaler/{replica_calculator,metrics/client}.go`). */
 import { at, recordsIn, textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
-import { formatMilli, milliValue } from "../../api/notation/quantity";
-import { compileLabelSelector } from "../../api/requests/selector";
+import { formatMilli, milliValue, quantityProblem } from "../../api/notation/quantity";
+import { compileLabelSelector, SelectorError } from "../../api/requests/selector";
 import type { HpaMetric, HpaMetricStatus, LabelSelector } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
@@ -40,15 +40,16 @@ export function* askExternal(
   { namespace, replicas, ready, tolerance }: Scaled,
 ): Task<Result<MetricAnswer, string>> {
   const selector = goText(metric.selector);
-  const labels = metric.selector === undefined ? "" : compileLabelSelector(metric.selector).toString();
-  const found = yield* fetchMetrics(client, "external.metrics.k8s.io", namespace, metric.name, labels);
-  const values = found.ok ? recordsIn(at(found.value, "items")) : [];
-  if (values.length === 0) {
-    const why = found.ok ? "no metrics returned from external metrics API" : found.error;
-    const fetching = found.ok ? "" : "unable to fetch metrics from external metrics API: ";
-    return err(`unable to get external metric ${namespace}/${metric.name}/${selector}: ${fetching}${why}`);
-  }
-  const total = values.reduce((sum, one) => sum + milliValue(textIn(one, "value")), 0);
+  const labels = queryOf(metric.selector);
+  if (!labels.ok) return labels;
+  const failed = (why: string): Result<MetricAnswer, string> =>
+    err(`unable to get external metric ${namespace}/${metric.name}/${selector}: ${why}`);
+  const found = yield* fetchMetrics(client, "external.metrics.k8s.io", namespace, metric.name, labels.value);
+  const values = found.ok ? recordsIn(at(found.value, "items")).map((one) => textIn(one, "value")) : [];
+  const problem = found.ok ? values.map(quantityProblem).find(Boolean) : found.error;
+  if (problem !== undefined) return failed(`unable to fetch metrics from external metrics API: ${problem}`);
+  if (values.length === 0) return failed("no metrics returned from external metrics API");
+  const total = values.reduce((sum, one) => sum + milliValue(one), 0);
   const isShared = target.averageValue !== undefined;
   const goal = milliValue(target.averageValue ?? target.value ?? "1");
   const ratio = total / (isShared ? goal * replicas : goal);
@@ -61,6 +62,16 @@ export function* askExternal(
     name: `external metric ${metric.name}(${selector})`,
     status: { type: "External", external: { metric, current } },
   });
+}
+
+/** A metric's selector in a request. The API takes any: nobody has looked at it before. */
+function queryOf(selector: LabelSelector | undefined): Result<string, string> {
+  try {
+    return ok(selector === undefined ? "" : compileLabelSelector(selector).toString());
+  } catch (error) {
+    if (error instanceof SelectorError) return err(error.message);
+    throw error;
+  }
 }
 
 /** A selector, as Go prints it. */
