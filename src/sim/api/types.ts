@@ -177,7 +177,7 @@ export interface DeviceSelector {
 export interface Device {
   name: string;
   attributes?: Record<string, { string?: string; int?: number; bool?: boolean; version?: string }>;
-  capacity?: Record<string, { value: string }>;
+  capacity?: Record<string, { value?: string }>;
 }
 /** A device that a request has got. */
 export type DeviceResult = Record<"request" | "driver" | "pool" | "device", string>;

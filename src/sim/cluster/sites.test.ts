@@ -10,8 +10,8 @@ const MANIFEST = /\.(?:ya?ml|json)$/;
 /**
  * Templates, lists of charts, what is there already, what brings the namespace that the rest of it is in, what has a
  * version in its address, what gets its name from the server, what wants an account of its own, what is warned of,
- * files for nodes, kind and `kubectl debug`, what wants IPv6, and what wants devices or resources for a pod as a
- * whole, which nothing here acts on.
+ * files for nodes, kind and `kubectl debug`, what wants IPv6 or a driver of devices, and what wants resources for a pod
+ * as a whole, which nothing here acts on.
  */
 const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +

@@ -35,7 +35,7 @@ function fits({ driver, device }: Offer, request: DeviceSubRequest, of: DeviceCl
       device.attributes ?? {},
       (one) => one.string ?? one.int ?? one.bool ?? one.version,
     ),
-    capacity: byDomain(driver, device.capacity ?? {}, ({ value }) => new Quantity(milliValue(value))),
+    capacity: byDomain(driver, device.capacity ?? {}, ({ value = "0" }) => new Quantity(milliValue(value))),
   };
   return [...(of?.spec.selectors ?? []), ...(request.selectors ?? [])].every((selector) => {
     const said = cel

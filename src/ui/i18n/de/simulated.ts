@@ -140,7 +140,9 @@ export const simulated: Words["simulated"] = {
     items: [
       "API-Dienste anderer werden gespeichert, und eine Warnung sagt, dass nichts danach handelt.",
       "Geräte kommen nur vom Beispieltreiber, und seine ResourceSlices bleiben, wenn er geht. Claims kennen " +
-        "Selektoren, Anzahlen, Alternativen und matchAttribute; keine Konfiguration, Taints, Teile und Admin-Zugriffe.",
+        "Selektoren, Anzahlen, Alternativen und matchAttribute; keine Konfiguration, Taints, Teile und " +
+        "Admin-Zugriffe. ResourceSlices und DeviceClasses prüft die API nicht. Der Controller für Claims hat " +
+        "keine eigene Rolle: Seine Rechte stehen in system:kube-controller-manager.",
       "Das Kubelet gibt keinem Container eigene CPUs: cpuManagerPolicy und die Policies für Topologie und Speicher " +
         "tun nichts. Ein Provider der Art kms markiert Werte in etcd und fragt kein Plugin.",
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,

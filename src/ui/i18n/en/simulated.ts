@@ -132,7 +132,9 @@ export const simulated = {
     items: [
       "API services of others are stored, and a warning says that nothing acts on them.",
       "Devices come from the example driver alone, and its ResourceSlices stay when it goes. Claims know " +
-        "selectors, counts, alternatives and matchAttribute; no configuration, taints, parts or admin access.",
+        "selectors, counts, alternatives and matchAttribute; no configuration, taints, parts or admin access. " +
+        "The API checks no ResourceSlices and DeviceClasses. The controller of claims has no role of its own: " +
+        "its rights are in system:kube-controller-manager.",
       "The kubelet gives no container CPUs of its own: cpuManagerPolicy and the policies for topology and memory " +
         "do nothing. A provider of the kind kms marks values in etcd, and asks no plugin.",
       `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
