@@ -48,15 +48,25 @@ const wordsOf = (given: unknown): readonly string[] =>
     ? Array.from(given.matchAll(/"([^"]*)"|'([^']*)'|\S+/g), ([word, a, b]) => a ?? b ?? word)
     : listIn(given).map(plain);
 
-/** `8080:80/tcp`, `80`, or the same with names. */
-function portOf(given: unknown): { port: number; target: number; protocol: string } {
-  const text = isRecord(given) ? `${plain(given["published"])}:${plain(given["target"])}` : plain(given);
-  const [, outer, inner, protocol = "tcp"] = /(?:(\d+):)?(\d+)(?:\/(\w+))?$/.exec(text) ?? [];
-  return { port: Number(outer ?? inner), target: Number(inner), protocol: protocol.toUpperCase() };
+const portTexts = (service: unknown): readonly string[] =>
+  [...listIn(at(service, "ports")), ...listIn(at(service, "expose"))].map((one) =>
+    isRecord(one) ? `${plain(one["published"])}:${plain(one["target"])}` : plain(one),
+  );
+
+/** `8080:80/tcp`, `80`, `8000-8001:80-81`; none if the text names no ports. */
+function portsOf(text: string): readonly { port: number; target: number; protocol: string }[] {
+  const [, outer, first, last = first, protocol = "tcp"] =
+    /(?:^|:)(?:(\d+)(?:-\d+)?:)?(\d+)(?:-(\d+))?(?:\/(\w+))?$/.exec(text) ?? [];
+  const length = Number(last) <= 65_535 ? Number(last) - Number(first) + 1 : 0;
+  return Array.from({ length }, (_, i) => ({
+    port: Number(outer ?? first) + i,
+    target: Number(first) + i,
+    protocol: protocol.toUpperCase(),
+  }));
 }
 
 function manifestsOf(name: string, service: unknown): readonly Manifest[] {
-  const ports = [...listIn(at(service, "ports")), ...listIn(at(service, "expose"))].map(portOf);
+  const ports = portTexts(service).flatMap(portsOf);
   const mounts = listIn(at(service, "volumes")).map((one, i) => {
     const parts = isRecord(one) ? [textIn(one, "source"), textIn(one, "target")] : plain(one).split(":");
     const [source = "", mountPath = source] = parts;
@@ -132,6 +142,8 @@ export function* kompose(io: ShellIo): Task<number> {
     for (const [name, service] of Object.entries(isRecord(own) ? own : {}))
       if (isRecord(service)) services.set(nameOf(name), { ...services.get(nameOf(name)), ...service });
   }
+  const odd = [...services.values()].flatMap(portTexts).find((text) => portsOf(text).length === 0);
+  if (odd !== undefined) return fatal(`Unable to load files: invalid port: ${odd}`);
   const all = [...services]
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([name, one]) => manifestsOf(name, one));

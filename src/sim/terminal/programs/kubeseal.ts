@@ -23,6 +23,8 @@ const LONG = {
   version: "V",
 };
 
+const SCOPES = ["strict", "namespace-wide", "cluster-wide"];
+
 function failed(io: ShellIo, why: string): number {
   io.err(`error: ${why}\n`);
   return 1;
@@ -53,14 +55,18 @@ export function* kubeseal(io: ShellIo): Task<number> {
     io.out("kubeseal version: 0.33.1\n");
     return 0;
   }
+  const [from, to, scope = "strict"] = ["f", "w", "s"].map((flag) => given.value(flag));
+  if (!SCOPES.includes(scope))
+    return failed(io, `invalid argument "${scope}" for "--scope" flag: must be one of: ${SCOPES.join(", ")}`);
   const certificate = yield* certificateOf(io, given);
   if (certificate === undefined) return 1;
+  if (!certificate.includes("-----BEGIN CERTIFICATE-----"))
+    return failed(io, "data does not contain any valid RSA or ECDSA certificates");
   if (given.has("F")) {
     io.out(certificate);
     return 0;
   }
   const { yaml } = programs.get();
-  const [from, to, scope = "strict"] = ["f", "w", "s"].map((flag) => given.value(flag));
   const text = from === undefined ? yield* io.input.rest() : readNamed(io, from);
   if (text === undefined) return 1;
   const read = yaml.read(text);

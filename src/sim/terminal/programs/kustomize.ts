@@ -23,8 +23,8 @@ const LONG = {
 };
 
 type Fields = Readonly<Record<string, unknown>>;
-/** Gives the fields that change. */
-type Edit = (old: Fields, words: readonly string[], given: Options) => Fields;
+/** Gives the fields that change, or says what is wrong. */
+type Edit = (old: Fields, words: readonly string[], given: Options) => Fields | string;
 
 /** Entries of a list, with these in the place of those that have their names. */
 const replaced = (list: unknown, fresh: readonly Fields[]): readonly Fields[] => [
@@ -69,6 +69,8 @@ const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
   [
     "set replicas",
     (old, words) => {
+      if (!words.every((word) => /^[^=]+=\d+$/.test(word)))
+        return "invalid format of replica, use the following format: <name>=<count>";
       const counts = words
         .map((word) => word.split("="))
         .map(([name, count]) => ({ name, count: Number(count) }));
@@ -128,5 +130,6 @@ export function* kustomize(io: ShellIo): Task<number> {
   const old = yaml.read(read(file) ?? "");
   if (!old.ok) return failed(`invalid Kustomization: ${old.error}`);
   const fields = isRecord(old.value) ? old.value : {};
-  return write({ ...fields, ...edit(fields, given.rest.slice(2), given) });
+  const changed = edit(fields, given.rest.slice(2), given);
+  return typeof changed === "string" ? failed(changed) : write({ ...fields, ...changed });
 }
