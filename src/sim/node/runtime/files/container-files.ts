@@ -306,7 +306,6 @@ function mountTable(host: Host, { mounts, readOnlyRoot }: ContainerConfig): stri
 
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
-/** What a mount shows from now on: the folder or file itself, whatever takes its name later. */
 const longestFirst = (a: Mounted<unknown>, b: Mounted<unknown>): number => b.at.length - a.at.length;
 
 /** A container's own files: its image's, the places where others are mounted, and what it knows of its process. */
@@ -331,6 +330,7 @@ function ownTree(
   return tree;
 }
 
+/** What a mount shows from now on: the folder or file itself, whatever takes its name later. */
 function mounted(
   host: Host,
   { containerPath, hostPath, subPath = "", readOnly, image, group }: Mount,
