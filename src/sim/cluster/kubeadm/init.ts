@@ -39,6 +39,17 @@ const RULES = {
   },
 } as const;
 
+/** Flags that have a field in the file of `--config`, in the order in which kubeadm names them. */
+const SAID_BY_FILE = [
+  "apiserver-advertise-address",
+  "apiserver-cert-extra-sans",
+  "control-plane-endpoint",
+  "kubernetes-version",
+  "pod-network-cidr",
+  "service-cidr",
+  "token",
+] as const;
+
 const PORTS_OF_A_MASTER = [6443, 10_259, 10_257, 10_250, 2379, 2380];
 const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
@@ -79,6 +90,9 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   const { host } = io.process;
   if (given.rest.length > 0) return err("of its phases, init has certs alone here");
   const path = given.value("c");
+  const mixed = SAID_BY_FILE.filter((name) => given.value(RULES.long[name]) !== undefined);
+  if (path !== undefined && mixed.length > 0)
+    return err(`can not mix '--config' with arguments [${mixed.join(" ")}]`);
   const file = path === undefined ? "" : io.files.read(resolvePath(io.cwd, path));
   if (file === undefined)
     return err(`unable to read config from "${path}" : open ${path}: no such file or directory`);
