@@ -202,6 +202,7 @@ export class Machines {
         ],
         programs: componentPrograms(this.#network, host, this.restored !== undefined),
         announcesRoutes: !cloud,
+        needsNetworkFile: true,
         ...(this.restored !== undefined && { cast: this.restored.casting }),
       }),
       restartDelay: RESTART_DELAY,

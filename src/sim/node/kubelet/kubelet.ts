@@ -12,6 +12,7 @@ import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
+import { CNI_FOLDER } from "../runtime/cni";
 import { CriClient } from "../runtime/cri/client";
 import type { NodeRoom } from "./pods/admission";
 import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri/types";
@@ -187,6 +188,7 @@ class Kubelet {
     };
     if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run());
     this.#watchNode();
+    this.#watchNetwork();
     this.#watchPods();
     const uid = yield* this.#nodeAgent.registered;
     this.#recorder.event(
@@ -215,6 +217,17 @@ class Kubelet {
     if (cidr === "" || cidr === this.#podCidr) return;
     this.#podCidr = cidr;
     this.#process.spawn("runtime config", this.#configureNetwork());
+  }
+
+  /** A kubelet asks its runtime every five seconds; this one only when the answer may be another. */
+  #watchNetwork(): void {
+    const process = this.#process;
+    const settled = (): void => {
+      if (!process.alive) return;
+      this.#watchNetwork();
+      process.spawn("runtime config", this.#configureNetwork());
+    };
+    process.host.disk.watch(CNI_FOLDER).wait().addWaiter({ settled });
   }
 
   *#configureNetwork(): Task {

@@ -2,16 +2,24 @@ import type { Host } from "../../kernel/host";
 
 /** Where the plugin has its block, as `10.244.3.`. */
 export const CNI_CONFIG = "cni/net.d/10-containerd-net.conflist";
+/** Without a configuration in this folder a machine has no network for pods. */
+export const CNI_FOLDER = "/etc/cni/net.d/";
+const IS_CONFIGURATION = /^[^/]+\.(?:conf|conflist|json)$/;
 const LAST = "cni/networks/last_reserved_ip";
 
 /** Addresses of one node's pods: the host-local plugin on the node's block (a /24 of the cluster's). */
 export class Cni {
   readonly #host: Host;
   readonly #announces: boolean;
+  readonly #needsFile: boolean;
   readonly #taken = new Set<string>();
 
-  /** `announces`: tells the network's routers that the node's block is here (BGP), where no cloud sets routes. */
-  constructor(host: Host, announces: boolean) {
+  /**
+   * @param announces tells the network's routers that the node's block is here (BGP), where no cloud sets routes
+   * @param needsFile in `CNI_FOLDER`
+   */
+  constructor(host: Host, announces: boolean, needsFile: boolean) {
+    this.#needsFile = needsFile;
     this.#host = host;
     this.#announces = announces;
   }
@@ -19,6 +27,15 @@ export class Cni {
   /** The block as `10.244.3.`, or undefined while nobody has configured one. */
   get prefix(): string | undefined {
     return this.#host.disk.read(CNI_CONFIG) as string | undefined;
+  }
+
+  /** Whether pods can be given addresses. */
+  get isReady(): boolean {
+    if (this.prefix === undefined) return false;
+    const { disk } = this.#host;
+    // The file that machines come with is found without a search.
+    if (!this.#needsFile || disk.read(`${CNI_FOLDER}10-bridge.conflist`) !== undefined) return true;
+    return disk.list(CNI_FOLDER).some((path) => IS_CONFIGURATION.test(path.slice(CNI_FOLDER.length)));
   }
 
   /** Writes the configuration; pods that run keep the addresses that they have. */

@@ -35,6 +35,8 @@ export interface ContainerdOptions {
   readonly programs?: ImagePrograms;
   /** Its network plugin tells routers where the node's pods are; default: somebody else sets their routes. */
   readonly announcesRoutes?: boolean;
+  /** Its network plugin needs a file in /etc/cni/net.d; default: it is built in. */
+  readonly needsNetworkFile?: boolean;
   /** In a cluster that was read from a dump. */
   readonly cast?: Cast;
 }
@@ -83,7 +85,7 @@ class Containerd implements ContainerdView {
 
   constructor(process: Process, options: ContainerdOptions) {
     this.#process = process;
-    this.#cni = new Cni(process.host, options.announcesRoutes ?? false);
+    this.#cni = new Cni(process.host, options.announcesRoutes ?? false, options.needsNetworkFile ?? false);
     this.#store = new Store(process, (event) => this.#publish(event));
     this.#images = new ImageStore(process, options.preloadedImages ?? [], options.cast);
     this.#containers = new ContainerService(process, this.#store, this.#images, options);
@@ -144,7 +146,7 @@ class Containerd implements ContainerdView {
         reply<"RemoveImage">(exchange, ok(null));
         break;
       case "Status":
-        reply<"Status">(exchange, ok(this.#cni.prefix === undefined ? NETWORK_NOT_READY : READY));
+        reply<"Status">(exchange, ok(this.#cni.isReady ? READY : NETWORK_NOT_READY));
         break;
       case "UpdateRuntimeConfig":
         if (request.podCidr !== "") this.#cni.configure(request.podCidr);

@@ -40,7 +40,7 @@ export class SandboxService {
       });
     let ip = "";
     if (!config.hostNetwork) {
-      if (this.#cni.prefix === undefined) return err(setupFailed("cni plugin not initialized"));
+      if (!this.#cni.isReady) return err(setupFailed("cni plugin not initialized"));
       const given = this.#cni.add(`${config.namespace}/${config.name}`);
       if (given === undefined)
         return err(

@@ -41,6 +41,17 @@ spec:
       hostNetwork: true
       priorityClassName: system-node-critical
       tolerations: [{ operator: Exists }]
+      {{- if eq $name "cilium" }}
+      volumes: [{ name: cni-net-dir, hostPath: { path: /etc/cni/net.d } }]
+      initContainers:
+        - name: install-cni-binaries
+          image: quay.io/cilium/cilium:v{{ trimPrefix "v" $.Chart.Version }}
+          command: [sh, -c, 'echo "$CNI_NETWORK_CONFIG" > /host/etc/cni/net.d/05-cilium.conflist']
+          env:
+            - name: CNI_NETWORK_CONFIG
+              value: '{ "name": "cilium", "cniVersion": "0.3.1", "plugins": [{ "type": "cilium-cni" }] }'
+          volumeMounts: [{ name: cni-net-dir, mountPath: /host/etc/cni/net.d }]
+      {{- end }}
       containers:
         - name: {{ $container }}
           image: quay.io/cilium/{{ $name }}:v{{ trimPrefix "v" $.Chart.Version }}

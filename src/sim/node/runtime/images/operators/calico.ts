@@ -2,6 +2,7 @@
 import { formatTime } from "../../../../api/notation/time";
 import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
+import { CNI_FOLDER } from "../../cni";
 import type { Call } from "../../programs/call";
 import { CALICO } from "../network/calico-policies";
 import { textAt, type Crew, type Made, type Member } from "./crew";
@@ -49,6 +50,21 @@ const RIGHTS: Made["others"] = [
   ],
 ];
 
+const NETWORK = { name: "k8s-pod-network", cniVersion: "0.3.1", plugins: [{ type: "calico" }] };
+
+/** The pod on each node first tells the runtime there of its network. */
+const INSTALLER = {
+  volumes: [{ name: "cni-net-dir", hostPath: { path: CNI_FOLDER } }],
+  initContainers: [
+    {
+      name: "install-cni",
+      image: image("cni"),
+      command: ["sh", "-c", `echo '${JSON.stringify(NETWORK)}' > /host${CNI_FOLDER}10-calico.conflist`],
+      volumeMounts: [{ name: "cni-net-dir", mountPath: `/host${CNI_FOLDER}` }],
+    },
+  ],
+};
+
 const installed = (kind: string, crews: readonly Crew[], more: Made = {}): Grown => ({
   by: "tigera/operator",
   kind: `operator.tigera.io/v1 ${kind} cluster`,
@@ -60,7 +76,11 @@ export const CALICO_OPERATORS: readonly Grown[] = [
   installed(
     "Installation installations",
     [
-      { ...crew("DaemonSet", "calico-node", 1, ["calico-node", image("node")]), account: "calico-node" },
+      {
+        ...crew("DaemonSet", "calico-node", 1, ["calico-node", image("node")]),
+        account: "calico-node",
+        more: INSTALLER,
+      },
       crew("Deployment", "calico-typha", 1, ["calico-typha", image("typha"), 5473]),
       crew("Deployment", "calico-kube-controllers", 1, [
         "calico-kube-controllers",

@@ -26,6 +26,8 @@ export interface Crew {
   readonly members: readonly Member[];
   readonly resources?: unknown;
   readonly account?: unknown;
+  /** What else the spec of its pods says. */
+  readonly more?: object;
   /** Each has a disk: its name, and how large it is. */
   readonly disk?: readonly [name: string, size: string] | undefined;
 }
@@ -72,7 +74,7 @@ function owned(of: Custom, apiVersion: string, kind: string, name: string, label
   };
 }
 
-function podOf({ members, resources, account, disk }: Crew, claim?: string): object {
+function podOf({ members, resources, account, disk, more }: Crew, claim?: string): object {
   const containers = members.map(([name, image, ...ports], i) => ({
     name,
     image,
@@ -84,7 +86,12 @@ function podOf({ members, resources, account, disk }: Crew, claim?: string): obj
     disk === undefined || claim === undefined
       ? {}
       : { volumes: [{ name: disk[0], persistentVolumeClaim: { claimName: claim } }] };
-  return { containers, ...volumes, ...(account === undefined ? {} : { serviceAccountName: account }) };
+  return {
+    containers,
+    ...volumes,
+    ...more,
+    ...(account === undefined ? {} : { serviceAccountName: account }),
+  };
 }
 
 /** All objects that are to be there for one. */

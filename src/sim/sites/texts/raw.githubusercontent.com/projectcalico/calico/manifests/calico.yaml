@@ -17,6 +17,15 @@ spec:
       hostNetwork: true
       priorityClassName: system-node-critical
       tolerations: [{ operator: Exists }]
+      volumes: [{ name: cni-net-dir, hostPath: { path: /etc/cni/net.d } }]
+      initContainers:
+        - name: install-cni
+          image: quay.io/calico/cni:v3.31.2
+          command: [sh, -c, 'echo "$CNI_NETWORK_CONFIG" > /host/etc/cni/net.d/10-calico.conflist']
+          env:
+            - name: CNI_NETWORK_CONFIG
+              value: '{ "name": "k8s-pod-network", "cniVersion": "0.3.1", "plugins": [{ "type": "calico" }] }'
+          volumeMounts: [{ name: cni-net-dir, mountPath: /host/etc/cni/net.d }]
       containers:
         - name: calico-node
           image: quay.io/calico/node:v3.31.2
