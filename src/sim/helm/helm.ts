@@ -11,7 +11,7 @@ import { packaging } from "./archives";
 import { install, rollback, test, uninstall, upgrade } from "./changes";
 import { create, elsewhere, get, history, lint, list, show, status, template } from "./commands";
 import { dependency } from "./dependencies";
-import { pull, repo, search } from "./repositories";
+import { ADDRESSES, CACHE, pull, repo, search } from "./repositories";
 import { formatOf } from "./report";
 import { versionText } from "./version";
 
@@ -27,6 +27,27 @@ const version: Command = {
   },
 };
 
+const env: Command = {
+  name: "env",
+  summary: "Says where Helm keeps things, and in which namespace it works",
+  usage: "env [NAME]",
+  *run(context) {
+    yield* [];
+    const { io, args } = context;
+    const inHome = (path: string): string => path.replace("~", io.env.get("HOME") ?? "");
+    const settings = new Map([
+      ["HELM_BIN", "helm"],
+      ["HELM_NAMESPACE", context.namespace],
+      ["HELM_REPOSITORY_CACHE", inHome(CACHE)],
+      ["HELM_REPOSITORY_CONFIG", inHome(ADDRESSES)],
+    ]);
+    const [wanted] = args;
+    if (wanted !== undefined) io.out(`${settings.get(wanted) ?? ""}\n`);
+    else for (const [name, value] of settings) io.out(`${name}="${value}"\n`);
+    return 0;
+  },
+};
+
 const ROOT: Command = {
   name: "helm",
   summary: "Installs charts, which are manifests with values to be filled in",
@@ -38,6 +59,7 @@ const ROOT: Command = {
   commands: [
     create,
     dependency,
+    env,
     get,
     history,
     install,

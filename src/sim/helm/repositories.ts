@@ -15,8 +15,8 @@ import { printRows } from "./report";
 import { newChart } from "./scaffold";
 import { overlay, readValues, type Values } from "./values";
 
-const CACHE = "~/.cache/helm/repository";
-const ADDRESSES = "~/.config/helm/repositories.yaml";
+export const CACHE = "~/.cache/helm/repository";
+export const ADDRESSES = "~/.config/helm/repositories.yaml";
 /** By this name a repository is kept that only `--repo` names. */
 const UNNAMED = "repo";
 

@@ -6,6 +6,8 @@ import { misused } from "../../userland/tools/inputs";
 
 const THERE =
   "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
+/** The release that it is like. */
+const VERSION = "v1.37.0";
 /** The machine that stands for minikube's. */
 const NODE = "kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o jsonpath=";
 const ADDRESS = `${NODE}'{.items[0].status.addresses[0].address}'`;
@@ -24,6 +26,17 @@ const ADDONS: Readonly<Record<string, string>> = {
 
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   start,
+  *version(io) {
+    yield* [];
+    io.out(io.args.includes("--short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
+    return 0;
+  },
+  "update-context": (io) => io.runLine(CONTEXT),
+  *node(io) {
+    if (io.args[0] !== "list") return misused(io, "Here: minikube node list");
+    const row = '{.metadata.name}{"\\t"}{.status.addresses[0].address}{"\\n"}';
+    return yield* io.run(["kubectl", "get", "nodes", "-o", `jsonpath={range .items[*]}${row}{end}`]);
+  },
   status: (io) => io.run(["kubectl", "get", "nodes"]),
   *ip(io) {
     io.out(`${yield* io.output(ADDRESS)}\n`);
