@@ -1,4 +1,4 @@
-/** What lies on every machine of a cluster for who looks after it: nothing here reads these files. */
+/** What lies on every machine of a cluster for who looks after it: nothing here reads what they say. */
 import type { Host } from "../kernel/host";
 import type { Program } from "../kernel/process";
 import { Late } from "../../shared/late";
@@ -13,6 +13,7 @@ export const falcoProgram = new Late<Program>("Falco");
 
 /** By their paths; each is written when somebody looks at it. */
 export const MACHINE_FILES = [
+  "/etc/apt/sources.list.d/kubernetes.list",
   "/etc/falco/falco.yaml",
   "/etc/falco/falco_rules.local.yaml",
   "/etc/falco/falco_rules.yaml",

@@ -3,6 +3,7 @@ import { longHash } from "../../../shared/hash";
 import { programText } from "../../../shared/program-text";
 import { issue, makeAuthority } from "../../api/pki/authorities";
 import { NO_NAMES } from "../../api/pki/names";
+import { KUBERNETES_VERSION } from "../../api/version";
 import type { Host } from "../../kernel/host";
 import { unixTime } from "../../userland/dates";
 import type { MACHINE_FILES } from "../files";
@@ -88,6 +89,9 @@ const plugin =
     programText(name, "v1.8.0");
 
 const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
+  "/etc/apt/sources.list.d/kubernetes.list": () =>
+    "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] " +
+    `https://pkgs.k8s.io/core:/stable:/${KUBERNETES_VERSION.replace(/\.\d+$/, "")}/deb/ /\n`,
   "/etc/falco/falco.yaml": () => FALCO.configuration,
   "/etc/falco/falco_rules.local.yaml": () => FALCO.own,
   "/etc/falco/falco_rules.yaml": () => FALCO.rules,

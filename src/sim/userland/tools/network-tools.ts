@@ -10,6 +10,7 @@ import { reachOutside } from "../far";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
 import { wgetFailure } from "../http-words";
+import { RAW_TEXT, rawTextOf } from "../raw-text";
 import { resolve } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { curl, headOf, limitOf } from "./curl";
@@ -138,7 +139,7 @@ function* nc(io: ShellIo): Task<number> {
   if (verbose) io.err(`${first} (${address}:${port}) open\n`);
   try {
     if (given.has("z")) return 0;
-    io.out(yield* exchanged(connection, first, yield* io.input.rest(), limit));
+    io.out(yield* exchanged(io, connection, first, yield* io.input.rest(), limit));
     return 0;
   } finally {
     connection?.close();
@@ -147,15 +148,47 @@ function* nc(io: ShellIo): Task<number> {
 
 /** What a server says to a text; without a connection it is one of the world outside. */
 function* exchanged(
+  { process, place }: ShellIo,
   connection: Connection | undefined,
   name: string,
   text: string,
   timeout: Micros,
 ): Task<string> {
   if (connection === undefined) return siteSays(name, text);
-  const answer = yield* connection.call(text, { timeout });
-  return answer.ok && typeof answer.value === "string" ? answer.value : "";
+  const { ip: host, port, server } = connection;
+  const written = server !== undefined && answering.has(server) ? undefined : requestIn(text);
+  // Servers take requests alone: any other text is the body of one.
+  const { path, ...rest } = written ?? { method: RAW_TEXT, path: "/", headers: {}, body: text };
+  const url = { scheme: "http", host, port: Number(port), path } as const;
+  const how = { names: place.system.names, timeout: timeout || PATIENCE };
+  const outcome = yield* fetchUrl(process, { url, ...rest }, how);
+  if (!outcome.ok) return "";
+  // What does not speak HTTP has no status.
+  if (outcome.status === 0) return outcome.body;
+  return written === undefined ? "" : responseText(outcome.status, outcome.headers, outcome.body);
 }
+
+interface Request {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string;
+}
+
+/** A request of HTTP that somebody has written by hand; undefined: the text is none. */
+function requestIn(text: string): Request | undefined {
+  const [head = "", ...rest] = text.split(/\r?\n\r?\n/);
+  const [, method, path] = /^([A-Z]+) (\/\S*) HTTP\/1\.[01]\r?$/m.exec(head.split("\n")[0] ?? "") ?? [];
+  if (method === undefined || path === undefined) return undefined;
+  const headers: Record<string, string> = {};
+  for (const [, name = "", value = ""] of head.matchAll(/^([\w-]+): *(.*)$/gm))
+    headers[name.toLowerCase()] = value;
+  const body = rest.join("\n\n");
+  return { method, path, headers, ...(body !== "" && { body }) };
+}
+
+const responseText = (status: number, headers: Request["headers"], body: string): string =>
+  `${headOf(status, headers).join("\r\n")}\r\n\r\n${body}`;
 
 /** `telnet HOST PORT`: says whether somebody is there, and hands over what it reads up to an empty line. */
 function* telnet(io: ShellIo): Task<number> {
@@ -178,7 +211,7 @@ function* telnet(io: ShellIo): Task<number> {
     line = yield* io.input.line()
   )
     stdin += `${line}\n`;
-  if (stdin !== "") io.out(yield* exchanged(connection, name, `${stdin}\n`, 0));
+  if (stdin !== "") io.out(yield* exchanged(io, connection, name, `${stdin}\n`, 0));
   connection?.close();
   io.out("Connection closed by foreign host\n");
   return 1;
@@ -186,11 +219,11 @@ function* telnet(io: ShellIo): Task<number> {
 
 /** What a web server of the world outside answers to a text. */
 function siteSays(name: string, text: string): string {
-  const [, path] = /^GET (\/\S*) HTTP\/1\.[01]\r?\n/.exec(text) ?? [];
-  const [, host = name] = /^host: *([^\s:]+)/im.exec(text) ?? [];
-  const { status, headers, body } =
-    path === undefined ? { status: 400, headers: {}, body: "" } : sites.get().visit(host.toLowerCase(), path);
-  return `${headOf(status, headers).join("\r\n")}\r\n\r\n${body}`;
+  const request = requestIn(text);
+  if (request?.method !== "GET") return responseText(400, {}, "");
+  const host = (request.headers["host"] ?? name).replace(/:\d+$/, "");
+  const { status, headers, body } = sites.get().visit(host.toLowerCase(), request.path);
+  return responseText(status, headers, body);
 }
 
 type Answering = (exchange: Exchange) => void;
@@ -207,9 +240,9 @@ function* served(io: ShellIo, port: number, again: boolean): Task<number> {
   const text = io.input.piped ? yield* io.input.rest() : "";
   const done = new Future<void>(process.kernel);
   ports.set(port, (exchange) => {
-    const { request: said } = exchange;
-    if (typeof said === "string") io.out(said);
-    exchange.respond(typeof said === "string" ? text : { status: 200, headers: {}, body: text });
+    const said = rawTextOf(exchange.request);
+    if (said !== undefined) io.out(said);
+    exchange.respond({ status: said === undefined ? 200 : 0, headers: {}, body: text });
     if (!again) done.resolve();
   });
   if (!mine)

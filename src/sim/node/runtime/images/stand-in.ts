@@ -43,10 +43,10 @@ const ENTRY = "app";
 const BY_HAND = /^(?:\/(?:usr\/)?bin\/)?(?:(?:ba|a)?sh|curl|dig|nc|nslookup|ping|sleep|wget)$/;
 
 /** Runs whatever it is called. What somebody execs is done at once, went well, and says what it is. */
-export function standIn(call: Call): Task<number> {
+export function standIn(call: Call, answer?: Serving["answer"]): Task<number> {
   // Most images have a command, and no entry point: `kubectl run -it NAME --image=… -- bash` takes its place.
   const [own, ...words] = call.words;
-  return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call);
+  return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call, answer);
 }
 
 /** The same, with answers of its own where there are any. */

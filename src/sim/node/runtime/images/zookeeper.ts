@@ -4,6 +4,7 @@ import { isRecord } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { fetchUrl } from "../../../userland/http";
+import { RAW_TEXT, rawTextOf } from "../../../userland/raw-text";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import { PortableProgram, type Call, type Executable } from "../programs/call";
@@ -12,6 +13,7 @@ import type { Voice } from "../programs/log-lines";
 import { NO_HTTP, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { isOpen } from "./probes";
+import { standIn, UNKNOWN } from "./stand-in";
 import { timestamp } from "./voices";
 
 const CLIENTS = 2181;
@@ -44,6 +46,17 @@ function* ask(call: Call, host: string, wish: Wish): Task<string | undefined> {
   const outcome = yield* fetchUrl(call.process, request, { names, timeout: 5 * SECOND });
   return outcome.ok && outcome.status === 200 ? outcome.body : undefined;
 }
+
+/** What it says to the words that probes and people send by `nc`. */
+const WORDS: ReadonlyMap<string, string> = new Map([
+  ["ruok", "imok"],
+  ["isro", "rw"],
+]);
+
+const fourLetters = ({ request }: Asked): Answer => ({
+  ...NO_HTTP,
+  body: WORDS.get(rawTextOf(request)?.trim() ?? "") ?? "",
+});
 
 const ready: Executable = function* ready(call) {
   return (yield* isOpen(call, "localhost", CLIENTS)) ? 0 : 1;
@@ -116,9 +129,10 @@ class Nodes {
       this.#learn(yield* ask(this.#call, peer, { verb: "all", path: "/", data: "" }));
   }
 
-  answer({ method, request }: Asked): Answer {
+  answer(asked: Asked): Answer {
+    const { method, request } = asked;
     const wish = method === METHOD ? wishOf(request) : undefined;
-    if (wish === undefined) return NO_HTTP;
+    if (wish === undefined) return fourLetters(asked);
     const { verb, path } = wish;
     if (verb === "all") return plain(this.#text);
     if (verb === "ls") {
@@ -194,5 +208,16 @@ export const ZOOKEEPERS: readonly Entry[] = [
     env: { PATH: `${PROGRAMS}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin` },
     files: { "/usr/etc/zookeeper/log4j.properties": LOGGING },
     programs: { "start-zookeeper": server, "zkCli.sh": client },
+  },
+  {
+    ...UNKNOWN,
+    names:
+      "zookeeper bitnami/zookeeper bitnamilegacy/zookeeper confluentinc/cp-zookeeper wurstmeister/zookeeper",
+    tags: "any",
+    base: [debian],
+    size: 120 * MIB,
+    exposes: [CLIENTS],
+    anything: (call) =>
+      standIn(call, (asked) => (asked.method === RAW_TEXT ? fourLetters(asked) : plain(""))),
   },
 ];

@@ -1,0 +1,12 @@
+/** What `nc` and `telnet` send that is no HTTP travels as the body of a request. Its answer has the status 0. */
+import { isRecord } from "../../shared/record";
+
+/** The method of such requests. */
+export const RAW_TEXT = "TEXT";
+
+/** undefined: the request is another. */
+export function rawTextOf(request: unknown): string | undefined {
+  if (!isRecord(request) || request["method"] !== RAW_TEXT) return undefined;
+  const { body } = request;
+  return typeof body === "string" ? body : "";
+}
