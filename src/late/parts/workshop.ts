@@ -2,6 +2,7 @@
 import { accountTools } from "../../sim/terminal/programs/accounts";
 import { falcoProgram } from "../../sim/terminal/files";
 import { falco, falcoService } from "../../sim/terminal/programs/falco/falco";
+import { capsh } from "../../sim/terminal/programs/capsh";
 import { cfssl, cfssljson } from "../../sim/terminal/programs/cfssl";
 import { argo } from "../../sim/terminal/programs/argo";
 import { cilium } from "../../sim/terminal/programs/cilium";
@@ -41,6 +42,7 @@ workshopPrograms.provide(
     ["cilium", cilium],
     ["flux", flux],
     ["fortune", fortune],
+    ["capsh", capsh],
     ["cfssl", cfssl],
     ["cfssljson", cfssljson],
     ["git", git],

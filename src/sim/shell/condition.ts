@@ -3,7 +3,9 @@
 /** What a condition may ask about a file, by the name that it gives; undefined when there is none. */
 export type AskStat = (
   name: string,
-) => { readonly kind: "file" | "folder" | "link"; readonly size: number; readonly mode: number } | undefined;
+) =>
+  | { readonly kind: "file" | "folder" | "link" | "device"; readonly size: number; readonly mode: number }
+  | undefined;
 
 /**
  * Does a condition hold? `-a` binds tighter than `-o`, and `!` than both.
@@ -75,6 +77,7 @@ const hasMode =
 const UNARY: ReadonlyMap<string, (ask: AskStat, text: string) => boolean> = new Map([
   ["-f", (ask, name) => ask(name)?.kind === "file"],
   ["-d", (ask, name) => ask(name)?.kind === "folder"],
+  ["-c", (ask, name) => ask(name)?.kind === "device"],
   ["-L", (ask, name) => ask(name)?.kind === "link"],
   ["-h", (ask, name) => ask(name)?.kind === "link"],
   ["-e", (ask, name) => ask(name) !== undefined],

@@ -4,7 +4,7 @@ export { FileError } from "./io";
 
 /** What is known of a file or folder beside what it holds. */
 export interface FileStat {
-  readonly kind: "file" | "folder" | "link";
+  readonly kind: "file" | "folder" | "link" | "device";
   /** Permission bits. */
   readonly mode: number;
   readonly uid: number;

@@ -4,6 +4,7 @@ import type { Kernel } from "../kernel/kernel";
 import type { Task } from "../kernel/task";
 import type { Redirect } from "../shell/script";
 import type { Trouble } from "./dialect";
+import { endless } from "./endless";
 import { expandText, type Surroundings } from "./values";
 import { FileError, type Folders } from "./files";
 import type { ObjectRef } from "./io";
@@ -72,8 +73,10 @@ export function* redirect(
     if (one.kind === "read") {
       if (path === "/dev/stdin") continue;
       const text = path === "/dev/null" ? "" : at.files.read(path);
-      if (text === undefined) return { trouble: "read", what, why: absence(at.files, path) };
-      own = { ...own, input: filled(devices.kernel, text) };
+      const input =
+        endless(devices.kernel, path, "shell") ?? (text === undefined ? text : filled(devices.kernel, text));
+      if (input === undefined) return { trouble: "read", what, why: absence(at.files, path) };
+      own = { ...own, input };
       continue;
     }
     if (what === "" || at.files.isFolder(path))

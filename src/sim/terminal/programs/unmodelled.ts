@@ -4,7 +4,11 @@ import { misused } from "../../userland/tools/inputs";
 
 const INSTEAD: Readonly<Record<string, string>> = {
   brew: "Kubarium's programs are there already: go on with the next step",
+  conntrack:
+    "Kubarium keeps no table of connections: ss -tan shows those that are open, iptables-save the rules",
   figlet: "Kubarium writes no large letters: echo says the same",
+  getcap:
+    "Kubarium's files have no capabilities: /proc/1/status has those of a container, capsh --decode names them",
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
   strace:
     "Kubarium's programs make no system calls: falco tells which programs start, and which files they open",

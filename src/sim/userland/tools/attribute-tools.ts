@@ -115,6 +115,7 @@ function* stat(io: ShellIo): Task<number> {
     const kinds = {
       folder: "directory",
       link: "symbolic link",
+      device: "character special file",
       file: size === 0 ? "regular empty file" : "regular file",
     };
     const [user, group] = [owner(io, uid), owner(io, gid, "/etc/group")];

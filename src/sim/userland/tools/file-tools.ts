@@ -59,7 +59,7 @@ export function modeText({ kind, mode }: FileStat): string {
   const letters = Array.from("rwxrwxrwx", (c, i) => ((mode & (0o400 >> i)) === 0 ? "-" : c));
   if ((mode & 0o1000) !== 0) letters[8] = letters[8] === "x" ? "t" : "T";
   if ((mode & 0o2000) !== 0) letters[5] = letters[5] === "x" ? "s" : "S";
-  return `${kind === "folder" ? "d" : kind === "link" ? "l" : "-"}${letters.join("")}`;
+  return `${{ file: "-", folder: "d", link: "l", device: "c" }[kind]}${letters.join("")}`;
 }
 
 /** A user or a group by name, or by number when it has none here. */

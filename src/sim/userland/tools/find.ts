@@ -28,7 +28,7 @@ const UNITS: Readonly<Record<string, number>> = {
   M: 1_048_576,
   G: 1_073_741_824,
 };
-const KINDS: Readonly<Record<string, FileStat["kind"]>> = { f: "file", d: "folder", l: "link" };
+const KINDS: Readonly<Record<string, FileStat["kind"]>> = { f: "file", d: "folder", l: "link", c: "device" };
 
 export const baseName = (path: string): string => path.replace(/(.)\/+$/, "$1").replace(/^.*\/(?=.)/, "");
 

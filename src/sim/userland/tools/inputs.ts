@@ -1,8 +1,8 @@
 import { resolvePath } from "../../../shared/path";
-import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { TooMuch } from "../effort";
-import { Pipe, type Row } from "../pipe";
+import { endless } from "../endless";
+import type { Pipe, Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
 import { absence, filled } from "../streams";
 
@@ -25,29 +25,13 @@ export function readNamed(io: ShellIo, name: string): string | undefined {
   return text;
 }
 
-/** What devices give to whoever reads them, without an end. */
-const DEVICES: Readonly<Record<string, (process: Process) => string>> = {
-  "/dev/zero": () => "\0".repeat(1024),
-  "/dev/random": noise,
-  "/dev/urandom": noise,
-};
-
-/** Bytes without their highest bit: with it a text would have other ones. */
-function noise({ kernel, host }: Process): string {
-  const rng = kernel.rng(`noise ${host.name}`);
-  return String.fromCharCode(...Array.from({ length: 256 }, () => rng.below(128)));
-}
-
 /** What a name stands for, to be read: `-` is standard input. Says what is wrong with the name otherwise. */
 export function opened(io: ShellIo, name: string): Pipe | undefined {
   const path = resolvePath(io.cwd, name);
   if (name === "-" || path === "/dev/stdin") return io.input;
   const { process } = io;
-  const device = DEVICES[path];
-  if (device !== undefined) {
-    const pipe: Pipe = new Pipe(process.kernel, true, () => void pipe.write(device(process)));
-    return pipe;
-  }
+  const device = endless(process.kernel, path, process.host.name);
+  if (device !== undefined) return device;
   const text = readNamed(io, name);
   return text === undefined ? undefined : filled(process.kernel, text);
 }

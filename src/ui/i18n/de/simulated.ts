@@ -106,11 +106,12 @@ export const simulated: Words["simulated"] = {
         "kubernetes-workload und startet keine ScaledJobs.",
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
-        "Pods von Flannel fügen dem nichts hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
+        "Pods von Flannel fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
         "Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
-      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts; " +
-        "die Dateien in /etc/cni auch nicht.",
-      "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. /dev zeigt keine Geräte.",
+      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts. " +
+        "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready; was darin steht, ändert nichts.",
+      "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. " +
+        "Nur Container zeigen Geräte in /dev, und darunter keine Festplatten und Links.",
       "Mitglieder von etcd haben kleine Zahlen als IDs.",
       "etcd macht alle 2000 Einträge einen Snapshot statt alle 10 000, um den Speicher der Seite zu schonen; " +
         "keine Quota, keine Alarme.",

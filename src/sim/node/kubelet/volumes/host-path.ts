@@ -1,11 +1,10 @@
 import type { Disk } from "../../../kernel/disk";
+import { ALL_DEVICES } from "../../runtime/cri/devices";
 
 /** What a node has that lies on no disk, or that every system has. */
 const SOCKETS = new Set(
   "/dev/log /run/containerd/containerd.sock /run/dbus/system_bus_socket /run/systemd/notify".split(" "),
 );
-const DEVICES =
-  /^\/dev\/(?:console|full|fuse|kmsg|loop-control|mapper\/control|net\/tun|null|ptmx|random|tty|urandom|zero)$/;
 /** Those above them are there, too. */
 const FOLDERS = (
   "/boot /dev/disk/by-id /dev/disk/by-path /dev/hugepages /dev/mapper /dev/net /dev/pts /dev/shm /etc/apt " +
@@ -52,7 +51,7 @@ export function hostPathProblem(disk: Disk, path: string, type: string): string 
     case "Socket":
       return SOCKETS.has(usual) ? undefined : wrong("socket file");
     case "CharDevice":
-      return DEVICES.test(plain) ? undefined : wrong("character device");
+      return ALL_DEVICES.some((name) => plain === `/dev/${name}`) ? undefined : wrong("character device");
     case "BlockDevice":
       return wrong("block device");
     default:

@@ -22,6 +22,8 @@ export interface FileNode extends Owned {
   readonly kind: "file";
   /** Text, or what only the programs read that write such files. */
   content: string | object;
+  /** It keeps nothing of what is written. */
+  readonly isDevice?: true;
 }
 
 export interface FolderNode extends Owned {

@@ -6,6 +6,7 @@ import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";
 import { tellOf } from "../cri/deeds";
+import { ALL_DEVICES, USUAL_DEVICES } from "../cri/devices";
 import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types";
 import { imageOf, textsOf } from "../image-catalog";
@@ -81,10 +82,12 @@ class ContainerFiles implements Folders {
       once(() => new TreeFiles(tree(), tree().root, user));
     const settings = onTop(once(() => kernelSettings(host, sandbox.sysctls)));
     this.#root = once(() => ownTree(place, config, user, mounts));
+    const files = onTop(this.#root);
     this.#mounts = [
       ...mounts,
       { at: SETTINGS, files: settings, inner: "", readOnly: config.privileged !== true },
-      { at: "", files: onTop(this.#root), inner: "", readOnly: config.readOnlyRoot === true },
+      { at: "/dev", files, inner: "/dev", readOnly: false },
+      { at: "", files, inner: "", readOnly: config.readOnlyRoot === true },
     ].sort(longestFirst);
     this.#profile = config.apparmor;
   }
@@ -320,6 +323,13 @@ function ownTree(
   const tree = containerRoot(place, textsOf(image), image?.scripts);
   const files = new TreeFiles(tree, tree.root, user);
   if (config.workingDir !== undefined) makeFolders(tree.root, config.workingDir, ROOT);
+  makeDevices(tree, config.privileged === true ? ALL_DEVICES : USUAL_DEVICES);
+  // Of an unknown image, a folder that no system has is its program's own.
+  if (image?.anything !== undefined)
+    for (const { at } of mounts) {
+      const [, top] = /^(\/(?!(?:mnt|media|opt)\/)[^/]+)\/./.exec(at) ?? [];
+      if (top !== undefined) makeFolders(tree.root, top, { ...ROOT, uid: user.uid, gid: user.gid });
+    }
   for (const mount of mounts.toSorted(longestFirst)) showIn(tree, mount.at, mount.files.isFile(mount.inner));
   showIn(tree, SETTINGS, false);
   makeFolders(tree.root, "/proc/1", { ...ROOT, ...user });
@@ -331,6 +341,15 @@ function ownTree(
 }
 
 /** What a mount shows from now on: the folder or file itself, whatever takes its name later. */
+function makeDevices({ root }: FileTree, names: readonly string[]): void {
+  makeFolders(root, "/dev/pts", ROOT);
+  for (const name of ["mqueue", "shm"]) makeFolders(root, `/dev/${name}`, { ...ROOT, mode: 0o1777 });
+  for (const name of names) {
+    const folder = makeFolders(root, `/dev/${name}`.replace(/\/[^/]+$/, ""), ROOT);
+    folder?.entries.set(baseName(name), { kind: "file", content: "", isDevice: true, ...ROOT, mode: 0o666 });
+  }
+}
+
 function mounted(
   host: Host,
   { containerPath, hostPath, subPath = "", readOnly, image, group }: Mount,

@@ -1,16 +1,10 @@
 /** `/proc/1` of a container: how its program was called, whom it runs as, and what the kernel lets it do. */
+import { CAPABILITIES } from "../../../userland/capabilities";
 import type { ContainerContext } from "../container-context";
 import type { ContainerConfig } from "../cri/types";
 import { imageOf } from "../image-catalog";
 import { firstProcessOf, environmentOf } from "../programs/shell/environment";
 
-/** Linux's capabilities, each at the bit that stands for it. */
-const CAPABILITIES = (
-  "CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE " +
-  "NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT " +
-  "SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP " +
-  "MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE"
-).split(" ");
 /** What containerd leaves to containers of which nobody says anything. */
 const USUAL = new Set(
   (

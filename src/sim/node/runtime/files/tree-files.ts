@@ -47,6 +47,7 @@ export class TreeFiles implements Folders {
     const node = nodeAt(this.#top, path);
     if (node === undefined) return undefined;
     const { kind, mode, uid, gid } = node;
+    if (node.kind === "file" && node.isDevice === true) return { kind: "device", mode, uid, gid, size: 0 };
     return { kind, mode, uid, gid, size: kind === "file" ? sizeOf(node) : 4096 };
   }
 
@@ -79,6 +80,7 @@ export class TreeFiles implements Folders {
   #fill(path: string, content: string | object): void {
     const known = this.#at(path);
     if (known?.kind === "folder") throw new FileError(path, "Is a directory");
+    if (known?.isDevice === true) return;
     const tree = this.#tree;
     const text = textIn(content) - (known === undefined ? 0 : textIn(known.content));
     const room = tree.limit - tree.used + (known === undefined ? 0 : sizeOf(known));

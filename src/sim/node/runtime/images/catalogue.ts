@@ -41,6 +41,7 @@ import { SYSTEMS } from "./systems";
 import { TRAEFIKS } from "./traefik";
 import { TUTORIALS } from "./tutorials";
 import { VAULTS } from "./vault/images";
+import { CONSUL } from "./consul";
 import { ZOOKEEPERS } from "./zookeeper";
 
 export const CATALOGUE: readonly Entry[] = [
@@ -56,6 +57,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...ELASTICSEARCHES,
   ...CASSANDRAS,
   ...ZOOKEEPERS,
+  CONSUL,
   ...HELLO,
   ...TESTERS,
   ...SCANNERS,

@@ -2,7 +2,7 @@
 export const OFFICIAL =
   "adminer:8080 aerospike alt amazoncorretto api-firewall arangodb:8529 backdrop bonita " +
   "buildpack-deps caddy:80 cassandra:9042 chronograf:8888 cirros clearlinux clefos clickhouse:8123 clojure " +
-  "composer consul:8500 convertigo couchbase:8091 couchdb:5984 crate crux dart docker drupal:80 " +
+  "composer convertigo couchbase:8091 couchdb:5984 crate crux dart docker drupal:80 " +
   "eclipse-mosquitto:1883 eclipse-temurin eggdrop elixir emqx:1883 erlang express-gateway " +
   "flink:8081 fluentd friendica gazebo gcc geonetwork ghost:2368 gradle groovy haskell haxe " +
   "hello-seattle hitch hola-mundo hylang ibm-semeru-runtimes ibmjava influxdb:8086 irssi jenkins:8080 " +
@@ -12,4 +12,4 @@ export const OFFICIAL =
   "percona photon php php-zendserver phpmyadmin:80 plone postfixadmin pypy r-base rakudo-star rapidoid " +
   "redmine:3000 rethinkdb rocket.chat:3000 ros rust sapmachine satosa silverpeas sl solr:8983 " +
   "sonarqube:9000 sourcemage spark spiped storm swarm swift swipl telegraf thrift tomcat:8080 tomee " +
-  "ubuntu-debootstrap ubuntu-upstart unit varnish websphere-liberty xwiki yourls znc zookeeper:2181";
+  "ubuntu-debootstrap ubuntu-upstart unit varnish websphere-liberty xwiki yourls znc";

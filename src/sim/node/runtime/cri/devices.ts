@@ -1,0 +1,10 @@
+/** Devices of characters, by their paths below /dev. */
+
+/** What the runtime gives every container. */
+export const USUAL_DEVICES: readonly string[] = ["full", "null", "ptmx", "random", "tty", "urandom", "zero"];
+
+/** What a machine has, and a privileged container on it. */
+export const ALL_DEVICES: readonly string[] = [
+  ...USUAL_DEVICES,
+  ..."console fuse kmsg loop-control mapper/control net/tun".split(" "),
+];
