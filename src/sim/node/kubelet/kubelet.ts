@@ -12,7 +12,6 @@ import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
-import { CNI_FOLDER } from "../runtime/cni";
 import { CriClient } from "../runtime/cri/client";
 import type { NodeRoom } from "./pods/admission";
 import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri/types";
@@ -39,6 +38,7 @@ import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
 import { ResizeManager } from "./resize/resize-manager";
+import { networkErrorOf, watchNetwork } from "./network-status";
 import { RuntimeState } from "./runtime-state";
 import { serveKubelet } from "./server/kubelet-server";
 import { ServiceVariables } from "./containers/service-variables";
@@ -168,10 +168,9 @@ class Kubelet {
     this.#recorder.event(ref, "Normal", "Starting", "Starting kubelet.");
     this.#images.onPulled = () => this.#process.spawn("images", this.#listImages());
     process.spawn("pleg", this.#pleg.run());
-    const directory = this.#options.manifestDirectory ?? MANIFESTS;
-    const readYaml = this.#options.readYaml ?? (() => err("not read here"));
+    const { manifestDirectory = MANIFESTS, readYaml = () => err("not read here") } = this.#options;
     const changed = (list: readonly Pod[]): void => this.#intake.manifests(list);
-    const files = new StaticPods(process, directory, this.#nodeName, readYaml, changed);
+    const files = new StaticPods(process, manifestDirectory, this.#nodeName, readYaml, changed);
     process.spawn("static pods", files.run());
     serveKubelet({
       process,
@@ -188,7 +187,7 @@ class Kubelet {
     };
     if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run());
     this.#watchNode();
-    this.#watchNetwork();
+    watchNetwork(process, () => process.spawn("runtime config", this.#configureNetwork()));
     this.#watchPods();
     const uid = yield* this.#nodeAgent.registered;
     this.#recorder.event(
@@ -219,25 +218,13 @@ class Kubelet {
     this.#process.spawn("runtime config", this.#configureNetwork());
   }
 
-  /** A kubelet asks its runtime every five seconds; this one only when the answer may be another. */
-  #watchNetwork(): void {
-    const process = this.#process;
-    const settled = (): void => {
-      if (!process.alive) return;
-      this.#watchNetwork();
-      process.spawn("runtime config", this.#configureNetwork());
-    };
-    process.host.disk.watch(CNI_FOLDER).wait().addWaiter({ settled });
-  }
-
   *#configureNetwork(): Task {
     if (!this.#pleg.up) return;
     if (this.#podCidr !== "") yield* this.#cri.call("UpdateRuntimeConfig", { podCidr: this.#podCidr });
     const status = yield* this.#cri.call("Status", {});
     if (!status.ok) return;
-    const { ready, reason, message } = status.value.network;
     const before = this.#runtimeState.networkError;
-    const error = ready ? undefined : `NetworkReady=false reason:${reason} message:${message}`;
+    const error = networkErrorOf(status.value);
     this.#runtimeState.setNetwork(error);
     if (before !== error) this.#nodeAgent.poke();
     if (before !== undefined && error === undefined)

@@ -1,9 +1,8 @@
 import type { Host } from "../../kernel/host";
+import { CNI_FOLDER } from "./cri/network";
 
 /** Where the plugin has its block, as `10.244.3.`. */
 export const CNI_CONFIG = "cni/net.d/10-containerd-net.conflist";
-/** Without a configuration in this folder a machine has no network for pods. */
-export const CNI_FOLDER = "/etc/cni/net.d/";
 const IS_CONFIGURATION = /^[^/]+\.(?:conf|conflist|json)$/;
 const LAST = "cni/networks/last_reserved_ip";
 

@@ -98,8 +98,8 @@ export const simulated = {
         "and runs no ScaledJobs.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; Flannel’s pods add " +
-        "only their file to that. Of a configuration file, init reads the subnets, the version and the addresses. Who joins " +
-        "asks for no certificate.",
+        "only their file to that. Of a configuration file, init reads the subnets, the version and the " +
+        "addresses. Who joins asks for no certificate.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and changes nothing. " +
         "A node is Ready only with a configuration in /etc/cni/net.d; what that says changes nothing.",
       "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. " +

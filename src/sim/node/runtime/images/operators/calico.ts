@@ -2,7 +2,7 @@
 import { formatTime } from "../../../../api/notation/time";
 import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
-import { CNI_FOLDER } from "../../cni";
+import { CNI_FOLDER } from "../../cri/network";
 import type { Call } from "../../programs/call";
 import { CALICO } from "../network/calico-policies";
 import { textAt, type Crew, type Made, type Member } from "./crew";
