@@ -6,7 +6,6 @@ import { readYaml } from "../../sim/api/text/yaml";
 import { builtins } from "../../sim/userland/builtins";
 import { helmProgram, programs } from "../../sim/userland/programs";
 import { Interpreter } from "../../sim/userland/interpreter";
-import type { WorkstationProgram } from "../../sim/userland/io";
 import type { ShellProgram } from "../../sim/userland/shell-io";
 import { archiveTools } from "../../sim/userland/tools/archive-tools";
 import { awk } from "../../sim/userland/tools/awk/awk";
@@ -23,8 +22,8 @@ import { help } from "../../sim/terminal/programs/help";
 import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
 import { su, sudo } from "../../sim/terminal/programs/sudo";
 
-/** Programs that know the shell by `ProgramIo` alone. */
-const foreign: ReadonlyMap<string, WorkstationProgram> = new Map<string, WorkstationProgram>([
+/** Programs that are parts of their own. */
+const foreign: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ["helm", (io) => helmProgram.get()(io)],
 ]);
 

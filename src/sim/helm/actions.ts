@@ -9,12 +9,13 @@ import { fail, Failure } from "../kubectl/cli/failure";
 import { waitForObject } from "../kubectl/commands/waiting";
 import type { Context } from "../kubectl/context";
 import { TemplateError } from "../kubectl/print/template/parse";
+import { pathOf } from "../kubectl/resource/info";
 import { groupVersion } from "../kubectl/rest/discovery";
 import type { Chart } from "./chart";
 import { nameOf } from "./chart";
 import { DEBUG, manifestText, readManifests, sortManifests, type Hook, type Manifest } from "./manifests";
 import { applyAll, checkOwners, holds, infosOf, removeAll, runHooks, waitForAll } from "./objects";
-import { become, keep, storedChart, storedHook, type Release } from "./releases";
+import { become, forget, keep, storedChart, storedHook, type Release } from "./releases";
 import { render, type Situation } from "./render";
 import type { Values } from "./values";
 
@@ -36,7 +37,7 @@ export const ANY_CLUSTER: Cluster = {
     resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
 };
 
-export function* clusterOf(context: Context): Task<Cluster> {
+function* clusterOf(context: Context): Task<Cluster> {
   const { gitVersion } = yield* context.rest.get<{ readonly gitVersion: string }>("/version");
   const all = yield* context.mapper.discovered();
   return {
@@ -47,6 +48,56 @@ export function* clusterOf(context: Context): Task<Cluster> {
   };
 }
 
+/** A template wants to know something that the cluster has not been asked yet. */
+class Unasked extends Error {}
+/** No chart that somebody means looks up more. */
+const MOST_LOOKUPS = 200;
+
+function* lookUp(
+  context: Context,
+  [version = "", kind = "", namespace = "", name = ""]: readonly string[],
+): Task<unknown> {
+  const mapping = yield* context.mapper.forKind(version, kind);
+  const found = yield* context.rest.attempt("GET", pathOf(mapping, namespace, name || undefined));
+  if (!(found instanceof Failure)) return found;
+  if (found.status?.reason === "NotFound") return {};
+  throw found;
+}
+
+/** Renders for the cluster. Templates cannot wait: they begin anew after each thing that they look up. */
+export function* renderFor(
+  context: Context,
+  chart: Chart,
+  values: Values,
+  about: Pick<Release, "name" | "namespace" | "version">,
+  event: Event = "install",
+): Task<Rendered> {
+  const known = new Map<string, unknown>();
+  let wanted: readonly string[] = [];
+  const recall = (args: readonly string[]): unknown => {
+    wanted = args;
+    if (!known.has(args.join(" "))) throw new Unasked();
+    return known.get(args.join(" "));
+  };
+  const cluster = {
+    ...(yield* clusterOf(context)),
+    skipsSchemas: context.flags.bool("skip-schema-validation"),
+    ...(["client", "true"].includes(context.flags.string("dry-run")) ? {} : { lookUp: recall }),
+  };
+  while (known.size < MOST_LOOKUPS)
+    try {
+      return renderRelease(chart, values, cluster, about, event, debugOf(context));
+    } catch (e) {
+      if (!(e instanceof Unasked)) throw e;
+      known.set(wanted.join(" "), yield* lookUp(context, wanted));
+    }
+  throw fail(`a chart may look up ${MOST_LOOKUPS} things here`);
+}
+
+/** With `--debug`, where pages go that are no YAML. */
+export const debugOf = (context: Context): ((text: string) => void) | undefined =>
+  context.flags.bool("debug") ? (text) => context.out(text) : undefined;
+
 /** @throws Failure for a template that cannot be carried out, or that makes no YAML */
 export function renderRelease(
   chart: Chart,
@@ -54,6 +105,7 @@ export function renderRelease(
   cluster: Cluster,
   { name, namespace, version }: Pick<Release, "name" | "namespace" | "version">,
   event: Event = "install",
+  show?: (text: string) => void,
 ): Rendered {
   const missing = recordsIn(chart.metadata["dependencies"])
     .map((one) => one["name"])
@@ -71,10 +123,13 @@ export function renderRelease(
     IsUpgrade: event !== "install",
     Service: "Helm",
   } as const;
+  let pages: ReadonlyMap<string, string> = new Map();
   try {
-    const pages = render(chart, values, { release, ...cluster });
+    pages = render(chart, values, { release, ...cluster });
     return { ...sortManifests(pages), notes: pages.get(`${nameOf(chart)}/templates/NOTES.txt`) ?? "" };
   } catch (e) {
+    for (const [path, text] of pages)
+      if (text.trim() !== "" && !path.endsWith("NOTES.txt")) show?.(`---\n# Source: ${path}\n${text}\n`);
     throw e instanceof TemplateError ? fail(e.message + DEBUG) : e;
   }
 }
@@ -145,8 +200,14 @@ export function* makeKinds(context: Context, chart: Chart): Task {
 export const isAtomic = ({ flags }: Context): boolean =>
   ["rollback-on-failure", "atomic"].some((name) => flags.has(name) && flags.bool(name));
 
+/** `--wait` alone, or with the name of a way to wait. */
+export const isWaiting = ({ flags }: Context): boolean =>
+  !["false", "hookOnly"].includes(flags.string("wait"));
+
 export const deadlineOf = (context: Context): number =>
   context.io.process.now + context.flags.duration("timeout");
+
+const FORCING = ["force-conflicts", "force-replace", "force"];
 
 /** Has the cluster hold what a release says. `before`: all its earlier revisions. */
 export function* carryOut(
@@ -167,20 +228,22 @@ export function* carryOut(
   const same = (a: (typeof infos)[number], b: (typeof infos)[number]): boolean =>
     a.name === b.name && a.namespace === b.namespace && a.mapping.resource === b.mapping.resource;
   const added = infos.filter((info) => !had.some((one) => same(one, info)));
-  yield* checkOwners(context, added, name, event === "install" ? "install" : "update");
+  const takes = flags.has("take-ownership") && flags.bool("take-ownership");
+  if (!takes) yield* checkOwners(context, added, name, event === "install" ? "install" : "update");
   yield* keep(context, release, true);
   const run = flags.bool("no-hooks") ? [] : hooks;
   try {
     yield* runHooks(context, run, `pre-${event}`, deadline);
-    yield* applyAll(context, infos, name, flags.bool("force-conflicts"));
+    yield* applyAll(context, infos, name, takes || FORCING.some((flag) => flags.bool(flag)));
     yield* removeAll(
       context,
       had.filter((info) => !infos.some((one) => same(one, info))),
     );
-    if (flags.bool("wait") || isAtomic(context)) yield* waitForAll(context, infos, deadline);
+    if (isWaiting(context) || isAtomic(context)) yield* waitForAll(context, infos, deadline);
     yield* runHooks(context, run, `post-${event}`, deadline);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
+    if (flags.bool("cleanup-on-fail")) yield* removeAll(context, added);
     const what =
       event === "install"
         ? `Release "${name}" failed`
@@ -192,5 +255,8 @@ export function* carryOut(
     if (one.info.status === "deployed") yield* keep(context, become(one, "superseded"));
   const deployed = become(release, "deployed", flags.string("description") || done);
   yield* keep(context, deployed);
+  const most = flags.int("history-max");
+  for (const one of most > 0 ? before.slice(0, Math.max(before.length + 1 - most, 0)) : [])
+    yield* forget(context, one);
   return deployed;
 }

@@ -5,7 +5,7 @@ import type { Command } from "../kubectl/cli/command";
 import { fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { ProgramIo } from "../userland/io";
-import { textOf } from "./functions/text";
+import { glob, textOf } from "./functions/text";
 import { readValues } from "./values";
 
 /** Virtual time begins in 2026: in seconds since 1970. */
@@ -16,6 +16,19 @@ function filesBelow(io: ProgramIo, folder: string): readonly string[] {
   return (io.files.list(folder) ?? []).flatMap((name) =>
     name.endsWith("/") ? filesBelow(io, `${folder}/${name.slice(0, -1)}`).map((file) => name + file) : [name],
   );
+}
+
+/** The files of a chart, but for those that its `.helmignore` names. */
+export function filesOf(io: ProgramIo, folder: string): readonly string[] {
+  const lines = (io.files.read(`${folder}/.helmignore`) ?? "").split("\n").map((line) => line.trim());
+  const ignored = lines
+    .filter((line) => /^[^#!]/.test(line))
+    .map((line) => {
+      // Without a folder before it, a name counts in all folders; with a slash after it, only folders have it.
+      const from = /\/./.test(line) ? line.replace(/^\//, "") : `{,**/}${line}`;
+      return glob(line.endsWith("/") ? `${from}**` : `${from}{,/**}`);
+    });
+  return filesBelow(io, folder).filter((name) => !ignored.some((one) => one.test(name)));
 }
 
 /** Writes a chart's archive into a folder. @returns its path */
@@ -32,7 +45,7 @@ export function pack(
   const version = given.version || textOf(metadata["version"] ?? "");
   if (name === "" || version === "")
     throw fail(`validation: chart.metadata.${name === "" ? "name" : "version"} is required`);
-  const entries = filesBelow(io, folder).map((file) => ({
+  const entries = filesOf(io, folder).map((file) => ({
     name: `${name}/${file}`,
     kind: "file" as const,
     mode: 0o644,

@@ -9,33 +9,42 @@ import { waitForObject } from "../kubectl/commands/waiting";
 import type { Context } from "../kubectl/context";
 import {
   carryOut,
-  clusterOf,
   deadlineOf,
   isAtomic,
+  isWaiting,
   makeKinds,
   newRelease,
   releaseOf,
-  renderRelease,
+  renderFor,
 } from "./actions";
 import { loadChart, nameOf, type Chart } from "./chart";
 import { count } from "./commands";
 import { fetchDependencies } from "./dependencies";
-import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
-import { manifestText, readHooks, readManifests } from "./manifests";
+import { OUTPUT_FLAG, REUSE_FLAGS, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
+import { readHooks, readManifests, type Hook } from "./manifests";
 import { infosOf, removeAll, runHooks } from "./objects";
 import { become, checkName, forget, historyOf, keep, releasesIn, type Release } from "./releases";
 import { located } from "./repositories";
-import { ansic, formatOf, printStatus } from "./report";
-import { givenValues, overlay } from "./values";
+import { ansic, formatOf, objectsText, printStatus, valuesText } from "./report";
+import { givenValues, overlay, type Values } from "./values";
 
 const TIMEOUT: Flag = { name: "timeout", type: "duration", default: "5m0s", help: "How long to wait." };
+const WAIT = { name: "wait", type: "string", default: "hookOnly", bare: "watcher" } as const;
 const CHANGE_FLAGS: readonly Flag[] = [
   { name: "description", type: "string", help: "What the history says of it." },
   { name: "dry-run", type: "string", bare: "client", help: "Only show what would be made." },
   { name: "force-conflicts", type: "bool", help: "Take over fields that others have set." },
   { name: "no-hooks", type: "bool", help: "Without hooks." },
   TIMEOUT,
-  { name: "wait", type: "bool", help: "Until all pods are ready." },
+  { ...WAIT, help: "Until all pods are ready." },
+  { name: "cleanup-on-fail", type: "bool", help: "If it fails, remove the objects that it has added." },
+  {
+    name: "force-replace",
+    type: "bool",
+    help: "Make objects what the chart says, whoever has set their fields.",
+  },
+  { name: "force", type: "bool", help: "The name that --force-replace had in Helm 3." },
+  { name: "history-max", type: "int", default: "10", help: "So many revisions are kept; 0: all." },
   { name: "wait-for-jobs", type: "bool", help: "With --wait: also until all Jobs are done." },
 ];
 const CHART_FLAGS: readonly Flag[] = [
@@ -47,12 +56,21 @@ const CHART_FLAGS: readonly Flag[] = [
   { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
   { name: "rollback-on-failure", type: "bool", help: "Wait, and take back what fails." },
   { name: "atomic", type: "bool", help: "The name that --rollback-on-failure had in Helm 3." },
+  {
+    name: "disable-openapi-validation",
+    type: "bool",
+    help: "Makes no difference: the server checks objects.",
+  },
+  { name: "hide-notes", type: "bool", help: "Without what the chart has to say." },
+  { name: "take-ownership", type: "bool", help: "Take over objects that are there already." },
   SKIP_KINDS,
 ];
 
 function* chartOf(context: Context, path: string): Task<Chart> {
   if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, path);
-  return loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+  const chart = loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+  if (chart.metadata["type"] === "library") throw fail("library charts are not installable");
+  return chart;
 }
 
 /** Does the work; where that fails and `--rollback-on-failure` is given, undoes what has become of the release. */
@@ -88,9 +106,12 @@ function* named<T>(what: string, work: Task<T>): Task<T> {
 
 const isDry = ({ flags }: Context): boolean => !["", "none", "false"].includes(flags.string("dry-run"));
 
-function printDry(context: Context, release: Release, hooks: string): void {
-  const shown = become(release, release.info.status, "Dry run complete");
-  printStatus(context, shown, `HOOKS:\n${hooks}MANIFEST:\n${release.manifest}\n`);
+/** A dry run shows its objects; `--debug` shows the values, too. */
+function printDone(context: Context, release: Release): void {
+  const shown = isDry(context) ? become(release, release.info.status, "Dry run complete") : release;
+  const isDebug = context.flags.bool("debug");
+  const more = (isDebug ? valuesText(release) : "") + (isDebug || isDry(context) ? objectsText(release) : "");
+  printStatus(context, context.flags.bool("hide-notes") ? withoutNotes(shown) : shown, more);
 }
 
 function* installRelease(
@@ -103,13 +124,13 @@ function* installRelease(
   checkName(name);
   const chart = yield* chartOf(context, path);
   const last = before.at(-1);
-  const config = givenValues(context);
+  const config = yield* givenValues(context);
   if (!isDry(context) && !flags.bool("skip-crds")) yield* makeKinds(context, chart);
   const version = (last?.version ?? 0) + 1;
-  const rendered = renderRelease(chart, config, yield* clusterOf(context), { name, namespace, version });
+  const rendered = yield* renderFor(context, chart, config, { name, namespace, version });
   const release = releaseOf(context, name, version, chart, config, rendered, "install");
   if (isDry(context)) {
-    printDry(context, release, manifestText(rendered.hooks));
+    printDone(context, release);
     return 0;
   }
   if (flags.bool("create-namespace")) {
@@ -122,7 +143,7 @@ function* installRelease(
     if (made instanceof Failure && made.status?.reason !== "AlreadyExists") throw made;
   }
   const work = carryOut(context, release, rendered.hooks, "install", "Install complete", before);
-  printStatus(
+  printDone(
     context,
     yield* atomic(context, release, work, "uninstalled", (failed, all) =>
       uninstallRelease(context, failed, all, false),
@@ -176,9 +197,7 @@ export const upgrade: Command = {
   flags: [
     ...CHART_FLAGS,
     { name: "install", short: "i", type: "bool", help: "Install it if there is none." },
-    { name: "reuse-values", type: "bool", help: "Keep the values of the last revision under the new ones." },
-    { name: "reset-then-reuse-values", type: "bool", help: "The same here." },
-    { name: "reset-values", type: "bool", help: "Forget the values of the last revision." },
+    ...REUSE_FLAGS,
   ],
   *run(context) {
     const [name = "", path = ""] = count(context, 2);
@@ -204,26 +223,31 @@ function* upgradeRelease(
   if (last === undefined || !before.some(({ info }) => ["deployed", "failed"].includes(info.status)))
     throw fail(`"${name}" has no deployed releases`);
   checkIdle(last);
-  const given = givenValues(context);
-  // Without any new ones, those of the last revision stay.
-  const { flags } = context;
-  const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
-  const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
-  const config = stays ? overlay(last.config, given) : given;
+  const config = yield* valuesAfter(context, last);
   const version = last.version + 1;
   const about = { name, namespace: context.namespace, version };
-  const rendered = renderRelease(chart, config, yield* clusterOf(context), about, "upgrade");
+  const rendered = yield* renderFor(context, chart, config, about, "upgrade");
   const release = releaseOf(context, name, version, chart, config, rendered, "upgrade", before[0]);
   if (isDry(context)) {
-    printDry(context, release, manifestText(rendered.hooks));
+    printDone(context, release);
     return 0;
   }
   const work = carryOut(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
   const good = before.findLast(({ info }) => ["deployed", "superseded"].includes(info.status)) ?? last;
   const done = yield* atomic(context, release, work, "rolled back", (_, all) => rollBack(context, good, all));
   if (formatOf(context) === "") context.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
-  printStatus(context, done);
+  printDone(context, done);
   return 0;
+}
+
+/** The values of the revision that follows one. */
+export function* valuesAfter(context: Context, last: Release): Task<Values> {
+  const given = yield* givenValues(context);
+  // Without any new ones, those of the last revision stay.
+  const { flags } = context;
+  const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
+  const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
+  return stays ? overlay(last.config, given) : given;
 }
 
 function checkIdle({ info }: Release): void {
@@ -278,7 +302,7 @@ export const uninstall: Command = {
     { name: "keep-history", type: "bool", help: "Remember the release, so that it can be rolled back." },
     { name: "no-hooks", type: "bool", help: "Without hooks." },
     { name: "dry-run", type: "bool", help: "Remove nothing." },
-    { name: "wait", type: "bool", help: "Until all that it made is gone." },
+    { ...WAIT, help: "Until all that it made is gone." },
     TIMEOUT,
   ],
   *run(context) {
@@ -309,7 +333,7 @@ function* uninstallRelease(
     yield* runHooks(context, hooks, "pre-delete", deadlineOf(context));
     const infos = yield* infosOf(context, readManifests(last.name, last.manifest));
     const kept = yield* removeAll(context, infos);
-    for (const info of flags.bool("wait") ? infos.filter((one) => !kept.includes(one)) : [])
+    for (const info of isWaiting(context) ? infos.filter((one) => !kept.includes(one)) : [])
       yield* waitForObject(context, info, deadlineOf(context), (object) => object === undefined);
     if (kept.length > 0) {
       const names = kept.map(({ mapping, name }) => `[${mapping.kind}] ${name}\n`).join("");
@@ -327,18 +351,24 @@ function* uninstallRelease(
 
 const withoutNotes = (release: Release): Release => ({ ...release, info: { ...release.info, notes: "" } });
 
+function* logOf(context: Context, { object }: Hook): Task<string> {
+  const name = object.metadata?.name;
+  const log = yield* context.rest.attempt("GET", `/api/v1/namespaces/${context.namespace}/pods/${name}/log`);
+  return typeof log === "string" ? `\nPOD LOGS: ${name}\n${log}\n` : "";
+}
+
 export const test: Command = {
   name: "test",
   summary: "Runs the tests of a release",
   usage: "test [RELEASE]",
-  flags: [TIMEOUT],
+  flags: [TIMEOUT, { name: "logs", type: "bool", help: "Also what their pods have written." }],
   *run(context) {
     const [name = ""] = count(context, 1);
     const release = (yield* historyOf(context, name)).at(-1);
     if (release === undefined) return 0;
     const begun = ansic(formatMicroTime(context.io.process.now));
     let failure: Failure | undefined;
-    let text = "";
+    let [text, logs] = ["", ""];
     for (const hook of readHooks(release.hooks).filter(({ events }) => events.includes("test"))) {
       try {
         if (failure === undefined) yield* runHooks(context, [hook], "test", deadlineOf(context));
@@ -346,12 +376,14 @@ export const test: Command = {
         if (!(e instanceof Failure)) throw e;
         failure = e;
       }
+      if (context.flags.bool("logs") && hook.object.kind === "Pod") logs += yield* logOf(context, hook);
       const ended = ansic(formatMicroTime(context.io.process.now));
       text +=
         `TEST SUITE:     ${hook.object.metadata?.name}\nLast Started:   ${begun}\nLast Completed: ${ended}\n` +
         `Phase:          ${failure === undefined ? "Succeeded" : "Failed"}\n`;
     }
     printStatus(context, withoutNotes(release), text);
+    context.out(logs);
     if (failure !== undefined) throw failure;
     return 0;
   },

@@ -5,7 +5,7 @@ import { readYaml } from "../api/text/yaml";
 import { bare, fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { ProgramIo } from "../userland/io";
-import { unpacked } from "./archives";
+import { filesOf, unpacked } from "./archives";
 import { unpack } from "./repositories";
 import { readValues, type Values } from "./values";
 
@@ -19,6 +19,8 @@ export interface Chart {
   /** `Chart.yaml`. */
   readonly metadata: Values;
   readonly values: Values;
+  /** `values.schema.json`. */
+  readonly schema?: string | undefined;
   readonly templates: readonly ChartFile[];
   /** Definitions of kinds, which are made before all else and are no templates. */
   readonly kinds: readonly ChartFile[];
@@ -60,25 +62,22 @@ function readChart(io: ProgramIo, folder: string): Chart {
   const metadata = isRecord(read.value) ? read.value : {};
   for (const key of ["name", "version"])
     if (metadata[key] === undefined) throw fail(`validation: chart.metadata.${key} is required`);
-  const all = filesIn(io, folder, "");
+  const all = filesOf(io, folder)
+    .filter((name) => !name.startsWith("charts/"))
+    .map((name) => ({ name, text: io.files.read(`${folder}/${name}`) ?? "" }));
   const under = (place: string): ChartFile[] => all.filter(({ name }) => name.startsWith(place));
   return {
     metadata,
     values: readValues(io.files.read(`${folder}/values.yaml`) ?? "", "values.yaml"),
+    schema: io.files.read(`${folder}/values.schema.json`),
     templates: under("templates/"),
     kinds: under("crds/"),
-    files: all.filter(({ name }) => !/^(?:templates|crds|charts)\/|^(?:Chart|values)\.yaml$/.test(name)),
+    files: all.filter(
+      ({ name }) =>
+        !/^(?:templates|crds|charts)\/|^(?:Chart\.yaml|values\.(?:yaml|schema\.json))$/.test(name),
+    ),
     charts: (io.files.list(`${folder}/charts`) ?? [])
       .filter((name) => /\/$|\.tgz$/.test(name))
       .map((name) => loadChart(io, `${folder}/charts/${name.replace(/\/$/, "")}`)),
   };
-}
-
-function filesIn(io: ProgramIo, folder: string, under: string): ChartFile[] {
-  return (io.files.list(folder + (under === "" ? "" : `/${under.slice(0, -1)}`)) ?? []).flatMap((entry) => {
-    const name = under + entry;
-    if (entry.endsWith("/")) return name === "charts/" ? [] : filesIn(io, folder, name);
-    const text = io.files.read(`${folder}/${name}`);
-    return text === undefined ? [] : [{ name, text }];
-  });
 }

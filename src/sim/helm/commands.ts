@@ -7,16 +7,25 @@ import { fail, Failure, silent } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
-import { ANY_CLUSTER, renderRelease } from "./actions";
+import { fetchDependencies } from "./dependencies";
+import { ANY_CLUSTER, debugOf, renderFor, renderRelease } from "./actions";
 import { chartFolder, loadChart, NO_REPOSITORIES } from "./chart";
 import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
 import { manifestText, readHooks } from "./manifests";
 import { findRelease, historyOf, releasesIn, type Release } from "./releases";
-import { formatOf, printHistory, printList, printStatus, printValue } from "./report";
+import {
+  formatOf,
+  objectsText,
+  printHistory,
+  printList,
+  printStatus,
+  printValue,
+  valuesText,
+} from "./report";
 import { located } from "./repositories";
 import { newChart } from "./scaffold";
-import { coalesce, givenValues, type Values } from "./values";
+import { coalesce, givenValues } from "./values";
 
 const REVISION_FLAG: Flag = { name: "revision", type: "int", help: "Which revision; 0: the newest." };
 
@@ -49,9 +58,25 @@ export const create: Command = {
         context.err(`WARNING: File "${at}" already exists. Overwriting.\n`);
       context.io.files.write(at, file.text);
     }
+    // Writing makes folders, and this one is to be empty.
+    context.io.files.write(`${folder}/charts/.new`, "");
+    context.io.files.remove(`${folder}/charts/.new`);
     return 0;
   },
 };
+
+/** A cluster as flags describe it. */
+function toldCluster({ flags }: Context): typeof ANY_CLUSTER {
+  const version = flags
+    .string("kube-version")
+    .replace(/^v?(?=.)/, "v")
+    .replace(/^v\d+\.\d+$/, "$&.0");
+  return {
+    version: version || ANY_CLUSTER.version,
+    serves: (api) => ANY_CLUSTER.serves(api) || flags.strings("api-versions").includes(api),
+    skipsSchemas: flags.bool("skip-schema-validation"),
+  };
+}
 
 export const template: Command = {
   name: "template",
@@ -71,11 +96,17 @@ export const template: Command = {
     { name: "output-dir", type: "string", help: "Write a file for each template into this folder." },
     { name: "skip-tests", type: "bool", help: "Without the chart's tests." },
     { name: "create-namespace", type: "bool", help: "Makes no difference: no cluster is asked." },
-    { name: "dry-run", type: "string", bare: "client", help: "Makes no difference: no cluster is asked." },
+    { name: "dry-run", type: "string", bare: "client", help: "server: ask the cluster what charts look up." },
+    { name: "validate", type: "bool", help: "The same." },
+    { name: "kube-version", type: "string", help: "The version of Kubernetes that templates are told." },
+    { name: "api-versions", short: "a", type: "strings", help: "What they are told that it serves, too." },
+    { name: "is-upgrade", type: "bool", help: "Tell them that this is an upgrade." },
+    { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
     SKIP_KINDS,
   ],
   *run(context) {
     const args = count(context, 1, 2);
+    if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, args.at(-1) ?? "");
     const chart = loadChart(
       context.io,
       yield* located(context, args.at(-1) ?? ""),
@@ -86,7 +117,12 @@ export const template: Command = {
       namespace: context.namespace,
       version: 1,
     };
-    const { manifests, hooks } = renderRelease(chart, givenValues(context), ANY_CLUSTER, release);
+    const values = yield* givenValues(context);
+    const event = context.flags.bool("is-upgrade") ? "upgrade" : "install";
+    const { manifests, hooks } =
+      context.flags.bool("validate") || context.flags.string("dry-run") === "server"
+        ? yield* renderFor(context, chart, values, release, event)
+        : renderRelease(chart, values, toldCluster(context), release, event, debugOf(context));
     const kinds = context.flags.bool("include-crds") && !context.flags.bool("skip-crds") ? chart.kinds : [];
     const wanted = hooks.filter(
       ({ events }) => !context.flags.bool("skip-tests") || !events.includes("test"),
@@ -121,13 +157,12 @@ export const lint: Command = {
     ...VALUE_FLAGS,
     { name: "strict", type: "bool", help: "Makes no difference: here are no warnings." },
   ],
-  // eslint-disable-next-line require-yield
   *run(context) {
     const paths = context.args.length === 0 ? ["."] : context.args;
     let failed = 0;
     for (const path of paths) {
       context.out(`==> Linting ${path}\n`);
-      const problem = problemOf(context, path);
+      const problem = yield* problemOf(context, path);
       if (problem === undefined) context.out("[INFO] Chart.yaml: icon is recommended\n\n");
       else context.out(`[ERROR] ${problem}\n\n`);
       if (problem !== undefined) failed++;
@@ -139,10 +174,11 @@ export const lint: Command = {
   },
 };
 
-function problemOf(context: Context, path: string): string | undefined {
+function* problemOf(context: Context, path: string): Task<string | undefined> {
   try {
+    const cluster = { ...ANY_CLUSTER, skipsSchemas: context.flags.bool("skip-schema-validation") };
     const release = { name: "test-release", namespace: context.namespace, version: 1 };
-    renderRelease(loadChart(context.io, path), givenValues(context), ANY_CLUSTER, release);
+    renderRelease(loadChart(context.io, path), yield* givenValues(context), cluster, release);
     return undefined;
   } catch (e) {
     if (e instanceof Failure) return `templates/: ${e.message.split("\n\nUse")[0]}`;
@@ -257,18 +293,9 @@ export const get: Command = {
   summary: "Shows what a release remembers",
   usage: "get",
   commands: [
-    part("all", "All of these", (context, release) => {
-      const values = (given: Values): string => (Object.keys(given).length === 0 ? "null\n" : toYaml(given));
-      const { chart, config, manifest } = release;
-      const more =
-        `USER-SUPPLIED VALUES:\n${values(config)}\n` +
-        `COMPUTED VALUES:\n${values(coalesce(chart.values ?? {}, config))}\n`;
-      printStatus(
-        context,
-        release,
-        `${more}HOOKS:\n${manifestText(readHooks(release.hooks))}MANIFEST:\n${manifest}\n`,
-      );
-    }),
+    part("all", "All of these", (context, release) =>
+      printStatus(context, release, valuesText(release) + objectsText(release)),
+    ),
     part("hooks", "What it runs before and after a change", (context, { hooks }) =>
       context.out(manifestText(readHooks(hooks))),
     ),

@@ -3,15 +3,15 @@ import type { Task } from "../kernel/task";
 import type { Command } from "../kubectl/cli/command";
 import { Failure } from "../kubectl/cli/failure";
 import { flagList } from "../kubectl/cli/help";
-import { commandPath, parseCommandLine } from "../kubectl/cli/parse";
+import { commandPath, parseCommandLine, subcommand } from "../kubectl/cli/parse";
 import { Context } from "../kubectl/context";
 import { GLOBAL_FLAGS } from "../kubectl/global-flags";
-import type { ProgramIo } from "../userland/io";
 import { packaging } from "./archives";
 import { install, rollback, test, uninstall, upgrade } from "./changes";
 import { create, elsewhere, get, history, lint, list, show, status, template } from "./commands";
 import { dependency } from "./dependencies";
 import { ADDRESSES, CACHE, pull, repo, search } from "./repositories";
+import { modelledOf, plugin, PLUGINS, pluginsOf, runPlugin, type HelmIo } from "./plugins";
 import { formatOf } from "./report";
 import { versionText } from "./version";
 
@@ -27,6 +27,33 @@ const version: Command = {
   },
 };
 
+function settingsOf({ io, namespace }: Context): ReadonlyMap<string, string> {
+  const inHome = (path: string): string => path.replace("~", io.env.get("HOME") ?? "");
+  return new Map([
+    ["HELM_BIN", "helm"],
+    ["HELM_CACHE_HOME", inHome("~/.cache/helm")],
+    ["HELM_CONFIG_HOME", inHome("~/.config/helm")],
+    ["HELM_DATA_HOME", inHome("~/.local/share/helm")],
+    ["HELM_NAMESPACE", namespace],
+    ["HELM_PLUGINS", inHome(PLUGINS)],
+    ["HELM_REPOSITORY_CACHE", inHome(CACHE)],
+    ["HELM_REPOSITORY_CONFIG", inHome(ADDRESSES)],
+  ]);
+}
+
+const completion: Command = {
+  name: "completion",
+  summary: "Would write a script that completes commands",
+  usage: "completion SHELL",
+  *run({ io }) {
+    yield* [];
+    io.out(
+      "# The shell of this workstation takes no scripts that complete commands: helm --help lists them.\n",
+    );
+    return 0;
+  },
+};
+
 const env: Command = {
   name: "env",
   summary: "Says where Helm keeps things, and in which namespace it works",
@@ -34,13 +61,7 @@ const env: Command = {
   *run(context) {
     yield* [];
     const { io, args } = context;
-    const inHome = (path: string): string => path.replace("~", io.env.get("HOME") ?? "");
-    const settings = new Map([
-      ["HELM_BIN", "helm"],
-      ["HELM_NAMESPACE", context.namespace],
-      ["HELM_REPOSITORY_CACHE", inHome(CACHE)],
-      ["HELM_REPOSITORY_CONFIG", inHome(ADDRESSES)],
-    ]);
+    const settings = settingsOf(context);
     const [wanted] = args;
     if (wanted !== undefined) io.out(`${settings.get(wanted) ?? ""}\n`);
     else for (const [name, value] of settings) io.out(`${name}="${value}"\n`);
@@ -54,9 +75,11 @@ const ROOT: Command = {
   usage: "",
   persistentFlags: [
     ...GLOBAL_FLAGS,
-    { name: "debug", type: "bool", help: "Say more: here there is no more to say." },
+    { name: "debug", type: "bool", help: "Also show values, and templates that make no YAML." },
+    { name: "kube-context", type: "string", help: "Context of the kubeconfig to use." },
   ],
   commands: [
+    completion,
     create,
     dependency,
     env,
@@ -66,6 +89,7 @@ const ROOT: Command = {
     lint,
     list,
     packaging,
+    plugin,
     pull,
     repo,
     rollback,
@@ -81,15 +105,24 @@ const ROOT: Command = {
   ],
 };
 
-export function* helm(io: ProgramIo): Task<number> {
+export function* helm(io: HelmIo): Task<number> {
   try {
     const args = io.args[0] === "help" ? [...io.args.slice(1), "--help"] : io.args;
-    const parsed = parseCommandLine(ROOT, args);
+    const root = { ...ROOT, commands: [...(ROOT.commands ?? []), ...modelledOf(io)] };
+    const [first = ""] = io.args;
+    const other = subcommand(root, first) ? undefined : pluginsOf(io).find(({ name }) => name === first);
+    if (other !== undefined)
+      return yield* runPlugin(io, other, settingsOf(new Context(io, parseCommandLine(root, []))));
+    const parsed = parseCommandLine(root, args);
     const { command, path, flags } = parsed;
     if (flags.bool("help") || command.run === undefined) {
       io.out(helpText(path));
       return 0;
     }
+    const chosen = flags.string("kube-context");
+    // kubectl's parts know it by another name.
+    const name = GLOBAL_FLAGS.find((flag) => flag.name === "context");
+    if (chosen !== "" && name !== undefined) flags.set(name, chosen);
     const context = new Context(io, parsed);
     formatOf(context);
     return yield* command.run(context);

@@ -1,5 +1,4 @@
 /** Makes manifests of a chart: Go templates with the functions and values that Helm gives them. */
-import type { Expression } from "../../shared/expression";
 import { own } from "../../shared/own";
 import { isGoMap, withFloats } from "../api/notation/go-float";
 import { encodeBase64 } from "../api/notation/base64";
@@ -10,9 +9,12 @@ import { parseTemplates, TemplateError, type Template } from "../kubectl/print/t
 import { toYaml } from "../kubectl/print/yaml";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { DATA_FUNCTIONS } from "./functions/data";
+import { FORMAT_FUNCTIONS } from "./functions/formats";
 import { madeFunctions } from "./functions/made";
-import { expression, TEXT_FUNCTIONS, textOf } from "./functions/text";
-import { coalesce, type Values } from "./values";
+import { glob, TEXT_FUNCTIONS, textOf } from "./functions/text";
+import { checkValues } from "./schema";
+import { assembled } from "./subcharts";
+import type { Values } from "./values";
 import { HELM_BUILD } from "./version";
 
 /** What templates know beside their chart. */
@@ -31,13 +33,16 @@ export interface Situation {
   readonly serves: (api: string) => boolean;
   /** Whose time and chance it is. */
   readonly process?: Process;
+  /** What the cluster has by version, kind, namespace and name; absent: none is asked. */
+  readonly lookUp?: (wanted: readonly string[]) => unknown;
+  readonly skipsSchemas?: boolean;
 }
 
 /** Functions that sprig has twice: those called `mustFirst` say what is wrong, as all do here. */
 const MUST = (
   "append chunk compact deepCopy first fromJson has initial last merge mergeOverwrite prepend regexFind " +
   "regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse toJson toPrettyJson " +
-  "toRawJson toYaml uniq without"
+  "toRawJson toYaml uniq without slice push"
 ).split(" ");
 
 function withMust(known: Readonly<Record<string, Fn>>): Readonly<Record<string, Fn>> {
@@ -72,13 +77,13 @@ class Renderer {
   constructor(situation: Situation) {
     this.#situation = situation;
     this.#functions = {
-      ...withMust({ ...FUNCTIONS, ...TEXT_FUNCTIONS, ...DATA_FUNCTIONS }),
+      ...withMust({ ...FUNCTIONS, ...TEXT_FUNCTIONS, ...DATA_FUNCTIONS, ...FORMAT_FUNCTIONS }),
       ...madeFunctions(situation.process),
       fail: ([message]) => {
         throw refuse(textOf(message));
       },
       include: ([name, data]) => this.#called("include", () => this.#run(textOf(name), data)),
-      lookup: () => ({}),
+      lookup: (args) => withFloats(situation.lookUp?.(args.map(textOf)) ?? {}),
       required: ([message, value]) => {
         if (value === undefined || value === null || value === "") throw refuse(textOf(message));
         return value;
@@ -90,19 +95,21 @@ class Renderer {
 
   render(chart: Chart, given: Values): ReadonlyMap<string, string> {
     const pages: { readonly name: string; readonly data: Values }[] = [];
-    this.#read(chart, nameOf(chart), wholeValues(chart, coalesce(chart.values, given)), pages);
+    const whole = assembled(chart, given);
+    if (this.#situation.skipsSchemas !== true) checkValues(whole, whole.values);
+    this.#read(whole, nameOf(chart), withFloats(whole.values), pages);
     return new Map(pages.map(({ name, data }) => [name, this.#run(name, data).replaceAll("<no value>", "")]));
   }
 
   /** Charts within a chart come first: what the outer one defines anew is what counts. */
-  #read(chart: Chart, path: string, values: Values, pages: { name: string; data: Values }[]): void {
-    for (const inner of chart.charts) {
-      const own_ = own(values, nameOf(inner));
-      if (isWanted(chart, inner, values))
-        this.#read(inner, `${path}/charts/${nameOf(inner)}`, isGoMap(own_) ? own_ : {}, pages);
-    }
+  #read(chart: Chart, path: string, values: unknown, pages: { name: string; data: Values }[]): Values {
+    const within = chart.charts.map((inner): [string, Values] => {
+      const name = nameOf(inner);
+      return [name, this.#read(inner, `${path}/charts/${name}`, isGoMap(values) ? values[name] : {}, pages)];
+    });
     const data = {
-      Values: withFloats(values),
+      Values: values,
+      Subcharts: Object.fromEntries(within),
       Chart: chartFields(chart),
       Release: this.#situation.release,
       Capabilities: capabilities(this.#situation),
@@ -113,8 +120,10 @@ class Renderer {
       for (const template of parseTemplates(text, this.#names, file))
         this.#templates.set(template.name, template);
       const Template = { Name: file, BasePath: `${path}/templates` };
-      if (!/(?:^|\/)_[^/]*$/.test(name)) pages.push({ name: file, data: { ...data, Template } });
+      const isPage = !/(?:^|\/)_[^/]*$/.test(name) && chart.metadata["type"] !== "library";
+      if (isPage) pages.push({ name: file, data: { ...data, Template } });
     }
+    return data;
   }
 
   #run(name: string, data: unknown): string {
@@ -142,34 +151,6 @@ class Renderer {
   }
 }
 
-/** The values of a chart, in which those of the charts within it stand under their names. */
-function wholeValues(chart: Chart, values: Values): Values {
-  const made = new Map(Object.entries(values));
-  for (const inner of chart.charts) {
-    if (!isWanted(chart, inner, values)) continue;
-    const given = made.get(nameOf(inner));
-    const global = isGoMap(values["global"]) ? { global: values["global"] } : {};
-    const own_ = coalesce(coalesce(inner.values, isGoMap(given) ? given : {}), global);
-    made.set(nameOf(inner), wholeValues(inner, own_));
-  }
-  return Object.fromEntries(made);
-}
-
-/** `condition: a.b,c.d` of a dependency: the first that the values know decides. */
-function isWanted(chart: Chart, inner: Chart, values: Values): boolean {
-  const listed = chart.metadata["dependencies"];
-  const dependency: unknown = Array.isArray(listed)
-    ? listed.find((one) => isGoMap(one) && one["name"] === nameOf(inner))
-    : undefined;
-  if (!isGoMap(dependency)) return true;
-  for (const path of textOf(dependency["condition"]).split(",")) {
-    let at: unknown = values;
-    for (const key of path.trim().split(".")) at = isGoMap(at) ? own(at, key) : undefined;
-    if (typeof at === "boolean") return at;
-  }
-  return true;
-}
-
 /** Templates know the fields of `Chart.yaml` by the names of Go's struct. */
 function chartFields({ metadata }: Chart): Values {
   const fields = Object.entries(metadata).map(([key, value]): [string, unknown] => [
@@ -194,9 +175,9 @@ function fileMethods(files: readonly ChartFile[]): Values {
     const data = files.map(({ name, text }) => [name.replace(/^.*\//, ""), make(text)]);
     return toYaml(Object.fromEntries(data)).replace(/\n$/, "");
   };
-  return {
+  const methods = {
     Get: ([name]: readonly unknown[]) => get(name),
-    Lines: ([name]: readonly unknown[]) => get(name).split("\n"),
+    Lines: ([name]: readonly unknown[]) => get(name).replace(/\n$/, "").split("\n"),
     Glob: ([pattern]: readonly unknown[]) => {
       const wanted = glob(textOf(pattern));
       return fileMethods(files.filter(({ name }) => wanted.test(name)));
@@ -204,23 +185,11 @@ function fileMethods(files: readonly ChartFile[]): Values {
     AsConfig: () => named((text) => text),
     AsSecrets: () => named(encodeBase64),
   };
-}
-
-/** What the signs of a pattern of files are in an expression. Only `**` goes into folders. */
-const WILD: Readonly<Record<string, string>> = {
-  "**": ".*",
-  "*": "[^/]*",
-  "?": "[^/]",
-  "[!": "[^",
-  "{": "(?:",
-  ",": "|",
-  "}": ")",
-};
-
-/** `config/*.json`, `**.yaml`, `{a,b}/[!c]?` */
-function glob(pattern: string): Expression {
-  const signs = /\*\*|\[!|[*?{}]|,(?=[^{]*\})|[.+^$()|]/g;
-  return expression(`^(?:${pattern.replace(signs, (sign) => own(WILD, sign) ?? `\\${sign}`)})$`);
+  // It is a map of files for `range`, which does not meet the methods.
+  const made: Values = Object.fromEntries(files.map(({ name, text }) => [name, text]));
+  for (const [name, value] of Object.entries(methods))
+    Object.defineProperty(made, name, { value, enumerable: false });
+  return made;
 }
 
 const EXECUTING = /^template: (\S+): executing ("(?:[^"\\]|\\.)*") at <(.*?)>: (.*)$/s;

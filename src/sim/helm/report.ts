@@ -5,7 +5,9 @@ import { fail } from "../kubectl/cli/failure";
 import type { Context } from "../kubectl/context";
 import { compactJson } from "../kubectl/print/json";
 import { toYaml } from "../kubectl/print/yaml";
+import { manifestText, readHooks } from "./manifests";
 import type { Release } from "./releases";
+import { coalesce, type Values } from "./values";
 
 const SHORTEST = /(\.\d*?)0+(?=Z)/;
 
@@ -83,6 +85,15 @@ export function printHistory(context: Context, releases: readonly Release[]): vo
   }));
   printRows(context, rows, ["revision", "updated", "status", "chart", "app_version", "description"]);
 }
+
+const yamlOrNull = (values: Values): string => (Object.keys(values).length === 0 ? "null\n" : toYaml(values));
+
+export const valuesText = ({ chart, config }: Release): string =>
+  `USER-SUPPLIED VALUES:\n${yamlOrNull(config)}\n` +
+  `COMPUTED VALUES:\n${yamlOrNull(coalesce(chart.values ?? {}, config))}\n`;
+
+export const objectsText = ({ hooks, manifest }: Release): string =>
+  `HOOKS:\n${manifestText(readHooks(hooks))}MANIFEST:\n${manifest}\n`;
 
 /** `more`: what stands between the release and its notes. */
 export function printStatus(context: Context, release: Release, more = ""): void {

@@ -2,6 +2,8 @@
 import { readJson } from "../../shared/read-json";
 import { isGoMap } from "../api/notation/go-float";
 import { readYaml } from "../api/text/yaml";
+import type { Task } from "../kernel/task";
+import type { ProgramIo } from "../userland/io";
 import type { Context } from "../kubectl/context";
 import { fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
@@ -93,15 +95,27 @@ export function setValues(
   return isGoMap(made) ? made : {};
 }
 
+/** @throws Failure when nothing is at the address */
+export function* fetched(io: ProgramIo, url: string): Task<string> {
+  const answer = yield* io.download(url);
+  if ("problem" in answer) throw fail(`Get "${url}": ${answer.problem}`);
+  if (answer.status !== "200 OK") throw fail(`failed to fetch ${url} : ${answer.status}`);
+  return answer.body;
+}
+
 /** What the files and flags of a command say, later ones over earlier ones. */
-export function givenValues({ io, flags }: Context): Values {
+export function* givenValues({ io, flags }: Context): Task<Values> {
   const textAt = (file: string): string => {
     const text = io.files.read(resolvePath(io, file));
     if (text === undefined) throw fail(`open ${file}: no such file or directory`);
     return text;
   };
   let values: Values = {};
-  for (const file of flags.strings("values")) values = overlay(values, readValues(textAt(file), file));
+  for (const file of flags.strings("values")) {
+    const text =
+      file === "-" ? yield* io.input.rest() : /^https?:/.test(file) ? yield* fetched(io, file) : textAt(file);
+    values = overlay(values, readValues(text, file));
+  }
   for (const text of flags.strings("set-json")) values = setOne(values, text, "set-json");
   for (const flag of ["set", "set-string"])
     for (const text of flags.strings(flag)) values = setValues(values, text, flag);

@@ -1,7 +1,6 @@
 /** What runs on the machines and in the containers: the shell and its programs, the same for every cluster. */
 import { Late } from "../../shared/late";
 import type { Result } from "../../shared/result";
-import type { WorkstationProgram } from "./io";
 import type { Interpreter } from "./interpreter";
 import type { ShellProgram } from "./shell-io";
 
@@ -24,7 +23,7 @@ export interface Programs {
 export const programs = new Late<Programs>("the shell and its programs");
 
 /** A part of its own: few terminals see it. */
-export const helmProgram = new Late<WorkstationProgram>("Helm");
+export const helmProgram = new Late<ShellProgram>("Helm");
 
 /** What builds and runs images on a workstation. */
 export const dockerPrograms = new Late<ReadonlyMap<string, ShellProgram>>("docker and its like");

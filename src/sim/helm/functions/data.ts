@@ -116,6 +116,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   seq: (args) => sequence(args.map(numberOf)).join(" "),
   typeIsLike: ([name, value]) => goType(value).replace(/^\*/, "") === name,
   add1: numbers((a = 0) => Math.trunc(a) + 1),
+  add1f: floats((a = 0) => a + 1),
   all: (args) => args.every(isTrue),
   any: (args) => args.some(isTrue),
   append: ([list, item]) => [...listOf(list), item],
@@ -154,6 +155,8 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   last: ([list]) => listOf(list).at(-1),
   list: (args) => [...args],
   max: numbers((...all) => Math.max(...all)),
+  maxf: floats((...all) => Math.max(...all)),
+  minf: floats((...all) => Math.min(...all)),
   merge: (args) => merged(args, false),
   mergeOverwrite: (args) => merged(args, true),
   min: numbers((...all) => Math.min(...all)),
@@ -164,6 +167,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   pluck: ([key, ...maps]) =>
     maps.filter((map) => Object.hasOwn(mapOf(map), textOf(key))).map((map) => mapOf(map)[textOf(key)]),
   prepend: ([list, item]) => [item, ...listOf(list)],
+  push: ([list, item]) => [...listOf(list), item],
   rest: ([list]) => listOf(list).slice(1),
   reverse: ([list]) => listOf(list).toReversed(),
   round: floats((a = 0, digits = 0) => Number(a.toFixed(Math.min(Math.max(digits, 0), 20)))),
@@ -176,6 +180,12 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   set: ([map, key, value]) => Object.assign(mapOf(map), { [textOf(key)]: value }),
   sortAlpha: ([list]) => sorted(list),
   split: ([sign, text]) => Object.fromEntries(split(sign, text).map((part, i) => [`_${i}`, part])),
+  splitn: ([sign, most, text]) => {
+    const parts = split(sign, text);
+    const rest = parts.splice(Math.max(numberOf(most) - 1, 0));
+    const all = rest.length === 0 ? parts : [...parts, rest.join(textOf(sign))];
+    return Object.fromEntries(all.map((part, i) => [`_${i}`, part]));
+  },
   splitList: ([sign, text]) => split(sign, text),
   sub: numbers((a = 0, b = 0) => Math.trunc(a) - Math.trunc(b)),
   ternary: ([yes, no, condition]) => (condition === true ? yes : no),
@@ -183,6 +193,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   toPrettyJson: ([value]) => indentedJson(withoutFloats(value), "  "),
   toStrings: ([list]) => listOf(list).map(textOf),
   toYaml: yaml,
+  toYamlPretty: yaml,
   typeIs: ([name, value]) => goType(value) === name,
   typeOf: ([value]) => goType(value),
   uniq: ([list]) => listOf(list).filter((item, i, all) => all.findIndex((one) => deepEqual(one, item)) === i),

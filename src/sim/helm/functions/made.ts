@@ -1,6 +1,8 @@
 /** Functions of templates that give something new each time: passwords, certificates, the time. */
 import type { Process } from "../../kernel/process";
 import { Rng } from "../../kernel/rng";
+import { encodeBase64 } from "../../api/notation/base64";
+import { parseGoDuration } from "../../api/notation/go-duration";
 import { MONTH_NAMES } from "../../api/notation/civil";
 import { isGoMap } from "../../api/notation/go-float";
 import { formatTime, parseTime } from "../../api/notation/time";
@@ -49,6 +51,11 @@ export function madeFunctions(process: Process | undefined): Readonly<Record<str
   return {
     date: ([layout, time]) => goDate(textOf(layout), textOf(time)),
     dateInZone: ([layout, time]) => goDate(textOf(layout), textOf(time)),
+    dateModify: ([change, time]) =>
+      formatTime(parseTime(textOf(time)) + (parseGoDuration(textOf(change)) ?? 0)),
+    genPrivateKey: () => authority("key").Key,
+    htmlDate: ([time]) => goDate("2006-01-02", textOf(time)),
+    htmlDateInZone: ([time]) => goDate("2006-01-02", textOf(time)),
     genCA: ([name]) => authority(textOf(name)),
     genSelfSignedCert: (args) => signed(makeAuthority(textOf(args[0])), args),
     genSignedCert(args) {
@@ -62,6 +69,8 @@ export function madeFunctions(process: Process | undefined): Readonly<Record<str
     randAlpha: letters(LETTERS),
     randAlphaNum: letters(LETTERS + DIGITS),
     randAscii: letters(ASCII),
+    randBytes: (args) => encodeBase64(letters(ASCII)(args)),
+    randInt: ([from, to]) => numberOf(from) + rng.below(Math.max(numberOf(to) - numberOf(from), 1)),
     randNumeric: letters(DIGITS),
     unixEpoch: ([time]) => String(Math.floor(parseTime(textOf(time)) / 1e6) + EPOCH_SECONDS),
     uuidv4: () => `${hex([8])}-${hex([4])}-4${hex([3])}-8${hex([3])}-${hex([12])}`,

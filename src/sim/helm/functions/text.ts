@@ -1,7 +1,9 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
+import { own } from "../../../shared/own";
 import { sha1 } from "../../../shared/sha1";
 import { sha256 } from "../../../shared/sha256";
+import { sha512 } from "../../../shared/sha512";
 import { decodeBase64, encodeBase64, utf8 } from "../../api/notation/base64";
 import { GoFloat } from "../../api/notation/go-float";
 import { goText } from "../../api/notation/go-text";
@@ -24,7 +26,7 @@ export function numberOf(value: unknown): number {
 }
 
 /** A function of texts alone. */
-const texts =
+export const texts =
   (make: (...given: readonly string[]) => unknown): Fn =>
   (args) =>
     make(...args.map(textOf));
@@ -62,6 +64,34 @@ export function expression(source: unknown): Expression {
     if (e instanceof ExpressionError) throw new TemplateError(e.message);
     throw e;
   }
+}
+
+/** What the signs of a pattern of files are in an expression. Only `**` goes into folders. */
+const WILD: Readonly<Record<string, string>> = {
+  "**": ".*",
+  "*": "[^/]*",
+  "?": "[^/]",
+  "[!": "[^",
+  "{": "(?:",
+  ",": "|",
+  "}": ")",
+};
+
+/** `config/*.json`, `**.yaml`, `{a,b}/[!c]?` */
+export function glob(pattern: string): Expression {
+  const signs = /\*\*|\[!|[*?{}]|,(?=[^{]*\})|[.+^$()|]/g;
+  return expression(`^(?:${pattern.replace(signs, (sign) => own(WILD, sign) ?? `\\${sign}`)})$`);
+}
+
+/** Breaks lines between words. */
+function wrapped(width: unknown, end: unknown, text: unknown): string {
+  const lines: string[] = [];
+  for (const word of textOf(text).split(" ")) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && longer.length <= numberOf(width)) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines.join(textOf(end));
 }
 
 const found = (pattern: unknown, text: unknown): string[] =>
@@ -104,6 +134,7 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   hasPrefix: texts((part = "", text = "") => text.startsWith(part)),
   hasSuffix: texts((part = "", text = "") => text.endsWith(part)),
   indent: ([width, text]) => indent(width, text),
+  initials: texts((text = "") => text.replace(/(\S)\S*\s*|\s+/g, "$1")),
   kebabcase: texts((text = "") => words(text).join("-").toLowerCase()),
   lower: texts((text = "") => text.toLowerCase()),
   nindent: ([width, text]) => `\n${indent(width, text)}`,
@@ -118,15 +149,20 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
     expression(pattern).replace(textOf(text), textOf(by).replace(/\$\{(\w+)\}/g, "$$$1"), true),
   regexReplaceAllLiteral: ([pattern, text, by]) =>
     expression(pattern).replace(textOf(text), textOf(by).replaceAll("$", "$$$$"), true),
+  regexQuoteMeta: texts((text = "") => text.replace(/[\\.+*?()|[\]{}^$]/g, "\\$&")),
   regexSplit: ([pattern, text]) => splitAt(pattern, text),
   repeat: ([count, text]) => repeated(count, text),
   replace: texts((from = "", to = "", text = "") => text.replaceAll(from, () => to)),
   sha1sum: texts((text = "") => sha1(utf8(text))),
   sha256sum: texts((text = "") => sha256(utf8(text))),
+  sha512sum: texts((text = "") => sha512(utf8(text))),
   snakecase: texts((text = "") => words(text).join("_").toLowerCase()),
   squote: quoted((text) => `'${text}'`),
   substr: ([from, to, text]) =>
     textOf(text).slice(Math.max(numberOf(from), 0), numberOf(to) < 0 ? undefined : numberOf(to)),
+  swapcase: texts((text = "") =>
+    text.replace(/\p{L}/gu, (c) => (c === c.toLowerCase() ? c.toUpperCase() : c.toLowerCase())),
+  ),
   title: texts((text = "") => text.replace(/(^|\s)\S/g, (first) => first.toUpperCase())),
   toString: texts((text = "") => text),
   trim: texts((text = "") => text.trim()),
@@ -138,6 +174,8 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   trunc: ([length, text]) => truncated(length, text),
   untitle: texts((text = "") => text.replace(/(^|\s)\S/g, (first) => first.toLowerCase())),
   upper: texts((text = "") => text.toUpperCase()),
+  wrap: ([width, text]) => wrapped(width, "\n", text),
+  wrapWith: ([width, end, text]) => wrapped(width, end, text),
 };
 
 function trimmed(set: string, text: string): string {
