@@ -7,6 +7,7 @@ import type { Command, CompoundCommand, Conditional, Script, Test } from "../she
 import type { Choice, CountingLoop, ForLoop, Loop, Pipeline } from "../shell/script";
 import { readPattern } from "./pattern";
 import { holds } from "../shell/condition";
+import { lineAlias, runAlias } from "./aliases";
 import { execute, runSimple } from "./command";
 import type { Trouble } from "./dialect";
 import { TooMuch } from "./effort";
@@ -298,7 +299,8 @@ export class Interpreter {
   *#command(command: Command): Task<number> {
     if (command.kind === "simple") {
       this.frame.line = command.line;
-      return yield* runSimple(this, command);
+      const alias = lineAlias(this, command);
+      return yield* alias === undefined ? runSimple(this, command) : runAlias(this, alias, command);
     }
     return yield* this.compound(command);
   }

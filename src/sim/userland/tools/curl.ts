@@ -9,6 +9,7 @@ import { credentials, fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, ty
 import { statusLine } from "../../api/requests/status-line";
 import { curlFailure } from "../http-words";
 import type { ShellIo } from "../shell-io";
+import { cookiesFor, withCookie } from "./cookies";
 import { misused } from "./inputs";
 import { options, type Options } from "./options";
 
@@ -39,8 +40,15 @@ const LONG = {
   resolve: "R",
   retry: "r",
   "retry-delay": "y",
-  "retry-connrefused": "c",
-  "retry-all-errors": "c",
+  "retry-connrefused": "Q",
+  "retry-all-errors": "Q",
+  cookie: "b",
+  "cookie-jar": "c",
+  "dump-header": "D",
+  referer: "e",
+  globoff: "g",
+  "create-dirs": "0",
+  "progress-bar": "0",
   "user-agent": "A",
   user: "u",
   get: "G",
@@ -69,7 +77,11 @@ export const limitOf = (text: string | undefined): Micros =>
   Number(text) > 0 ? Math.round(Math.min(Number(text), 1e9) * SECOND) : 0;
 
 export function* curl(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sSkivLfIOcgG0N46", values: "omHXwAduTCEKRryUJPM", long: LONG });
+  const given = options(io.args, {
+    flags: "sSkivLfIOQgG0N46#",
+    values: "omHXwAduTCEKRryUJPMbcDe",
+    long: LONG,
+  });
   if (given.problem !== undefined)
     return misused(
       io,
@@ -82,15 +94,43 @@ export function* curl(io: ShellIo): Task<number> {
   const urls = [...given.all("U"), ...given.rest];
   if (urls.length === 0) return misused(io, "(2) no URL specified", 2);
   let code = 0;
-  for (const url of urls) code = yield* tried(io, given, url);
+  for (const [i, pattern] of urls.entries())
+    for (const { url, parts } of given.has("g") ? [{ url: pattern, parts: [] }] : globbed(pattern)) {
+      const file = (given.all("o")[i] ?? given.value("o"))?.replace(
+        /#(\d)/g,
+        (all, n: string) => parts[Number(n) - 1] ?? all,
+      );
+      code = yield* tried(io, { ...given, value: (name) => (name === "o" ? file : given.value(name)) }, url);
+    }
   return code;
+}
+
+/** No more addresses are made of one. */
+const MOST_URLS = 10_000;
+
+/** The addresses that `{a,b}` and `[1-3]` stand for, each with what was put in: `#1` in a file's name is the first. */
+function globbed(pattern: string): readonly { readonly url: string; readonly parts: readonly string[] }[] {
+  let all = [{ url: "", parts: new Array<string>() }];
+  for (const [i, piece] of pattern.split(/(\{[^{}"]*,[^{}"]*\}|\[\d+-\d+\])/).entries()) {
+    const inner = piece.slice(1, -1);
+    const [from = 0, to = 0] = inner.split("-").map(Number);
+    const counted = (): string[] =>
+      Array.from({ length: Math.min(to - from + 1, MOST_URLS) }, (_, n) => String(from + n));
+    const choices = i % 2 === 0 ? [piece] : piece.startsWith("{") ? inner.split(",") : counted();
+    all = all
+      .slice(0, Math.ceil(MOST_URLS / choices.length))
+      .flatMap(({ url, parts }) =>
+        choices.map((one) => ({ url: url + one, parts: i % 2 === 0 ? parts : [...parts, one] })),
+      );
+  }
+  return all;
 }
 
 /** As often as `--retry` says. */
 function* tried(io: ShellIo, given: Options, text: string): Task<number> {
   for (let left = Math.min(Number(given.value("r") ?? 0) || 0, 100); ; left--) {
     const code = yield* fetched(io, given, text);
-    const again = code === 28 || (given.has("c") && code !== 0);
+    const again = code === 28 || (given.has("Q") && code !== 0);
     if (left <= 0 || !again) return code;
     yield limitOf(given.value("y")) || SECOND;
   }
@@ -116,6 +156,11 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
     if (Number(given.value("M") ?? 1.3) < 1.3 && outcome.certificate?.refusesOldTls === true)
       return fail(35, "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version");
     const { status } = outcome;
+    const jar = given.value("c");
+    if (jar !== undefined) {
+      const kept = given.value("b") === jar || turn > 0 ? textAt(io, jar) : "";
+      write(io, jar, withCookie(kept, hostOf(given, url), outcome.headers["set-cookie"]));
+    }
     const next = given.has("L") ? nextUrl(url, outcome) : undefined;
     if (next !== undefined && turn < REDIRECTS) {
       url = parseUrl(next);
@@ -147,9 +192,19 @@ function show(
   const head = given.has("i") || given.has("I") ? `${lines.join("\r\n")}\r\n\r\n` : "";
   const text = given.has("I") ? head : head + body;
   const file = given.value("o") ?? (given.has("O") ? url.path.split("/").at(-1) : undefined);
-  if (file === undefined || file === "-") io.out(text);
+  const dump = given.value("D");
+  if (dump !== undefined) write(io, dump, `${lines.join("\r\n")}\r\n\r\n`);
+  write(io, file ?? "-", text);
+}
+
+function write(io: ShellIo, file: string, text: string): void {
+  if (file === "-" || file === "/dev/stdout") io.out(text);
   else if (!file.startsWith("/dev/")) io.files.write(resolvePath(io.cwd, file), text);
 }
+
+/** Whose cookies count: those of the name that is asked for. */
+const hostOf = (given: Options, url: Url): string =>
+  given.all("H").flatMap((header) => /^host:\s*([^:\s]+)/i.exec(header)?.[1] ?? [])[0] ?? url.host;
 
 /** `-w`: what it says of itself. */
 function writeFacts(io: ShellIo, given: Options, status: number, began: Micros): void {
@@ -170,6 +225,12 @@ function* asked(io: ShellIo, given: Options, url: Url): Task<HttpOutcome> {
   if (body !== undefined) headers["content-type"] = type;
   const user = given.value("u");
   if (user !== undefined) headers["authorization"] = `Basic ${credentials(user)}`;
+  const [cookie = "", referer] = [given.value("b"), given.value("e")];
+  const cookies = cookie.includes("=")
+    ? cookie
+    : cookiesFor(textAt(io, given.value("b")), hostOf(given, url));
+  if (cookies !== "") headers["cookie"] = cookies;
+  if (referer !== undefined) headers["referer"] = referer;
   for (const header of given.all("H")) {
     const colon = header.indexOf(":");
     if (colon > 0) headers[header.slice(0, colon).trim().toLowerCase()] = header.slice(colon + 1).trim();
@@ -192,14 +253,14 @@ function* asked(io: ShellIo, given: Options, url: Url): Task<HttpOutcome> {
       names: namesWith(io, given.all("R"), url),
       timeout: limitOf(given.value("m")),
       trust: trust ?? "",
-      identity: holderOf(pemOf(io, given.value("E"))),
+      identity: holderOf(textAt(io, given.value("E"))),
       ...(connectTimeout > 0 ? { connectTimeout } : {}),
       onPiece: (text) => io.out(text),
     },
   );
 }
 
-const pemOf = ({ files, cwd }: ShellIo, name: string | undefined): string =>
+const textAt = ({ files, cwd }: ShellIo, name: string | undefined): string =>
   name === undefined ? "" : (files.read(resolvePath(cwd, name)) ?? "");
 
 /** What is wrong with `--cert` and `--key`; without the second, the key lies with the certificate. */
@@ -207,7 +268,7 @@ function pairProblem(io: ShellIo, given: Options): string | undefined {
   const name = given.value("E");
   if (name === undefined) return undefined;
   const keyName = given.value("K") ?? name;
-  const [certificate, key] = [readCertificate(pemOf(io, name)), readKey(pemOf(io, keyName))];
+  const [certificate, key] = [readCertificate(textAt(io, name)), readKey(textAt(io, keyName))];
   if (certificate === undefined) return `could not load PEM client certificate from ${name}`;
   const fits = key !== undefined && deepEqual([...key.publicKey], [...certificate.publicKey]);
   return fits ? undefined : `unable to set private key file: '${keyName}' type PEM`;

@@ -279,12 +279,19 @@ const CALL = 500;
 
 /** Makes a command of what it reads. */
 function* xargs(io: ShellIo): Task<number> {
-  const long = { null: "0", "no-run-if-empty": "r", "max-args": "n", "max-lines": "L", "max-procs": "P" };
-  const given = options(io.args, { flags: "rt0", values: "nILdP", strict: true, long });
+  const long = {
+    null: "0",
+    "no-run-if-empty": "r",
+    "max-args": "n",
+    "max-lines": "L",
+    "max-procs": "P",
+    replace: "i",
+  };
+  const given = options(io.args, { flags: "rt0", values: "nILdP", optional: "i", strict: true, long });
   if (given.problem !== undefined) return misused(io, given.problem);
   const command = given.rest.length === 0 ? ["echo"] : given.rest;
   const text = yield* io.input.rest();
-  const [marker, lines] = [given.value("I"), given.value("L")];
+  const [marker, lines] = [given.has("i") ? given.value("i") || "{}" : given.value("I"), given.value("L")];
   const most = Number(lines ?? given.value("n") ?? "5000");
   if (!(most >= 1))
     return misused(io, `invalid number '${lines ?? given.value("n")}' for -${lines ? "L" : "n"} option`);

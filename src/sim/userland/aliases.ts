@@ -1,0 +1,34 @@
+/** Aliases that are more than plain words: quotes, variables, pipes, other aliases. These are read as a line. */
+import type { Task } from "../kernel/task";
+import type { SimpleCommand } from "../shell/script";
+import { expandWords } from "./expand";
+import type { Interpreter } from "./interpreter";
+import { quotedForShell } from "./printing";
+import { redirect } from "./streams";
+
+/** The name of such an alias, if a command begins with one. */
+export function lineAlias({ state: { aliases } }: Interpreter, { words }: SimpleCommand): string | undefined {
+  const [part, ...others] = words[0] ?? [];
+  if (part?.kind !== "text" || part.quoted || others.length > 0) return undefined;
+  const meant = aliases.get(part.text);
+  if (meant === undefined) return undefined;
+  const [first = ""] = meant.trim().split(" ");
+  const isLine = /[^\w @%+=:,./-]|^\w+=/.test(meant) || (first !== part.text && aliases.has(first));
+  return isLine ? part.text : undefined;
+}
+
+export function* runAlias(shell: Interpreter, name: string, command: SimpleCommand): Task<number> {
+  const { state, place } = shell;
+  const words = yield* expandWords(command.words.slice(1), shell.surroundings());
+  const devices = { kernel: place.process.kernel, console: place.system.console };
+  const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devices);
+  if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
+  const meant = state.aliases.get(name) ?? "";
+  // Within itself, its name is that of a program.
+  state.aliases.delete(name);
+  try {
+    return yield* shell.with(streams).nested([meant, ...words.map(quotedForShell)].join(" "));
+  } finally {
+    state.aliases.set(name, meant);
+  }
+}
