@@ -8,6 +8,7 @@ import { build } from "./build";
 import * as containers from "./containers";
 import { knownOn, runtimeOf, swept } from "./engine";
 import * as images from "./images";
+import { atNode } from "./kind-nodes";
 import { run } from "./run";
 
 type Verb = (io: ShellIo, cri: CriClient, args: readonly string[]) => Task<number>;
@@ -93,6 +94,8 @@ export function* docker(io: ShellIo): Task<number> {
   const name = group === undefined ? first : (group[second] ?? second);
   const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
   if (first === "--version" || first === "-v") return yield* docker({ ...io, args: ["version"] });
+  const done = yield* atNode(io, name, group === undefined ? rest : others);
+  if (done !== undefined) return done;
   if (verb !== undefined) {
     const cri = yield* runtimeOf(io);
     yield* swept(io, cri);

@@ -2,12 +2,15 @@
 import type { Task } from "../kernel/task";
 import type { ShellIo } from "../userland/shell-io";
 import { at, recordsIn, textIn, textsIn } from "../../shared/record";
+import { resolvePath } from "../../shared/path";
+import { quotedForShell } from "../userland/printing";
 import { readJson } from "../../shared/read-json";
 import { programs } from "../userland/programs";
 import { misused, readNamed } from "../userland/tools/inputs";
 import { options } from "../userland/tools/options";
 import { keepNodePorts, refreshPorts, runtimeOf, type NodePort } from "./engine";
 import { loadOnNodes } from "./images";
+import { copyTo, keepKindNodes, kindNodesOf } from "./kind-nodes";
 
 const CONTEXTS = "kubectl config get-contexts -o name";
 
@@ -27,19 +30,43 @@ function labelsOf(node: unknown): readonly string[] {
   ];
 }
 
-/** Does what a configuration says to the machines that are there: their labels, and the ports that lead to them. */
+const ROLES = ["control-plane", "worker"] as const;
+
+function* nodesOf(io: ShellIo): Task<readonly Readonly<Record<string, unknown>>[]> {
+  return recordsIn(at(readJson(yield* io.output("kubectl get nodes -o json")), "items"));
+}
+
+const isMaster = (node: unknown): boolean =>
+  Object.keys(at(node, "metadata.labels") ?? {}).includes("node-role.kubernetes.io/control-plane");
+const withRole = <T>(nodes: readonly T[], role: string): readonly T[] =>
+  nodes.filter((node) => isMaster(node) === (role === "control-plane"));
+
+/** What `extraMounts` names is copied to a machine, once. */
+function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
+  for (const one of recordsIn(at(wanted, "extraMounts")))
+    if (io.files.stat(resolvePath(io.cwd, textIn(one, "hostPath"))) !== undefined)
+      yield* copyTo(
+        io,
+        textIn(one, "hostPath"),
+        textIn(at(node, "metadata"), "name"),
+        textIn(one, "containerPath"),
+      );
+}
+
+/** Does what a configuration says to the machines that are there: labels, files, and the ports that lead to them. */
 function* configure(io: ShellIo, file: string): Task<string | undefined> {
   const text = file === "-" ? yield* io.input.rest() : readNamed(io, file);
   const read = programs.get().yaml.read(text ?? "");
   if (text === undefined || !read.ok) return undefined;
   const wanted = recordsIn(at(read.value, "nodes"));
-  const nodes = recordsIn(at(readJson(yield* io.output("kubectl get nodes -o json")), "items"));
-  const isMaster = (node: unknown): boolean =>
-    Object.keys(at(node, "metadata.labels") ?? {}).includes("node-role.kubernetes.io/control-plane");
+  const nodes = yield* nodesOf(io);
   const ports: NodePort[] = [];
-  for (const role of ["control-plane", "worker"]) {
-    const there = nodes.filter((node) => isMaster(node) === (role === "control-plane"));
-    for (const [i, one] of wanted.filter((node) => textIn(node, "role") === role).entries()) {
+  for (const role of ROLES) {
+    const there = withRole(nodes, role);
+    const described = wanted.filter((node) => textIn(node, "role") === role);
+    // Pods run on all machines here: those that it does not describe need the files, too.
+    for (const [i, node] of there.entries()) yield* mount(io, described[i] ?? wanted.at(-1), node);
+    for (const [i, one] of described.entries()) {
       const node = there[i];
       if (node === undefined) continue;
       const labels = labelsOf(one);
@@ -70,7 +97,10 @@ function* configure(io: ShellIo, file: string): Task<string | undefined> {
   yield* refreshPorts(io, yield* runtimeOf(io));
   const count = Math.max(1, wanted.length);
   const others = count === nodes.length ? "" : `, not ${count}`;
-  return `Labels and ports are as ${file} says; there are ${nodes.length} machines${others}.\n`;
+  const copied = text.includes("extraMounts")
+    ? "What extraMounts names was copied: later changes stay here.\n"
+    : "";
+  return `Labels and ports are as ${file} says; there are ${nodes.length} machines${others}.\n${copied}`;
 }
 
 /** `kind create cluster --name psa`: what is there gets one more name. */
@@ -79,6 +109,17 @@ function* create(io: ShellIo, name: string, config: string | undefined): Task<nu
     return misused(io, `node(s) already exist for a cluster with the name "${name}"`);
   const done = config === undefined ? "" : yield* configure(io, config);
   if (done === undefined) return misused(io, `error reading file: ${config}`);
+  const { host, now } = io.process;
+  const nodes = yield* nodesOf(io);
+  const named = ROLES.flatMap((role) =>
+    withRole(nodes, role).map((node, i) => ({
+      name: `${name}-${role}${i === 0 ? "" : i + 1}`,
+      cluster: name,
+      machine: textIn(node["metadata"], "name"),
+      since: now,
+    })),
+  );
+  keepKindNodes(host, [...kindNodesOf(host), ...named]);
   const part = (of: string): Task<string> =>
     io.output(`kubectl config view --minify -o jsonpath='{.contexts[0].context.${of}}'`);
   const [cluster, user] = [yield* part("cluster"), yield* part("user")];
@@ -97,10 +138,28 @@ function* create(io: ShellIo, name: string, config: string | undefined): Task<nu
 function* remove(io: ShellIo, name: string): Task<number> {
   io.out(`Deleting cluster "${name}" ...\n`);
   if (!(yield* clusters(io)).includes(name)) return 0;
-  keepNodePorts(io.process.host, []);
+  const { host } = io.process;
+  keepNodePorts(host, []);
+  keepKindNodes(
+    host,
+    kindNodesOf(host).filter(({ cluster }) => cluster !== name),
+  );
   yield* io.output(`kubectl config delete-context 'kind-${name}' 2>/dev/null`);
   const [next] = (yield* io.output(CONTEXTS)).split("\n");
   yield* io.output(`kubectl config use-context '${next}'`);
+  return 0;
+}
+
+/** `kind export logs`: what each machine's journal has of its two services. */
+function* exportLogs(io: ShellIo, cluster: string, folder: string): Task<number> {
+  const nodes = kindNodesOf(io.process.host).filter((node) => node.cluster === cluster);
+  if (nodes.length === 0) return misused(io, `unknown cluster "${cluster}"`);
+  io.out(`Exporting logs for cluster "${cluster}" to:\n${folder}\n`);
+  for (const { name, machine } of nodes)
+    for (const unit of ["containerd", "kubelet"]) {
+      const text = yield* io.output(`ssh ${machine} journalctl --no-pager -u ${unit}`);
+      io.files.write(resolvePath(io.cwd, `${folder}/${name}/${unit}.log`), text);
+    }
   return 0;
 }
 
@@ -110,6 +169,13 @@ export function* kind(io: ShellIo): Task<number> {
   const [verb, what, ...names] = rest;
   const name = value("n") ?? "kind";
   if (verb === "load" && what === "docker-image") return loadOnNodes(io, names);
+  if (verb === "load" && what === "image-archive") {
+    const loaded = yield* io.output(`docker load -i ${quotedForShell(names[0] ?? "")}`);
+    const images = [...loaded.matchAll(/^Loaded image: (.+)$/gm)].map(([, image = ""]) => image);
+    return images.length === 0 ? 1 : loadOnNodes(io, images);
+  }
+  if (verb === "export" && what === "logs")
+    return yield* exportLogs(io, name, names[0] ?? `/tmp/${name}-logs`);
   if (verb === "create" && what === "cluster") return yield* create(io, name, value("c"));
   if (verb === "delete" && what?.startsWith("cluster") === true) {
     for (const one of has("A") ? yield* clusters(io) : [names[0] ?? name]) yield* remove(io, one);
@@ -121,7 +187,7 @@ export function* kind(io: ShellIo): Task<number> {
     else io.out(`${all.join("\n")}\n`);
     return 0;
   }
-  if (verb === "version") {
+  if (verb === "version" || io.args[0] === "--version") {
     io.out("kind v0.31.0 go1.25.5 linux/amd64\n");
     return 0;
   }
@@ -129,5 +195,9 @@ export function* kind(io: ShellIo): Task<number> {
     return verb === "get" ? yield* io.run(["kubectl", "config", "view", "--minify", "--raw"]) : 0;
   if (verb === "get" && what === "nodes")
     return yield* io.run(["kubectl", "get", "nodes", "-o", "custom-columns=:.metadata.name", "--no-headers"]);
-  return misused(io, "Here: kind create cluster, delete cluster, get clusters, get nodes, load docker-image");
+  return misused(
+    io,
+    "Here: kind create cluster, delete cluster, get clusters, get nodes, " +
+      "load docker-image, load image-archive, export logs",
+  );
 }

@@ -42,8 +42,9 @@ const RELEASES: readonly Release[] = [
       `${GITHUB}(?<name>argocd|kompose|kubectl-argo-rollouts|minikube)-linux-(?:amd|arm)64$`,
     ),
   },
+  { address: /^storage\.googleapis\.com\/minikube\/releases\/[^/]+\/(?<name>minikube)-linux-(?:amd|arm)64$/ },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
-  ...["cilium", "flux", "kube-bench", "kubeseal", "kubesec", "trivy"].map((program) => ({
+  ...["cilium", "flux", "kube-bench", "kubeseal", "kubesec", "kustomize", "trivy"].map((program) => ({
     address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),
     packed: { folder: ".", programs: program },
   })),

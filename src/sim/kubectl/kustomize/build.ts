@@ -24,30 +24,30 @@ import {
 import { listOf, readKustomization, textsOf, type Folder } from "./kustomization";
 import { applyPatches } from "./patches";
 import { followNames } from "./references";
-import { replaceFields } from "./replacements";
+import { clone, isRemote } from "./remote";
+import { fillVariables, replaceFields, variablesOf, type Variable } from "./replacements";
 import { setAnnotations, setImages, setLabels, setNamespace, setReplicas, wrapNames } from "./transformers";
 
 /** The objects of a folder's kustomization as YAML. @throws Failure when it cannot be built */
 export function* kustomize(io: ProgramIo, path: string): Task<string> {
-  // What lies elsewhere is fetched as it is when it has been built.
-  if (/^(?:https?:\/\/|github\.com\/)/.test(path))
-    return yield* fetched(io, `https://${path.replace(/^https?:\/\//, "").replace(/\?.*$/, "")}`);
-  const folder = resolvePath(io, path);
-  if (io.files.list(folder) === undefined) {
+  const cloned = new Map<string, string>();
+  const files: Folder = {
+    read: (file) => cloned.get(file) ?? io.files.read(file),
+    list: (file) => ([...cloned.keys()].some((one) => one.startsWith(`${file}/`)) ? [] : io.files.list(file)),
+    warn: (text) => io.err(text),
+  };
+  const folder = isRemote(path) ? yield* clone(io, path, cloned) : resolvePath(io, path);
+  if (files.list(folder) === undefined) {
     const isFile = io.files.content(folder) !== undefined;
     const why = isFile ? `'${path}' is not a directory` : `'${path}' doesn't exist`;
     throw fail(isFile ? `must build at directory: ${why}` : `unable to read kustomization: ${why}`);
   }
-  const files: Folder = {
-    read: (file) => io.files.read(file),
-    list: (file) => io.files.list(file),
-    warn: (text) => io.err(text),
-  };
-  const build = new Build(io, files);
+  const build = new Build(io, files, cloned);
   const all = yield* build.top(folder);
   for (const resource of all)
     if (resource.hashed) rename(resource, `${nameOf(resource)}-${hashOf(resource)}`);
   followNames(all);
+  fillVariables(all, build.variables);
   return sorted(all, build.order)
     .map(({ object }) => toYaml(object))
     .join("---\n");
@@ -72,10 +72,15 @@ function within<T>(prefix: string, work: () => T, suffix = ""): T {
 class Build {
   readonly #io: ProgramIo;
   readonly #files: Folder;
+  readonly #cloned: Map<string, string>;
   /** `sortOptions` of the topmost kustomization. */
   order = "legacy";
 
-  constructor(io: ProgramIo, files: Folder) {
+  /** `vars` of all kustomizations: they are filled in when all names are known. */
+  readonly variables: Variable[] = [];
+
+  constructor(io: ProgramIo, files: Folder, cloned: Map<string, string>) {
+    this.#cloned = cloned;
     this.#io = io;
     this.#files = files;
   }
@@ -104,12 +109,17 @@ class Build {
       yield* this.#accumulate(name, path, all);
     generate(this.#files, folder, kustomization, all);
     for (const name of listOf(kustomization, "components").map(String)) {
-      const part = resolveFrom(folder, name);
+      const part = yield* this.#pathOf(folder, name);
       this.#refuseLoop(part, path);
       yield* this.#build(this.#read(part, "Component"), [...path, part], all);
     }
     this.#transform(folder, kustomization, all);
+    this.variables.push(...variablesOf(all, kustomization));
     return all;
+  }
+
+  *#pathOf(folder: string, name: string): Task<string> {
+    return isRemote(name) ? yield* clone(this.#io, name, this.#cloned) : resolveFrom(folder, name);
   }
 
   #refuseLoop(folder: string, path: readonly string[]): void {
@@ -125,7 +135,7 @@ class Build {
       add(all, objectsIn(yield* fetched(this.#io, name), name, name));
       return;
     }
-    const full = resolveFrom(folder, name);
+    const full = yield* this.#pathOf(folder, name);
     if (this.#files.list(full) !== undefined) {
       yield* this.#base(name, full, path, all);
       return;

@@ -12,11 +12,11 @@ const FIELDS: ReadonlySet<string> = new Set([
     " ",
   ),
   ..."labels commonAnnotations images replicas patches patchesStrategicMerge patchesJson6902".split(" "),
-  ..."configMapGenerator secretGenerator generatorOptions replacements sortOptions".split(" "),
+  ..."configMapGenerator secretGenerator generatorOptions replacements sortOptions vars".split(" "),
 ]);
 const NOT_SIMULATED: ReadonlySet<string> = new Set(
   (
-    "vars crds configurations generators transformers validators openapi buildMetadata helmCharts helmGlobals " +
+    "crds configurations generators transformers validators openapi buildMetadata helmCharts helmGlobals " +
     "helmChartInflationGenerator"
   ).split(" "),
 );
@@ -26,6 +26,7 @@ const DEPRECATED: readonly (readonly [string, string])[] = [
   ["bases", "resources"],
   ["patchesJson6902", "patches"],
   ["patchesStrategicMerge", "patches"],
+  ["vars", "replacements"],
 ];
 
 export interface Folder {

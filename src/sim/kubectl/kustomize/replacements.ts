@@ -1,8 +1,8 @@
-/** `replacements`: a value of one object goes into fields of others. */
+/** `replacements`, and `vars` before them: a value of one object goes into fields of others. */
 import { isRecord } from "../../../shared/record";
 import { fail } from "../cli/failure";
 import { dictsOf, listOf } from "./kustomization";
-import { isCalled, kindOf, namespaceOf, textOf, type Dict, type Resource } from "./resource";
+import { isCalled, kindOf, namespaceOf, scalarText, textOf, type Dict, type Resource } from "./resource";
 
 export function replaceFields(all: readonly Resource[], kustomization: Dict): void {
   for (const { source, targets } of dictsOf(kustomization, "replacements")) {
@@ -20,10 +20,53 @@ export function replaceFields(all: readonly Resource[], kustomization: Dict): vo
   }
 }
 
+/** A name for a field of an object. */
+export interface Variable {
+  readonly name: string;
+  readonly from: Resource | undefined;
+  readonly path: string;
+}
+
+export const variablesOf = (all: readonly Resource[], kustomization: Dict): readonly Variable[] =>
+  dictsOf(kustomization, "vars").map(({ name, objref, fieldref }) => ({
+    name: textOf(name),
+    from: all.find((resource) => isRecord(objref) && isMeant(resource, objref)),
+    path: textOf(at(fieldref, "fieldPath") ?? at(fieldref, "fieldpath")) || "metadata.name",
+  }));
+
+/** Variables count only below these. */
+const WITH_VARIABLES = /^(?:annotations|args|command|env|host|hosts|labels|mountPath|secretName|server)$/;
+
+/** Puts values in the place of `$(NAME)`. */
+export function fillVariables(all: readonly Resource[], variables: readonly Variable[]): void {
+  for (const { name, from, path } of variables) {
+    if (from === undefined)
+      throw fail(`var '${name}' cannot be mapped to a field in the set of known resources`);
+    const value = read(from.object, split(path.replace(/\[(\d+)\]/g, ".$1")));
+    if (value === undefined)
+      throw fail(`field specified in var '${name}' not found in corresponding resource`);
+    const visit = (owner: unknown, counts: boolean): void => {
+      for (const [key, member] of isRecord(owner) || Array.isArray(owner) ? Object.entries(owner) : []) {
+        const here = counts || WITH_VARIABLES.test(key);
+        if (here && typeof member === "string")
+          write(
+            owner,
+            key,
+            member.replaceAll(`$(${name})`, () => scalarText(value)),
+          );
+        else visit(member, here);
+      }
+    };
+    for (const { object } of all) visit(object, false);
+  }
+}
+
 function fill(all: readonly Resource[], target: Dict, value: unknown): void {
   const select = isRecord(target["select"]) ? target["select"] : {};
   const options = isRecord(target["options"]) ? target["options"] : {};
-  for (const resource of all.filter((one) => isMeant(one, select)))
+  const isRejected = (one: Resource): boolean =>
+    dictsOf(target, "reject").some((other) => isMeant(one, other));
+  for (const resource of all.filter((one) => isMeant(one, select) && !isRejected(one)))
     for (const path of listOf(target, "fieldPaths").map(String)) {
       const parts = split(path);
       const last = parts.pop() ?? "";

@@ -1,8 +1,12 @@
 /** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
+import { readJson } from "../../../shared/read-json";
+import { at, recordsIn, textIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import { quoted } from "../completion";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
+import { options } from "../../userland/tools/options";
+import { config, halt, MASTERS, remove, resume, status } from "./minikube-life";
 
 const THERE =
   "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
@@ -24,6 +28,13 @@ const ADDONS: Readonly<Record<string, string>> = {
   ingress: `${GITHUB}/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml`,
 };
 
+/** What `minikube logs` shows of a master, by titles. */
+const LOGS: Readonly<Record<string, string>> = {
+  containerd: "journalctl --no-pager -u containerd -n 60",
+  "container status": "crictl ps -a",
+  kubelet: "journalctl --no-pager -u kubelet -n 60",
+};
+
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   start,
   *version(io) {
@@ -33,11 +44,41 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   },
   "update-context": (io) => io.runLine(CONTEXT),
   *node(io) {
-    if (io.args[0] !== "list") return misused(io, "Here: minikube node list");
+    if (io.args[0] !== "list")
+      return misused(io, "Here: minikube node list. Machines are added and removed on the stage.");
     const row = '{.metadata.name}{"\\t"}{.status.addresses[0].address}{"\\n"}';
     return yield* io.run(["kubectl", "get", "nodes", "-o", `jsonpath={range .items[*]}${row}{end}`]);
   },
-  status: (io) => io.run(["kubectl", "get", "nodes"]),
+  status,
+  pause: (io) => halt(io, "Paused"),
+  unpause: resume,
+  stop: (io) => halt(io, "Stopped"),
+  delete: remove,
+  config,
+  *profile(io) {
+    if (io.args[0] === "list") {
+      const names = (yield* io.output("kubectl get nodes -o name")).trim().split("\n");
+      const version = yield* io.output(`${NODE}'{.items[0].status.nodeInfo.kubeletVersion}'`);
+      const row = ["minikube", "containerd", yield* io.output(ADDRESS), version, String(names.length)];
+      io.out(framed([["PROFILE", "RUNTIME", "IP", "VERSION", "NODES"], row]));
+    } else io.out("minikube\n");
+    return 0;
+  },
+  *logs(io) {
+    const master = yield* io.output(`${MASTERS} -o jsonpath='{.items[0].metadata.name}'`);
+    for (const [title, line] of Object.entries(LOGS))
+      io.out(`==> ${title} <==\n${yield* io.output(`ssh ${master} ${line}`)}\n`);
+    return 0;
+  },
+  *cp(io) {
+    const [from = "", to = ""] = io.args;
+    if (!/^(?:[\w-]+:)?\//.test(to)) return misused(io, "Here: minikube cp FILE [NODE:]/ABSOLUTE/PATH");
+    const [path = "", named] = to.split(":").toReversed();
+    const machine = named === undefined || named === "minikube" ? yield* io.output(ADDRESS) : named;
+    yield* io.run(["ssh", machine, `mkdir -p ${quoted(path.replace(/[^/]*$/, ""))}`]);
+    return yield* io.run(["scp", "-q", from, `${machine}:${path}`]);
+  },
+  cache: (io) => image({ ...io, args: [io.args[0] === "add" ? "pull" : "", ...io.args.slice(1)] }),
   *ip(io) {
     io.out(`${yield* io.output(ADDRESS)}\n`);
     return 0;
@@ -63,12 +104,10 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     io.out(`http://127.0.0.1:${PROXY}${path}\n`);
     return yield* io.run(["kubectl", "proxy", `--port=${PROXY}`]);
   },
-  *image(io) {
-    if (io.args[0] === "load") return yield* io.run(["kind", "load", "docker-image", ...io.args.slice(1)]);
-    return misused(io, "Here: minikube image load NAME");
-  },
+  image,
   *ssh(io) {
-    return yield* io.run(["ssh", yield* io.output(ADDRESS), ...io.args.filter((arg) => arg !== "--")]);
+    const given = options(io.args, { flags: "", values: "n", long: { node: "n" }, strict: true });
+    return yield* io.run(["ssh", given.value("n") ?? (yield* io.output(ADDRESS)), ...given.rest]);
   },
 };
 
@@ -98,13 +137,68 @@ const CONTEXT = [
 
 function* start(io: ShellIo): Task<number> {
   io.out(THERE);
+  yield* resume(io);
   yield* io.output(CONTEXT);
+  const wanted = options(io.args, { flags: "", values: "a", long: { addons: "a" } }).all("a");
+  for (const name of wanted.flatMap((list) => list.split(",")))
+    yield* addons({ ...io, args: ["enable", name] });
   return yield* io.run(["kubectl", "get", "nodes"]);
+}
+
+function framed(rows: readonly (readonly string[])[]): string {
+  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
+  const line = `|${widths.map((width) => "-".repeat(width + 2)).join("|")}|\n`;
+  const [head, ...others] = rows.map(
+    (row) => `| ${widths.map((width, i) => (row[i] ?? "").padEnd(width)).join(" | ")} |\n`,
+  );
+  return line + head + line + others.join("") + line;
+}
+
+/** Images are built and pulled on the workstation, and then brought to all machines. */
+function* image(io: ShellIo): Task<number> {
+  const [verb = "", ...args] = io.args;
+  const { value, rest } = options(args, { flags: "", values: "tf", long: { tag: "t", file: "f" } });
+  const load = (names: readonly string[]): Task<number> => io.run(["kind", "load", "docker-image", ...names]);
+  if (verb === "load") return yield* load(rest);
+  if (verb === "build")
+    return (yield* io.run(["docker", "build", ...args])) || (yield* load([value("t") ?? ""]));
+  if (verb === "pull") {
+    for (const name of rest) yield* io.output(`docker pull ${quoted(name)}`);
+    return yield* load(rest);
+  }
+  if (verb === "rm") {
+    const machines = yield* io.output("kubectl get nodes -o jsonpath='{.items[*].metadata.name}'");
+    for (const machine of machines.split(" "))
+      yield* io.output(`ssh ${machine} crictl rmi ${rest.map(quoted).join(" ")} 2> /dev/null`);
+    return 0;
+  }
+  if (verb !== "ls" && verb !== "list")
+    return misused(io, "Here: minikube image build, load, ls, pull, rm; cache add");
+  const listed = yield* io.output(`ssh ${yield* io.output(ADDRESS)} crictl images`);
+  for (const row of listed.trim().split("\n").slice(1)) io.out(`${row.split(/\s+/, 2).join(":")}\n`);
+  return 0;
+}
+
+/** `minikube service list` */
+function* services(io: ShellIo): Task<number> {
+  const namespace = options(io.args, { flags: "", values: "n", long: { namespace: "n" } }).value("n");
+  const where = namespace === undefined ? "-A" : `-n ${quoted(namespace)}`;
+  const all = recordsIn(at(readJson(yield* io.output(`kubectl get services ${where} -o json`)), "items"));
+  const address = yield* io.output(ADDRESS);
+  const rows = all.flatMap(({ metadata, spec }) => {
+    const open = recordsIn(at(spec, "ports")).filter(({ nodePort }) => nodePort !== undefined);
+    const ways = open.map(({ port, nodePort }) => [String(port), `http://${address}:${String(nodePort)}`]);
+    const name = [textIn(metadata, "namespace"), textIn(metadata, "name")];
+    return (ways.length === 0 ? [["No node port", ""]] : ways).map((way) => [...name, ...way]);
+  });
+  io.out(framed([["NAMESPACE", "NAME", "TARGET PORT", "URL"], ...rows]));
+  return 0;
 }
 
 /** `minikube service web --url`: where a Service is reached from outside. */
 function* service(io: ShellIo): Task<number> {
   const words = io.args.filter((arg) => arg !== "--url");
+  if (words[0] === "list" || words.includes("--all")) return yield* services(io);
   if (words.length === 0) return misused(io, "You must specify a service name");
   const ports = "{range .spec.ports[*]}{.nodePort}{' '}{end}".replaceAll("'", '"');
   const found = yield* io.output(`kubectl get service ${words.map(quoted).join(" ")} -o jsonpath='${ports}'`);

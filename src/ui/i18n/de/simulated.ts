@@ -131,6 +131,8 @@ export const simulated: Words["simulated"] = {
         "wo der Cluster sie findet; kind load bringt sie auf seine Maschinen. Schritte, die unbekannte Programme " +
         "aufrufen, gelten als getan, und ein Ersatz läuft für das, was sie machten. Es gibt keine Netzwerke und " +
         "keine Compose-Dateien.",
+      "minikube und kind erzeugen keine Cluster: Ihre Befehle wirken auf den vorhandenen, und Löschen nimmt ihm nur " +
+        "den Namen. Die extraMounts von kind werden einmal kopiert.",
       "Vom Internet gibt es die Manifeste, die die Dokumentation nennt (k8s.io/examples/…), in unseren Worten, " +
         "für kubectl, curl und wget auf Maschinen und in Pods.",
       "Große Cluster (über 200 Worker am Anfang) bekommen die Adressen der Pods aus 10.128.0.0/10.",
@@ -154,12 +156,12 @@ export const simulated: Words["simulated"] = {
       "Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups " +
         "nehmen jede Menge, wie sie ist.",
       "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: " +
-        "keine Schemas für Werte und nicht alle Funktionen von sprig; lookup " +
-        "findet nichts. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
+        "nicht alle Funktionen von sprig, kein Hochladen in Registries und von fremden Plugins nur " +
+        "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, keine Listen mit " +
         "Namen, keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; awk kennt keine eigenen Funktionen, grep keine Rückverweise; " +
-        "kustomize kennt keine Plugins, vars und entfernten Ordner; Schlüssel von openssl sind nur der Form nach " +
+        "kustomize kennt keine Plugins und Charts; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
       "apt-get und apk installieren in Containern curl, wget, jq, openssl und die Werkzeuge für Netz und Prozesse " +

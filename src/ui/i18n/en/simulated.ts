@@ -122,6 +122,8 @@ export const simulated = {
       "docker and podman on the workstation build images, run them, save them, and push them to where the cluster " +
         "finds them; kind load brings them to its machines. Steps that call unknown programs are taken as done, " +
         "and a stand-in runs for what they made. There are no networks, no compose files.",
+      "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
+        "its name away. The extraMounts of kind are copied once.",
       "The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words. " +
         "kubectl, curl and wget can fetch them, on machines and in pods.",
       "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
@@ -145,12 +147,12 @@ export const simulated = {
       "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
         "amount as it is.",
       "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +
-        "no schemas of values, and not all of sprig’s functions; lookup finds " +
-        "nothing. Your own Helm works with this cluster, too.",
+        "not all of sprig’s functions, no pushing to registries, and of others’ plugins only " +
+        "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no lists by name, no " +
         "file descriptors beyond 2 and no halted jobs; a full pipe ends its writer instead of holding it " +
-        "up; its awk knows no functions of one’s own, its grep no back-references; kustomize knows no plugins, vars " +
-        "or remote folders; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
+        "up; its awk knows no functions of one’s own, its grep no back-references; kustomize knows no plugins " +
+        "or charts; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "apt-get and apk in containers install curl, wget, jq, openssl and the tools for networks and processes, " +
         "and know no other packages; tar -z packs without compressing.",

@@ -1,0 +1,29 @@
+/** Folders in repositories at GitHub, which kustomize clones. */
+import type { Task } from "../../kernel/task";
+import type { ProgramIo } from "../../userland/io";
+import { fail } from "../cli/failure";
+
+const ADDRESS =
+  /^(?:git::)?(?:https?:\/\/|git@)?github\.com[/:]([^/]+\/[^/?]+?)(?:\.git)?(?:\/+([^?]*?))?\/*(?:\?.*)?$/;
+
+/** Where clones seem to lie. No disk has them. */
+const CLONES = "/tmp/kustomize-clones";
+
+export const isRemote = (name: string): boolean => ADDRESS.test(name);
+
+/** Puts the files of a repository among others, by their paths. @returns the folder that the address means */
+export function* clone(io: ProgramIo, address: string, files: Map<string, string>): Task<string> {
+  const [, repository, folder = ""] = ADDRESS.exec(address) ?? [];
+  const raw = `https://raw.githubusercontent.com/${repository}/`;
+  const listed = yield* io.download(`${raw}HEAD/`);
+  const all = "body" in listed ? listed.body.split("\n").filter((line) => line.startsWith(raw)) : [];
+  if (!all.some((line) => line.startsWith(raw + folder)))
+    throw fail(`failed to run 'git fetch': ${address} not found${listed.hint ? `\n${listed.hint}` : ""}`);
+  // Overlays name folders beside their own.
+  for (const file of all.map((line) => line.slice(raw.length))) {
+    const path = `${CLONES}/${repository}/${file}`;
+    const found = files.has(path) ? undefined : yield* io.download(`${raw}HEAD/${file}`);
+    if (found !== undefined && "body" in found) files.set(path, found.body);
+  }
+  return `${CLONES}/${repository}/${folder}`.replace(/\/$/, "");
+}
