@@ -82,7 +82,9 @@ export function matchFiles(pattern: string, cwd: string, files: Folders): readon
   for (const segment of pattern.split("/").filter((s) => s !== "")) {
     const next: string[] = [];
     for (const base of found) {
-      const names = files.list(resolvePath(cwd, base === "" ? "." : base)) ?? [];
+      const listed = files.list(resolvePath(cwd, base === "" ? "." : base));
+      // No folder lists these two.
+      const names = listed === undefined ? [] : /^\.\.?$/.test(segment) ? [segment] : listed;
       const test = globPattern(segment);
       for (const entry of names) {
         const name = entry.replace(/\/$/, "");
@@ -92,5 +94,6 @@ export function matchFiles(pattern: string, cwd: string, files: Folders): readon
     }
     found = next;
   }
-  return found;
+  if (!pattern.endsWith("/")) return found;
+  return found.filter((path) => files.isFolder(resolvePath(cwd, path))).map((path) => `${path}/`);
 }

@@ -1,6 +1,7 @@
 /** Patterns of grep, sed, awk and `[[ … =~ … ]]`, as POSIX has them, and some of Perl's. */
-import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
+import { compileExpression, ExpressionError } from "../../shared/expression";
 import { err, ok, type Result } from "../../shared/result";
+import { withReferences, type Finder } from "./back-references";
 import { TooMuch } from "./effort";
 
 /** Parts of an expression times characters: more is not looked for at one go. */
@@ -11,11 +12,11 @@ export type Spans = readonly (readonly [start: number, end: number])[];
 
 /** What is looked for in texts. */
 export class Search {
-  readonly #expression: Expression;
+  readonly #expression: Finder;
   /** The group that counts: what stands round it has to be there, and no more. */
   readonly #inner: number;
 
-  constructor(expression: Expression, inner = 0) {
+  constructor(expression: Finder, inner = 0) {
     this.#expression = expression;
     this.#inner = inner;
   }
@@ -25,7 +26,7 @@ export class Search {
     return 16 + text.length * (1 + this.#expression.size / 16);
   }
 
-  #checked(text: string): Expression {
+  #checked(text: string): Finder {
     if (text.length * this.#expression.size > MOST_WORK)
       throw new TooMuch("Kubarium stops searches that take so long");
     return this.#expression;
@@ -82,7 +83,7 @@ export interface PatternKind {
 
 /** What GNU programs say where Go's words say something else. */
 const PROBLEMS: readonly (readonly [string, string])[] = [
-  ["escape sequence: `\\\\[1-9]", "back references (\\1) in a pattern are not known here"],
+  ["back reference", "Invalid back reference"],
   ["invalid perl operator", "look-around is known here at the ends of a pattern alone"],
   ["missing closing \\)|unexpected \\)", "Unmatched ( or \\("],
   ["missing closing \\]", "Unmatched [, [^, [:, [., or [="],
@@ -102,7 +103,9 @@ export function readPattern(pattern: string, how: PatternKind): Result<Search, s
   if (how.word === true) source = `\\b(?:${source})\\b`;
   if (how.line === true) source = `^(?:${source})$`;
   try {
-    const expression = compileExpression(`(?s)${source}`, how.ignoreCase, how.perl !== true);
+    const expression =
+      withReferences(source, how.ignoreCase) ??
+      compileExpression(`(?s)${source}`, how.ignoreCase, how.perl !== true);
     return ok(new Search(expression, perl === undefined ? 0 : 1));
   } catch (e) {
     if (!(e instanceof ExpressionError)) throw e;

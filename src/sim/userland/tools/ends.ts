@@ -196,7 +196,8 @@ function* tac(io: ShellIo): Task<number> {
 
 /** `more` and `less`: whoever reads here can go back by himself. */
 function* pager(io: ShellIo): Task<number> {
-  return yield* io.run(["cat", ...io.args.filter((arg) => !/^[-+]./.test(arg))]);
+  const names = io.args.filter((arg, i) => !/^[-+]./.test(arg) && io.args[i - 1] !== "-p");
+  return yield* io.run(["cat", ...names]);
 }
 
 export const ends: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([

@@ -37,11 +37,16 @@ const WGET_LONG = {
 };
 
 function* wget(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "qScksn", values: "OTtUHDYP", long: WGET_LONG });
+  const given = options(io.args, { flags: "qScksn", values: "OoTtUHDYP", long: WGET_LONG });
   if (given.problem !== undefined) return misused(io, given.problem);
   if (given.rest.length === 0) return misused(io, "missing URL");
+  const log = given.value("o");
+  const path = resolvePath(io.cwd, log ?? "");
+  // `-o` names where its messages go, which many take for `-O`.
+  const kept = (text: string): void => io.files.write(path, (io.files.read(path) ?? "") + text);
+  const err = log === undefined ? io.err : log === "-" ? io.out : kept;
   let code = 0;
-  for (const text of given.rest) code = (yield* download(io, given, text)) || code;
+  for (const text of given.rest) code = (yield* download({ ...io, err }, given, text)) || code;
   return code;
 }
 

@@ -23,6 +23,13 @@ export interface OptionRules {
   readonly strict?: boolean;
 }
 
+/** A long name may be cut short, as long as it is the beginning of one alone. */
+function letterOf(name: string, { long = {} }: OptionRules): string | undefined {
+  if (Object.hasOwn(long, name)) return long[name];
+  const fitting = Object.keys(long).filter((one) => one.startsWith(name));
+  return fitting.length === 1 ? long[fitting[0] ?? ""] : undefined;
+}
+
 export function options(args: readonly string[], rules: OptionRules): Options {
   const found: [string, string][] = [];
   const rest: string[] = [];
@@ -57,7 +64,7 @@ export function options(args: readonly string[], rules: OptionRules): Options {
     }
     if (arg.startsWith("--")) {
       const [name = "", ...given] = arg.slice(2).split("=");
-      const letter = rules.long?.[name];
+      const letter = letterOf(name, rules);
       if (letter === undefined) problem ??= `unrecognized option '--${name}'`;
       else if (takes(letter)) value(letter, given.join("="));
       else found.push([letter, rules.optional?.includes(letter) === true ? given.join("=") : ""]);

@@ -1,5 +1,6 @@
 /** `sha256sum FILE`, `sha512sum --check`: checksums, and whether they are right. */
 import { bytesOfText } from "../../../shared/bytes-text";
+import { md5 } from "../../../shared/md5";
 import { sha1 } from "../../../shared/sha1";
 import { sha256 } from "../../../shared/sha256";
 import { sha512 } from "../../../shared/sha512";
@@ -10,8 +11,8 @@ import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
 
-/** By how many bits they have. */
-const SUMS: Readonly<Record<string, Sum>> = { 1: sha1, 256: sha256, 512: sha512 };
+/** By the numbers in their names. */
+export const SUMS: Readonly<Record<string, Sum>> = { 1: sha1, 5: md5, 256: sha256, 512: sha512 };
 
 function* textOf(io: ShellIo, name: string): Task<string | undefined> {
   const text = name === "-" ? yield* io.input.rest() : readNamed(io, name);
@@ -23,7 +24,7 @@ function* textOf(io: ShellIo, name: string): Task<string | undefined> {
 function* check(io: ShellIo, sum: Sum, text: string, isQuiet: boolean): Task<number> {
   let [wrong, seen] = [0, 0];
   for (const line of text.split("\n")) {
-    const [, wanted, name] = /^([\da-f]{40,}) [ *](.+)$/i.exec(line) ?? [];
+    const [, wanted, name] = /^([\da-f]{32,}) [ *](.+)$/i.exec(line) ?? [];
     if (wanted === undefined || name === undefined) continue;
     seen++;
     const found = yield* textOf(io, name);
@@ -59,5 +60,5 @@ const summing: ShellProgram = function* summing(io) {
 };
 
 export const sums: ReadonlyMap<string, ShellProgram> = new Map(
-  ["sha1sum", "sha256sum", "sha512sum", "shasum"].map((name) => [name, summing]),
+  ["md5sum", "sha1sum", "sha256sum", "sha512sum", "shasum"].map((name) => [name, summing]),
 );

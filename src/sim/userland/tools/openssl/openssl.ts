@@ -3,7 +3,7 @@ import { decodeBytes, encodeBytes, fromUtf8, utf8 } from "../../../api/notation/
 import type { Bytes } from "../../../api/pki/der";
 import { keyText, type KeyKind } from "../../../api/pki/keys";
 import { pemText } from "../../../api/pki/pem";
-import { sha256 } from "../../../../shared/sha256";
+import { SUMS } from "../sums";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../shell-io";
 import { req, verify, x509 } from "./certificates";
@@ -141,12 +141,15 @@ function* rand(io: ShellIo): Task<number> {
 }
 
 function* dgst(io: ShellIo): Task<number> {
-  const desk = new Desk(io, "sha256 r hex", "out");
+  const desk = new Desk(io, "md5 sha1 sha256 sha512 r hex", "out");
   const [file] = desk.rest;
   const text = file === undefined ? yield* io.input.rest() : desk.read(file, "input");
   // DER begins with a long sequence.
   const bytes = /^0[\u0081\u0082]/.test(text) ? Array.from(text, (one) => one.charCodeAt(0)) : utf8(text);
-  desk.write(`SHA2-256(${file ?? "stdin"})= ${sha256(bytes)}\n`);
+  const name = /(?:^| -)(md5|sha\d+)\b/.exec(io.args.join(" "))?.[1] ?? "sha256";
+  const sum = SUMS[name.replace(/\D+/, "")]?.(Uint8Array.from(bytes)) ?? "";
+  const title = name.toUpperCase().replace(/(?=256|512)/, "2-");
+  desk.write(io.args.includes("-r") ? `${sum} *${file ?? "stdin"}\n` : `${title}(${file ?? "stdin"})= ${sum}\n`);
   return 0;
 }
 
@@ -165,7 +168,10 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   rand,
   dgst,
   s_client: client,
+  md5: dgst,
+  sha1: dgst,
   sha256: dgst,
+  sha512: dgst,
   *version(io) {
     yield* [];
     io.out("OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\n");
