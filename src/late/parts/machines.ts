@@ -14,7 +14,9 @@ import { iptables, iptablesSave } from "../../sim/terminal/programs/iptables";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
-import { machineFile } from "../../sim/terminal/files";
+import { withLiveFiles } from "../../sim/cluster/live-files";
+import { ctr } from "../../sim/terminal/programs/crictl/ctr";
+import { liveFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
 import { argocd } from "../../sim/terminal/programs/argocd";
 import { minikube } from "../../sim/terminal/programs/minikube";
@@ -22,16 +24,16 @@ import { stern } from "../../sim/terminal/programs/stern";
 import { systemctl } from "../../sim/terminal/programs/systemctl";
 import { yq } from "../../sim/terminal/programs/yq";
 import { machinePrograms } from "../../sim/userland/programs";
-import { dumpTools } from "../../sim/userland/tools/dumps";
 
+liveFiles.provide(withLiveFiles);
 machineFile.provide(textOfMachineFile);
 machinePrograms.provide(
   new Map([
-    ...dumpTools,
     ["aa-status", aaStatus],
     ["apparmor_parser", apparmorParser],
     ["apparmor_status", aaStatus],
     ["crictl", crictl],
+    ["ctr", ctr],
     ["kubectl-convert", convert],
     ["ipcalc", ipcalc],
     ["iptables", iptables],

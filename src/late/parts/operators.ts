@@ -21,6 +21,7 @@ import { OTHER_OPERATORS } from "../../sim/node/runtime/images/operators/others"
 import { flow, WORKFLOWS } from "../../sim/node/runtime/images/operators/workflows";
 import { Runs, TEKTON } from "../../sim/node/runtime/images/operators/runs";
 import { PROPORTIONAL, proportional } from "../../sim/node/runtime/images/operators/proportional";
+import { scaleVertically, VERTICAL } from "../../sim/node/runtime/images/operators/vertical";
 
 const ALL = [...DATABASE_OPERATORS, ...OTHER_OPERATORS];
 
@@ -40,6 +41,7 @@ operators.provide((client, call) => {
   if (container.image.includes("cilium/operator")) return ciliumOperator(client);
   if (container.image.includes("cilium/cilium")) return ciliumAgent(client);
   if (container.image.includes("fluxcd/")) return fluxController(client, call);
+  if (container.image.includes(VERTICAL)) return scaleVertically(client, container.image);
   if (container.image.includes(GPUS)) return offerGpus(client, call);
   return new Operator(client, (line) => call.err(`${line}\n`)).run(
     ALL.filter(({ by }) => container.image.includes(by)),

@@ -25,7 +25,9 @@ import { tkn } from "../../sim/terminal/programs/tkn";
 import { unmodelled } from "../../sim/terminal/programs/unmodelled";
 import { vault } from "../../sim/terminal/programs/vault/vault";
 import { amqpTools } from "../../sim/userland/tools/amqp";
+import { dumpTools } from "../../sim/userland/tools/dumps";
 import { fortune } from "../../sim/userland/tools/fortune";
+import { httpd } from "../../sim/userland/tools/httpd";
 import { loadTools } from "../../sim/userland/tools/hey";
 import { workshopPrograms } from "../../sim/userland/programs";
 
@@ -35,6 +37,7 @@ workshopPrograms.provide(
     ...accountTools,
     ...amqpTools,
     ...choosers,
+    ...dumpTools,
     ...systemFacts,
     ["argo", argo],
     ["bom", bom],
@@ -49,6 +52,7 @@ workshopPrograms.provide(
     ["gunzip", gzip],
     ["gzip", gzip],
     ...loadTools,
+    ["httpd", httpd],
     ["istioctl", istioctl],
     ["kompose", kompose],
     ["kube-bench", kubeBench],

@@ -45,6 +45,8 @@ export interface ApiServerOptions {
   readonly etcdIp?: string;
   /** Default 10.96.0.0/12. */
   readonly serviceCidr?: string;
+  /** That of the Service `kubernetes`, if it is made with one. */
+  readonly nodePort?: number | undefined;
   /** Further names and addresses that its certificate is good for. */
   readonly certificateNames?: readonly string[];
   /** What its command line asks for beside that. */
@@ -92,7 +94,11 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     inBackground(process, "namespaces", keepNamespaces(server));
     inBackground(process, "flow control", keepFlowControl(server));
     inBackground(process, "custom kinds", keepCustomKinds(server));
-    inBackground(process, "kubernetes service", kubernetesService(server, { ip: process.ip, port }));
+    inBackground(
+      process,
+      "kubernetes service",
+      kubernetesService(server, { ip: process.ip, port, nodePort: options.nodePort }),
+    );
     for (;;) yield 3600 * SECOND;
   };
 }
@@ -143,7 +149,12 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
       { caches, storage, rng, process, served },
       extras.plugins?.(PLUGINS, () => server),
     ),
-    authenticator: new Authenticator(caches, tokens, options.tokens ?? [], extras.knownOnly),
+    authenticator: new Authenticator(
+      caches,
+      tokens,
+      [...(options.tokens ?? []), ...(extras.tokens ?? [])],
+      extras.knownOnly,
+    ),
     requests: new RequestCounts(),
     audit: extras.audit,
     authorizer,

@@ -47,7 +47,8 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
       const { findEtcd } = extras.value;
       const certificateNames = [ADDRESSES.loadBalancer];
       const serviceCidr = range(context, "service-cluster-ip-range", network.services);
-      const options = { serviceCidr, certificateNames, extras: extras.value };
+      const nodePort = Number(flagOf(context, "kubernetes-service-node-port")) || undefined;
+      const options = { serviceCidr, nodePort, certificateNames, extras: extras.value };
       if (findEtcd === undefined) return apiserverProgram(options);
       return function* main(process) {
         const etcdIp = yield* findEtcd(process);

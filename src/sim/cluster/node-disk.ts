@@ -13,8 +13,10 @@ import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread 
 export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 /** What a workstation has to make clusters, images and releases no other machine has before somebody installs it. */
 const isElsewhere = ({ disk }: Host, name: string): boolean =>
-  ["minikube", "kind", "docker", "podman", "argocd", "helm", "stern", "yq"].includes(name) &&
+  ["minikube", "kind", "docker", "podman", "argocd", "helm", "stern"].includes(name) &&
   disk.read(`/usr/local/bin/${name}`) === undefined;
+const FOLDERS =
+  "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
 /** Only masters have these. */
 const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
@@ -48,9 +50,7 @@ export function furnishNode(
   const api = `${isMaster ? host.ip : ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
   for (const path of MACHINE_FILES)
     disk.provision(path, { asText: () => machineFile.get()(path, host, api) });
-  disk.provision(`${MANIFEST_DIRECTORY}/`, "");
-  disk.provision("/root/", "");
-  disk.provision("/tmp/", "");
+  for (const folder of [MANIFEST_DIRECTORY, ...FOLDERS]) disk.provision(`${folder}/`, "");
   if (!isMaster) {
     disk.provision(`${PKI}/ca.crt`, CLUSTER_CA);
     return { host, variables: {}, has: (name) => !FOR_MASTERS.has(name) && !isElsewhere(host, name) };

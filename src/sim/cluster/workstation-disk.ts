@@ -19,6 +19,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "shutdown",
   "systemctl",
   "crictl",
+  "ctr",
   "iptables",
   "iptables-save",
   "kubeadm",

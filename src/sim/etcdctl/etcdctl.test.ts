@@ -242,8 +242,8 @@ describe("certificates and mistakes", () => {
       "Snapshot saved at s.db\nServer version 3.6.0\n",
     );
     expect(desk.run("etcdutl snapshot status s.db")).toMatch(/^[0-9a-f]+, \d+, \d+, 1 kB\n$/);
-    desk.run("etcdctl snapshot status s.db");
-    expect(desk.err).toContain("use `etcdutl snapshot status`");
+    expect(desk.run("etcdctl --endpoints 10.0.0.1:2379 snapshot status s.db")).toMatch(/, 1 kB\n$/);
+    expect(desk.err).toContain("Use `etcdutl snapshot status`");
   });
 
   const cluster = "--name m1 --initial-cluster m1=https://10.0.0.1:2380";

@@ -106,8 +106,22 @@ function* failing(io: ProgramIo, run: () => Task<number>): Task<number> {
 const versionText = (program: string): string =>
   `${program} version: ${ETCD_VERSION}\nAPI version: ${ETCD_VERSION.split(".", 2).join(".")}\n`;
 
+const CONNECTION = /^--(?:endpoints|cacert|cert|key)(?:=|$)/;
+
+/** What works on files asks no member. */
+const withoutConnection = (args: readonly string[]): readonly string[] =>
+  args.filter(
+    (arg, i) => !CONNECTION.test(arg) && !(CONNECTION.test(args[i - 1] ?? "") && !args[i - 1]?.includes("=")),
+  );
+
 export const etcdctl: WorkstationProgram = (io) =>
   failing(io, function* run(): Task<number> {
+    // Version 3.6 has dropped these. They go on working as in 3.5, which courses and exams have.
+    const moved = Object.keys(UTILITY).find((words) => ` ${io.args.join(" ")} `.includes(` ${words} `));
+    if (moved !== undefined) {
+      io.err(`Deprecated: Use \`etcdutl ${moved}\` instead.\n\n`);
+      return yield* etcdutl({ ...io, args: withoutConnection(io.args) });
+    }
     const flags = parseFlags(io.args, io.env);
     const [first, second] = flags.words;
     if (first === undefined || first === "help" || flags.has("help")) {
@@ -119,11 +133,6 @@ export const etcdctl: WorkstationProgram = (io) =>
       return 0;
     }
     const pair = `${first} ${second ?? ""}`;
-    if (UTILITY[pair] !== undefined)
-      throw new CommandFailure(
-        `unknown command "${second}" for "etcdctl snapshot": use \`etcdutl ${pair}\``,
-        EXIT.error,
-      );
     const [found, used] = own(COMMANDS, pair) === undefined ? [own(COMMANDS, first), 1] : [COMMANDS[pair], 2];
     if (found === undefined)
       throw new CommandFailure(`unknown command "${flags.words.join(" ")}" for "etcdctl"`, EXIT.error);

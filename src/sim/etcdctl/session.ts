@@ -88,7 +88,7 @@ export class Session {
   }
 
   #endpoint(name: string, identity: unknown): Endpoint {
-    const found = /^(?:https?:\/\/)?([^/:]+)(?::(\d+))?\/?$/.exec(name);
+    const found = /^(?:https?:\/\/)?\[?([^/:[\]]+)\]?(?::(\d+))?\/?$/.exec(name);
     if (found === null) throw new CommandFailure(`failed to parse endpoint "${name}"`, EXIT.badArguments);
     const [, host = "", port = "2379"] = found;
     if (port !== "2379") throw new CommandFailure(`${name}: only the client port 2379 is simulated`);

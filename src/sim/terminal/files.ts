@@ -1,12 +1,16 @@
 /** What lies on every machine of a cluster for who looks after it: nothing here reads what they say. */
 import type { Host } from "../kernel/host";
 import type { Program } from "../kernel/process";
+import type { Folders } from "../userland/files";
 import { Late } from "../../shared/late";
 
 /** The text of one, on a machine; `api`: where its API server is. */
 export const machineFile = new Late<(path: string, host: Host, api: string) => string>(
   "the files of machines",
 );
+
+/** Lays what a running machine has below `/proc` behind the files of its disk. */
+export const liveFiles = new Late<(host: Host, disk: Folders) => Folders>("the files of processes");
 
 /** Falco, which watches a machine's containers once somebody starts it. */
 export const falcoProgram = new Late<Program>("Falco");

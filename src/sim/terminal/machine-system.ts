@@ -13,6 +13,7 @@ import {
 import { Child } from "../userland/signals";
 import type { System } from "../userland/system";
 import { diskFiles } from "../userland/disk-files";
+import { liveFiles } from "./files";
 
 /** What a machine provides to all of its shells. */
 export interface Machine {
@@ -38,7 +39,7 @@ const masterOf = ({ kernel }: Host): string =>
 /** A machine as shells see it: each program is a process of its own. */
 export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
-  const files = diskFiles(host.disk);
+  const files = liveFiles.get()(host, diskFiles(host.disk));
   const children = new WeakMap<Process, Child>();
   const childOf = (process: Process, command = process.commandLine?.() || process.name): Child => {
     let child = children.get(process);
@@ -91,7 +92,7 @@ export function machineSystem({ host, has }: Machine): System {
         const code = yield* program(self, childOf(self, words.join(" ")));
         if (code !== 0) self.exit(code, "Error");
       };
-      return childOf(host.start(`${name}-${n}`, main, host.ip, host.installed.get(name)));
+      return childOf(host.start(`${name}-${n}`, main, this.address, host.installed.get(name)));
     },
   };
 }

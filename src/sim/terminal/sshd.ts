@@ -52,6 +52,8 @@ export type SshInput =
 /** The answer to `put` and `get`. */
 export interface SshFile {
   readonly content?: unknown;
+  /** Of a folder: what lies in it. */
+  readonly names?: readonly string[];
   /** As scp says it, without the file's name. */
   readonly problem?: string;
 }
@@ -84,7 +86,10 @@ function transferred(machine: Machine, request: Exclude<SshRequest, { method: "s
   if (request.method === "get") {
     const content = files.content(path);
     if (content !== undefined) return { content };
-    return { problem: files.isFolder(path) ? "not a regular file" : "No such file or directory" };
+    const names = files.list(path);
+    return names === undefined
+      ? { problem: "No such file or directory" }
+      : { problem: "not a regular file", names };
   }
   const { content, name } = request;
   const end = files.isFolder(path) ? resolvePath(path, name) : path;

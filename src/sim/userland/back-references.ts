@@ -1,4 +1,4 @@
-/** Patterns that ask for what a group has found (`\(.\)\1`). Go's expressions cannot: here one way after the other is tried. */
+/** Patterns that ask for what a group has found (`\(.\)\1`). Go's cannot: here each way is tried in turn. */
 import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import { TooMuch } from "./effort";
 

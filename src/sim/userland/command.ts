@@ -9,7 +9,7 @@ import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
 import { expandNumber, expandText, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
-import { FileError, interpreterOf, mayDo, ProgramFile } from "./files";
+import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
 import type { Interpreter } from "./interpreter";
 import type { ObjectRef } from "./io";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
@@ -159,7 +159,11 @@ function scriptOf(shell: Interpreter, name: string): readonly string[] | number 
   if (files.isFolder(path)) return shell.complain("program", name, "Is a directory", 126);
   const stat = files.stat(path);
   const { user } = shell.place.system;
-  if (stat === undefined) return undefined;
+  // Of what packages have brought it is known where it lies.
+  const isElsewhere =
+    files.content(`/usr/bin/${baseName(path)}`) instanceof ReleasedFile && !path.startsWith("/bin/");
+  if (stat === undefined)
+    return isElsewhere ? shell.complain("program", name, "No such file or directory", 127) : undefined;
   if (!(mayDo(user, stat, 1) && mayDo(user, stat, 4)))
     return shell.complain("program", name, "Permission denied", 126);
   const text = files.content(path);

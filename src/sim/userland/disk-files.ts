@@ -11,6 +11,9 @@ export const FILE_LIMIT = 4_000_000;
 /** Under this name a disk keeps the rights of files that somebody has changed. */
 const MODES = "modes";
 
+/** Before a file's path, the names under which its owner and group are kept there. */
+const [OWNER, GROUP] = ["owner ", "group "];
+
 /** kubeadm lets nobody but root read these. */
 const FOR_ROOT = /^\/etc\/kubernetes\/(?:manifests\/.|.*\.(?:conf|key)$)|^\/var\/lib\/etcd$/;
 
@@ -20,6 +23,7 @@ const plain = (name: string): string => name.replace(/\/$/, "");
 interface Rights {
   modeOf(path: string): number | undefined;
   setMode(path: string, mode: number | undefined): void;
+  forget(path: string): void;
   /** Puts a folder and what is in it elsewhere, or a file. */
   carry(names: readonly string[], to: string, put: (name: string, other: string) => void): void;
 }
@@ -38,13 +42,16 @@ function rightsOn(disk: Disk): Rights {
   return {
     modeOf,
     setMode,
+    forget(path) {
+      for (const kind of ["", OWNER, GROUP]) setMode(kind + plain(path), undefined);
+    },
     carry(names, to, put) {
       const [from = ""] = names;
       for (const name of names) {
-        const mode = modeOf(name);
+        const rights = ["", OWNER, GROUP].map((kind) => [kind, modeOf(kind + plain(name))] as const);
         const other = to + name.slice(from.length);
         put(name, other);
-        setMode(other, mode);
+        for (const [kind, value] of rights) setMode(kind + plain(other), value);
       }
     },
   };
@@ -58,7 +65,7 @@ export function diskFiles(disk: Disk): Folders {
   const below = (path: string): string[] => [...disk.list(inside(path)), ...disk.listLogs(inside(path))];
   const content = (path: string): unknown => (path === "/" ? undefined : (disk.read(path) ?? disk.log(path)));
   const isFolder = (path: string): boolean => path === "/" || below(path).length > 0;
-  const { modeOf, setMode, carry } = rightsOn(disk);
+  const { modeOf, setMode, forget, carry } = rightsOn(disk);
   return {
     content,
     isFolder,
@@ -79,7 +86,7 @@ export function diskFiles(disk: Disk): Folders {
       if (content(path) === undefined) return false;
       keepParent(disk, path);
       disk.unlink(path);
-      setMode(path, undefined);
+      forget(path);
       return true;
     },
     list(path) {
@@ -92,16 +99,21 @@ export function diskFiles(disk: Disk): Folders {
       const isPlain = kind === "file" && !(content(path) instanceof ProgramFile);
       const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
       const mode = modeOf(path) ?? (path === "/tmp" ? 0o1777 : usual);
-      return { kind, mode, uid: 0, gid: 0, size: text?.length ?? 4096 };
+      const [uid = 0, gid = 0] = [modeOf(OWNER + path), modeOf(GROUP + path)];
+      return { kind, mode, uid, gid, size: text?.length ?? 4096 };
+    },
+    chown(path, uid, gid) {
+      if (uid !== undefined) setMode(OWNER + path, uid || undefined);
+      if (gid !== undefined) setMode(GROUP + path, gid || undefined);
     },
     chmod: setMode,
     mkdir: (path) => disk.write(inside(path), ""),
     rmdir(path) {
       keepParent(disk, path);
-      setMode(path, undefined);
+      forget(path);
       for (const name of below(path)) {
         disk.unlink(name);
-        setMode(name, undefined);
+        forget(name);
       }
     },
     move(from, to) {
@@ -109,7 +121,7 @@ export function diskFiles(disk: Disk): Folders {
       keepParent(disk, to);
       carry([from, ...below(from)], to, (name, moved) => {
         disk.rename(name, moved);
-        setMode(name, undefined);
+        forget(name);
       });
     },
     copy(from, to) {

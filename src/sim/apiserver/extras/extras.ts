@@ -11,6 +11,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import type { AdmissionPlugin } from "../admission/plugin";
+import type { StaticToken } from "../auth/authenticator";
 import type { User } from "../auth/user";
 import type { Server } from "../server";
 
@@ -34,6 +35,8 @@ export interface Extras {
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
   /** `--tls-min-version=VersionTLS13` */
   readonly refusesOldTls?: boolean;
+  /** `--token-auth-file` */
+  readonly tokens?: readonly StaticToken[];
   /** `--anonymous-auth=false` */
   readonly knownOnly?: boolean;
   /** `--authorization-mode=AlwaysAllow` */

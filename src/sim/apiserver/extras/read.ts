@@ -1,10 +1,24 @@
 /** Reads what the flags of an API server ask for, beside what every server does. */
-import { ok, type Result } from "../../../shared/result";
+import { err, ok, type Result } from "../../../shared/result";
+import type { StaticToken } from "../auth/authenticator";
 import { readAudit } from "./audit";
 import { readEncryption } from "./encryption";
 import { readEtcd } from "./etcd-servers";
 import type { Extras, OwnFiles } from "./extras";
 import { readPlugins } from "./plugins";
+
+/** Lines of `token,user,uid,"group1,group2"`. */
+function readTokens(path: string | undefined, files: OwnFiles): Result<readonly StaticToken[], string> {
+  const text = path === undefined ? "" : files.read(path);
+  if (text === undefined) return err(`open ${path}: no such file or directory`);
+  const rows = (text.match(/.+/g) ?? []).map((line) => line.replaceAll('"', "").split(","));
+  const short = rows.find((row) => row.length < 3);
+  if (short !== undefined)
+    return err(
+      `token file '${path}' must have at least 3 columns (token, user name, user uid), found ${short.length}`,
+    );
+  return ok(rows.map(([token = "", user = "", , ...groups]) => ({ token, user, groups })));
+}
 
 export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): Result<Extras, string> {
   const audit = readAudit(flags, files);
@@ -13,12 +27,15 @@ export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): R
   if (!sealFor.ok) return sealFor;
   const plugins = readPlugins(flags, files);
   if (!plugins.ok) return plugins;
+  const tokens = readTokens(flags.get("token-auth-file"), files);
+  if (!tokens.ok) return tokens;
   const findEtcd = readEtcd(flags, files);
   return ok({
     ...(findEtcd && { findEtcd }),
     ...(audit.value && { audit: audit.value }),
     ...(sealFor.value && { sealFor: sealFor.value }),
     ...(plugins.value && { plugins: plugins.value }),
+    tokens: tokens.value,
     refusesOldTls: flags.get("tls-min-version") === "VersionTLS13",
     knownOnly: flags.get("anonymous-auth") === "false",
     allowsAll: (flags.get("authorization-mode") ?? "").split(",").includes("AlwaysAllow"),

@@ -31,6 +31,8 @@ const SLICE_LABELS = { [SERVICE_NAME_LABEL]: NAME };
 export interface Advertised {
   readonly ip: string;
   readonly port: number;
+  /** The port of all nodes that leads to it. */
+  readonly nodePort?: number | undefined;
 }
 
 /** Keeps Service and endpoints for ever. */
@@ -45,13 +47,21 @@ export function* kubernetesService(server: Server, own: Advertised): Task {
   }
 }
 
-function serviceFor(server: Server, { port }: Advertised): ApiObject {
+function serviceFor(server: Server, { port, nodePort }: Advertised): ApiObject {
   const labels = { component: "apiserver", provider: "kubernetes" };
   const spec = {
-    type: "ClusterIP",
+    type: nodePort === undefined ? "ClusterIP" : "NodePort",
     sessionAffinity: "None",
     clusterIP: server.services.first,
-    ports: [{ name: "https", protocol: "TCP", port: 443, targetPort: port }],
+    ports: [
+      {
+        name: "https",
+        protocol: "TCP",
+        port: 443,
+        targetPort: port,
+        ...(nodePort !== undefined && { nodePort }),
+      },
+    ],
   };
   const metadata = { name: NAME, namespace: NAMESPACE, labels };
   return { apiVersion: "v1", kind: "Service", metadata, spec } as ApiObject;

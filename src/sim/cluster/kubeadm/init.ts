@@ -1,5 +1,5 @@
 /** `kubeadm init`: a blank master becomes a cluster of its own, with the files and add-ons that each one here has. */
-import { resolvePath } from "../../../shared/path";
+import { baseName, resolvePath } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { parseCidr } from "../../api/notation/cidr";
 import { tokenProblem } from "../../api/pki/bootstrap-token";
@@ -7,6 +7,8 @@ import { minorOf, KUBERNETES_VERSION } from "../../api/version";
 import { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { configurationOf } from "../../node/kubelet/configuration";
+import { KUBECONFIG } from "../../node/kubelet/launch";
+import { machineFile } from "../../terminal/files";
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
@@ -18,7 +20,7 @@ import { kubeadmConfig } from "../kubeadm-config";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
 import { kubeProxy } from "../proxy-addon";
 import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
-import { COMMON, fail, isPort, preflight, say, send, startKubelet, until } from "./phases";
+import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, send, startKubelet, until } from "./phases";
 
 const RULES = {
   flags: "u",
@@ -88,7 +90,6 @@ function rangeProblem(pods: string, services: string): string | undefined {
 /** What flags or a file ask for, or why that cannot be. */
 function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   const { host } = io.process;
-  if (given.rest.length > 0) return err("of its phases, init has certs alone here");
   const path = given.value("c");
   const mixed = SAID_BY_FILE.filter((name) => given.value(RULES.long[name]) !== undefined);
   if (path !== undefined && mixed.length > 0)
@@ -121,6 +122,38 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}` });
 }
 
+function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
+  const { host } = io.process;
+  const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
+  say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
+  for (const [file, pod] of masterManifests({
+    name: host.name,
+    ip: host.ip,
+    cloud,
+    network,
+    masters: [host],
+  })) {
+    if (!isWanted(file)) continue;
+    io.files.write(`${MANIFEST_DIRECTORY}/${file}`, programs.get().yaml.write(pod));
+    say(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
+  }
+}
+
+/** Kubeconfigs that are missing, of this name or `all`. */
+function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
+  const write = (path: string, content: { asText(): string }): void => {
+    const name = baseName(path);
+    if (!name.endsWith(".conf") || (wanted !== "all" && name !== `${wanted}.conf`)) return;
+    if (io.files.isFile(path)) return say(io, "kubeconfig", `Using existing kubeconfig file: "${path}"`);
+    io.files.write(path, content.asText());
+    say(io, "kubeconfig", `Writing "${name}" kubeconfig file`);
+  };
+  const { host } = io.process;
+  write(ADMIN_CONF, { asText: () => kubeconfig(undefined, api) });
+  write(KUBECONFIG, { asText: () => machineFile.get()(KUBECONFIG, host, api) });
+  writeUnread(write, host);
+}
+
 /** Certificates, kubeconfigs and static pods. */
 function writeFiles(io: ShellIo, { network, api }: Plan): void {
   const { host } = io.process;
@@ -136,19 +169,8 @@ function writeFiles(io: ShellIo, { network, api }: Plan): void {
   writeEtcdClient(write);
   writeUnread((path, content) => write(path, content.asText()), host);
   write(ADMIN_CONF, kubeconfig(undefined, api));
+  writeManifests(io, network, () => true);
   const { yaml } = programs.get();
-  const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
-  say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
-  for (const [file, pod] of masterManifests({
-    name: host.name,
-    ip: host.ip,
-    cloud,
-    network,
-    masters: [host],
-  })) {
-    io.files.write(`${MANIFEST_DIRECTORY}/${file}`, yaml.write(pod));
-    say(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
-  }
   const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
   const configuration = yaml.write(configurationOf({ apiServer, clusterDns: network.dns }));
   startKubelet(io, configuration, `${apiServer.ip}:${apiServer.port}`);
@@ -199,12 +221,52 @@ Then you can join any number of worker nodes by running the following on each as
 ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 `;
 
+/** Asks the API server for what these phases make. */
+function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean): Task<number> {
+  const { process } = io;
+  const [ip = "", port] = plan.api.split(":");
+  const identity = { commonName: "kubernetes-super-admin", organizations: ["system:masters"] };
+  const client = new RestClient(process, { ip, port: Number(port), identity, userAgent: "kubeadm" });
+  for (const [phase, done, requests] of phasesOf(process.host.name, plan)) {
+    if (!isWanted(phase)) continue;
+    for (const one of requests) {
+      const wrong = yield* until(io, () => send(client, one));
+      if (wrong !== undefined) return fail(io, wrong, phase);
+    }
+    io.out(`${done}\n`);
+  }
+  return 0;
+}
+
+/** Phases that can be had alone, with their parts. */
+const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ["kubeconfig", ["all", "admin", "super-admin", "kubelet", "controller-manager", "scheduler"]],
+  ["control-plane", ["all", "apiserver", "controller-manager", "scheduler"]],
+  ["etcd", ["local"]],
+  ["mark-control-plane", ["all"]],
+  ["addon", ["all", "coredns", "kube-proxy"]],
+]);
+
+/** `kubeadm init phase control-plane scheduler`: makes again what somebody has lost. */
+function* initPhase(io: ShellIo, plan: Plan, words: readonly string[]): Task<number> {
+  const [word, phase = "", part = "all"] = words;
+  if (phase === "upload-certs") return fail(io, NO_MORE_MASTERS);
+  if (word !== "phase" || PARTS.get(phase)?.includes(part) !== true)
+    return fail(io, `of its phases, init has these here: certs, ${[...PARTS.keys()].join(", ")}`);
+  if (phase === "kubeconfig") writeKubeconfigs(io, plan, part);
+  else if (phase === "etcd") writeManifests(io, plan.network, (file) => file === "etcd.yaml");
+  else if (phase === "control-plane")
+    writeManifests(io, plan.network, (file) => file.startsWith(part === "all" ? "kube-" : `kube-${part}`));
+  else return yield* request(io, plan, (one) => one.startsWith(part === "all" ? phase : `${phase}/${part}`));
+  return 0;
+}
+
 export function* init(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
   const plan = given.problem === undefined ? yield* planOf(io, given) : err(given.problem);
   if (!plan.ok) return fail(io, plan.error);
-  const { process } = io;
-  const { host } = process;
+  if (given.rest.length > 0) return yield* initPhase(io, plan.value, given.rest);
+  const { host } = io.process;
   say(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
   const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
   const wanted = { ports: PORTS_OF_A_MASTER, files, folders: [DATA_DIRECTORY], ignored: given.all("I") };
@@ -216,18 +278,13 @@ export function* init(io: ShellIo): Task<number> {
     "wait-control-plane",
     `Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFEST_DIRECTORY}"`,
   );
-  const [ip = "", port] = plan.value.api.split(":");
-  const identity = { commonName: "kubernetes-super-admin", organizations: ["system:masters"] };
-  const client = new RestClient(process, { ip, port: Number(port), identity, userAgent: "kubeadm" });
   const skipped = given.all("K").flatMap((list) => list.split(","));
-  for (const [phase, done, requests] of phasesOf(host.name, plan.value)) {
-    if (skipped.some((one) => `${phase}/`.startsWith(`${one}/`))) continue;
-    for (const request of requests) {
-      const wrong = yield* until(io, () => send(client, request));
-      if (wrong !== undefined) return fail(io, wrong, phase);
-    }
-    io.out(`${done}\n`);
-  }
+  const code = yield* request(
+    io,
+    plan.value,
+    (phase) => !skipped.some((one) => `${phase}/`.startsWith(`${one}/`)),
+  );
+  if (code !== 0) return code;
   const join = yield* io.output(`kubeadm token create ${given.value("t") ?? ""} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);

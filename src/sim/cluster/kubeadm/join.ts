@@ -17,7 +17,7 @@ import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
 import { options, type Options } from "../../userland/tools/options";
 import { PKI } from "../certificates";
-import { COMMON, fail, isPort, preflight, say, startKubelet, until } from "./phases";
+import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, startKubelet, until } from "./phases";
 
 const AUTHORITY = `${PKI}/ca.crt`;
 const DISCOVERY = 5 * MINUTE;
@@ -40,6 +40,7 @@ const RULES = {
 
 /** What is wrong with a command line. */
 function problemOf({ process: { host } }: ShellIo, given: Options): string | undefined {
+  if (given.has("c") || host.kind === "master") return NO_MORE_MASTERS;
   const token = given.value("t");
   if (given.rest.length === 0 || token === undefined)
     return 'discovery: Invalid value: "": bootstrapToken or file must be set';
@@ -51,7 +52,6 @@ function problemOf({ process: { host } }: ShellIo, given: Options): string | und
       "unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass " +
       "--discovery-token-unsafe-skip-ca-verification flag to continue"
     );
-  if (given.has("c") || host.kind === "master") return "in Kubarium workers join, and masters do not";
   const name = given.value("n") ?? host.name;
   return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
 }

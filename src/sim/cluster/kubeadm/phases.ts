@@ -15,6 +15,10 @@ const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
 const FORWARDS = "/proc/sys/net/ipv4/ip_forward";
 export const PATIENCE = 4 * MINUTE;
 
+export const NO_MORE_MASTERS =
+  "in Kubarium workers join, and masters do not: a cluster keeps the number of masters that it begins with. " +
+  "For high availability start a new cluster with 3, 5 or 7 of them";
+
 /** Flags of all three, by the letters that stand for them. */
 export const COMMON = {
   values: "IRv",

@@ -54,7 +54,7 @@ export function kubeletProgram(options: KubeletOptions): Program {
     process.memoryBytes = 90 * 1024 * 1024;
     const found = launched(process.host.disk, options);
     const { configFile } = typeof found === "string" ? options : found;
-    if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk, configFile);
+    if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk);
     const told = typeof found === "string" ? found : configured(process, found);
     if (typeof told === "string") {
       klogS(process, "E", "run.go:72", "command failed", { err: told });

@@ -2,9 +2,8 @@
 import { isRecord } from "../../../shared/record";
 import type { Disk } from "../../kernel/disk";
 import type { KubeletOptions } from "./options";
-import { FLAG_FILES } from "./reserved";
+import { DROP_IN, flagFiles } from "./reserved";
 
-export const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
 export const KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 const PROGRAM = "/usr/bin/kubelet";
 
@@ -14,23 +13,24 @@ export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): strin
 
 /** Options as the files have them; a text: why nothing starts. As kubeadm has written them they are no texts yet. */
 export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | string {
-  const unit = disk.read(DROP_IN);
-  if (unit === undefined) return options;
-  const text = typeof unit === "string" ? unit : "";
+  if (disk.read(DROP_IN) === undefined) return options;
+  const written = flagFiles(disk).filter((file) => typeof file === "string");
+  const text = written.join("\n");
   const program = Array.from(text.matchAll(/^ExecStart=(\S+)/gm)).at(-1)?.[1] ?? PROGRAM;
-  if (program !== PROGRAM)
+  if (disk.read(program) === undefined)
     return `kubelet.service: Unable to locate executable '${program}': No such file or directory`;
-  const written = FLAG_FILES.map((file) => disk.read(file)).filter((file) => typeof file === "string");
   const flags = written.flatMap(flagsIn);
   const unknown = flags
     .map((flag) => flag.replace(/=.*/, ""))
     .find((flag) => options.isFlag?.(flag.slice(2)) === false);
   if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: ${unknown}`;
-  const runtime = flags.findLast((flag) => flag.startsWith("--container-runtime-endpoint="))?.split("=")[1];
+  const valueOf = (name: string): string | undefined =>
+    flags.findLast((flag) => flag.startsWith(`--${name}=`))?.split("=")[1];
+  const runtime = valueOf("container-runtime-endpoint");
   if (runtime !== undefined && !/^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(runtime))
     return `failed to run Kubelet: validate service connection: ${noRuntimeAt(runtime)}`;
-  const path = /--kubeconfig=([^\s"]+)/.exec(text)?.[1] ?? KUBECONFIG;
-  const configFile = /--config=([^\s"]+)/.exec(text)?.[1] ?? options.configFile;
+  const path = valueOf("kubeconfig") ?? KUBECONFIG;
+  const configFile = valueOf("config") ?? options.configFile;
   const kubeconfig = disk.read(path);
   // A kubelet that lacks both complains of its configuration.
   if (kubeconfig === undefined && disk.read(configFile ?? DROP_IN) !== undefined)
@@ -54,8 +54,4 @@ function flagsIn(file: unknown): readonly string[] {
 }
 
 /** What `ps` shows: the unit's flags, and those of the files that it reads. */
-export function commandLineOf(disk: Disk, configFile: string): string {
-  const more = FLAG_FILES.flatMap((path) => flagsIn(disk.read(path)));
-  const bootstrap = "--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf";
-  return [PROGRAM, bootstrap, `--kubeconfig=${KUBECONFIG}`, `--config=${configFile}`, ...more].join(" ");
-}
+export const commandLineOf = (disk: Disk): string => [PROGRAM, ...flagFiles(disk).flatMap(flagsIn)].join(" ");

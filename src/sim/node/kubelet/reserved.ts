@@ -29,14 +29,21 @@ const FLAGS = new Map<string, readonly [field: string, between: string]>([
   ["eviction-hard", ["evictionHard", "<"]],
 ]);
 
-/** Where kubeadm's unit looks for more flags. */
-export const FLAG_FILES = ["/var/lib/kubelet/kubeadm-flags.env", "/etc/default/kubelet"];
+export const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
+
+/** What the files hold that have the kubelet's flags: the drop-ins of its unit, and those that these name. */
+export const flagFiles = (disk: Disk): readonly unknown[] =>
+  [
+    DROP_IN,
+    ...disk.list("/etc/systemd/system/kubelet.service.d/"),
+    "/var/lib/kubelet/kubeadm-flags.env",
+    "/etc/default/kubelet",
+  ].map((path) => disk.read(path));
 
 /** What somebody has written into the files of flags, as the fields that it stands for. */
 export function flagged(disk: Disk): Settings {
   const found: Record<string, unknown> = {};
-  for (const file of FLAG_FILES) {
-    const text = disk.read(file);
+  for (const text of flagFiles(disk)) {
     if (typeof text !== "string") continue;
     for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)[= ]"?([^\s"']+)/g)) {
       if (name === "max-pods" && /^\d+$/.test(list)) found["maxPods"] = Number(list);

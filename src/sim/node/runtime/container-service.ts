@@ -13,6 +13,7 @@ import type { ContainerContext } from "./container-context";
 import { LogFile, logLink, logPath } from "./cri/log-file";
 import type {
   ContainerConfig,
+  ContainerDetails,
   ContainerResources,
   CriAttachRequest,
   CriExecRequest,
@@ -67,6 +68,14 @@ export class ContainerService {
   status(id: string): CriResult<"ContainerStatus"> {
     const record = this.#store.containers.get(id);
     return record === undefined ? err(noContainer(id)) : ok(record.status);
+  }
+
+  details(): readonly ContainerDetails[] {
+    const shims = shimsOf(this.#process.host).containers;
+    return Array.from(this.#store.containers, ([id, { config }]) => {
+      const process = shims.get(id)?.process;
+      return { id, config, pid: process?.alive === true ? process.pid : 0 };
+    });
   }
 
   stats(): readonly ContainerStats[] {

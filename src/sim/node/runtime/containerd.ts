@@ -132,6 +132,9 @@ class Containerd implements ContainerdView {
       case "ContainerStatus":
         reply<"ContainerStatus">(exchange, this.#containers.status(request.containerId));
         break;
+      case "ContainerDetails":
+        reply<"ContainerDetails">(exchange, ok(this.#containers.details()));
+        break;
       case "ContainerStats":
         reply<"ContainerStats">(exchange, ok(this.#containers.stats()));
         break;

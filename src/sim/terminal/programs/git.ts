@@ -48,7 +48,9 @@ function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   for (const line of listed.body.split("\n").filter((one) => one.startsWith(raw))) {
     const file = line.slice(raw.length);
     const found = yield* io.download(branch + file);
-    if ("body" in found) io.files.write(`${target}/${file}`, found.body);
+    if (!("body" in found)) continue;
+    io.files.write(`${target}/${file}`, found.body);
+    if (found.body.startsWith("#!")) io.files.chmod?.(`${target}/${file}`, 0o755);
   }
   begin(io, target, address);
   return 0;

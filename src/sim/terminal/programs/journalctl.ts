@@ -3,10 +3,11 @@ import type { JournalEntry } from "../../kernel/journal";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { dateText, readDate, unixTime } from "../../userland/dates";
+import { matches } from "../../userland/glob";
+import { readPattern } from "../../userland/pattern";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
-import { unitNamed } from "./systemctl";
+import { options, type Options } from "../../userland/tools/options";
 
 const LONG = {
   unit: "u",
@@ -19,7 +20,29 @@ const LONG = {
   since: "S",
   output: "o",
   boot: "b",
+  until: "U",
+  priority: "p",
+  grep: "g",
+  identifier: "t",
+  dmesg: "k",
+  full: "l",
+  all: "a",
+  quiet: "q",
+  utc: "q",
 };
+
+const PRIORITIES = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
+
+/** Falco's package has a service for each of its drivers: here they are one. Debian calls sshd's `ssh`. */
+export const unitNamed = (name: string): string =>
+  name
+    .replace(/\.(?:service|socket)$/, "")
+    .replace(/^falco-(?:modern-bpf|bpf|kmod)$/, "falco")
+    .replace(/^ssh$/, "sshd");
+
+/** What services print is `info`, whatever it says. That one has ended systemd tells as a `notice`. */
+const priorityOf = ({ pid, text }: JournalEntry): number =>
+  PRIORITIES.indexOf(pid === 1 && String(text).includes("exited") ? "notice" : "info");
 
 /** `Jan 01 00:00:07 worker-1 kubelet[12]: …` */
 export function lineOf(host: string, { at, unit, pid, text }: JournalEntry, isBare: boolean): string {
@@ -32,32 +55,56 @@ export function lineOf(host: string, { at, unit, pid, text }: JournalEntry, isBa
 
 /** `10 min ago`, `-5m`, or a date: in seconds since 1970. */
 function sinceOf(text: string, now: number): number | undefined {
+  if (text === "now") return now;
+  if (text === "today" || text === "yesterday") return now - (now % 86_400) - (text === "today" ? 0 : 86_400);
   const [, count, unit = ""] = /^-?\s*(\d+)\s*([smhd])\w*(?:\s+ago)?$/.exec(text) ?? [];
   if (count === undefined) return readDate(text, now);
   return now - Number(count) * ({ s: 1, m: 60, h: 3600, d: 86_400 }[unit] ?? 1);
 }
 
+/** Which entries are asked for; a text: what is wrong with the question. */
+function filterOf(given: Options, now: number): ((entry: JournalEntry) => boolean) | string {
+  const units = [...given.all("u"), ...given.all("t")].map(unitNamed);
+  const [from, to, level = "debug"] = [given.value("S"), given.value("U"), given.value("p")];
+  const since = from === undefined ? 0 : sinceOf(from, now);
+  const until = to === undefined ? Infinity : sinceOf(to, now);
+  if (since === undefined || until === undefined)
+    return `Failed to parse timestamp: ${since === undefined ? from : to}`;
+  const least = /^[0-7]$/.test(level) ? Number(level) : PRIORITIES.indexOf(level);
+  if (least < 0) return `Unknown log level ${level}`;
+  const wanted = given.value("g") ?? "";
+  const search = readPattern(wanted, { perl: true, ignoreCase: wanted === wanted.toLowerCase() });
+  if (!search.ok) return `Bad pattern "${wanted}": ${search.error}`;
+  return (entry) =>
+    !given.has("k") &&
+    (units.length === 0 || units.some((one) => matches(entry.unit, one))) &&
+    unixTime(entry.at) >= since &&
+    unixTime(entry.at) <= until &&
+    priorityOf(entry) <= least &&
+    (wanted === "" || search.value.test(lineOf("", entry, true)));
+}
+
 export function* journalctl(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "fqexrb", values: "unSo", long: LONG });
+  const given = options(io.args, { flags: "fqexrbkla", values: "unSoUpgt", long: LONG });
   if (given.problem !== undefined) return misused(io, given.problem);
   const { host } = io.process;
   const { journal } = host;
-  const unit = given.all("u").map(unitNamed).at(-1);
   const isBare = given.value("o") === "cat";
   const most = Number(given.value("n") ?? (given.has("f") ? 10 : 1e6));
   if (!(most >= 0)) return misused(io, `Failed to parse lines '${given.value("n")}'`);
-  const now = unixTime(io.process.now);
-  const said = given.value("S");
-  const since = said === undefined ? 0 : sinceOf(said, now);
-  if (since === undefined) return misused(io, `Failed to parse timestamp: ${said}`);
+  const isAsked = filterOf(given, unixTime(io.process.now));
+  if (typeof isAsked === "string") return misused(io, isAsked);
   let seen = journal.count;
-  const found = journal.entries(unit).filter(({ at }) => unixTime(at) >= since);
+  const found = journal
+    .entries()
+    .filter((one) => isAsked(one) && (!given.has("b") || one.at >= host.bootedAt));
   const shown = most === 0 ? [] : found.slice(-most);
   if (found.length === 0 && !given.has("f")) io.out("-- No entries --\n");
   for (const entry of given.has("r") ? shown.toReversed() : shown) io.out(lineOf(host.name, entry, isBare));
   while (given.has("f")) {
     yield SECOND;
-    for (const entry of journal.entries(unit, seen)) io.out(lineOf(host.name, entry, isBare));
+    for (const entry of journal.entries(undefined, seen).filter(isAsked))
+      io.out(lineOf(host.name, entry, isBare));
     seen = journal.count;
   }
   return 0;

@@ -11,6 +11,9 @@ import { resolve } from "../../userland/resolver";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { type SshFile, type SshInput, type SshNews, type SshRequest } from "../sshd";
 import { misused } from "../../userland/tools/inputs";
+import { CriClient } from "../../node/runtime/cri/client";
+import { sh } from "../../userland/sh";
+import type { System } from "../../userland/system";
 import { options, type Options, type OptionRules } from "../../userland/tools/options";
 
 /** Exit code of ssh itself, as against that of what ran there. */
@@ -155,6 +158,28 @@ function* chroot(io: ShellIo): Task<number> {
   return 127;
 }
 
+/** `nsenter -t PID -n ss -tln`: the machine's programs in a container's network; with `-m`, the container's own. */
+function* enterContainer(io: ShellIo, given: Options): Task<number> {
+  const pid = given.value("t");
+  if (pid === undefined) return misused(io, "no target PID specified");
+  const target = [...io.process.host.processes.values()].find((one) => String(one.pid) === pid);
+  if (target === undefined) return misused(io, `cannot open /proc/${pid}/ns/net: No such file or directory`);
+  const words = given.rest.length === 0 ? ["sh"] : given.rest;
+  const known = yield* new CriClient(io.process).call("ContainerDetails", {});
+  const id = known.ok ? known.value.find((one) => one.pid === target.pid)?.id : undefined;
+  if (id !== undefined && (given.has("m") || given.has("a")))
+    return yield* io.run(["crictl", "exec", given.rest.length === 0 ? "-it" : "-i", id, ...words]);
+  if (!given.has("n")) return yield* io.run(words);
+  // What is made from it has all else of it.
+  const system = Object.create(io.place.system, { address: { value: target.ip } }) as System;
+  return yield* sh({
+    ...io,
+    name: "bash",
+    args: ["-c", '"$@"', "bash", ...words],
+    place: { ...io.place, system },
+  });
+}
+
 /** `nsenter -t 1 -m -u -i -n -p COMMAND`: into the machine's own namespaces. */
 function* nsenter(io: ShellIo): Task<number> {
   const long = { target: "t", mount: "m", uts: "u", ipc: "i", net: "n", pid: "p", all: "a", cgroup: "C" };
@@ -168,7 +193,9 @@ function* nsenter(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const { machine, isPrivileged } = io.place.system;
   if (given.value("t") !== "1")
-    return misused(io, "of other processes' namespaces only those of process 1 can be entered here");
+    return machine === undefined
+      ? yield* enterContainer(io, given)
+      : misused(io, "from a container only the namespaces of process 1 can be entered here");
   if (machine === undefined) return yield* io.run(given.rest.length === 0 ? ["sh"] : given.rest);
   if (isPrivileged !== true)
     return misused(io, "reassociate to namespace 'ns/ipc' failed: Operation not permitted");
@@ -233,7 +260,7 @@ function placeOf(name: string): Place {
 }
 
 function* scp(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "qvCBp346", values: "PioF" });
+  const given = options(io.args, { flags: "qvCBp346r", values: "PioF" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const target = given.rest.at(-1);
   const sources = given.rest.slice(0, -1);
@@ -249,6 +276,28 @@ function* scp(io: ShellIo): Task<number> {
   return code;
 }
 
+/** Copies a folder into one that is there, or under a new name; true when anything failed. */
+function* copiedFolder(
+  io: ShellIo,
+  given: Options,
+  from: Place,
+  to: Place,
+  names: readonly string[],
+): Task<boolean> {
+  const isThere =
+    to.host === undefined
+      ? io.files.isFolder(resolvePath(io.cwd, to.path))
+      : (yield* asked(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
+  const folder = isThere ? `${to.path || "."}/${baseName(from.path.replace(/\/+$/, ""))}` : to.path;
+  let failed = false;
+  for (const entry of names) {
+    const name = entry.replace(/\/$/, "");
+    const inner = { ...from, path: `${from.path}/${name}` };
+    if (yield* copied(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
+  }
+  return failed;
+}
+
 /** Copies one file; true when that failed. */
 function* copied(io: ShellIo, given: Options, from: Place, to: Place): Task<boolean> {
   let content: unknown;
@@ -260,6 +309,8 @@ function* copied(io: ShellIo, given: Options, from: Place, to: Place): Task<bool
   if (from.host === undefined) {
     const path = resolvePath(io.cwd, from.path);
     content = io.files.content(path);
+    const names = io.files.list(path);
+    if (names !== undefined && given.has("r")) return yield* copiedFolder(io, given, from, to, names);
     if (content === undefined)
       return problem(
         io.files.isFolder(path)
@@ -269,6 +320,8 @@ function* copied(io: ShellIo, given: Options, from: Place, to: Place): Task<bool
   } else {
     const answer = yield* asked(io, given, from.host, { method: "get", path: from.path });
     if (answer === undefined) return true;
+    if (answer.names !== undefined && given.has("r"))
+      return yield* copiedFolder(io, given, from, to, answer.names);
     if (answer.problem !== undefined) return problem(`${from.path}: ${answer.problem}`);
     ({ content } = answer);
   }

@@ -65,6 +65,19 @@ function* hostnamectl(io: ShellIo): Task<number> {
   return 0;
 }
 
+/** `lscpu` */
+function* lscpu(io: ShellIo): Task<number> {
+  yield* [];
+  io.out(`Architecture:  x86_64\nCPU(s):        ${Math.ceil(io.process.host.cpuMilli / 1000)}\n`);
+  return 0;
+}
+
+/** `sync`: what was written outlives the power from now on. */
+function* sync(io: ShellIo): Task<number> {
+  yield* io.process.host.disk.fsync();
+  return 0;
+}
+
 /** `whereis kubelet` */
 function* whereis(io: ShellIo): Task<number> {
   yield* [];
@@ -100,6 +113,8 @@ export const systemFacts: ReadonlyMap<string, ShellProgram> = new Map<string, Sh
   ...Object.keys(SERVICES).map((name) => [name, service] as const),
   ["hostnamectl", hostnamectl],
   ["lsb_release", lsbRelease],
+  ["lscpu", lscpu],
+  ["sync", sync],
   ["poweroff", reboot],
   ["reboot", reboot],
   ["shutdown", reboot],

@@ -1,84 +1,192 @@
 /** systemctl: the services of the machine. */
 import { compareText } from "../../../shared/compare";
-import { formatTime } from "../../api/notation/time";
+import { own } from "../../../shared/own";
 import type { Task } from "../../kernel/task";
 import { inColumns } from "../../userland/columns";
+import { matches } from "../../userland/glob";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
+import { options, type Options } from "../../userland/tools/options";
+import { unitNamed } from "./journalctl";
+import { filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
 
 /** What `systemctl is-active` exits with when it is not, and `status` too. */
 const INACTIVE = 3;
 const NOT_FOUND = 4;
 const NOT_LOADED = 5;
 
-const VERBS = ["start", "stop", "restart", "status", "cat", "enable", "disable", "is-active", "is-enabled"];
-const FOLDER = "/usr/lib/systemd/system";
+const RULES = {
+  flags: "lqNaFVHxf",
+  values: "tspn",
+  long: {
+    now: "N",
+    "no-pager": "x",
+    "no-block": "x",
+    plain: "x",
+    force: "f",
+    full: "l",
+    quiet: "q",
+    all: "a",
+    type: "t",
+    state: "s",
+    failed: "F",
+    "no-legend": "H",
+    property: "p",
+    value: "V",
+    lines: "n",
+  },
+} as const;
 
-/** Falco's package has a service for each of its drivers: here they are one. */
-export const unitNamed = (name: string): string =>
-  name.replace(/\.service$/, "").replace(/^falco-(?:modern-bpf|bpf|kmod)$/, "falco");
+interface Call {
+  readonly io: ShellIo;
+  readonly given: Options;
+  readonly name: string;
+  readonly unit: Unit;
+}
 
 /** All that is installed, or all that is loaded. There are services alone. */
-function listUnits(io: ShellIo, isFiles: boolean, isServices: boolean): void {
-  const { host } = io.process;
-  const names = isServices ? host.units.toSorted(compareText) : [];
-  const rows = names.map((name) => {
-    const unit = `${name}.service`;
-    if (isFiles) return [unit, host.disabledUnits.has(name) ? "disabled" : "enabled", "enabled"];
-    const [active, sub] = host.processes.has(name) ? ["active", "running"] : ["inactive", "dead"];
-    return [unit, "loaded", active, sub, name];
-  });
+function listUnits(io: ShellIo, given: Options, isFiles: boolean): void {
+  const patterns = given.rest.slice(1);
+  const states = given.has("F") ? ["failed"] : given.value("s")?.split(",");
+  const names = (given.value("t") ?? "service").includes("service") ? io.process.host.units : [];
+  const rows = names
+    .toSorted(compareText)
+    .map((name) => unitOf(io, name))
+    .filter(({ LoadState }) => LoadState !== "not-found")
+    .filter(({ Id }) => patterns.length === 0 || patterns.some((one) => matches(Id, one)))
+    .map((unit) =>
+      isFiles
+        ? [unit.Id, unit.UnitFileState, "enabled"]
+        : [unit.Id, unit.LoadState, unit.ActiveState, unit.SubState, unit.Description],
+    )
+    .filter((row) =>
+      states === undefined
+        ? given.has("a") || !row.includes("inactive")
+        : row.slice(1, isFiles ? 2 : 4).some((state) => states.includes(state)),
+    );
   const head = isFiles ? ["UNIT FILE", "STATE", "PRESET"] : ["UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"];
+  if (given.has("H")) return io.out(inColumns(rows, 1));
   io.out(inColumns([head, ...rows], 1));
-  io.out(`\n${names.length} ${isFiles ? "unit files" : "loaded units"} listed.\n`);
+  io.out(`\n${rows.length} ${isFiles ? "unit files" : "loaded units"} listed.\n`);
 }
 
-/** As systemd shows a service, as far as anything is known of it. */
-function printStatus(io: ShellIo, name: string): void {
+function answer({ io, given }: Call, word: string, code: number): number {
+  if (!given.has("q")) io.out(`${word}\n`);
+  return code;
+}
+
+function show({ io, given, unit }: Call): number {
+  const asked = given.all("p").flatMap((list) => list.split(","));
+  for (const [key, value] of Object.entries(unit))
+    if (asked.length === 0 || asked.includes(key)) io.out(`${given.has("V") ? "" : `${key}=`}${value}\n`);
+  return 0;
+}
+
+function restart({ io, name }: Call): number {
   const { host } = io.process;
-  const process = host.processes.get(name);
-  const state = host.disabledUnits.has(name) ? "disabled" : "enabled";
-  const [dropIn] = io.files.list(`${FOLDER}/${name}.service.d`) ?? [];
-  const about = /^Description=(.*)$/m.exec(io.files.read(`${FOLDER}/${name}.service`) ?? "")?.[1];
-  const isIdle = host.isStopped(name) || host.disabledUnits.has(name);
-  const sign = process === undefined && isIdle ? "○" : "●";
-  io.out(`${sign} ${name}.service${about === undefined ? "" : ` - ${about}`}\n`);
-  io.out(`     Loaded: loaded (${FOLDER}/${name}.service; ${state}; preset: enabled)\n`);
-  if (dropIn !== undefined) io.out(`    Drop-In: ${FOLDER}/${name}.service.d\n             └─${dropIn}\n`);
-  const ended = isIdle ? "inactive (dead)" : "activating (auto-restart) (Result: exit-code)";
-  if (process === undefined) io.out(`     Active: ${ended}\n`);
-  else {
-    io.out(`     Active: active (running) since ${formatTime(process.startedAt)}\n`);
-    io.out(`   Main PID: ${process.pid} (${name})\n`);
-  }
+  // sshd has nothing to read anew, and its sessions outlive it.
+  if (name !== "sshd") host.stopUnit(name);
+  host.startUnit(name);
+  return 0;
 }
 
-/** The files that make a service what it is. */
-function printUnit(io: ShellIo, name: string): void {
-  const unit = `${FOLDER}/${name}.service`;
-  const dropIns = (io.files.list(`${unit}.d`) ?? []).map((file) => `${unit}.d/${file}`);
-  const texts = [unit, ...dropIns].map((path) => `# ${path}\n${io.files.read(path) ?? ""}`);
-  io.out(texts.join("\n"));
+const switched = (isOn: boolean) =>
+  function change({ io, given, name, unit }: Call): number {
+    const { host } = io.process;
+    const link = `'${OWN_UNITS}/multi-user.target.wants/${unit.Id}'`;
+    if (isOn === host.disabledUnits.has(name) && !given.has("q"))
+      io.err(isOn ? `Created symlink ${link} → '${unit.FragmentPath}'.\n` : `Removed ${link}.\n`);
+    host.disabledUnits[isOn ? "delete" : "add"](name);
+    if (given.has("N")) host[isOn ? "startUnit" : "stopUnit"](name);
+    return 0;
+  };
+
+function mask({ io, given, name, unit }: Call): number {
+  io.files.write(`${OWN_UNITS}/${unit.Id}`, "");
+  io.err(`Created symlink '${OWN_UNITS}/${unit.Id}' → '/dev/null'.\n`);
+  io.process.host.disabledUnits.add(name);
+  if (given.has("N")) io.process.host.stopUnit(name);
+  return 0;
+}
+
+function unmask({ io, unit }: Call): number {
+  const path = `${OWN_UNITS}/${unit.Id}`;
+  if (unit.LoadState === "masked" && io.files.remove(path)) io.err(`Removed '${path}'.\n`);
+  return 0;
+}
+
+/** Questions that have an answer for a service that is not there, too. */
+const QUESTIONS: Readonly<Record<string, (call: Call) => number>> = {
+  "is-active": (call) => answer(call, call.unit.ActiveState, call.unit.MainPID === 0 ? INACTIVE : 0),
+  // What ends is started again: none stays failed.
+  "is-failed": (call) => answer(call, call.unit.ActiveState, 1),
+  show,
+};
+
+const VERBS: typeof QUESTIONS = {
+  ...QUESTIONS,
+  start: ({ io, name }) => (io.process.host.startUnit(name), 0),
+  stop: ({ io, name }) => (io.process.host.stopUnit(name), 0),
+  restart,
+  "reload-or-restart": restart,
+  "try-restart": (call) => (call.unit.MainPID === 0 ? 0 : restart(call)),
+  reload({ io, name, unit }) {
+    if (name === "sshd") return 0;
+    io.err(`Failed to reload ${unit.Id}: Job type reload is not applicable for unit ${unit.Id}.\n`);
+    return INACTIVE;
+  },
+  kill: ({ io, name }) => (io.process.host.processes.get(name)?.kill({ code: 143, reason: "Error" }), 0),
+  status({ io, given, name, unit }) {
+    printStatus(io, name, Number(given.value("n") ?? 10));
+    return unit.MainPID === 0 ? INACTIVE : 0;
+  },
+  cat({ io, name }) {
+    const texts = filesOf(io, name).map((path) => `# ${path}\n${io.files.read(path) ?? ""}`);
+    io.out(texts.join("\n"));
+    return 0;
+  },
+  enable: switched(true),
+  disable: switched(false),
+  "is-enabled": (call) =>
+    answer(call, call.unit.UnitFileState, call.unit.UnitFileState === "enabled" ? 0 : 1),
+  mask,
+  unmask,
+};
+
+/** Why nothing is done to a service. @returns the exit code; undefined: nothing stands against it */
+function refused(verb: string, { io, unit: { Id, LoadState } }: Call): number | undefined {
+  if (LoadState === "masked" && /start$|^enable$/.test(verb)) {
+    io.err(`Failed to ${verb} ${Id}: Unit ${Id} is masked.\n`);
+    return 1;
+  }
+  if (LoadState !== "not-found" || Object.hasOwn(QUESTIONS, verb)) return undefined;
+  if (verb === "status") io.err(`Unit ${Id} could not be found.\n`);
+  else if (verb === "cat") io.err(`No files found for ${Id}.\n`);
+  else io.err(`Failed to ${verb} ${Id}: Unit ${Id} not ${verb === "stop" ? "loaded" : "found"}.\n`);
+  if (io.files.isFile(`${OWN_UNITS}/${Id}`))
+    io.err("Kubarium's machines run the services of their packages, and none of one's own.\n");
+  return verb === "status" ? NOT_FOUND : NOT_LOADED;
+}
+
+/** `systemctl edit kubelet`: a drop-in of one's own. */
+function* edit({ io, unit }: Call): Task<number> {
+  return yield* io.run(["vi", `${OWN_UNITS}/${unit.Id}.d/override.conf`]);
 }
 
 export function* systemctl(io: ShellIo): Task<number> {
-  const given = options(io.args, {
-    flags: "lqna",
-    values: "ts",
-    long: { now: "n", "no-pager": "q", quiet: "q", all: "a", type: "t", state: "s", "no-legend": "q" },
-  });
+  const given = options(io.args, RULES);
   if (given.problem !== undefined) return misused(io, given.problem);
-  const [verb, ...names] = given.rest;
-  const { host } = io.process;
-  if (verb === "daemon-reload") return 0;
-  const kind = given.value("t") ?? "service";
+  const [verb = "list-units", ...names] = given.rest;
+  if (/^(?:daemon-reload|daemon-reexec|reset-failed)$/.test(verb)) return 0;
+  if (verb === "reboot" || verb === "poweroff") return yield* io.run([verb]);
   if (verb === "list-unit-files" || verb === "list-units") {
-    listUnits(io, verb === "list-unit-files", kind === "service");
+    listUnits(io, given, verb === "list-unit-files");
     return 0;
   }
-  if (verb === undefined || !VERBS.includes(verb)) {
-    io.err(`Unknown command verb '${verb ?? ""}'. Here: ${VERBS.join(", ")}, list-units, list-unit-files.\n`);
+  const run = own(VERBS, verb);
+  if (run === undefined && verb !== "edit") {
+    const known = Object.keys(VERBS).join(", ");
+    io.err(`Unknown command verb '${verb}'. Here: ${known}, edit, list-units, list-unit-files.\n`);
     return 1;
   }
   if (names.length === 0) {
@@ -87,34 +195,8 @@ export function* systemctl(io: ShellIo): Task<number> {
   }
   let code = 0;
   for (const name of names.map(unitNamed)) {
-    const loaded = host.units.includes(name);
-    const process = host.processes.get(name);
-    if (verb === "is-active") {
-      io.out(process === undefined ? "inactive\n" : "active\n");
-      if (process === undefined) code = INACTIVE;
-    } else if (!loaded) {
-      const unit = `Unit ${name}.service`;
-      if (verb === "status") io.err(`${unit} could not be found.\n`);
-      else if (verb === "cat") io.err(`No files found for ${name}.service.\n`);
-      else
-        io.err(`Failed to ${verb} ${name}.service: ${unit} not ${verb === "stop" ? "loaded" : "found"}.\n`);
-      code = verb === "status" ? NOT_FOUND : NOT_LOADED;
-    } else if (verb === "is-enabled") {
-      const isDisabled = host.disabledUnits.has(name);
-      io.out(isDisabled ? "disabled\n" : "enabled\n");
-      if (isDisabled) code = 1;
-    } else if (verb === "enable" || verb === "disable") {
-      if (verb === "enable") host.disabledUnits.delete(name);
-      else host.disabledUnits.add(name);
-      if (given.has("n")) host[verb === "enable" ? "startUnit" : "stopUnit"](name);
-    } else if (verb === "cat") printUnit(io, name);
-    else if (verb === "status") {
-      printStatus(io, name);
-      if (process === undefined) code = INACTIVE;
-    } else {
-      if (verb !== "start") host.stopUnit(name);
-      if (verb !== "stop") host.startUnit(name);
-    }
+    const call = { io, given, name, unit: unitOf(io, name) };
+    code = (refused(verb, call) ?? run?.(call) ?? (yield* edit(call))) || code;
   }
   return code;
 }

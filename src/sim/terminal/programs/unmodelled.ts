@@ -16,6 +16,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
+  pstree: "Kubarium's processes have no parents: ps -ef lists them, crictl ps says whose they are",
+  ufw: "Kubarium's machines have no firewall of their own: NetworkPolicies stop what goes to pods and comes from them",
   vagrant: "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one",
 };
 

@@ -31,6 +31,14 @@ const LOOPBACK: Device = {
 const blockOf = (address: string): string => address.slice(0, address.lastIndexOf(".") + 1);
 const macOf = (address: string, kind = "42"): string =>
   ["02", kind, ...address.split(".").map((part) => Number(part).toString(16).padStart(2, "0"))].join(":");
+/** A pod's router is its machine's bridge. Where machines are numbered from 1, theirs has the last address. */
+function routerOf({ place, process }: ShellIo): string {
+  const { address } = place.system;
+  const hosts = [...process.kernel.network.hosts.values()];
+  const first = `${blockOf(address)}1`;
+  return hosts.some(({ ip }) => ip === first) ? `${blockOf(address)}254` : first;
+}
+const netnsOf = (pod: string): string => `cni-${longHash(pod, 4)}`;
 /** The machine's end of a pod's pair is numbered by the pod's address. */
 const endOf = (pod: string): number => 2 + Number(pod.slice(blockOf(pod).length));
 
@@ -81,7 +89,7 @@ function routesOf(io: ShellIo): readonly Route[] {
       ? []
       : [{ to: `${blockOf(address)}0/24`, device: name, source: address }],
   );
-  return [{ to: "default", device: "eth0", via: `${blockOf(source)}1`, source }, ...near];
+  return [{ to: "default", device: "eth0", via: routerOf(io), source }, ...near];
 }
 
 /** Address and device of those who are reached without a router. */
@@ -90,7 +98,7 @@ function neighboursOf(io: ShellIo): readonly (readonly [string, string])[] {
   const machines = [...io.process.kernel.network.hosts.values()].filter(
     ({ ip, powered }) => powered && ip !== address && blockOf(ip) === blockOf(address),
   );
-  const outside = new Set([`${blockOf(address)}1`, ...machines.map(({ ip }) => ip)]);
+  const outside = new Set([routerOf(io), ...machines.map(({ ip }) => ip)]);
   return [
     ...[...outside].map((ip) => [ip, "eth0"] as const),
     ...podsOf(io).map((ip) => [ip, BRIDGE] as const),
@@ -168,6 +176,18 @@ function* ip(io: ShellIo): Task<number> {
   const [what = "", ...rest] = io.args.filter((arg) => !arg.startsWith("-"));
   const object = ["address", "link", "route", "neighbour"].find((one) => what !== "" && one.startsWith(what));
   if (what === "") return misused(io, "Usage: ip { addr | link | route | neigh }", 255);
+  if (what === "netns" && /^(?:ls|list|show|)$/.test(rest[0] ?? "")) {
+    for (const [id, pod] of podsOf(io).entries()) io.out(`${netnsOf(pod)} (id: ${id})\n`);
+    return 0;
+  }
+  if (what === "netns" && rest[0] === "exec") {
+    const [, name, ...words] = io.args.slice(io.args.indexOf("exec"));
+    const pod = podsOf(io).find((one) => netnsOf(one) === name);
+    const pid = [...io.process.host.processes.values()].find((one) => one.ip === pod)?.pid;
+    if (pid !== undefined) return yield* io.run(["nsenter", "-t", String(pid), "-n", ...words]);
+    io.err(`Cannot open network namespace "${name}": No such file or directory\n`);
+    return 255;
+  }
   if (object === undefined && what !== "netns")
     return misused(io, `Object "${what}" is unknown, try "ip help".`);
   if (object === undefined || /^(?:add|del|delete|set|replace|change|flush)$/.test(rest[0] ?? ""))
@@ -224,7 +244,15 @@ function* route(io: ShellIo): Task<number> {
 
 function* arp(io: ShellIo): Task<number> {
   yield* [];
-  const rows = neighboursOf(io).map(([address, device]) => [address, "ether", macOf(address), "C", device]);
+  const name = io.args.find((arg) => !arg.startsWith("-"));
+  const wanted = io.process.kernel.network.hosts.get(name ?? "")?.ip ?? name;
+  const rows = neighboursOf(io)
+    .filter(([address]) => wanted === undefined || address === wanted)
+    .map(([address, device]) => [address, "ether", macOf(address), "C", device]);
+  if (wanted !== undefined && rows.length === 0) {
+    io.out(`${name} (${wanted}) -- no entry\n`);
+    return 0;
+  }
   const head = ["Address", "HWtype", "HWaddress", "Flags Mask", "Iface"];
   io.out(table([head, ...rows], new Set(head.keys())));
   return 0;

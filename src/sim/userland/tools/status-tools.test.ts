@@ -19,7 +19,7 @@ it("says how full disks and memory are, and what runs", () => {
 
 it("knows its addresses and ports", () => {
   expect(run("ip addr show eth0")).toContain("inet 10.0.0.1/24 brd 10.0.0.255 scope global eth0");
-  expect(run("ip route")).toContain("default via 10.0.0.1 dev eth0");
+  expect(run("ip route")).toContain("default via 10.0.0.254 dev eth0");
   expect(run("ifconfig")).toMatch(
     /^eth0: <UP,[^]*\n +inet 10\.0\.0\.1 +netmask 255\.255\.255\.0\n +ether .*\n\nlo: /,
   );

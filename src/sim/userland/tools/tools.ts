@@ -11,7 +11,7 @@ import { grep } from "./grep";
 import { networkTools } from "./network-tools";
 import { numberTools } from "./numbers";
 import { orderTools } from "./order";
-import { packageTools } from "./packages";
+import { packageTools } from "./apt";
 import { sed } from "./sed";
 import { systemTools } from "./system-tools";
 import { textTools } from "./text-tools";

@@ -104,10 +104,12 @@ export const simulated: Words["simulated"] = {
         "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter. " +
         "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
         "kubernetes-workload und startet keine ScaledJobs.",
+      "Der Vertical Pod Autoscaler geht nach den Messungen des letzten Tages, einer pro Minute, und vergisst sie " +
+        "mit seinem Pod. etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5.",
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
-        "Pods von Flannel fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init die Subnetze, die " +
-        "Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
+        "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
+        "die Subnetze, die Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready; was darin steht, ändert nichts.",
       "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. " +
@@ -160,14 +162,17 @@ export const simulated: Words["simulated"] = {
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, keine Listen mit " +
         "Namen, keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
-        "ihren Schreiber, statt ihn aufzuhalten; awk kennt keine eigenen Funktionen, grep keine Rückverweise; " +
+        "ihren Schreiber, statt ihn aufzuhalten; awk kennt keine eigenen Funktionen; " +
         "kustomize kennt keine Plugins und Charts; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
       "apt-get und apk installieren in Containern curl, wget, jq, openssl und die Werkzeuge für Netz und Prozesse " +
         "und kennen keine anderen Pakete; tar -z packt, ohne zu komprimieren.",
+      "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +
+        "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration. " +
+        "Geänderte Units gelten auch ohne daemon-reload.",
       "ssh erreicht die Maschinen des Clusters als root, ohne Schlüssel oder Passwörter. Es gibt Dateien der " +
-        "Control Plane, Logs und die Daten von etcd, und von systemctl nur die ersten Schritte; eine " +
+        "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete, aber keine eigenen; eine " +
         "Shell dort hat weder Tab noch Verlauf. Falco hat fünf seiner Regeln und sieht, welche Programme Container " +
         "starten und welche Dateien sie öffnen.",
       "Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von " +

@@ -96,9 +96,12 @@ export const simulated = {
         "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
         "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
         "and runs no ScaledJobs.",
+      "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod. " +
+        "etcdctl still restores snapshots, as it did until 3.5.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
-        "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; Flannel’s pods add " +
-        "only their file to that. Of a configuration file, init reads the subnets, the version and the " +
+        "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
+        "Flannel and Weave add only their file to that. " +
+        "Of a configuration file, init reads the subnets, the version and the " +
         "addresses. Who joins asks for no certificate.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and changes nothing. " +
         "A node is Ready only with a configuration in /etc/cni/net.d; what that says changes nothing.",
@@ -151,13 +154,16 @@ export const simulated = {
         "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no lists by name, no " +
         "file descriptors beyond 2 and no halted jobs; a full pipe ends its writer instead of holding it " +
-        "up; its awk knows no functions of one’s own, its grep no back-references; kustomize knows no plugins " +
+        "up; its awk knows no functions of one’s own; kustomize knows no plugins " +
         "or charts; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "apt-get and apk in containers install curl, wget, jq, openssl and the tools for networks and processes, " +
         "and know no other packages; tar -z packs without compressing.",
+      "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
+        "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +
+        "A changed unit counts even without daemon-reload.",
       "ssh reaches the cluster’s machines as root, without keys or passwords to keep. There are files of the " +
-        "control plane, logs and etcd’s data, and of systemctl only the first steps; a shell there has " +
+        "control plane, logs and etcd’s data, and the services of packages, but none of your own; a shell there has " +
         "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +
         "files they open.",
       "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +

@@ -229,6 +229,14 @@ export interface ContainerStats {
   readonly memoryBytes: number;
 }
 
+/** What a runtime tells to who asks for more than the status (`verbose`). */
+export interface ContainerDetails {
+  readonly id: string;
+  /** Of its first process, on the machine; 0: it does not run. */
+  readonly pid: number;
+  readonly config: ContainerConfig;
+}
+
 export interface ExecResult {
   readonly exitCode: number;
   readonly output: string;
@@ -270,6 +278,7 @@ export interface CriCalls {
   ListContainers: { in: { podUid: string | undefined }; out: readonly ContainerStatus[] };
   ContainerStatus: { in: { containerId: string }; out: ContainerStatus };
   ContainerStats: { in: Record<string, never>; out: readonly ContainerStats[] };
+  ContainerDetails: { in: Record<string, never>; out: readonly ContainerDetails[] };
   ExecSync: { in: { containerId: string; command: readonly string[]; timeout: Micros }; out: ExecResult };
   ImageStatus: { in: { image: string }; out: ImageRecord | null };
   ListImages: { in: Record<string, never>; out: readonly ImageRecord[] };

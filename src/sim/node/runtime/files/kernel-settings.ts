@@ -7,7 +7,7 @@ export const SETTINGS = "/proc/sys";
 const ROOT = { mode: 0o755, uid: 0, gid: 0 };
 
 /** Those that people ask for, as a machine begins with them. */
-const DEFAULTS: Readonly<Record<string, string>> = {
+export const KERNEL_SETTINGS: Readonly<Record<string, string>> = {
   "fs.file-max": "9223372036854775807",
   "fs.inotify.max_user_instances": "128",
   "fs.inotify.max_user_watches": "65536",
@@ -42,7 +42,7 @@ export function kernelSettings(host: Host, own: ReadonlyMap<string, string> | un
   const known = trees.get(SETTINGS);
   const machine = typeof known === "object" ? known : fileTree(ROOT);
   if (machine !== known) {
-    for (const [name, value] of Object.entries(DEFAULTS)) put(machine.root, name, value);
+    for (const [name, value] of Object.entries(KERNEL_SETTINGS)) put(machine.root, name, value);
     trees.set(SETTINGS, machine);
   }
   if (own === undefined) return machine;

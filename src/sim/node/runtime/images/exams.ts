@@ -105,13 +105,15 @@ const TROUBLES = [
   [8, "USER30 Order failed as the item is OUT OF STOCK."],
 ] as const;
 
-/** Writes what users do, a line each second: to its output, or with `LOG_HANDLERS=file` into `/log/app.log`. */
+/** Writes what users do, a line each second: to its output, and into `/log/app.log` if that folder is there. */
 function* simulateEvents({ process, files, variables, out }: Call): Task<number> {
   const rng = process.kernel.rng("event-simulator");
   const say = (level: string, text: string): void => {
     const time = formatTime(process.now).replace("T", " ").replace("Z", ",000");
     const line = `[${time}] ${level} in event-simulator: ${text}\n`;
-    if (variables.get("LOG_HANDLERS") !== "file") return out(line);
+    const where = variables.get("LOG_HANDLERS");
+    if (where !== "file") out(line);
+    if (where !== "file" && (where !== undefined || !files.isFolder("/log"))) return;
     try {
       files.write("/log/app.log", (files.read("/log/app.log") ?? "") + line);
     } catch (e) {

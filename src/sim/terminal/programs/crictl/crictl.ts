@@ -1,4 +1,11 @@
 /** crictl: what the container runtime of a node has, for when no API server answers. */
+import { own } from "../../../../shared/own";
+import { formatMicroTime } from "../../../api/notation/time";
+import { KUBERNETES_VERSION, minorOf } from "../../../api/version";
+import { parseGoDuration } from "../../../kubectl/cli/duration";
+import { compileTemplate } from "../../../kubectl/print/template/execute";
+import { TemplateError } from "../../../kubectl/print/template/parse";
+import { toYaml } from "../../../kubectl/print/yaml";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { logPath } from "../../../node/runtime/cri/log-file";
 import type { CriCalls, CriMethod, ImageRecord, SandboxStatus } from "../../../node/runtime/cri/types";
@@ -7,7 +14,15 @@ import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
 import { options, type Options } from "../../../userland/tools/options";
-import { containerDetails, containerRecord, imageRecord, podDetails, podLabels, podRecord } from "./records";
+import {
+  containerDetails,
+  containerLabels,
+  containerRecord,
+  imageRecord,
+  podDetails,
+  podLabels,
+  podRecord,
+} from "./records";
 import { print, printContainers, printImages, printPods, sandboxOf, type Found } from "./tables";
 
 /** Something that the runtime has refused, or does not have. */
@@ -43,6 +58,13 @@ const LONG = {
   set: "S",
   get: "G",
   "no-trunc": "x",
+  id: "D",
+  last: "K",
+  template: "m",
+  prune: "q",
+  since: "C",
+  digests: "x",
+  sync: "s",
   "runtime-endpoint": "r",
 } as const;
 
@@ -50,14 +72,15 @@ type Command = readonly [run: (call: Call) => Task, flags: string, values: strin
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   config: [config, "", "SGr", "Get and set crictl client configuration options"],
-  exec: [exec, "it", "r", "Run a command in a running container"],
+  exec: [exec, "its", "r", "Run a command in a running container"],
   images: [images, "qx", "or", "List images"],
   info: [info, "", "or", "Display information of the container runtime"],
-  inspect: [inspect, "", "or", "Display the status of one or more containers"],
-  inspectp: [inspectPods, "", "or", "Display the status of one or more pods"],
-  logs: [logs, "fpt", "Tr", "Fetch the logs of a container"],
-  pods: [pods, "ql", "nNsLor", "List pods"],
-  ps: [containers, "aqlx", "nspIor", "List containers"],
+  inspect: [inspect, "q", "omr", "Display the status of one or more containers"],
+  inspecti: [inspectImages, "q", "omr", "Return the status of one or more images"],
+  inspectp: [inspectPods, "q", "omr", "Display the status of one or more pods"],
+  logs: [logs, "fpt", "TCr", "Fetch the logs of a container"],
+  pods: [pods, "qlx", "nNsLDor", "List pods"],
+  ps: [containers, "aqlx", "nNspILDKor", "List containers"],
   pull: [pull, "", "r", "Pull an image from a registry"],
   rm: [remove, "fa", "r", "Remove one or more containers"],
   rmi: [removeImages, "aq", "r", "Remove one or more images"],
@@ -85,7 +108,11 @@ export function* crictl(io: ShellIo): Task<number> {
     (word, i) => !word.startsWith("-") && !/^(-r|--\w+-endpoint)$/.test(io.args[i - 1] ?? ""),
   );
   const verb = io.args[first] ?? "";
-  const command = COMMANDS[verb];
+  const command = own(COMMANDS, /^im(?:g|age)$/.test(verb) ? "images" : verb);
+  if (verb === "" && io.args.some((arg) => arg === "-v" || arg === "--version")) {
+    io.out(`crictl version v${minorOf(KUBERNETES_VERSION)}.0\n`);
+    return 0;
+  }
   if (command === undefined || io.args.includes("--help")) {
     io.out(USAGE);
     return verb === "" || command !== undefined ? 0 : 1;
@@ -108,7 +135,7 @@ export function* crictl(io: ShellIo): Task<number> {
     return 0;
   } catch (e) {
     if (e instanceof Ended) return e.code;
-    if (!(e instanceof Fatal)) throw e;
+    if (!(e instanceof Fatal || e instanceof TemplateError)) throw e;
     io.err(`FATA[0000] ${e.message}\n`);
     return 1;
   }
@@ -124,11 +151,16 @@ class Ended extends Error {
   }
 }
 
-/** As JSON, when that is asked for. @returns whether it was */
-function written({ io, given }: Call, value: () => object): boolean {
-  const format = given.value("o") ?? "table";
-  if (format !== "json") return false;
-  io.out(`${JSON.stringify(value(), null, 2)}\n`);
+/** As JSON, YAML or by a template, when that is asked for. @returns whether it was */
+function written({ io, given }: Call, value: () => object, usual = "table"): boolean {
+  const format = given.value("o") ?? usual;
+  if (format === "table") return false;
+  const json = JSON.stringify(value(), null, 2);
+  if (format === "json") io.out(`${json}\n`);
+  else if (format === "yaml") io.out(toYaml(JSON.parse(json)));
+  else if (format === "go-template")
+    io.out(`${compileTemplate(given.value("m") ?? "", true)(JSON.parse(json))}\n`);
+  else throw new Fatal(`unsupported output format "${format}"`);
   return true;
 }
 
@@ -151,14 +183,17 @@ function* containers(call: Call): Task {
   const { io, given } = call;
   const state = given.value("s");
   const found = (yield* all(call)).filter(
-    ({ container: c }) =>
+    ({ pod, container: c }) =>
       (given.has("a") || given.has("l") || state !== undefined || c.state === "RUNNING") &&
       isLike(c.state, state) &&
       isLike(c.name, given.value("n")) &&
       isLike(c.image, given.value("I")) &&
+      isLike(pod.sandboxes[0]?.config.namespace ?? "", given.value("N")) &&
+      given.all("L").every((pair) => hasLabel(containerLabels({ pod, container: c }), pair)) &&
+      c.id.startsWith(given.value("D") ?? "") &&
       c.sandboxId.startsWith(given.value("p") ?? ""),
   );
-  const shown = given.has("l") ? found.slice(0, 1) : found;
+  const shown = found.slice(0, given.has("l") ? 1 : Number(given.value("K") ?? Infinity));
   if (written(call, () => ({ containers: shown.map(containerRecord) }))) return;
   if (given.has("q")) for (const { container } of shown) io.out(`${container.id}\n`);
   else printContainers(io, shown);
@@ -177,6 +212,7 @@ function* pods(call: Call): Task {
     (sandbox) =>
       isLike(sandbox.config.name, given.value("n")) &&
       isLike(sandbox.config.namespace, given.value("N")) &&
+      sandbox.id.startsWith(given.value("D") ?? "") &&
       (state === undefined || sandbox.state === state) &&
       given.all("L").every((pair) => hasLabel(podLabels(sandbox), pair)),
   );
@@ -208,12 +244,17 @@ const namedPods = function* namedPods(call: Call): Task<readonly SandboxStatus[]
 };
 
 function* inspect(call: Call): Task {
-  for (const one of yield* namedContainers(call))
-    call.io.out(`${JSON.stringify(containerDetails(one), null, 2)}\n`);
+  const known = yield* call.ask("ContainerDetails", {});
+  for (const one of yield* namedContainers(call)) {
+    const details = known.find(({ id }) => id === one.container.id);
+    const told = (file: string): readonly string[] | undefined =>
+      call.io.files.read(`/proc/${details?.pid}/${file}`)?.split("\0").slice(0, -1);
+    written(call, () => containerDetails(one, details, told), "json");
+  }
 }
 
 function* inspectPods(call: Call): Task {
-  for (const one of yield* namedPods(call)) call.io.out(`${JSON.stringify(podDetails(one), null, 2)}\n`);
+  for (const one of yield* namedPods(call)) written(call, () => podDetails(one), "json");
 }
 
 function* logs(call: Call): Task {
@@ -228,8 +269,11 @@ function* logs(call: Call): Task {
   const show = (line: string): void =>
     io.out(`${given.has("t") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`);
   const tail = given.value("T");
+  const age = parseGoDuration(given.value("C") ?? "");
+  const since = typeof age === "string" ? (given.value("C") ?? "") : formatMicroTime(io.process.now - age);
   let shown = lines();
-  for (const line of tail === undefined ? shown : shown.slice(-Number(tail) || shown.length)) show(line);
+  for (const line of tail === undefined ? shown : shown.slice(-Number(tail) || shown.length))
+    if (line >= since) show(line);
   while (given.has("f")) {
     yield 100 * MS;
     const now = lines();
@@ -298,7 +342,7 @@ function* removePods(call: Call): Task {
 
 function* images(call: Call): Task {
   const { io, given, ask } = call;
-  const [name] = given.rest;
+  const name = given.rest.find((word) => word !== "ls" && word !== "list");
   const found = (yield* ask("ListImages", {})).filter((image) => isNamed(image, name));
   if (written(call, () => ({ images: found.map(imageRecord) }))) return;
   if (given.has("q")) for (const { id } of found) io.out(`${id.replace(/^.*@/, "")}\n`);
@@ -321,9 +365,22 @@ function* pull({ io, given, ask }: Call): Task {
   io.out(`Image is up to date for ${id}\n`);
 }
 
-function* removeImages({ io, given, ask }: Call): Task {
+function* inspectImages(call: Call): Task {
+  const there = yield* call.ask("ListImages", {});
+  for (const name of call.given.rest) {
+    const found = there.find((image) => isNamed(image, name));
+    if (found === undefined) throw new Fatal(`no such image "${name}" present`);
+    written(call, () => ({ status: imageRecord(found) }), "json");
+  }
+}
+
+function* removeImages(call: Call): Task {
+  const { io, given, ask } = call;
   const there = yield* ask("ListImages", {});
-  for (const name of given.rest) {
+  const used = new Set((yield* all(call)).map(({ container }) => container.imageId));
+  // `--prune` has the letter q.
+  const chosen = there.filter(({ id }) => given.has("a") || (given.has("q") && !used.has(id)));
+  for (const name of [...given.rest, ...chosen.map(({ reference }) => reference)]) {
     const found = there.filter((image) => isNamed(image, name));
     if (found.length === 0) throw new Fatal(`no such image ${name}`);
     for (const { reference } of found) {

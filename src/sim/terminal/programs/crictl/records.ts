@@ -1,12 +1,12 @@
 /** What crictl writes as JSON: the messages of the CRI (cri-api `pkg/apis/runtime/v1/api.proto`). */
 import { formatMicroTime } from "../../../api/notation/time";
-import type { ImageRecord, SandboxStatus } from "../../../node/runtime/cri/types";
+import type { ContainerDetails, ImageRecord, RunAs, SandboxStatus } from "../../../node/runtime/cri/types";
 import type { Micros } from "../../../kernel/time";
 import { logPath } from "../../../node/runtime/cri/log-file";
 import { sandboxOf, type Found } from "./tables";
 
 /** How containerd calls what starts containers. */
-const RUNTIME = "io.containerd.runc.v2";
+export const RUNTIME = "io.containerd.runc.v2";
 
 const time = (at: Micros): string => (at === 0 ? "0001-01-01T00:00:00Z" : formatMicroTime(at));
 export const podLabels = ({ config }: SandboxStatus): Readonly<Record<string, string>> => ({
@@ -16,9 +16,13 @@ export const podLabels = ({ config }: SandboxStatus): Readonly<Record<string, st
   "io.kubernetes.pod.uid": config.podUid,
 });
 
+export function containerLabels(found: Found): Readonly<Record<string, string>> {
+  const sandbox = sandboxOf(found);
+  return { "io.kubernetes.container.name": found.container.name, ...(sandbox && podLabels(sandbox)) };
+}
+
 export function containerRecord(found: Found): object {
   const { container: c } = found;
-  const sandbox = sandboxOf(found);
   return {
     id: c.id,
     podSandboxId: c.sandboxId,
@@ -27,17 +31,65 @@ export function containerRecord(found: Found): object {
     imageRef: c.imageId,
     state: `CONTAINER_${c.state}`,
     createdAt: time(c.createdAt),
-    labels: { "io.kubernetes.container.name": c.name, ...(sandbox && podLabels(sandbox)) },
+    labels: containerLabels(found),
   };
 }
 
-export function containerDetails(found: Found): object {
+/** What the runtime was told to start. `told`: a list of that process in `/proc`, while it runs. */
+function runtimeSpec({ config }: ContainerDetails, user: RunAs, told: Told): object {
+  return {
+    process: {
+      args: told("cmdline") ?? [...config.command, ...config.args],
+      cwd: config.workingDir ?? "/",
+      env: told("environ") ?? config.env.map(({ name, value }) => `${name}=${value}`),
+      user: { additionalGids: user.groups, gid: user.gid, uid: user.uid },
+      apparmorProfile: config.apparmor ?? "cri-containerd.apparmor.d",
+      noNewPrivileges: config.noNewPrivileges === true,
+    },
+    root: { path: "rootfs", ...(config.readOnlyRoot === true && { readonly: true }) },
+    mounts: config.mounts.map(({ containerPath, hostPath }) => ({
+      destination: containerPath,
+      source: hostPath,
+      type: "bind",
+    })),
+  };
+}
+
+type Told = (file: "cmdline" | "environ") => readonly string[] | undefined;
+
+function infoOf(details: ContainerDetails, user: RunAs, told: Told): object {
+  const { args, command, env, capabilities, privileged = false } = details.config;
+  return {
+    config: {
+      ...(args.length > 0 && { args }),
+      ...(command.length > 0 && { command }),
+      envs: env.map(({ name, value }) => ({ key: name, value })),
+      linux: {
+        security_context: {
+          capabilities: { add_capabilities: capabilities?.add, drop_capabilities: capabilities?.drop },
+          privileged,
+        },
+      },
+    },
+    pid: details.pid,
+    runtimeSpec: runtimeSpec(details, user, told),
+  };
+}
+
+export function containerDetails(found: Found, details: ContainerDetails | undefined, told: Told): object {
   const { container: c } = found;
   const config = sandboxOf(found)?.config;
   const { cpuLimit, cpuRequest, memoryLimit } = c.resources;
+  const runtimeType = config?.runtimeHandler === "runsc" ? "io.containerd.runsc.v1" : RUNTIME;
   return {
+    info: { ...(details && infoOf(details, c.user, told)), sandboxID: c.sandboxId, runtimeType },
     status: {
       ...containerRecord(found),
+      mounts: details?.config.mounts.map(({ containerPath, hostPath, readOnly = false }) => ({
+        containerPath,
+        hostPath,
+        readonly: readOnly,
+      })),
       startedAt: time(c.startedAt),
       finishedAt: time(c.finishedAt),
       exitCode: c.exitCode,
@@ -53,7 +105,6 @@ export function containerDetails(found: Found): object {
       },
       ...(config && { logPath: logPath(config, c.name, c.attempt) }),
     },
-    info: { sandboxID: c.sandboxId, runtimeType: RUNTIME },
   };
 }
 

@@ -39,10 +39,17 @@ const KINDS: Readonly<Record<string, Kind>> = {
       const conf = io.files.read("/etc/kubernetes/admin.conf") ?? "";
       const server = /server: https:\/\/([\d.]+)/.exec(conf)?.[1];
       const { host } = io.process;
+      const more = /--apiserver-cert-extra-sans[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ?? [];
+      const ips = more.filter((name) => /^[\d.]+$/.test(name));
       return {
         ...NO_NAMES,
-        dns: [host.name, ...SERVICE, "kubernetes.default.svc.cluster.local"],
-        ips: [...new Set([firstService(io), host.ip, ...(server === undefined ? [] : [server])])],
+        dns: [
+          host.name,
+          ...SERVICE,
+          "kubernetes.default.svc.cluster.local",
+          ...more.filter((name) => !ips.includes(name)),
+        ],
+        ips: [...new Set([firstService(io), host.ip, ...(server === undefined ? [] : [server]), ...ips])],
       };
     },
   },

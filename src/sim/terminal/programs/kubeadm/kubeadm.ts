@@ -3,6 +3,7 @@ import { tokenProblem } from "../../../api/pki/bootstrap-token";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
 import { parseGoDuration } from "../../../kubectl/cli/duration";
+import { toYaml } from "../../../kubectl/print/yaml";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
@@ -12,11 +13,16 @@ import { options } from "../../../userland/tools/options";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
-import { applyUpgrade, planUpgrade, upgradeNode } from "./upgrade";
+import { applyUpgrade, diffUpgrade, planUpgrade, upgradeNode } from "./upgrade";
 
 /** By their words; what follows these is given. */
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   version,
+  *completion(io) {
+    yield* [];
+    io.out("# A shell on Kubarium's machines has no Tab: there is nothing to set up.\n");
+    return 0;
+  },
   "token create": createToken,
   "token list": listTokens,
   "token delete": deleteToken,
@@ -28,6 +34,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   "certs check-expiration": checkExpiration,
   "certs renew": renew,
   "certs generate-csr": generateRequests,
+  "upgrade diff": diffUpgrade,
   "upgrade plan": planUpgrade,
   "upgrade apply": applyUpgrade,
   "upgrade node": upgradeNode,
@@ -89,8 +96,11 @@ function* version(io: ShellIo): Task<number> {
   const all = fields.map(
     ([key, value]) => `${key[0]?.toUpperCase()}${key.slice(1)}:${JSON.stringify(value)}`,
   );
-  const isShort = io.args.join(" ").endsWith("short");
-  io.out(isShort ? `${own}\n` : `kubeadm version: &version.Info{${all.join(", ")}}\n`);
+  const format = /(?:short|json|yaml)$/.exec(io.args.join(" "))?.[0];
+  const told = { clientVersion: versionInfo(own) };
+  if (format === "json") io.out(`${JSON.stringify(told, null, 2)}\n`);
+  else if (format === "yaml") io.out(toYaml(told));
+  else io.out(format === "short" ? `${own}\n` : `kubeadm version: &version.Info{${all.join(", ")}}\n`);
   return 0;
 }
 

@@ -3,6 +3,7 @@ import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
+import { compareVersions, releasesOf } from "../../../userland/tools/kube-packages";
 import { options, type OptionRules, type Options } from "../../../userland/tools/options";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
@@ -23,15 +24,6 @@ function partsOf({ files }: ShellIo): readonly Part[] {
   });
 }
 
-const numbersOf = (version: string): readonly number[] => version.replace(/^v/, "").split(".").map(Number);
-
-/** Negative: `a` is the older one. */
-function compare(a: string, b: string): number {
-  const [left, right] = [numbersOf(a), numbersOf(b)];
-  const at = left.findIndex((number, i) => number !== right[i]);
-  return at < 0 ? 0 : (left[at] ?? 0) - (right[at] ?? 0);
-}
-
 const row = (...cells: readonly string[]): string =>
   cells
     .map((cell, i) => cell.padEnd(i === 0 ? 25 : 11))
@@ -42,16 +34,23 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   const parts = partsOf(io);
   const current = parts.find(({ name }) => name === "kube-apiserver")?.version;
   if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
-  const target = versionOf(io.process);
+  const own = versionOf(io.process);
+  const asked = io.args.find((arg) => /^v?1\.\d+\.\d+$/.test(arg));
+  const target = asked?.replace(/^v?/, "v") ?? releasesOf(minorOf(own))[0] ?? own;
   const nodes = yield* io.output(
     `kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.nodeInfo.kubeletVersion}{"\\n"}{end}'`,
   );
   if (nodes === "") return 1;
+  const series = minorOf(current);
   io.out(
-    `[upgrade/versions] Cluster version: ${current.slice(1)}\n[upgrade/versions] kubeadm version: ${target}\n`,
+    "[preflight] Running pre-flight checks.\n[upgrade] Running cluster health checks\n" +
+      "[upgrade] Fetching available versions to upgrade to\n" +
+      `[upgrade/versions] Cluster version: ${current.slice(1)}\n[upgrade/versions] kubeadm version: ${own}\n` +
+      `[upgrade/versions] Target version: ${target}\n` +
+      `[upgrade/versions] Latest version in the v${series} series: ${releasesOf(series)[0] ?? current}\n`,
   );
-  if (compare(current, target) >= 0) {
-    io.out("\nNo newer version: this kubeadm can upgrade to its own (apt-get install kubeadm=VERSION).\n");
+  if (compareVersions(current, target) >= 0) {
+    io.out("\nAwesome, you're up-to-date! Enjoy!\n");
     return 0;
   }
   io.out(
@@ -60,11 +59,15 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   );
   io.out(`${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
   for (const line of nodes.trim().split("\n")) io.out(`${row("kubelet", ...line.split(" "), target)}\n`);
-  io.out(`\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
+  const kind =
+    minorOf(target) === minorOf(current) ? `version in the v${minorOf(current)} series` : "stable version";
+  io.out(`\nUpgrade to the latest ${kind}:\n\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
   for (const { name, version } of parts) io.out(`${row(name, io.place.system.hostname, version, target)}\n`);
   io.out(
     `\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`,
   );
+  if (compareVersions(own, target) < 0)
+    io.out(`\nNote: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n`);
   return 0;
 }
 
@@ -97,7 +100,7 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
   const target = `v${wanted.replace(/^v/, "")}`;
   const own = versionOf(io.process);
   if (!/^v\d+\.\d+\.\d+$/.test(target)) return io.complain(`version ${JSON.stringify(wanted)} is not one`);
-  if (compare(own, target) < 0)
+  if (compareVersions(own, target) < 0)
     return io.complain(
       `Specified version to upgrade to ${JSON.stringify(target)} is higher than the kubeadm version ` +
         `${JSON.stringify(own)}. Upgrade kubeadm first using the tool you used to install kubeadm`,
@@ -105,6 +108,14 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
   if (minorOf(own) !== minorOf(target))
     return io.complain(
       `Kubeadm version ${own} can only be used to upgrade to Kubernetes version ${minorOf(own).replace("v", "")}`,
+    );
+  const current = partsOf(io).find(({ name }) => name === "kube-apiserver")?.version;
+  if (current === undefined) return io.complain(`couldn't find a control plane on this machine`);
+  const ahead = Number(target.split(".")[1]) - Number(current.split(".")[1]);
+  if (Math.abs(ahead) > 1)
+    return io.complain(
+      `Specified version to upgrade to ${JSON.stringify(target)} is too ${ahead > 0 ? "high" : "low"}; ` +
+        `kubeadm can ${ahead > 0 ? "upgrade" : "downgrade"} only 1 minor version at a time`,
     );
   const isDry = isDryRun(given);
   if (!isDry && !given.has("y") && !given.has("f")) {
@@ -133,12 +144,39 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
   return code;
 }
 
+/** What an upgrade would change in the manifests. */
+export function* diffUpgrade(io: ShellIo): Task<number> {
+  const target = (options(io.args, RULES).rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
+  for (const { name, version } of partsOf(io)) {
+    const path = `${MANIFESTS}/${name}.yaml`;
+    const stdin = (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`);
+    yield* io.run(["diff", "-u", path, "-"], { stdin });
+  }
+  return 0;
+}
+
+/** The kubelet gets the configuration that the cluster keeps for all. A cluster that was made otherwise has none. */
+function* fetchConfiguration(io: ShellIo): Task {
+  const path = "/var/lib/kubelet/config.yaml";
+  const text = yield* io.output(
+    "kubectl --kubeconfig /etc/kubernetes/kubelet.conf get configmap kubelet-config -n kube-system " +
+      "-o jsonpath='{.data.kubelet}' 2> /dev/null",
+  );
+  if (text === "") return;
+  io.files.write(path, `${text.trimEnd()}\n`);
+  io.out(`[kubelet-start] Writing kubelet configuration to file "${path}"\n`);
+}
+
 /** Other masters and workers follow. */
 export function* upgradeNode(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
   if (given.problem !== undefined) return io.complain(given.problem);
   const isDry = isDryRun(given);
-  const code = yield* upgrade(io, versionOf(io.process), isDry);
+  const phase = given.rest[1];
+  const isOwn = phase === undefined || phase === "control-plane";
+  const code = isOwn ? yield* upgrade(io, versionOf(io.process), isDry) : 0;
+  if (code === 0 && !isDry && (phase === undefined || phase === "kubelet-config"))
+    yield* fetchConfiguration(io);
   if (code === 0 && !isDry) io.out("[upgrade] The configuration for this node was successfully upgraded!\n");
   return code;
 }

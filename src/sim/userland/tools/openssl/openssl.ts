@@ -149,7 +149,9 @@ function* dgst(io: ShellIo): Task<number> {
   const name = /(?:^| -)(md5|sha\d+)\b/.exec(io.args.join(" "))?.[1] ?? "sha256";
   const sum = SUMS[name.replace(/\D+/, "")]?.(Uint8Array.from(bytes)) ?? "";
   const title = name.toUpperCase().replace(/(?=256|512)/, "2-");
-  desk.write(io.args.includes("-r") ? `${sum} *${file ?? "stdin"}\n` : `${title}(${file ?? "stdin"})= ${sum}\n`);
+  desk.write(
+    io.args.includes("-r") ? `${sum} *${file ?? "stdin"}\n` : `${title}(${file ?? "stdin"})= ${sum}\n`,
+  );
   return 0;
 }
 

@@ -12,9 +12,13 @@ import { standIn, standInThat, UNKNOWN } from "../stand-in";
 /** What an operator does, in the name of its pod's account. */
 export const operators = new Late<(client: RestClient, call: Call) => Task>("operators");
 
-export const operator: Executable = function* (call) {
+function operate(call: Call): void {
   const client = call.context.isMain ? podClient(call, "operator") : undefined;
   if (client !== undefined) call.process.spawn("operator", operators.get()(client, call));
+}
+
+export const operator: Executable = function* (call) {
+  operate(call);
   return yield* standIn(call);
 };
 
@@ -31,6 +35,7 @@ const NAMES =
   "quay.io/keycloak/keycloak-operator ghcr.io/grafana/grafana-operator quay.io/argoproj/argo-rollouts " +
   "jaegertracing/jaeger-operator quay.io/tigera/operator ghcr.io/stakater/reloader stakater/reloader " +
   "quay.io/calico/node calico/node quay.io/cilium/operator-generic ghcr.io/fluxcd/source-controller " +
+  "registry.k8s.io/autoscaling/vpa-recommender registry.k8s.io/autoscaling/vpa-updater " +
   "registry.k8s.io/dra-example-driver/dra-example-driver " +
   "ghcr.io/tektoncd/pipeline/controller quay.io/argoproj/workflow-controller " +
   "registry.k8s.io/cpa/cluster-proportional-autoscaler registry.k8s.io/sig-storage/nfs-subdir-external-provisioner";
@@ -50,6 +55,14 @@ export const OPERATORS: readonly Entry[] = [
     base: [debian],
     size: 70 * MIB,
     anything: (call) => standInThat(call, sidecars.get()),
+  },
+  {
+    ...UNKNOWN,
+    names: "registry.k8s.io/autoscaling/vpa-admission-controller",
+    tags: "any",
+    base: [debian],
+    size: 30 * MIB,
+    anything: (call) => (operate(call), standInThat(call, sidecars.get())),
   },
   { ...UNKNOWN, names: NAMES, tags: "any", base: [debian], size: 40 * MIB, anything: operator },
   {

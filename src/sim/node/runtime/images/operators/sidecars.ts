@@ -4,6 +4,7 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { plain } from "../answers";
 import { answerTo, reviewIn, type Change } from "../policies/review";
+import { resized, VERTICAL } from "./vertical";
 
 const INJECT = "sidecar.istio.io/inject";
 
@@ -81,9 +82,11 @@ function linked(pod: unknown): readonly Change[] {
   ];
 }
 
-export function reviewed(asked: Asked, { context }: Call): Answer {
+export function reviewed(asked: Asked, { context, process }: Call): Answer {
   const review = reviewIn(asked);
   if (review === undefined) return plain("", 200);
+  if (context.container.image.includes(VERTICAL))
+    return answerTo(review, { changes: resized(process, review) });
   if (context.container.image.includes("linkerd"))
     return answerTo(review, { changes: linked(review.object) });
   const image = context.container.image.replace(/\/pilot(?=[:@]|$)/, "/proxyv2");

@@ -13,16 +13,17 @@ const COMMON = words(
     "fallocate false find grep head hostname id kill ln ls mkdir mktemp mount mv nohup nproc paste printenv " +
     "nsenter printf pwd readlink realpath rm sed seq sha256sum sleep sort stat tac tail tar tee timeout " +
     "touch tr true truncate uname " +
-    "uniq wc which whoami xargs yes",
+    "uniq wc which whoami xargs yes " +
+    "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf zcat",
 );
 const BUSYBOX = [
   ...COMMON,
   ...words(
     "arp ash clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
-      "pidof ping pkill ps rev route sysctl telnet top watch wget",
+      "pidof ping pkill ps rev route sysctl telnet top watch wget hexdump httpd strings uptime xxd",
   ),
 ];
-const ALPINE = [...BUSYBOX, "apk", "getent"];
+const ALPINE = [...BUSYBOX.filter((name) => name !== "httpd"), "apk", "getent"];
 /** Of the slim images: neither ps nor ping. */
 const DEBIAN = [...COMMON, ...words("apt apt-get bash getent")];
 

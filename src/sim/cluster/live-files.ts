@@ -1,0 +1,113 @@
+/** `/proc` of a machine: its processes, what its containers have of files, and the settings of its kernel. */
+import { compareText } from "../../shared/compare";
+import { baseName } from "../../shared/path";
+import { programText } from "../../shared/program-text";
+import type { Host } from "../kernel/host";
+import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings";
+import { containersOn } from "../node/runtime/shims";
+import type { FileStat, Folders } from "../userland/files";
+
+/** Settings that hold for a whole machine, beside those that its pods see. */
+const OF_MACHINE: Readonly<Record<string, string>> = {
+  "kernel.dmesg_restrict": "1",
+  "kernel.panic": "10",
+  "kernel.panic_on_oops": "1",
+  "kernel.randomize_va_space": "2",
+  "net.bridge.bridge-nf-call-arptables": "1",
+  "net.ipv4.conf.all.forwarding": "1",
+  "net.ipv4.conf.all.rp_filter": "0",
+  "net.ipv6.conf.all.disable_ipv6": "0",
+  "net.ipv6.conf.all.forwarding": "0",
+  "net.ipv6.conf.default.disable_ipv6": "0",
+  "net.ipv6.conf.default.forwarding": "0",
+  "net.netfilter.nf_conntrack_max": "131072",
+  "vm.panic_on_oom": "0",
+};
+
+/** What the kernel tells of itself and of each process, by path. */
+function toldBy(host: Host): ReadonlyMap<string, string> {
+  const told = new Map<string, string>();
+  for (const [name, value] of Object.entries({ ...KERNEL_SETTINGS, ...OF_MACHINE }))
+    told.set(`${SETTINGS}/${name.replaceAll(".", "/")}`, `${value}\n`);
+  let free = host.memoryBytes;
+  for (const process of host.processes.values()) {
+    const words = (process.commandLine?.() || process.name).split(" ");
+    told.set(`/proc/${process.pid}/cmdline`, `${words.join("\0")}\0`);
+    told.set(`/proc/${process.pid}/exe`, programText(baseName(words[0] ?? ""), process.version));
+    told.set(`/proc/${process.pid}/comm`, `${baseName(words[0] ?? "")}\n`);
+    free -= process.memoryBytes;
+  }
+  const kib = (name: string, bytes: number): string =>
+    `${name}:${String(Math.floor(bytes / 1024)).padStart(23 - name.length)} kB\n`;
+  const memory = { MemTotal: host.memoryBytes, MemFree: free, MemAvailable: free, SwapTotal: 0, SwapFree: 0 };
+  const processors = Array.from(
+    { length: Math.ceil(host.cpuMilli / 1000) },
+    (_, n) => `processor\t: ${n}\n\n`,
+  );
+  const amounts = Object.entries(memory).map(([name, bytes]) => kib(name, bytes));
+  told.set("/proc/meminfo", amounts.join(""));
+  told.set("/proc/cpuinfo", processors.join(""));
+  told.set("/proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
+  return told;
+}
+
+/** The files of a machine's disk, and behind them what is there only while it runs. */
+export function withLiveFiles(host: Host, disk: Folders): Folders {
+  const containerOf = (pid: string | undefined): Folders | undefined =>
+    containersOn(host).find(({ alive, process }) => alive && String(process?.pid) === pid)?.files;
+  /** The files in which a path lies, and what it is called there. */
+  const inner = (path: string): readonly [Folders, string] | undefined => {
+    const [, pid, root, rest = ""] = /^\/proc\/(\d+)(\/root)?(\/.*)?$/.exec(path) ?? [];
+    const files = pid === undefined ? undefined : containerOf(pid);
+    return files && [files, root === undefined ? `/proc/1${rest}` : rest || "/"];
+  };
+  const isLive = (path: string): boolean => path === "/proc" || path.startsWith("/proc/");
+  const read = (path: string): string | undefined => {
+    if (!isLive(path)) return disk.read(path);
+    const [files, there] = inner(path) ?? [disk, path];
+    return files.read(there) ?? toldBy(host).get(path);
+  };
+  const list = (path: string): readonly string[] | undefined => {
+    if (!isLive(path)) return disk.list(path);
+    const [files, there] = inner(path) ?? [disk, path];
+    const told = [...toldBy(host).keys()]
+      .filter((one) => one.startsWith(`${path}/`))
+      .map((one) => one.slice(path.length + 1).replace(/\/.*/, "/"));
+    const kept = files.list(there);
+    if (kept === undefined && told.length === 0) return undefined;
+    return [...new Set([...(kept ?? []), ...told, ...(there === "/proc/1" ? ["root/"] : [])])].sort(
+      compareText,
+    );
+  };
+  const stat = (path: string): FileStat | undefined => {
+    const [files, there] = inner(path) ?? [disk, path];
+    const kept = files.stat(there);
+    if (kept !== undefined || !isLive(path)) return kept;
+    const kind = read(path) === undefined ? list(path) && "folder" : "file";
+    return kind && { kind, mode: kind === "file" ? 0o644 : 0o555, uid: 0, gid: 0, size: 0 };
+  };
+  return {
+    ...disk,
+    read,
+    list,
+    stat,
+    content: (path) => (isLive(path) ? read(path) : disk.content(path)),
+    isFile: (path) => (isLive(path) ? read(path) !== undefined : disk.isFile(path)),
+    isFolder: (path) => (isLive(path) ? list(path) !== undefined : disk.isFolder(path)),
+    copy: (from, to) => (isLive(from) ? disk.write(to, read(from) ?? "") : disk.copy(from, to)),
+    linkAt(path) {
+      const [program] = /^\/proc\/\d+\/exe$/.test(path)
+        ? (read(path.replace(/exe$/, "cmdline"))?.split("\0") ?? [])
+        : [];
+      return program?.includes("/") === false ? `/usr/local/bin/${program}` : program;
+    },
+    write(path, text) {
+      const [files, there] = inner(path) ?? [disk, path];
+      files.write(there, text);
+    },
+    remove(path) {
+      const [files, there] = inner(path) ?? [disk, path];
+      return files.remove(there);
+    },
+  };
+}

@@ -1,0 +1,1 @@
+#include raw.githubusercontent.com/projectcalico/calico/manifests/calico.yaml

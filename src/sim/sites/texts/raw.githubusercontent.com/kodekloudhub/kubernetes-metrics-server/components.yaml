@@ -1,0 +1,1 @@
+#include github.com/kubernetes-sigs/metrics-server/releases/components.yaml

@@ -1,0 +1,4 @@
+#!/bin/bash
+for part in vpa-v1-crd-gen vpa-rbac {updater,recommender,admission-controller}-deployment; do
+  kubectl delete --ignore-not-found -f "$(dirname "$0")/../deploy/$part.yaml"
+done

@@ -1,0 +1,261 @@
+/** Debian's package managers: apt, apt-get, apt-cache, apt-mark, dpkg. */
+import { compareText } from "../../../shared/compare";
+import { own } from "../../../shared/own";
+import { resolvePath } from "../../../shared/path";
+import { minorOf } from "../../api/version";
+import type { Task } from "../../kernel/task";
+import { SECOND } from "../../kernel/time";
+import { INSTALLED } from "../files";
+import { matches } from "../glob";
+import type { ShellIo, ShellProgram } from "../shell-io";
+import { misused, readNamed } from "./inputs";
+import { fetchLists, packageVersion, repositoryOf, versionsOf } from "./kube-packages";
+import { apk, install, PACKAGES, refresh, toolsIn } from "./packages";
+import { addService, removeService, SERVERS } from "./servers";
+
+const LIST = "/var/lib/apt/lists/packages";
+/** Packages that `apt-mark` holds, and those that somebody has installed: a line each. */
+const [HELD, ADDED] = ["/var/lib/dpkg/held", "/var/lib/dpkg/added"];
+const READING = "Reading package lists... Done\nBuilding dependency tree... Done\n";
+const FAILED = 100;
+
+const namesIn = ({ files }: ShellIo, list: string): readonly string[] =>
+  files.read(list)?.match(/\S+/g) ?? [];
+
+function keep(io: ShellIo, list: string, names: readonly string[], isIn: boolean): void {
+  const others = namesIn(io, list).filter((name) => !names.includes(name));
+  io.files.write(list, [...others, ...(isIn ? names : [])].join("\n"));
+}
+
+const isMachine = ({ place }: ShellIo): boolean => place.system.machine === undefined;
+const offered = (io: ShellIo, name: string): readonly string[] => (isMachine(io) ? versionsOf(io, name) : []);
+/** Arguments but for options, and their values. */
+const wordsOf = ({ args }: ShellIo): readonly string[] =>
+  args.filter((arg, i) => !arg.startsWith("-") && !/^-[ot]$/.test(args[i - 1] ?? ""));
+
+/** What is installed, of these names or all, with its version. Those of Kubernetes alone have one of their own. */
+function installed(io: ShellIo, patterns: readonly string[]): readonly (readonly [string, string])[] {
+  const kube = isMachine(io) ? [...io.process.host.installed] : [];
+  return [
+    ...kube.map(([name, version]) => [name, packageVersion(version)] as const),
+    ...namesIn(io, ADDED)
+      .toSorted(compareText)
+      .map((name) => [name, "1.0"] as const),
+  ].filter(([name]) => patterns.length === 0 || patterns.some((one) => matches(name, one)));
+}
+
+/** The newest version of a program of Kubernetes, if the machine has an older one. */
+function newer(io: ShellIo, name: string): string | undefined {
+  const [newest] = offered(io, name);
+  return newest === io.process.host.installed.get(name) ? undefined : newest;
+}
+
+/** The package in a file; undefined: it is none. */
+const packageAt = (io: ShellIo, path: string): string | undefined =>
+  /^!<arch>\n[^]*?^Package: (\S+)/m.exec(io.files.read(resolvePath(io.cwd, path)) ?? "")?.[1];
+
+function* add(io: ShellIo, names: readonly string[]): Task {
+  yield* install(io, names, (name) => `Setting up ${name} ...`);
+  keep(io, ADDED, names, true);
+  if (isMachine(io)) for (const name of names) addService(io, name);
+}
+
+/** Programs of Kubernetes on a machine are there already, and can be had in another version: `kubelet=1.36.4-1.1`. */
+function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
+  io.out(READING);
+  const others: string[] = [];
+  const versions = new Map<string, string>();
+  const problems: string[] = [];
+  for (const wish of wishes) {
+    const [name = "", asked = "*"] = (packageAt(io, wish) ?? wish).split("=");
+    const all = offered(io, name);
+    const found = all.find((one) => matches(packageVersion(one), asked) || one === `v${asked}`);
+    // Images come without lists, machines have them from the start.
+    const isKnown = Object.hasOwn(PACKAGES, name)
+      ? isMachine(io) || io.files.isFile(LIST)
+      : Object.hasOwn(SERVERS, name) && isMachine(io);
+    if (found !== undefined) versions.set(name, found);
+    else if (all.length > 0) problems.push(`Version '${asked}' for '${name}' was not found`);
+    else if (isKnown) others.push(name);
+    else problems.push(`Unable to locate package ${name}`);
+  }
+  const { installed: there } = io.process.host;
+  const isHeld = namesIn(io, HELD).some(
+    (name) => versions.has(name) && versions.get(name) !== there.get(name),
+  );
+  const isUnasked = io.args.some((arg) => /^(?:-q*yq*|--yes|--assume-yes)$/.test(arg));
+  if (isHeld && isUnasked && !io.args.includes("--allow-change-held-packages"))
+    problems.push("Held packages were changed and -y was used without --allow-change-held-packages.");
+  for (const problem of problems) io.err(`E: ${problem}\n`);
+  if (problems.length > 0) return FAILED;
+  for (const [name, version] of versions) {
+    yield SECOND;
+    const shown = packageVersion(version);
+    if (there.get(name) === version) io.out(`${name} is already the newest version (${shown}).\n`);
+    else io.out(`Setting up ${name} (${shown}) ...\n`);
+    there.set(name, version);
+  }
+  yield* add(io, others);
+  return 0;
+}
+
+function* remove(io: ShellIo, names: readonly string[]): Task<number> {
+  io.out(READING);
+  for (const [name] of names.length === 0 ? [] : installed(io, names)) {
+    if (offered(io, name).length > 0)
+      return misused(io, `Kubarium's machines keep ${name}; kubeadm reset makes a blank one`, FAILED);
+    yield SECOND;
+    io.out(`Removing ${name} ...\n`);
+    for (const tool of toolsIn(name))
+      if (io.files.content(`/usr/bin/${tool}`) === INSTALLED) io.files.remove(`/usr/bin/${tool}`);
+    if (isMachine(io)) removeService(io, name);
+    keep(io, ADDED, [name], false);
+    names = names.filter((one) => one !== name);
+  }
+  for (const name of names.filter((one) => !one.includes("*")))
+    io.out(`Package '${name}' is not installed, so not removed\n`);
+  return 0;
+}
+
+function* upgrade(io: ShellIo): Task<number> {
+  const old = installed(io, []).flatMap(([name]) => (newer(io, name) === undefined ? [] : [name]));
+  const held = old.filter((name) => namesIn(io, HELD).includes(name));
+  const free = old.filter((name) => !held.includes(name));
+  const code = yield* installAll(io, free);
+  if (held.length > 0) io.out(`The following packages have been kept back:\n  ${held.join(" ")}\n`);
+  io.out(`${free.length} upgraded, 0 newly installed, 0 to remove and ${held.length} not upgraded.\n`);
+  return code;
+}
+
+function* update(io: ShellIo): Task<number> {
+  yield 2 * SECOND;
+  refresh(io, LIST);
+  const isWhole = !isMachine(io) || fetchLists(io);
+  io.out("Reading package lists... Done\n");
+  return isWhole ? 0 : FAILED;
+}
+
+const CHANGES: Readonly<Record<string, (io: ShellIo, names: readonly string[]) => Task<number>>> = {
+  update,
+  install: installAll,
+  reinstall: installAll,
+  remove,
+  purge: remove,
+  autoremove: remove,
+  upgrade,
+  "dist-upgrade": upgrade,
+  "full-upgrade": upgrade,
+};
+
+type Question = (io: ShellIo, name: string, now: string, all: readonly string[]) => void;
+
+/** What is said of a package that is installed, given the versions that there are. */
+const QUESTIONS: Readonly<Record<string, Question>> = {
+  list(io, name, now, all) {
+    const isOld = all[0] !== now;
+    if (io.args.some((arg) => arg.startsWith("--upgrad"))) {
+      if (isOld) io.out(`${name}/unknown ${all[0]} amd64 [upgradable from: ${now}]\n`);
+      return;
+    }
+    for (const one of io.args.some((arg) => /^(?:-a|--all-versions)$/.test(arg)) ? all : [now])
+      io.out(
+        one === now ? `${name}/unknown,now ${now} amd64 [installed]\n` : `${name}/unknown ${one} amd64\n`,
+      );
+  },
+  madison(io, name, _, all) {
+    for (const one of all)
+      io.out(`${name.padStart(10)} | ${one} | ${repositoryOf(minorOf(`v${one}`))}  Packages\n`);
+  },
+  policy(io, name, now, all) {
+    io.out(`${name}:\n  Installed: ${now}\n  Candidate: ${all[0]}\n  Version table:\n`);
+    for (const one of all) io.out(` ${one === now ? "***" : "   "} ${one} 500\n`);
+  },
+  show(io, name, _, all) {
+    const isAll = io.name === "apt-cache" || io.args.includes("-a");
+    for (const one of isAll ? all : all.slice(0, 1))
+      io.out(`Package: ${name}\nVersion: ${one}\nArchitecture: amd64\n\n`);
+  },
+};
+
+/** `apt-get update`, `apt install -y curl`, `apt-cache madison kubeadm` */
+function* apt(io: ShellIo): Task<number> {
+  const [verb = "", ...names] = wordsOf(io);
+  const [question, change] = [own(QUESTIONS, verb), own(CHANGES, verb)];
+  if (question !== undefined) {
+    if (verb === "list") io.out("Listing... Done\n");
+    for (const [name, now] of installed(io, names)) {
+      const all = offered(io, name).map(packageVersion);
+      if (all.length > 0 || verb !== "madison") question(io, name, now, all.length > 0 ? all : [now]);
+    }
+    return 0;
+  }
+  if (io.place.system.user.uid !== 0 && verb !== "") {
+    io.err("E: Could not open lock file /var/lib/dpkg/lock-frontend - open (13: Permission denied)\n");
+    return FAILED;
+  }
+  if (verb === "clean" || verb === "autoclean") return 0;
+  if (change !== undefined) return yield* change(io, names);
+  const known = Object.keys({ ...CHANGES, ...QUESTIONS }).join(", ");
+  return misused(io, `this one knows ${known}, not: ${verb}`, FAILED);
+}
+
+/** `dpkg -l`, `dpkg -i FILE`, `dpkg --print-architecture` */
+function* dpkg(io: ShellIo): Task<number> {
+  const [verb = "", ...names] = io.args;
+  if (/^(?:-[rP]|--remove|--purge)$/.test(verb)) return yield* remove(io, names);
+  if (verb === "--print-architecture") io.out("amd64\n");
+  else if (verb === "-l" || verb === "--list")
+    for (const [name, version] of installed(io, names))
+      io.out(
+        `${namesIn(io, HELD).includes(name) ? "h" : "i"}i  ${name.padEnd(14)} ${version.padEnd(12)} amd64\n`,
+      );
+  else if (verb === "-i" || verb === "--install")
+    for (const path of names) {
+      const name = packageAt(io, path);
+      if (!io.files.isFile(resolvePath(io.cwd, path)))
+        return misused(io, `error: cannot access archive '${path}': No such file or directory`, 2);
+      if (name === undefined) return misused(io, `error: '${path}' is not a Debian format archive`);
+      io.out(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\n`);
+      yield* add(io, [name]);
+    }
+  else return misused(io, `this one knows -i, -l, -r and --print-architecture, not: ${verb}`, 2);
+  return 0;
+}
+
+/** `apt-mark hold kubeadm` */
+function* mark(io: ShellIo): Task<number> {
+  yield* [];
+  const [verb, ...names] = io.args;
+  if (verb === "showhold") {
+    for (const name of namesIn(io, HELD)) io.out(`${name}\n`);
+    return 0;
+  }
+  if (verb !== "hold" && verb !== "unhold")
+    return misused(io, `this one knows hold, unhold and showhold, not: ${verb ?? ""}`);
+  keep(io, HELD, names, verb === "hold");
+  for (const name of names)
+    io.out(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
+  return 0;
+}
+
+/** `apt-key add -`: nothing here is signed, so a key is only kept. */
+function* key(io: ShellIo): Task<number> {
+  const [verb, name = "-"] = io.args;
+  if (verb !== "add") return misused(io, `this one knows add, not: ${verb ?? ""}`);
+  io.err("Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n");
+  const text = name === "-" ? yield* io.input.rest() : readNamed(io, name);
+  if (text?.includes("PGP") !== true) return misused(io, "gpg: no valid OpenPGP data found.", 2);
+  io.files.write("/etc/apt/trusted.gpg", text);
+  io.out("OK\n");
+  return 0;
+}
+
+export const packageTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
+  ["apt", apt],
+  ["apt-get", apt],
+  ["apt-cache", apt],
+  ["apt-key", key],
+  ["apt-mark", mark],
+  ["apk", apk],
+  ["dpkg", dpkg],
+]);

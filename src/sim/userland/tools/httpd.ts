@@ -1,0 +1,46 @@
+/** busybox's `httpd -f -p 8080 -h /www`: serves the files of a folder. */
+import { resolvePath } from "../../../shared/path";
+import { textIn } from "../../../shared/record";
+import type { ApiResponse } from "../../api/requests/http";
+import { Future } from "../../kernel/future";
+import type { Task } from "../../kernel/task";
+import type { ShellIo } from "../shell-io";
+import { misused } from "./inputs";
+import { options } from "./options";
+
+function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
+  const path = resolvePath(home, `.${resolvePath("/", asked.replace(/\?.*/s, ""))}`);
+  const file = files.isFolder(path) ? resolvePath(path, "index.html") : path;
+  const body = files.read(file);
+  const type = body === undefined || /\.html?$/.test(file) ? "text/html" : "text/plain";
+  const headers = { "content-type": type };
+  return body === undefined
+    ? { status: 404, headers, body: "<H1>404 Not Found</H1>\n" }
+    : { status: 200, headers, body };
+}
+
+export function* httpd(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "fv", values: "ph" });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const { process } = io;
+  const port = Number(/(?:^|:)(\d{1,5})$/.exec(given.value("p") ?? "80")?.[1] ?? 0);
+  const home = resolvePath(io.cwd, given.value("h") ?? ".");
+  if (port < 1 || port > 65_535) return misused(io, `bad address '${given.value("p")}'`);
+  if (!io.files.isFolder(home))
+    return misused(io, `can't change directory to '${given.value("h")}': No such file or directory`);
+  if (process.host.isTaken(process.ip, port)) return misused(io, "bind: Address already in use");
+  process.listen(port, (exchange) => {
+    const page = pageAt(io, home, textIn(exchange.request, "path") ?? "/");
+    if (given.has("v") && given.has("f"))
+      io.err(`[::ffff:${exchange.connection.source}]: response:${page.status}\n`);
+    exchange.respond(page);
+  });
+  // Without -f it goes on in the background, for as long as its container does.
+  if (!given.has("f")) return 0;
+  try {
+    yield* new Future<void>(process.kernel);
+  } finally {
+    process.unlisten(port);
+  }
+  return 0;
+}

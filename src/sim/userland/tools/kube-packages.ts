@@ -1,0 +1,54 @@
+/** The packages of Kubernetes on a machine: which versions its repositories have. Each minor one has its own. */
+import { KUBERNETES_VERSION, minorOf } from "../../api/version";
+import type { ShellIo } from "../shell-io";
+
+const SOURCES = "/etc/apt/sources.list.d";
+/** The minor versions whose lists `apt-get update` has fetched. */
+const FETCHED = "/var/lib/apt/lists/kubernetes";
+const MOST_PATCHES = 14;
+
+export const repositoryOf = (minor: string): string => `https://pkgs.k8s.io/core:/stable:/v${minor}/deb`;
+
+const numbersOf = (version: string): readonly number[] => version.replace(/^v/, "").split(".").map(Number);
+
+/** Negative: `a` is the older one. */
+export function compareVersions(a: string, b: string): number {
+  const [left, right] = [numbersOf(a), numbersOf(b)];
+  const at = left.findIndex((number, i) => number !== right[i]);
+  return at < 0 ? 0 : (left[at] ?? 0) - (right[at] ?? 0);
+}
+
+/** The releases of a minor version, the newest first. They go one patch and one minor beyond ours. */
+export function releasesOf(minor: string): readonly string[] {
+  const [, own = 0, patch = 0] = numbersOf(KUBERNETES_VERSION);
+  const behind = own - (numbersOf(minor)[1] ?? 0);
+  const count = behind < -1 ? 0 : behind < 0 ? 2 : Math.min(patch + 1 + 4 * behind, MOST_PATCHES) + 1;
+  return Array.from({ length: count }, (_, n) => `v${minor}.${count - 1 - n}`);
+}
+
+/** Reads the lists of the repositories that the machine names. @returns whether all of them are there */
+export function fetchLists(io: ShellIo): boolean {
+  const texts = (io.files.list(SOURCES) ?? []).map((file) => io.files.read(`${SOURCES}/${file}`) ?? "");
+  const minors = Array.from(
+    texts.join("\n").matchAll(/^deb .*pkgs\.k8s\.io\/core:\/stable:\/v(1\.\d+)\//gm),
+    ([, minor = ""]) => minor,
+  );
+  io.files.write(FETCHED, minors.join("\n"));
+  for (const [i, minor] of minors.entries()) {
+    const list = `${repositoryOf(minor)}  InRelease`;
+    if (releasesOf(minor).length > 0) io.out(`Get:${i + 1} ${list}\n`);
+    else io.err(`Err:${i + 1} ${list}\n  403  Forbidden\nE: The repository '${list}' is not signed.\n`);
+  }
+  return minors.every((minor) => releasesOf(minor).length > 0);
+}
+
+/** What a program of Kubernetes can be had in, the newest first; nothing of other programs. */
+export function versionsOf({ process: { host }, files }: ShellIo, name: string): readonly string[] {
+  const now = host.installed.get(name);
+  if (now === undefined) return [];
+  const minors = files.read(FETCHED)?.match(/\S+/g) ?? [minorOf(now)];
+  return [...new Set([now, ...minors.flatMap(releasesOf)])].toSorted((a, b) => compareVersions(b, a));
+}
+
+/** `1.36.3-1.1` of `v1.36.3` */
+export const packageVersion = (version: string): string => `${version.slice(1)}-1.1`;
