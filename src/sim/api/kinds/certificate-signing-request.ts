@@ -1,4 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
+import { isPathSegment } from "../validation/names";
 import { humanDuration } from "../notation/duration";
 import { duplicate, invalid, required } from "../field-error";
 import type { FieldError } from "../field-error";
@@ -78,6 +79,7 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
   resource: "certificatesigningrequests",
   shortNames: ["csr"],
   namespaced: false,
+  nameRule: isPathSegment,
   generation: false,
   emptyStatus: {},
   subresources: { approval: STATUS, status: STATUS },

@@ -134,7 +134,8 @@ describe("a pod with a claim", () => {
     pod("second", "bound", { nodeSelector: { [ZONE]: "a" } });
     world.run(5);
     expect(failures("second")[0]).toContain(
-      "1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had volume node affinity conflict.",
+      "1 node(s) didn't match PersistentVolume's node affinity, " +
+        "1 node(s) didn't match Pod's node affinity/selector.",
     );
   });
 

@@ -68,7 +68,6 @@ const clusterIp = service(
     const clusterIP = flags.string("clusterip");
     if (clusterIP !== "None" && ports.length === 0)
       throw fail("at least one tcp port specifier must be provided");
-    if (clusterIP === "None" && ports.length > 0) throw fail("can not map ports with clusterip=None");
     return clusterIP === "" ? {} : { clusterIP };
   },
 );
