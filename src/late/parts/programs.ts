@@ -17,6 +17,7 @@ import * as completion from "../../sim/terminal/completion";
 import { lines } from "../../sim/terminal/lines";
 import * as reading from "../../sim/terminal/read-only";
 import { editor } from "../../sim/terminal/programs/editor";
+import { withNames } from "../../sim/userland/with-names";
 import { kubectlWithPlugins } from "../../sim/terminal/programs/kubectl-plugins";
 import { help } from "../../sim/terminal/programs/help";
 import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
@@ -35,7 +36,7 @@ const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram
   ["etcdutl", etcdutl],
   ...leavingTools,
   ["jq", jq],
-  ["kubectl", kubectl],
+  ["kubectl", (io) => kubectl(withNames(io))],
   ["openssl", openssl],
   ...statusTools,
   ...archiveTools,

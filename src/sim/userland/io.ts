@@ -64,6 +64,10 @@ export interface ProgramIo {
   edit(name: string, text: string): Task<string | undefined>;
   /** Fetches a text, as `curl -L` does. */
   download(url: string): Task<Download>;
+  /** The address of a name; undefined: it has none. Where this is absent, no name has one. */
+  readonly resolve?: (name: string) => Task<string | undefined>;
+  /** Itself, for whom signals may be: `onSignal` says whether it has dealt with one. */
+  readonly child?: { onSignal: ((signal: string) => boolean) | undefined } | undefined;
 }
 
 /** A program: runs to its exit code. */

@@ -2,6 +2,7 @@
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
+import type { Thread } from "../../kernel/thread";
 import type { Command } from "../cli/command";
 import { bare, fail, Failure, silent } from "../cli/failure";
 import { completeContainers, completePods } from "../complete/objects";
@@ -90,15 +91,37 @@ export function* talk(
   { stdin, tty }: Pick<Session, "stdin" | "tty">,
 ): Task<number> {
   const echo = new Echo();
-  const typing = stdin
-    ? context.io.process.spawn("stdin", passInput(context, stream, tty ? echo : undefined))
-    : undefined;
+  const { process, child } = context.io;
+  const listen = (): Thread<void> =>
+    process.spawn("stdin", passInput(context, stream, tty ? echo : undefined));
+  let typing = stdin ? listen() : undefined;
+  const before = child?.onSignal;
+  if (tty && stdin && child !== undefined)
+    child.onSignal = (signal) => {
+      if (signal !== "INT" || !passInterrupt(stream, echo)) return false;
+      // It asks anew for what is typed from now on.
+      typing?.cancel();
+      typing = listen();
+      return true;
+    };
   try {
     return yield* passOutput(context, stream, echo);
   } finally {
+    if (child !== undefined) child.onSignal = before;
     // What is typed from now on is for whoever comes next.
     typing?.cancel();
   }
+}
+
+/** Who presses Ctrl+C so often with nothing typed in between wants to leave: here no window can be closed instead. */
+const INSISTING = 3;
+
+/** At a terminal Ctrl+C is a key like others, for what runs over there. @returns whether it was taken as that */
+function passInterrupt(stream: Stream, echo: Echo): boolean {
+  if (++echo.interrupts >= INSISTING) return false;
+  echo.expect("^C\n");
+  stream.exchange.send({ channel: CHANNEL.stdin, data: "\u0003" });
+  return true;
 }
 
 /**
@@ -107,6 +130,8 @@ export function* talk(
  */
 class Echo {
   #awaited = "";
+  /** How often Ctrl+C was pressed since a line was typed. */
+  interrupts = 0;
 
   expect(typed: string): void {
     this.#awaited += typed.replaceAll("\n", "\r\n");
@@ -163,6 +188,7 @@ function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): T
   for (let line = yield* input.line(); line !== undefined; line = yield* input.line()) {
     const data = `${line}\n`;
     echo?.expect(data);
+    if (echo !== undefined) echo.interrupts = 0;
     stream.exchange.send({ channel: CHANNEL.stdin, data });
   }
   // At a terminal Ctrl+D is a key: it also reaches a container whose input stays open for the next one who attaches.

@@ -99,7 +99,7 @@ export class Rest {
   readonly #io: ProgramIo;
   readonly #cause: string | undefined;
   readonly #config: ClientConfig;
-  readonly #endpoint: Endpoint;
+  #endpoint: Endpoint;
   readonly #warned = new Set<string>();
   #connection: Connection | undefined;
 
@@ -198,7 +198,9 @@ export class Rest {
     path: string,
     extras: CallExtras,
   ): Task<{ response: ApiResponse; exchange: Exchange }> {
-    const { ip, port, base } = this.#endpoint;
+    const { port, base } = this.#endpoint;
+    const ip = this.#endpoint.ip ?? (yield* this.#io.resolve?.(hostName(this.host)) ?? []);
+    this.#endpoint = { ...this.#endpoint, ip };
     const request: ApiRequest = {
       method,
       path: base + path,

@@ -4,6 +4,7 @@ import type { Task } from "../../kernel/task";
 import { commandPath, findCommand } from "../../kubectl/cli/parse";
 import { ROOT } from "../../kubectl/commands/table";
 import { kubectl } from "../../kubectl/kubectl";
+import { withNames } from "../../userland/with-names";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { labHint } from "./lab-names";
@@ -29,7 +30,8 @@ function* withLabHints(io: ShellIo): Task<number> {
   return code;
 }
 
-export function* kubectlWithPlugins(io: ShellIo): Task<number> {
+export function* kubectlWithPlugins(given: ShellIo): Task<number> {
+  const io = withNames(given);
   const { args } = io;
   if (args[0] === "plugin") return list(io);
   const end = args.findIndex((word) => word.startsWith("-"));

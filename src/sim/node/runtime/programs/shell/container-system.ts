@@ -16,6 +16,8 @@ import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
 
 const CGROUP = "/sys/fs/cgroup";
+/** Tools that listen for Ctrl+C: it ends them also as the first process. */
+const HEAR_INTERRUPTS = /^(?:\S*\/)?(?:ping|top|watch)\b/;
 
 /** A program takes at least this long: a fork, an exec. */
 export const FORK = 2 * MS;
@@ -109,6 +111,7 @@ function addMain(
         startWorker();
         return true;
       }
+      if (signal === "INT" && HEAR_INTERRUPTS.test(titleOf(container))) process.exit(0, "Completed");
       if (signal === "TERM" || signal === "QUIT") term.resolve();
       return signal === "TERM";
     },
