@@ -1,9 +1,10 @@
-/** Gatekeeper: makes kinds of its templates, refuses what constraints forbid, and tells what is there already. */
+/** Gatekeeper: makes kinds of its templates, changes and refuses what is written, and tells what is there already. */
 import { at, isRecord, recordsIn, textIn, textsIn } from "../../../../../shared/record";
 import { fits, wildcards } from "../../../../../shared/wildcards";
 import { customResourceDefinitions } from "../../../../api/kinds/custom-resource-definition";
 import type { Schema } from "../../../../api/custom/schema";
 import { validateSchema } from "../../../../api/custom/structural";
+import { deepEqual } from "../../../../api/deep-equal";
 import { namespaces } from "../../../../api/kinds/namespace";
 import { formatTime } from "../../../../api/notation/time";
 import { resources } from "../../../../api/registry";
@@ -17,12 +18,16 @@ import { SECOND } from "../../../../kernel/time";
 import type { Call } from "../../programs/call";
 import type { Custom } from "../operators/crew";
 import { isAbout, readTemplate, violationsOf, type Template } from "./constraints";
+import { mutated } from "./mutators";
 import { definitionOf, follow } from "../operators/kinds";
 import { definedAs, isAmong, reviewOf, type Guard } from "./guard";
 import type { Judgement, Review } from "./review";
 
 const TEMPLATES = definitionOf("templates.gatekeeper.sh/v1", "ConstraintTemplate", "constrainttemplates");
 const CONFIGS = definitionOf("config.gatekeeper.sh/v1alpha1", "Config", "configs", true);
+const MUTATORS = ["Assign", "AssignMetadata", "ModifySet"].map((kind) =>
+  definitionOf("mutations.gatekeeper.sh/v1", kind, kind.toLowerCase()),
+);
 const GROUP = "constraints.gatekeeper.sh";
 const IGNORE = "admission.gatekeeper.sh/ignore";
 
@@ -53,6 +58,7 @@ export class Gatekeeper implements Guard {
   readonly #templates: Informer<Custom>;
   readonly #configs: Informer<Custom>;
   readonly #namespaces: Informer<Namespace>;
+  readonly #mutators: readonly Informer<Custom>[];
   readonly #kinds = new Map<string, Kind>();
   /** Objects that templates may look at, by group, version and kind. */
   readonly #synced = new Map<string, Informer<ApiObject>>();
@@ -62,6 +68,7 @@ export class Gatekeeper implements Guard {
     this.#call = call;
     this.#templates = follow(client, TEMPLATES);
     this.#configs = follow(client, CONFIGS);
+    this.#mutators = MUTATORS.map((def) => follow(client, def));
     this.#namespaces = follow(client, namespaces);
   }
 
@@ -148,7 +155,7 @@ export class Gatekeeper implements Guard {
 
   judge(path: string, review: Review): Judgement {
     const { object, userInfo, kind } = review;
-    if (path.startsWith("/v1/mutate")) return {};
+    if (path.startsWith("/v1/mutate")) return this.#mutate(review);
     if (path.startsWith("/v1/admitlabel")) {
       const isSet = object?.metadata.labels?.[IGNORE] !== undefined && !this.#isExempt(review.name);
       const message = `Only exempt namespace can have the ${IGNORE} label`;
@@ -168,6 +175,19 @@ export class Gatekeeper implements Guard {
     const warnings = texts("warn");
     if (denied.length === 0) return { warnings };
     return { refused: { message: denied.join("\n"), code: 403, reason: "Forbidden" }, warnings };
+  }
+
+  #mutate(review: Review): Judgement {
+    const { object } = review;
+    if (object === null || this.#isExcluded(review.namespace, "mutation-webhook")) return {};
+    const namespace = this.#namespaces.get(review.namespace);
+    let made: unknown = object;
+    for (const mutators of this.#mutators)
+      for (const mutator of mutators.list())
+        if (isAbout(mutator, review, namespace)) made = mutated(made, mutators.def.kind, mutator, review);
+    const fields = Object.entries(isRecord(made) ? made : {});
+    const changed = fields.filter(([name, value]) => !deepEqual(value, at(object, name)));
+    return { changes: changed.map(([name, value]) => ({ op: "add", path: `/${name}`, value })) };
   }
 
   #isExempt(namespace: string): boolean {

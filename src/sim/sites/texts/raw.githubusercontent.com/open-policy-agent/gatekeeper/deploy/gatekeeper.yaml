@@ -84,6 +84,111 @@ spec:
               type: object
               x-kubernetes-preserve-unknown-fields: true
 ---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: assign.mutations.gatekeeper.sh
+  labels:
+    gatekeeper.sh/system: "yes"
+spec:
+  group: mutations.gatekeeper.sh
+  names:
+    kind: Assign
+    plural: assign
+  scope: Cluster
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1alpha1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1beta1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: assignmetadata.mutations.gatekeeper.sh
+  labels:
+    gatekeeper.sh/system: "yes"
+spec:
+  group: mutations.gatekeeper.sh
+  names:
+    kind: AssignMetadata
+    plural: assignmetadata
+  scope: Cluster
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1alpha1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1beta1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: modifyset.mutations.gatekeeper.sh
+  labels:
+    gatekeeper.sh/system: "yes"
+spec:
+  group: mutations.gatekeeper.sh
+  names:
+    kind: ModifySet
+    plural: modifyset
+  scope: Cluster
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1alpha1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+    - name: v1beta1
+      served: true
+      storage: false
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -214,6 +319,7 @@ spec:
             - --port=8443
             - --exempt-namespace=gatekeeper-system
             - --operation=webhook
+            - --operation=mutation-webhook
           ports:
             - name: webhook-server
               containerPort: 8443
@@ -235,6 +341,36 @@ spec:
               memory: 512Mi
             limits:
               memory: 512Mi
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata:
+  name: gatekeeper-mutating-webhook-configuration
+  labels:
+    gatekeeper.sh/system: "yes"
+webhooks:
+  - name: mutation.gatekeeper.sh
+    admissionReviewVersions: [v1]
+    clientConfig:
+      service:
+        name: gatekeeper-webhook-service
+        namespace: gatekeeper-system
+        path: /v1/mutate
+    failurePolicy: Ignore
+    namespaceSelector:
+      matchExpressions:
+        - key: admission.gatekeeper.sh/ignore
+          operator: DoesNotExist
+        - key: kubernetes.io/metadata.name
+          operator: NotIn
+          values: [gatekeeper-system]
+    rules:
+      - operations: [CREATE, UPDATE]
+        apiGroups: ["*"]
+        apiVersions: ["*"]
+        resources: ["*"]
+    sideEffects: None
+    timeoutSeconds: 1
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
