@@ -17,7 +17,9 @@ import { mysqldump, POSTGRES_DUMPS } from "./sql/dump";
 import { mysql, MYSQL, noMysql } from "./sql/mysql";
 import { POSTGRES, psql } from "./sql/psql";
 import { answerAmqp, rabbitmqctl } from "./rabbitmq";
-import { answerSql, firstData, type Product } from "./sql/server";
+import { baseBackup } from "./sql/base-backup";
+import { sourceOf } from "./sql/replication";
+import { answerSql, dataOf, firstData, type Product } from "./sql/server";
 import { timestamp } from "./voices";
 
 interface Database {
@@ -40,7 +42,7 @@ interface Database {
   readonly first?: (call: Call) => void;
   readonly answer?: Serving["answer"];
   readonly clients?: Readonly<Record<string, Executable>>;
-  readonly more?: Entry["more"];
+  readonly image?: Partial<Entry>;
 }
 
 const isGiven = ({ variables }: Call, name: string): boolean =>
@@ -58,7 +60,7 @@ function* setUp({ mark, needs, startup, sql, first }: Database, call: Call): Tas
   try {
     call.files.write(path, "");
     first?.(call);
-    return sql === undefined || firstData(call, sql);
+    return sql === undefined || (yield* firstData(call, sql));
   } catch (e) {
     // The image keeps its data in a volume of its own where the pod has none.
     if (!(e instanceof FileError) || e.message !== "Read-only file system") throw e;
@@ -87,7 +89,7 @@ function database(given: Database): Entry {
     base: [debian],
     size: size * MIB,
     tools: "debian",
-    ...(given.more === undefined ? {} : { more: given.more }),
+    ...given.image,
     entrypoint: ["docker-entrypoint.sh"],
     cmd: [program],
     programs: {
@@ -163,6 +165,19 @@ const NO_PASSWORD =
   '       See PostgreSQL documentation about "trust":\n' +
   "       https://www.postgresql.org/docs/current/auth-trust.html\n";
 
+const READY = "database system is ready to accept";
+const STANDBY = [
+  "entering standby mode",
+  `${READY} read-only connections`,
+  "started streaming WAL from primary at 0/3000000 on timeline 1",
+];
+
+/** The user that an image has for its server. */
+const accountOf = (name: string): Readonly<Record<string, string>> => ({
+  "/etc/passwd": `root:x:0:0:root:/root:/bin/bash\n${name}:x:999:999::/var/lib/${name}:/bin/bash\n`,
+  "/etc/group": `root:x:0:\n${name}:x:999:\n`,
+});
+
 const socket = (host: string): string => (host === "localhost" ? "/var/run/postgresql" : host);
 export const DATABASES: readonly Entry[] = [
   database({
@@ -177,6 +192,7 @@ export const DATABASES: readonly Entry[] = [
     needs: { variables: MYSQL_VARIABLES, complaint: uninitialized(MYSQL_VARIABLES) },
     voice: mysqlVoice,
     sql: "mysql",
+    image: { files: accountOf("mysql") },
     clients: { mysql: mysql(false), mysqladmin: mysqlAdmin, mysqldump: mysqldump(false) },
   }),
   database({
@@ -194,6 +210,7 @@ export const DATABASES: readonly Entry[] = [
     },
     voice: mysqlVoice,
     sql: "mariadb",
+    image: { files: accountOf("mysql") },
     clients: {
       mysql: mysql(true),
       mariadb: mysql(true),
@@ -211,13 +228,22 @@ export const DATABASES: readonly Entry[] = [
     ports: [POSTGRES],
     program: "postgres",
     startup: 1 * SECOND,
-    mark: ({ variables }) => `${variables.get("PGDATA") ?? "/var/lib/postgresql/data"}/PG_VERSION`,
+    mark: (call) => `${dataOf(call, "postgres")}/PG_VERSION`,
+    // Also those that are made of Alpine Linux have bash.
+    image: {
+      more: ["bash"],
+      env: { PGDATA: "/var/lib/postgresql/data" },
+      home: "/var/lib/postgresql/data",
+      files: accountOf("postgres"),
+    },
     needs: { variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"], complaint: () => NO_PASSWORD },
     sql: "postgres",
     voice: {
-      start: ({ process }) => [
-        `${timestamp(process.now)} [1] LOG:  database system is ready to accept connections`,
-      ],
+      start: (call) =>
+        (sourceOf(call.files, dataOf(call, "postgres"))?.runs === true
+          ? STANDBY
+          : [`${READY} connections`]
+        ).map((line) => `${timestamp(call.process.now)} [1] LOG:  ${line}`),
       stop: (at) => [`${timestamp(at)} [1] LOG:  database system is shut down`],
     },
     clients: {
@@ -228,6 +254,7 @@ export const DATABASES: readonly Entry[] = [
         2,
       ),
       psql,
+      pg_basebackup: baseBackup,
       ...POSTGRES_DUMPS,
     },
   }),
@@ -241,8 +268,8 @@ export const DATABASES: readonly Entry[] = [
     startup: 1 * SECOND,
     mark: ({ words }) => `${flagOf(words, "dbpath") ?? "/data/db"}/WiredTiger`,
     first: firstDocuments,
-    // Its old versions were built on a Debian that had ping.
-    more: ["ping"],
+    // Its old versions were built on a Debian that had ping; all have the tools of procps.
+    image: { more: ["ping", "pgrep", "pkill", "ps"] },
     answer: answerMongo,
     voice: {
       start: () => [

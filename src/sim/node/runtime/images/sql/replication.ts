@@ -1,5 +1,5 @@
 /**
- * Servers of MySQL that copy another. Upstream sends each change on as it is written; here a copy asks for what there
+ * SQL servers that copy another. Upstream sends each change on as it is written; here a copy asks for what there
  * is when somebody reads from it, to the same effect.
  */
 import { isRecord, textIn } from "../../../../../shared/record";
@@ -34,6 +34,10 @@ export function sourceOf(files: Folders, folder: string): Source | undefined {
   return { host, user, password, runs: kept["runs"] === true };
 }
 
+export function noteSource(files: Folders, folder: string, source: Source): void {
+  files.write(`${folder}/${NOTE}`, JSON.stringify(source));
+}
+
 /** All files of a server's data, but for what is its own. */
 export function copyOf(files: Folders, folder: string): Record<string, string> {
   const made: Record<string, string> = {};
@@ -52,7 +56,7 @@ const TABLES = /\.table$/;
 /** Takes over what another has; tables that it has no more go, too. */
 export function takeCopy(files: Folders, folder: string, text: string): void {
   const given = readJson(text);
-  if (!isRecord(given)) return;
+  if (!isRecord(given) || given["refused"] === true) return;
   for (const path of Object.keys(copyOf(files, folder)))
     if (TABLES.test(path) && given[path] === undefined) files.remove(`${folder}/${path}`);
   for (const [path, content] of Object.entries(given))
@@ -63,12 +67,25 @@ export function takeCopy(files: Folders, folder: string, text: string): void {
 const WRITES = /^\s*(?:insert|update|delete|replace|create|drop|alter|truncate)\b/i;
 const READ_ONLY = /^\s*super[-_]read[-_]only\b(?!\s*=\s*(?:0|off))/im;
 
-/** What a server does about copying; undefined: the statement is about something else. */
+/** What a standby of PostgreSQL says: it takes no writes until it is promoted. undefined: what any server says. */
+export function standBy({ files }: Call, folder: string, statement: string): Reply | undefined {
+  const source = sourceOf(files, folder);
+  if (source?.runs !== true) return undefined;
+  if (/^\s*select\s+pg_promote\s*\(/i.test(statement)) {
+    noteSource(files, folder, { ...source, runs: false });
+    return { columns: ["pg_promote"], rows: [["t"]] };
+  }
+  const [, what = ""] = /^\s*((?:create|drop|alter)\s+\w+|\w+)/i.exec(statement) ?? [];
+  const error = `cannot execute ${what.toUpperCase()} in a read-only transaction`;
+  return WRITES.test(statement) ? { error } : undefined;
+}
+
+/** What a server of MySQL does about copying; undefined: the statement is about something else. */
 export function replicate(call: Call, folder: string, statement: string): Reply | undefined {
   const { files } = call;
   const known = sourceOf(files, folder);
   const note = (source: Source): Reply => {
-    files.write(`${folder}/${NOTE}`, JSON.stringify(source));
+    noteSource(files, folder, source);
     return { changed: 0 };
   };
   if (/^\s*change\s+(?:master|replication\s+source)\s+to\b/i.test(statement)) {

@@ -2,16 +2,19 @@
 import { isRecord, recordsIn, textIn } from "../../../../../shared/record";
 import { readJson } from "../../../../../shared/read-json";
 import { formatTime } from "../../../../api/notation/time";
+import type { Process } from "../../../../kernel/process";
+import type { Task } from "../../../../kernel/task";
 import { SECOND } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
 import { versionOf } from "../../image-version";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { NO_HTTP, plain } from "../answers";
+import { administer, mayUse, type Account } from "./accounts";
 import type { Value } from "./expression";
 import type { Reply } from "./place";
 import { statementsIn } from "./reader";
-import { copyOf, replicate, settingsOf, sourceOf, takeCopy } from "./replication";
+import { copyOf, replicate, settingsOf, sourceOf, standBy, takeCopy } from "./replication";
 import { run } from "./statements";
 import { Tables } from "./tables";
 import { SqlError } from "./trouble";
@@ -21,14 +24,7 @@ export type Product = "mysql" | "mariadb" | "postgres";
 /** The method of requests that are statements: SQL servers do not speak HTTP. */
 export const METHOD = "SQL";
 
-interface Account {
-  readonly name: string;
-  readonly password: string;
-  /** The only database that it may use; "": all. */
-  readonly only: string;
-}
-
-const dataOf = ({ variables }: Call, product: Product): string =>
+export const dataOf = ({ variables }: Call, product: Product): string =>
   product === "postgres" ? (variables.get("PGDATA") ?? "/var/lib/postgresql/data") : "/var/lib/mysql";
 
 const tablesOf = (call: Call, product: Product): Tables =>
@@ -76,13 +72,17 @@ function accountsOf(call: Call, product: Product): readonly Account[] {
 
 const SCRIPTS = "/docker-entrypoint-initdb.d";
 
+/** While a server is set up, it answers the scripts that do so, and nobody else. */
+export const beingSetUp = new WeakMap<Process, (wish: unknown) => Reply>();
+
 /** Makes what is there at first: accounts, a database, and what scripts make; false: one of these fails. */
-export function firstData(call: Call, product: Product): boolean {
+export function* firstData(call: Call, product: Product): Task<boolean> {
   const accounts = accountsFrom(call, product);
   const user = accounts[0]?.name ?? "";
   call.files.write(accountFile(call, product), JSON.stringify(accounts));
   const isPostgres = product === "postgres";
   let database = setting(call, product, isPostgres ? "DB" : "DATABASE") ?? (isPostgres ? user : "");
+  const settings = isPostgres ? [`POSTGRES_USER=${user}`, `POSTGRES_DB=${database}`] : [];
   const does = (at: Pick<Wish, "database" | "statement">, line: number): boolean => {
     const reply = attempt(product, () => carryOut(call, product, { user, ip: "localhost", ...at }));
     database = reply.database ?? database;
@@ -93,10 +93,18 @@ export function firstData(call: Call, product: Product): boolean {
   for (const name of new Set([database, isPostgres ? "postgres" : ""]))
     if (name !== "" && !does({ database: "", statement: `CREATE DATABASE ${quote}${name}${quote}` }, 1))
       return false;
-  for (const file of (call.files.list(SCRIPTS) ?? []).filter((name) => name.endsWith(".sql"))) {
-    call.out(`/usr/local/bin/docker-entrypoint.sh: running ${SCRIPTS}/${file}\n`);
-    const { whole } = statementsIn(`${call.files.read(`${SCRIPTS}/${file}`) ?? ""};`);
-    if (!whole.every(({ text, line }) => does({ database, statement: text }, line))) return false;
+  for (const file of (call.files.list(SCRIPTS) ?? []).filter((name) => /\.(?:sql|sh)$/.test(name))) {
+    const path = `${SCRIPTS}/${file}`;
+    call.out(`/usr/local/bin/docker-entrypoint.sh: running ${path}\n`);
+    if (file.endsWith(".sh")) {
+      beingSetUp.set(call.process, (wish) => replyTo(call, product, wish, "localhost"));
+      const code = yield* call.run(["env", ...settings, "bash", "-e", path]);
+      beingSetUp.delete(call.process);
+      if (code !== 0) return false;
+    } else {
+      const { whole } = statementsIn(`${call.files.read(path) ?? ""};`);
+      if (!whole.every(({ text, line }) => does({ database, statement: text }, line))) return false;
+    }
   }
   return true;
 }
@@ -134,6 +142,7 @@ function constants(
       ...both,
       "version()": version,
       "current_database()": database,
+      "pg_is_in_recovery()": sourceOf(call.files, dataOf(call, product))?.runs === true,
       current_user: user,
       "\\owner": owner,
     };
@@ -159,8 +168,12 @@ function constants(
 function carryOut(call: Call, product: Product, wish: Wish): Reply {
   if (wish.statement === "") return {};
   const { database } = wish;
-  const copying = product === "postgres" ? undefined : replicate(call, dataOf(call, product), wish.statement);
+  const copying = (product === "postgres" ? standBy : replicate)(call, dataOf(call, product), wish.statement);
   if (copying !== undefined) return copying;
+  const { reply, accounts } =
+    administer(wish.statement, accountsOf(call, product), product !== "postgres") ?? {};
+  if (accounts !== undefined) call.files.write(accountFile(call, product), JSON.stringify(accounts));
+  if (reply !== undefined) return reply;
   const tables = tablesOf(call, product);
   return run(wish.statement, product !== "postgres", {
     tables,
@@ -198,41 +211,45 @@ function refusal(call: Call, product: Product, wish: Wish, password: string | un
   const who = `Access denied for user '${user}'@'${ip}'`;
   if (account === undefined || account.password !== (password ?? ""))
     return `1045 (28000): ${who} (using password: ${(password ?? "") === "" ? "NO" : "YES"})`;
-  if (account.only !== "" && database !== "" && database !== account.only)
-    return `1044 (42000): ${who} to database '${database}'`;
+  if (!mayUse(account, database)) return `1044 (42000): ${who} to database '${database}'`;
   return isThere ? undefined : `1049 (42000): Unknown database '${database}'`;
 }
 
-/** What looks at tables. */
-const READS = /\b(?:from|show|describe|desc|use)\b/i;
+/** What a client is told that has sent a statement, with a name and a password. */
+function replyTo(call: Call, product: Product, asked: unknown, ip: string): Reply {
+  const [user = "", database = "", statement = ""] = ["user", "database", "statement"].map((name) =>
+    textIn(asked, name),
+  );
+  const wish = { user, database, statement, ip };
+  const password = isRecord(asked) && typeof asked.password === "string" ? asked.password : undefined;
+  return attempt(product, () => {
+    const error = refusal(call, product, wish, password);
+    return error === undefined ? carryOut(call, product, wish) : { error, refused: true };
+  });
+}
 
-/** Answers one statement, with the name and the password that came with it. */
+/** What looks at tables. */
+const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
+
+/** Answers one statement, or gives all its files to a server that copies it. */
 export const answerSql =
   (product: Product) =>
-  ({ method, request, ip }: Asked, call: Call): Answer => {
+  ({ method, request, ip, port }: Asked, call: Call): Answer => {
     const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
     if (!isRecord(asked)) return NO_HTTP;
-    const [user = "", database = "", statement = ""] = ["user", "database", "statement"].map((name) =>
-      textIn(asked, name),
-    );
-    const wish = { user, database, statement, ip: ip === "127.0.0.1" ? "localhost" : ip };
-    const password = typeof asked.password === "string" ? asked.password : undefined;
     const folder = dataOf(call, product);
-    const reply = (): Answer => {
-      const said = attempt(product, () => {
-        const error = refusal(call, product, wish, password);
-        return error === undefined ? carryOut(call, product, wish) : { error, refused: true };
-      });
-      return plain(JSON.stringify(said));
-    };
-    if (asked["copies"] === true && refusal(call, product, wish, password) === undefined)
-      return plain(JSON.stringify(copyOf(call.files, folder)));
-    const source =
-      product === "postgres" || !READS.test(statement) ? undefined : sourceOf(call.files, folder);
+    const said = (): Reply => replyTo(call, product, asked, ip === "127.0.0.1" ? "localhost" : ip);
+    const reply = (): Answer => plain(JSON.stringify(said()));
+    if (asked["copies"] === true)
+      return said().refused === true ? reply() : plain(JSON.stringify(copyOf(call.files, folder)));
+    const statement = textIn(asked, "statement");
+    // A client of PostgreSQL names its database as it comes in.
+    const looks = READS.test(statement) || (product === "postgres" && statement === "");
+    const source = looks ? sourceOf(call.files, folder) : undefined;
     if (source?.runs !== true) return reply();
     const { host, ...login } = source;
     const passes = {
-      url: `http://${host}:3306/`,
+      url: `http://${host}:${port}/`,
       method: METHOD,
       body: JSON.stringify({ ...login, copies: true }),
       connectTimeout: SECOND,

@@ -7,7 +7,7 @@ import { fetchUrl } from "../../../../userland/http";
 import type { Call } from "../../programs/call";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
-import { METHOD } from "./server";
+import { beingSetUp, METHOD } from "./server";
 
 export interface Login {
   readonly host: string;
@@ -19,14 +19,28 @@ export interface Login {
 
 const isReply = (value: unknown): value is Reply => isRecord(value);
 
-/** Has a statement carried out; a text: why no server answers. */
-export function* ask(call: Call, login: Login, statement: string): Task<Reply | "unknown" | "refused"> {
+/**
+ * Has a statement carried out; a text: why no server answers.
+ * @param copies it asks for all files of the server instead
+ */
+export function* ask(
+  call: Call,
+  login: Login,
+  statement: string,
+  copies = false,
+): Task<Reply | "unknown" | "refused"> {
   const { host, port, user, password, database } = login;
+  const wish = { user, password, database, statement, copies };
+  const early = host === "localhost" ? beingSetUp.get(call.process)?.(wish) : undefined;
+  if (early !== undefined) {
+    login.database = early.database ?? database;
+    return early;
+  }
   const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
   const request = {
     url: { scheme: "http", host, port, path: "/" },
     method: METHOD,
-    body: JSON.stringify({ user, password, database, statement }),
+    body: JSON.stringify(wish),
   } as const;
   const outcome = yield* fetchUrl(call.process, request, { names, timeout: 30 * SECOND });
   if (!outcome.ok) return /^(?:unknown-host|no-dns)$/.test(outcome.failure) ? "unknown" : "refused";

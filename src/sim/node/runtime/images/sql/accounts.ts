@@ -1,0 +1,68 @@
+/** Who may ask a SQL server, and the statements that change that. Rights go by database, never by table or verb. */
+import type { Reply } from "./place";
+
+export interface Account {
+  readonly name: string;
+  readonly password: string;
+  /** The only databases that it may use, separated by commas; "": all. */
+  readonly only: string;
+}
+
+/** What every account of MySQL may look at. */
+const OPEN = "information_schema";
+const NAME = String.raw`["'\x60]?([\w.$-]+)["'\x60]?(?:@\S+)?`;
+const CHANGE = new RegExp(
+  String.raw`^\s*(create|alter|drop)\s+(?:user|role)\s+(if\s+(?:not\s+)?exists\s+)?${NAME}`,
+  "i",
+);
+const GRANT = new RegExp(String.raw`^\s*(grant|revoke)\s[^]*?\son\s+([^]+?)\s+(?:to|from)\s+${NAME}`, "i");
+const PASSWORD = /\b(?:password|identified\s+(?:with\s+\S+\s+)?by)\s+(['"])(.*?)\1/i;
+
+export const mayUse = ({ only }: Account, database: string): boolean =>
+  only === "" || database === "" || only.split(",").includes(database);
+
+interface Outcome {
+  readonly reply: Reply;
+  readonly accounts?: readonly Account[];
+}
+
+/** What a statement makes of the accounts; undefined: it is about something else. */
+export function administer(
+  statement: string,
+  all: readonly Account[],
+  isMysql: boolean,
+): Outcome | undefined {
+  if (isMysql && /^\s*flush\s+privileges\b/i.test(statement)) return { reply: { changed: 0 } };
+  const found = CHANGE.exec(statement) ?? GRANT.exec(statement);
+  if (found === null) return undefined;
+  const [, word = "", more, name = ""] = found;
+  const verb = word.toUpperCase();
+  const known = all.find((one) => one.name === name);
+  const others = all.filter((one) => one !== known);
+  const password = PASSWORD.exec(statement)?.[2] ?? known?.password ?? "";
+  const isRight = verb === "GRANT" || verb === "REVOKE";
+  const reply = { changed: 0, tag: isRight ? verb : `${verb} ROLE` };
+  if (verb === "CREATE" && known === undefined)
+    return { reply, accounts: [...all, { name, password, only: isMysql ? OPEN : "" }] };
+  if (verb === "CREATE" || known === undefined) {
+    if ((!isRight && more !== undefined) || (!isMysql && /^public$/i.test(name))) return { reply };
+    if (!isMysql)
+      return { reply: { error: `role "${name}" ${known ? "already exists" : "does not exist"}` } };
+    const error = isRight
+      ? "1410 (42000): You are not allowed to create a user with GRANT"
+      : `1396 (HY000): Operation ${verb} USER failed for '${name}'@'%'`;
+    return { reply: { error } };
+  }
+  if (verb === "DROP") return { reply, accounts: others };
+  const only = isRight && isMysql ? rightsOf(known, more ?? "", verb === "GRANT") : known.only;
+  return { reply, accounts: all.map((one) => (one === known ? { name, password, only } : one)) };
+}
+
+/** @param on `shop.*`, or `*.*` for all */
+function rightsOf({ only }: Account, on: string, isGiven: boolean): string {
+  const [database = ""] = on.replaceAll("`", "").split(".");
+  if (database === "*") return isGiven ? "" : OPEN;
+  if (only === "") return only;
+  const others = only.split(",").filter((one) => one !== database);
+  return [...new Set([OPEN, ...others, ...(isGiven ? [database] : [])])].join(",");
+}

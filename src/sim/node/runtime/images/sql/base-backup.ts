@@ -1,0 +1,54 @@
+/** pg_basebackup: copies the data of a PostgreSQL server, with which another can begin as its standby. */
+import { resolvePath } from "../../../../../shared/path";
+import { options } from "../../../../userland/tools/options";
+import type { Executable } from "../../programs/call";
+import { loginToPostgres, noPostgres } from "./psql";
+import { noteSource, takeCopy } from "./replication";
+import { ask } from "./talk";
+
+const RULES = {
+  flags: "RPvwWCz",
+  values: "dhpUDXFSc",
+  long: {
+    pgdata: "D",
+    host: "h",
+    port: "p",
+    username: "U",
+    dbname: "d",
+    "write-recovery-conf": "R",
+    progress: "P",
+    verbose: "v",
+    "wal-method": "X",
+    format: "F",
+    slot: "S",
+    "create-slot": "C",
+    checkpoint: "c",
+    "no-password": "w",
+  },
+} as const;
+
+export const baseBackup: Executable = function* (call) {
+  const fail = (why: string): number => {
+    call.err(`pg_basebackup: error: ${why}\n`);
+    return 1;
+  };
+  const given = options(call.words.slice(1), RULES);
+  if (given.problem !== undefined) return fail(given.problem);
+  if (given.value("F")?.startsWith("t") === true) return fail("the format tar is not simulated");
+  const named = given.value("D") ?? "";
+  if (named === "") return fail("must specify output directory or backup target");
+  const folder = resolvePath(call.cwd, named);
+  if ((call.files.list(folder) ?? []).length > 0) return fail(`directory "${named}" exists but is not empty`);
+  const login = { ...loginToPostgres(call, given), database: "" };
+  const copy = yield* ask(call, login, "", true);
+  const why = typeof copy === "string" ? copy : copy.error;
+  if (why !== undefined) {
+    call.err(noPostgres(login, why, "pg_basebackup"));
+    return 1;
+  }
+  takeCopy(call.files, folder, JSON.stringify(copy));
+  const { host, user, password = "" } = login;
+  if (given.has("R")) noteSource(call.files, folder, { host, user, password, runs: true });
+  if (given.has("P")) call.err("23652/23652 kB (100%), 1/1 tablespace\n");
+  return 0;
+};
