@@ -1,13 +1,17 @@
-/** Images with a language to run one's own programs in. What those programs do is not known here. */
+/** Images with a language to run one's own programs in. Small ones in JavaScript and Python are understood. */
 import { resolvePath } from "../../../../shared/path";
+import { readJson } from "../../../../shared/read-json";
+import { at as within, textIn } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
+import { flagOf } from "./agnhost";
 import { HTML, html } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
+import { runOwn } from "./own/program";
 import { liveScript } from "./script";
 import { findPage } from "./site";
 import { standIn } from "./stand-in";
@@ -64,8 +68,30 @@ function* linesOf({ input }: Call): Task<readonly string[]> {
   return lines;
 }
 
+/** `flask run` and `gunicorn app:app`: servers that load a file, and run the application in it. */
+const application: Executable = (call) => {
+  const { words, variables } = call;
+  const said = (name: string): string | undefined => flagOf(words, name) ?? flagOf(words, name.charAt(0));
+  const isFlask = words.includes("run");
+  const named = isFlask
+    ? (flagOf(words, "app") ?? variables.get("FLASK_APP"))
+    : words.findLast((one) => /^[a-z_][\w.]*:[a-z_]\w*$/i.test(one));
+  const [module = "", name = "app"] = (named ?? "app").split(":");
+  const [host, port] = isFlask
+    ? [
+        said("host") ?? variables.get("FLASK_RUN_HOST"),
+        said("port") ?? variables.get("FLASK_RUN_PORT") ?? 5000,
+      ]
+    : (said("bind")?.split(":") ?? []);
+  const path = resolvePath(call.cwd, `${module.replace(/\.py$/, "").replaceAll(".", "/")}.py`);
+  const served = { name, host: host ?? "127.0.0.1", port: Number(port ?? 8000) };
+  return runOwn(call, { text: call.files.read(path) ?? "", path, isPython: true, served });
+};
+
 const python: Executable = function* (call) {
   if (call.words.includes("http.server")) return yield* pythonServer(call);
+  if (call.words[1] === "-m" && /^(?:flask|gunicorn)$/.test(call.words[2] ?? ""))
+    return yield* application(call);
   const file = call.words.slice(1).find((word) => word.endsWith(".py"));
   const text = file === undefined ? "" : (call.files.read(resolvePath(call.cwd, file)) ?? "");
   const queue = queueOf(text);
@@ -76,7 +102,10 @@ const python: Executable = function* (call) {
   // Of a file that says nothing, an application may be all that somebody wants to see.
   const isLived = at >= 0 || /^\s*print\(/m.test(text);
   const lived = isLived ? liveScript(script, call.variables, input) : undefined;
-  if (lived === undefined) return yield* runner("Python ", "3.14.2")(call);
+  if (lived === undefined) {
+    if (script === "") return yield* runner("Python ", "3.14.2")(call);
+    return yield* runOwn(call, { text: script, path: resolvePath(call.cwd, file ?? "."), isPython: true });
+  }
   const ends = { after: 100 * MS + lived.took, code: lived.code };
   call.out(lived.out);
   return yield* behave(ordinary({ memoryBytes: 10 * MIB, ends, onTerm: { kind: "ignore" } }), call);
@@ -133,7 +162,35 @@ const language = (
 });
 
 const java = runner("openjdk ", "25.0.1");
-const node = runner("v", "24.12.0");
+
+const node: Executable = (call) => {
+  const [, first = "", second] = call.words;
+  const path = [first, `${first}.js`, `${first}/index.js`]
+    .map((name) => resolvePath(call.cwd, name))
+    .find((one) => first !== "" && call.files.isFile(one));
+  const text = /^(?:-e|--eval)$/.test(first) ? second : path && call.files.read(path);
+  if (text === undefined) return runner("v", "24.12.0")(call);
+  return runOwn(call, { text, path: path ?? `${call.cwd}/-`, isPython: false });
+};
+
+/** `npm start` and `npm run NAME` do what `package.json` says; what is to be installed is taken as there. */
+const npm: Executable = function* (call) {
+  const [, verb = "", other = ""] = call.words;
+  if (/^(?:install|i|ci)$/.test(verb)) return yield* installed(call);
+  const name = verb === "run" ? other : verb;
+  const scripts = within(readJson(call.files.read(resolvePath(call.cwd, "package.json")) ?? ""), "scripts");
+  const hasServer = name === "start" && call.files.isFile(resolvePath(call.cwd, "server.js"));
+  const script = textIn(scripts, name) || (hasServer ? "node server.js" : "");
+  if (!/^node(?:mon)? [\w./-]+$/.test(script)) return yield* runner("", "11.6.2")(call);
+  call.out(`\n> ${name}\n> ${script}\n\n`);
+  return yield* node({ ...call, words: script.split(" ") });
+};
+
+const installed: Executable = function* ({ words, err }) {
+  yield 1 * SECOND;
+  err(`${words[0] ?? ""}: not modelled here: packages are taken as installed\n`);
+  return 0;
+};
 
 export const LANGUAGES: readonly Entry[] = [
   language("perl", "5.18-44", 316, { perl }),
@@ -141,10 +198,16 @@ export const LANGUAGES: readonly Entry[] = [
     "python",
     "2.7 3.3-15",
     350,
-    { python3: python, python },
+    { python3: python, python, pip: installed, pip3: installed, flask: application, gunicorn: application },
     { variable: "PYTHON_VERSION", newest: "3.14.2" },
   ),
-  language("node", "0.10-12 4-26", 360, { node }, { variable: "NODE_VERSION", newest: "24.12.0" }),
+  language(
+    "node",
+    "0.10-12 4-26",
+    360,
+    { node, npm, yarn: npm },
+    { variable: "NODE_VERSION", newest: "24.12.0" },
+  ),
   language(
     "golang",
     "1.3-27",

@@ -1,0 +1,287 @@
+/** Expressions of JavaScript and of Python, which are much alike: each is read into what works it out. */
+import { own } from "../../../../../shared/own";
+import { Tokens } from "./tokens";
+import {
+  action,
+  BEYOND,
+  bounded,
+  data,
+  fieldOf,
+  filled,
+  invoke,
+  isList,
+  Scope,
+  textOf,
+  Thing,
+  type Value,
+} from "./values";
+
+/** An expression; `set` is there if something can be assigned to it. */
+export interface Code {
+  (scope: Scope): Value;
+  readonly set?: (scope: Scope, value: Value) => void;
+}
+/** A statement gives something when its function returns. */
+export type Statement = (scope: Scope) => { readonly value: Value } | undefined;
+
+export interface Parameter {
+  readonly name: string;
+  readonly usual?: Code | undefined;
+}
+
+const DEEPEST_CALL = 20;
+
+export const functionOf =
+  (parameters: readonly Parameter[], body: Statement): Code =>
+  (outer) =>
+    action((args, named) => {
+      const scope = new Scope(outer);
+      const { effort } = scope;
+      if (--effort.left < 0 || ++effort.depth > DEEPEST_CALL) throw BEYOND;
+      for (const [i, { name, usual }] of parameters.entries())
+        scope.names.set(name, i < args.length ? args[i] : (named.get(name) ?? usual?.(scope)));
+      const value = body(scope)?.value;
+      effort.depth--;
+      return value;
+    });
+
+export const inOrder =
+  (statements: readonly Statement[]): Statement =>
+  (scope) => {
+    for (const statement of statements) {
+      const returned = statement(scope);
+      if (returned !== undefined) return returned;
+    }
+    return undefined;
+  };
+
+/** Operators by how fast they bind. */
+const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / %"].map((one) =>
+  one.split(" "),
+);
+const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
+  "+": (a, b) => a + b,
+  "-": (a, b) => a - b,
+  "*": (a, b) => a * b,
+  "/": (a, b) => a / b,
+  "%": (a, b) => a % b,
+  "<": (a, b) => a < b,
+  ">": (a, b) => a > b,
+  "<=": (a, b) => a <= b,
+  ">=": (a, b) => a >= b,
+};
+
+function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
+  if (/^(?:[=!]==?|is)$/.test(sign)) {
+    const isLoose = !isPython && sign.length === 2 && [a, b].some((one) => typeof one === "number");
+    return (
+      (isLoose ? Number(textOf(a)) === Number(textOf(b)) : (a ?? null) === (b ?? null)) !==
+      sign.startsWith("!")
+    );
+  }
+  const texts = [a, b].filter((one) => typeof one === "string").length;
+  if (sign === "+" && texts > Number(isPython)) return bounded(textOf(a) + textOf(b));
+  if (sign === "%" && typeof a === "string") return filled(a, isList(b) ? [...b] : [b], true);
+  const reckon = own(NUMERIC, sign);
+  if (reckon === undefined || typeof a !== "number" || typeof b !== "number") throw BEYOND;
+  return reckon(a, b);
+}
+
+export class Expressions {
+  readonly #tokens: Tokens;
+  /** Reads the statements between `{` and `}`. */
+  readonly #block: (() => Statement) | undefined;
+
+  constructor(tokens: Tokens, block?: () => Statement) {
+    this.#tokens = tokens;
+    this.#block = block;
+  }
+
+  read(): Code {
+    return this.#tokens.nested(() => this.#assignment());
+  }
+
+  /** What follows the name of a function, up to the closing bracket. */
+  parameters(): readonly Parameter[] {
+    const tokens = this.#tokens;
+    tokens.needs("(");
+    return tokens.list(")", () => {
+      const name = tokens.take("name");
+      if (tokens.takes(":")) tokens.take("name");
+      return { name, usual: tokens.takes("=") ? this.read() : undefined };
+    });
+  }
+
+  #assignment(): Code {
+    const tokens = this.#tokens;
+    const left = this.#choice();
+    const { set } = left;
+    const sign = ["=", "+=", "-=", "++"].find((one) => set !== undefined && tokens.takes(one));
+    if (sign === undefined) return left;
+    const right = sign === "++" ? () => 1 : this.read();
+    return (scope) => {
+      const old = sign === "=" ? undefined : left(scope);
+      const value =
+        sign === "=" ? right(scope) : combined(sign.charAt(0), old, right(scope), tokens.isPython);
+      set?.(scope, value);
+      return sign === "++" ? old : value;
+    };
+  }
+
+  #choice(): Code {
+    const tokens = this.#tokens;
+    const first = this.#binary(0);
+    if (!tokens.takes(tokens.isPython ? "if" : "?")) return first;
+    const second = this.read();
+    tokens.needs(tokens.isPython ? "else" : ":");
+    const no = this.read();
+    const [test, yes] = tokens.isPython ? [second, first] : [first, second];
+    return (scope) => (test(scope) ? yes(scope) : no(scope));
+  }
+
+  #binary(level: number): Code {
+    const tokens = this.#tokens;
+    const signs = LEVELS[level];
+    if (signs === undefined) return this.#postfix();
+    if (level === 2 && tokens.takes("not")) return this.#negated(() => this.#binary(level));
+    const first = this.#binary(level + 1);
+    const rest: (readonly [string, Code])[] = [];
+    while (signs.some((sign) => tokens.sees(sign))) {
+      const sign = tokens.take();
+      rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);
+    }
+    if (rest.length === 0) return first;
+    return (scope) =>
+      rest.reduce((value, [sign, next]) => {
+        if (sign === "??") return value ?? next(scope);
+        if (level < 2) return Boolean(value) === (level === 0) ? value : next(scope);
+        return combined(sign, value, next(scope), tokens.isPython);
+      }, first(scope));
+  }
+
+  #negated(read: () => Code): Code {
+    const inner = this.#tokens.nested(read);
+    return (scope) => !inner(scope);
+  }
+
+  #postfix(): Code {
+    const tokens = this.#tokens;
+    if (tokens.takes("!")) return this.#negated(() => this.#postfix());
+    // What makes objects here does so with or without it.
+    tokens.takes("new");
+    return this.#after(this.#primary());
+  }
+
+  #after(code: Code): Code {
+    const tokens = this.#tokens;
+    const on = (next: Code): Code => tokens.nested(() => this.#after(next));
+    if (tokens.takes("(")) return on(this.#call(code));
+    if (tokens.takes(".")) {
+      const name = tokens.take("name");
+      return on(this.#field(code, () => name));
+    }
+    if (!tokens.takes("[")) return code;
+    const key = this.read();
+    tokens.needs("]");
+    return on(this.#field(code, key));
+  }
+
+  #field(of: Code, key: Code): Code {
+    const set = (scope: Scope, value: Value): void => {
+      const holder = of(scope);
+      if (!(holder instanceof Thing)) throw BEYOND;
+      holder.fields.set(textOf(key(scope)), value);
+    };
+    return Object.assign((scope: Scope) => fieldOf(of(scope), textOf(key(scope)), this.#tokens.isPython), {
+      set,
+    });
+  }
+
+  #call(what: Code): Code {
+    const tokens = this.#tokens;
+    const given = tokens.list(")", () => {
+      const name = tokens.isPython && tokens.sees("=", 1) ? tokens.take("name") : "";
+      if (name !== "") tokens.take();
+      return [name, this.read()] as const;
+    });
+    return (scope) => {
+      const called = what(scope);
+      const values = given.map(([name, code]) => [name, code(scope)] as const);
+      const args = values.filter(([name]) => name === "").map(([, value]) => value);
+      return invoke(called, args, new Map(values));
+    };
+  }
+
+  #primary(): Code {
+    const tokens = this.#tokens;
+    const made = this.#function();
+    if (made !== undefined) return made;
+    const { kind } = tokens.ahead();
+    const text = tokens.take();
+    if (kind === "number") return () => Number(text);
+    if (kind === "text" || kind === "template") return this.#text(text, kind === "template");
+    if (kind === "name") return this.#name(text);
+    if (text === "{") return this.#object();
+    if (text !== "(" && text !== "[") throw BEYOND;
+    const all = tokens.list(text === "(" ? ")" : "]", () => this.read());
+    const [first] = all;
+    return text === "(" && all.length === 1 && first !== undefined
+      ? first
+      : (scope) => all.map((one) => one(scope));
+  }
+
+  #name(name: string): Code {
+    const set = (scope: Scope, value: Value): void => {
+      const isOwn = this.#tokens.isPython && !scope.shared.has(name);
+      (isOwn ? scope : (scope.holder(name) ?? scope)).names.set(name, value);
+    };
+    return Object.assign((scope: Scope) => scope.get(name), { set });
+  }
+
+  #text(text: string, isTemplate: boolean): Code {
+    const { isPython } = this.#tokens;
+    const parts = isTemplate ? text.split(isPython ? /\{([^{}]*)\}/ : /\$\{([^{}]*)\}/) : [text];
+    const codes = parts.map((part, i): Code => {
+      if (i % 2 === 0) return () => part;
+      const inner = new Tokens(part, isPython);
+      const code = new Expressions(inner).read();
+      if (inner.ahead().kind !== "end") throw BEYOND;
+      return code;
+    });
+    // Python joins texts that stand side by side.
+    if (isPython && /text|template/.test(this.#tokens.ahead().kind))
+      codes.push(this.#tokens.nested(() => this.#primary()));
+    return (scope) => codes.reduce((all, code) => bounded(all + textOf(code(scope), isPython)), "");
+  }
+
+  #object(): Code {
+    const tokens = this.#tokens;
+    const fields = tokens.list("}", () => {
+      const name = tokens.take(tokens.isPython ? "text" : undefined);
+      return [name, tokens.takes(":") ? this.read() : this.#name(name)] as const;
+    });
+    return (scope) => data(fields.map(([name, code]) => [name, code(scope)]));
+  }
+
+  /** A function of JavaScript, if one is next. */
+  #function(): Code | undefined {
+    const tokens = this.#tokens;
+    const block = this.#block;
+    if (block === undefined) return undefined;
+    tokens.takes("async");
+    if (tokens.takes("function")) {
+      if (!tokens.sees("(")) tokens.take("name");
+      return functionOf(this.parameters(), block());
+    }
+    let end = 0;
+    if (tokens.sees("("))
+      do end++;
+      while (tokens.ahead(end).kind === "name" || tokens.sees(",", end));
+    if (!tokens.sees("=>", end + 1)) return undefined;
+    const parameters = end === 0 ? [{ name: tokens.take("name") }] : this.parameters();
+    tokens.needs("=>");
+    if (tokens.sees("{")) return functionOf(parameters, block());
+    const result = this.read();
+    return functionOf(parameters, (scope) => ({ value: result(scope) }));
+  }
+}

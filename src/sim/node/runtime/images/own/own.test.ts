@@ -1,0 +1,142 @@
+import { describe, expect, it } from "vitest";
+import { ContainerMachine } from "../../../../testing/containers";
+
+const machine = new ContainerMachine();
+const env = [{ name: "WHO", value: "World" }];
+const node = (text: string) => machine.run("node:22", { command: ["node", "-e", text], env });
+const python = (text: string) => machine.run("python:3.13", { command: ["python", "-c", text], env });
+
+/** Lays files into the folder /app, and runs a line of a shell there. */
+function project(image: string, files: Readonly<Record<string, string>>, line: string) {
+  const writes = Object.keys(files).map((name, i) => `printf %s "$${i + 1}" > ${name}`);
+  const script = `mkdir -p /app/public /app/templates && cd /app && ${writes.join(" && ")} && ${line}`;
+  return machine.run(image, { command: ["sh", "-c", script, "-", ...Object.values(files)], env });
+}
+
+describe("JavaScript", () => {
+  it("serves what a handler writes, and keeps its variables", () => {
+    const server = node(`
+      const http = require('http'), { hostname } = require("node:os");
+      let count = 0 // so far
+      const www = http.createServer(handler)
+        .listen(process.env.PORT || 8080, () => console.log("on %d", www.address().port))
+      function handler(req, res) {
+        if (req.url === "/health") { res.writeHead(count > 1 ? 500 : 200); return res.end(); }
+        count++;
+        res.setHeader("X-Version", 2);
+        res.end(\`Hello \${process.env.WHO} \` + count + " from " + hostname());
+      }`);
+    expect(server.log).toBe("on 8080\n");
+    expect(server.get(":8080/")).toBe(`200 Hello World 1 from ${server.name}`);
+    expect(server.headers(":8080/")["x-version"]).toBe("2");
+    expect(server.get(":8080/health")).toContain("500");
+  });
+
+  it("has the routes and the folders of Express, after npm start", () => {
+    const app = `import express from "express";
+      const app = express();
+      app.use(express.static(__dirname + "/public"));
+      app.get("/pets/:name", async (req, res) => res.status(200).json({ name: req.params.name, all: [1, true] }));
+      app.get("/exit", (req, res) => { process.exit(3); });
+      app.get("/odd", (req, res) => res.send(Math.random()));
+      app.listen(3000);`;
+    const files = {
+      "app.js": app,
+      "package.json": '{"scripts":{"start":"node app"}}',
+      "public/index.html": "Hi",
+    };
+    const server = project("node:22", files, "npm install && npm start");
+    expect(server.get(":3000/")).toBe("200 Hi");
+    expect(server.get(":3000/pets/ada")).toBe('200 {"name":"ada","all":[1,true]}');
+    expect(server.get(":3000/none")).toContain("404");
+    expect(server.get(":3000/odd")).toContain("is not modelled");
+    server.get(":3000/exit");
+    machine.wait(1);
+    expect(server.exitCode).toBe(3);
+  });
+
+  it("ends when it has nothing to wait for, or lacks a file", () => {
+    const short = node("console.log(1 + 2 * 3, '1' + 1)");
+    expect([short.log, short.exitCode]).toEqual(["7 11\n", 0]);
+    expect(node("require('fs').readFileSync('/etc/app.conf')").exitCode).toBe(1);
+    expect(node("try { require('fs').readFileSync('/no') } catch (e) { console.log('none') }").log).toBe(
+      "none\n",
+    );
+  });
+});
+
+describe("Python", () => {
+  const app = `from flask import Flask, jsonify, request, render_template
+import os, socket
+app = Flask(__name__)
+hits = 0
+
+@app.route("/")
+def hello():
+    """The first page."""
+    global hits
+    hits += 1
+    text = "{} {name}" \\
+           " %d"
+    return text.format("Hello", name=os.getenv("WHO", "you")) % hits + f" on {socket.gethostname()}"
+
+@app.get("/pets/<name>")
+def pet(name):
+    if name == "ada": return jsonify(name=name, age=request.args.get("age"))
+    elif not name.startswith("b"):
+        return "who?", 404
+    return render_template("pet.html", name=name.upper())
+
+if __name__ == "__main__":
+    app.run(host=os.environ.get("HOST", "127.0.0.1"))
+`;
+  const files = { "app.py": app, "templates/pet.html": "<p>{{ name }}</p>" };
+
+  it.each([
+    "pip install flask && HOST=0.0.0.0 python app.py",
+    "flask run --host=0.0.0.0",
+    "python -m flask --app app run -h 0.0.0.0",
+    "gunicorn -b :5000 app:app",
+  ])("has the routes of Flask: %s", (line) => {
+    const server = project("python:3.13", files, line);
+    expect(server.get(":5000/")).toBe(`200 Hello World 1 on ${server.name}`);
+    expect(server.get(":5000/pets/ada")).toContain('{"name":"ada","age":null}');
+    expect(server.get(":5000/pets/bob")).toBe("200 <p>BOB</p>");
+    expect(server.get(":5000/pets/cy")).toContain("404");
+    expect(server.log).toContain('"GET /pets/cy HTTP/1.1" 404 -');
+  });
+
+  it("answers its own pod alone unless it is told otherwise", () => {
+    const server = project("python:3.13", files, "python app.py");
+    expect(server.get(":5000/")).not.toContain("Hello");
+    expect(server.exec("curl", "-s", "localhost:5000").output).toContain("Hello World 1");
+  });
+
+  it("has a server of its own", () => {
+    const server = python(`from http.server import HTTPServer, BaseHTTPRequestHandler
+from datetime import datetime
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(bytes(datetime.now().strftime("It is %Y at ") + self.path, "utf-8"))
+try:
+    HTTPServer(("", 80), Handler).serve_forever()
+except KeyboardInterrupt:
+    pass`);
+    expect(server.get(":80/here")).toBe("200 It is 2026 at /here");
+  });
+});
+
+it.each([
+  "console.log('begun'); require('redis').createClient()",
+  "for (;;) {}",
+  "const f = () => f(); f()",
+  "const f = (t) => f(t + t); f('x'.constructor)",
+  `console.log(${"(".repeat(5000)}1)`,
+  `console.log(1)${".a".repeat(5000)}`,
+  "const a = {}; a.a = a; console.log(JSON.stringify(a))",
+])("something stands in for what is more than a small program: %#", (text) => {
+  const { log, exitCode } = node(text);
+  expect([log, exitCode]).toEqual(["listening\n", undefined]);
+});

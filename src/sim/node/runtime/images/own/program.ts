@@ -1,0 +1,86 @@
+/** Runs a small program that somebody has written, in JavaScript or Python, if all of it is understood. */
+import { resolvePath } from "../../../../../shared/path";
+import type { Task } from "../../../../kernel/task";
+import { MS } from "../../../../kernel/time";
+import { FileError } from "../../../../userland/files";
+import { MIB } from "../../image-catalog";
+import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
+import type { Call } from "../../programs/call";
+import { behave } from "../../programs/interpreter";
+import { NO_HTTP, plain } from "../answers";
+import { ordinary } from "../entry";
+import { standIn } from "../stand-in";
+import { nodeNames } from "./node";
+import { pythonNames, SERVES } from "./python";
+import { readProgram } from "./statements";
+import { BEYOND, fieldOf, invoke, Scope } from "./values";
+import { Exit, World } from "./world";
+
+export interface Source {
+  readonly text: string;
+  readonly path: string;
+  readonly isPython: boolean;
+  /** A server loads it, and runs the application that it has under this name. */
+  readonly served?: { readonly name: string; readonly host: string; readonly port: number };
+}
+
+/** Calls of its own functions that a program may make at one instant. */
+const MOST_CALLS = 200;
+
+/** Does something of a program. @returns what came of it, or what was thrown that is the program's own doing */
+function attempt<T>({ effort }: Scope, act: () => T): T | Error {
+  Object.assign(effort, { left: MOST_CALLS, depth: 0 });
+  try {
+    return act();
+  } catch (e) {
+    if (e instanceof Exit || e instanceof FileError) return e;
+    if (e === BEYOND) return BEYOND;
+    if (e === SERVES) return SERVES;
+    throw e;
+  }
+}
+
+const complaint = ({ path, message }: FileError): string => `Error: ${message}: '${path}'\n`;
+
+/** Something stands in for what is not understood. */
+export function* runOwn(call: Call, { text, path, isPython, served }: Source): Task<number> {
+  let said = "";
+  const world = new World(call, (more) => (said += more));
+  const scope = new Scope();
+  const names = isPython
+    ? pythonNames(world, served ? "app" : "__main__")
+    : nodeNames(world, resolvePath(path, ".."));
+  for (const [name, value] of names.fields) scope.names.set(name, value);
+  const outcome = attempt(scope, () => {
+    readProgram(text, isPython)(scope);
+    if (served) invoke(fieldOf(scope.get(served.name), "run", true), [served.host, served.port]);
+    for (const then of world.soon) invoke(then, []);
+  });
+  const { server } = world;
+  // Of a file that says and does nothing, an application may be all that somebody wants to see.
+  if (outcome === BEYOND || (outcome === undefined && server === undefined && said === ""))
+    return yield* standIn(call);
+  call.out(said);
+  world.out = call.out;
+  if (outcome instanceof FileError) call.err(complaint(outcome));
+  if (outcome instanceof Exit) return outcome.code;
+  if (outcome instanceof FileError || server === undefined) return Number(outcome !== undefined);
+  const answer = (asked: Asked): Answer => {
+    if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
+    const made = attempt(scope, () => server.answer(asked));
+    if (!(made instanceof Error)) return made;
+    if (made instanceof FileError) call.err(complaint(made));
+    else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
+    else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
+    return plain("Internal Server Error\n", 500);
+  };
+  // The first process of a container hears the stop signal only if it listens for it.
+  const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
+  const onTerm: OnTerm = hears ? { kind: "drain", code: 0 } : { kind: "ignore" };
+  const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
+  const serving = { ports: [server.port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  return yield* behave(
+    ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, onTerm, voice: { stop } }),
+    call,
+  );
+}

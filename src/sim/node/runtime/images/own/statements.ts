@@ -1,0 +1,256 @@
+/** Statements of JavaScript and of Python, as far as small servers use them: there are no loops. */
+import { FileError } from "../../../../userland/files";
+import { Expressions, functionOf, inOrder, type Code, type Statement } from "./expressions";
+import { Tokens } from "./tokens";
+import { BEYOND, fieldOf, invoke, Scope, Thing, type Value } from "./values";
+
+/** The name under which a program finds what loads modules. */
+export const LOAD = "require";
+
+const NOTHING: Statement = () => undefined;
+const doing =
+  (code: (scope: Scope) => unknown): Statement =>
+  (scope) =>
+    void code(scope);
+const naming = (name: string, code: Code): Statement => doing((scope) => scope.names.set(name, code(scope)));
+const loading =
+  (name: string): Code =>
+  (scope) =>
+    invoke(scope.get(LOAD), [name]);
+const branching =
+  (test: Code, yes: Statement, no: Statement): Statement =>
+  (scope) =>
+    (test(scope) ? yes : no)(scope);
+
+/** Of all that can go wrong, a file that is missing is what small programs catch. */
+const trying =
+  (body: Statement, instead: Statement): Statement =>
+  (scope) => {
+    try {
+      return body(scope);
+    } catch (e) {
+      if (!(e instanceof FileError)) throw e;
+      return instead(scope);
+    }
+  };
+
+class JavaScript {
+  readonly #tokens: Tokens;
+  readonly #expressions: Expressions;
+
+  constructor(source: string) {
+    this.#tokens = new Tokens(source, false);
+    this.#expressions = new Expressions(this.#tokens, () => this.#statement());
+  }
+
+  /** Statements up to a `}` or the end; functions are there from the beginning. */
+  all(isInner = false): Statement {
+    const tokens = this.#tokens;
+    const [functions, others]: [Statement[], Statement[]] = [[], []];
+    while (isInner ? !tokens.takes("}") : tokens.ahead().kind !== "end") {
+      const at = Number(tokens.sees("async"));
+      if (tokens.sees("function", at))
+        functions.push(naming(tokens.ahead(at + 1).text, this.#expressions.read()));
+      else others.push(this.#statement());
+    }
+    return inOrder([...functions, ...others]);
+  }
+
+  #statement(): Statement {
+    const made = this.#tokens.nested(() => this.#bare());
+    this.#tokens.takes(";");
+    return made;
+  }
+
+  #bare(): Statement {
+    const tokens = this.#tokens;
+    if (tokens.sees(";")) return NOTHING;
+    if (tokens.takes("{")) return this.all(true);
+    if (tokens.takes("if")) {
+      tokens.needs("(");
+      const test = this.#expressions.read();
+      tokens.needs(")");
+      return branching(test, this.#statement(), tokens.takes("else") ? this.#statement() : NOTHING);
+    }
+    if (tokens.takes("try")) {
+      const body = this.#statement();
+      tokens.needs("catch");
+      if (tokens.sees("(")) this.#expressions.parameters();
+      return trying(body, this.#statement());
+    }
+    if (tokens.takes("return")) {
+      const result = tokens.sees(";") || tokens.sees("}") ? undefined : this.#expressions.read();
+      return (scope) => ({ value: result?.(scope) });
+    }
+    if (tokens.takes("import")) {
+      if (tokens.takes("*")) tokens.needs("as");
+      const bind = this.#pattern();
+      tokens.needs("from");
+      return bind(loading(tokens.take("text")));
+    }
+    if (!["var", "let", "const"].some((word) => tokens.takes(word))) return doing(this.#expressions.read());
+    const all: Statement[] = [];
+    do all.push(this.#pattern()(tokens.takes("=") ? this.#expressions.read() : () => undefined));
+    while (tokens.takes(","));
+    return inOrder(all);
+  }
+
+  /** `name` or `{ one, other }`. */
+  #pattern(): (code: Code) => Statement {
+    const tokens = this.#tokens;
+    if (!tokens.takes("{")) {
+      const name = tokens.take("name");
+      return (code) => naming(name, code);
+    }
+    const names = tokens.list("}", () => tokens.take("name"));
+    return (code) => inOrder(names.map((name) => naming(name, (scope) => fieldOf(code(scope), name, false))));
+  }
+}
+
+class Python {
+  readonly #tokens: Tokens;
+  readonly #expressions: Expressions;
+
+  constructor(source: string) {
+    this.#tokens = new Tokens(`\n${source}`, true);
+    this.#expressions = new Expressions(this.#tokens);
+  }
+
+  all(): Statement {
+    const made = this.#lines("");
+    if (this.#tokens.ahead().kind !== "end") throw BEYOND;
+    return made;
+  }
+
+  #isAt(indentation: string): boolean {
+    const { kind, text } = this.#tokens.ahead();
+    return kind === "line" && text === indentation;
+  }
+
+  #lines(indentation: string): Statement {
+    const all: Statement[] = [];
+    while (this.#isAt(indentation)) {
+      this.#tokens.take();
+      do all.push(this.#tokens.nested(() => this.#statement(indentation)));
+      while (this.#tokens.takes(";"));
+    }
+    return inOrder(all);
+  }
+
+  /** What follows a colon. */
+  #suite(indentation: string): Statement {
+    this.#tokens.needs(":");
+    const { kind, text } = this.#tokens.ahead();
+    if (kind !== "line") return this.#tokens.nested(() => this.#statement(indentation));
+    if (text.length <= indentation.length) throw BEYOND;
+    return this.#lines(text);
+  }
+
+  /** Does the next line go on with this word? */
+  #goesOn(indentation: string, word: string): boolean {
+    if (!this.#isAt(indentation) || !this.#tokens.sees(word, 1)) return false;
+    this.#tokens.take();
+    return this.#tokens.takes(word);
+  }
+
+  #if(indentation: string): Statement {
+    const test = this.#expressions.read();
+    const yes = this.#suite(indentation);
+    if (this.#goesOn(indentation, "elif"))
+      return branching(
+        test,
+        yes,
+        this.#tokens.nested(() => this.#if(indentation)),
+      );
+    return branching(test, yes, this.#goesOn(indentation, "else") ? this.#suite(indentation) : NOTHING);
+  }
+
+  #statement(indentation: string): Statement {
+    const tokens = this.#tokens;
+    if (tokens.takes("pass")) return NOTHING;
+    if (tokens.takes("if")) return this.#if(indentation);
+    if (tokens.sees("@") || tokens.sees("def") || tokens.sees("async")) return this.#definition(indentation);
+    if (tokens.takes("class")) return this.#class(indentation);
+    if (tokens.sees("import") || tokens.sees("from")) return this.#import();
+    if (tokens.takes("global")) {
+      const names = this.#several(() => tokens.take("name"));
+      return doing((scope) => names.map((name) => scope.shared.add(name)));
+    }
+    if (tokens.takes("try")) {
+      const body = this.#suite(indentation);
+      if (!this.#goesOn(indentation, "except")) throw BEYOND;
+      while (!tokens.sees(":")) tokens.take();
+      return trying(body, this.#suite(indentation));
+    }
+    if (tokens.takes("with")) {
+      const made = this.#expressions.read();
+      tokens.needs("as");
+      return inOrder([naming(tokens.take("name"), made), this.#suite(indentation)]);
+    }
+    if (!tokens.takes("return")) return doing(this.#expressions.read());
+    const all = /line|end/.test(tokens.ahead().kind) ? [] : this.#several(() => this.#expressions.read());
+    return (scope) => ({ value: all.length > 1 ? all.map((one) => one(scope)) : all[0]?.(scope) });
+  }
+
+  #several<T>(read: () => T): readonly T[] {
+    const all = [read()];
+    while (this.#tokens.takes(",")) all.push(read());
+    return all;
+  }
+
+  #definition(indentation: string): Statement {
+    const tokens = this.#tokens;
+    const decorators: Code[] = [];
+    for (; tokens.takes("@"); tokens.take("line")) decorators.push(this.#expressions.read());
+    tokens.takes("async");
+    tokens.needs("def");
+    const name = tokens.take("name");
+    const parameters = this.#expressions.parameters();
+    if (tokens.takes("->")) tokens.take("name");
+    const made = functionOf(parameters, this.#suite(indentation));
+    return naming(name, (scope) =>
+      decorators.reduceRight((inner, one) => invoke(one(scope), [inner]), made(scope)),
+    );
+  }
+
+  /** A class is the list of its functions: only a server makes objects of one. */
+  #class(indentation: string): Statement {
+    const tokens = this.#tokens;
+    const name = tokens.take("name");
+    const bases = tokens.takes("(") ? tokens.list(")", () => this.#expressions.read()) : [];
+    const body = this.#suite(indentation);
+    return naming(name, (outer): Value => {
+      const scope = new Scope(outer);
+      for (const base of bases) base(outer);
+      body(scope);
+      return new Thing(scope.names, false);
+    });
+  }
+
+  #import(): Statement {
+    const tokens = this.#tokens;
+    const dotted = (): string => {
+      let name = tokens.take("name");
+      while (tokens.takes(".")) name += `.${tokens.take("name")}`;
+      return name;
+    };
+    const from = tokens.takes("from") ? dotted() : undefined;
+    tokens.needs("import");
+    const one = (): Statement => {
+      const name = dotted();
+      const isRenamed = tokens.takes("as");
+      const [top = ""] = name.split(".");
+      const [head = "", ...path] = (from === undefined ? (isRenamed ? name : top) : `${from}.${name}`).split(
+        ".",
+      );
+      return naming(isRenamed ? tokens.take("name") : top, (scope) =>
+        path.reduce((module, part) => fieldOf(module, part, true), loading(head)(scope)),
+      );
+    };
+    return inOrder(this.#several(one));
+  }
+}
+
+/** @throws BEYOND when it is more than a small program */
+export const readProgram = (source: string, isPython: boolean): Statement =>
+  (isPython ? new Python(source) : new JavaScript(source)).all();

@@ -1,0 +1,140 @@
+/** What small programs in JavaScript and Python reckon with. Nothing of it leads to the page's own objects. */
+
+/** Thrown where a program is more than is understood here: then something stands in for it. */
+export const BEYOND = new Error("more than a small program");
+
+export type Value = string | number | boolean | null | undefined | readonly Value[] | Thing;
+/** @param named Python's arguments by name */
+export type Act = (args: readonly Value[], named: ReadonlyMap<string, Value>) => Value;
+
+/** An object, a function or a module. */
+export class Thing {
+  readonly fields: Map<string, Value>;
+  /** It is plain data: what it lacks is nothing, and not what nobody has modelled. */
+  readonly isData: boolean;
+  readonly act: Act | undefined;
+
+  constructor(fields: Iterable<readonly [string, Value]>, isData: boolean, act?: Act) {
+    this.fields = new Map(fields);
+    this.isData = isData;
+    this.act = act;
+  }
+}
+
+export const data = (fields: Iterable<readonly [string, Value]>): Thing => new Thing(fields, true);
+export const action = (act: Act): Thing => new Thing([], false, act);
+
+/** A module, or an object of one. */
+export function thing(fields: Readonly<Record<string, Value | Act>>, act?: Act): Thing {
+  const made = Object.entries(fields).map(
+    ([name, one]) => [name, typeof one === "function" ? action(one) : one] as const,
+  );
+  return new Thing(made, false, act);
+}
+
+export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
+
+export function invoke(
+  what: Value,
+  args: readonly Value[],
+  named: ReadonlyMap<string, Value> = new Map(),
+): Value {
+  if (!(what instanceof Thing) || what.act === undefined) throw BEYOND;
+  return what.act(args, named);
+}
+
+/** Longer texts, and data that lies deeper, no small program makes. */
+const LONGEST = 1_000_000;
+const DEEPEST = 8;
+
+export function bounded(text: string): string {
+  if (text.length > LONGEST) throw BEYOND;
+  return text;
+}
+
+export function jsonOf(value: Value, depth = 0): string {
+  if (depth > DEEPEST) throw BEYOND;
+  let length = 0;
+  const inner = (one: Value): string => {
+    const text = jsonOf(one, depth + 1);
+    if ((length += text.length + 1) > LONGEST) throw BEYOND;
+    return text;
+  };
+  if (isList(value)) return `[${value.map(inner).join(",")}]`;
+  if (!(value instanceof Thing)) return JSON.stringify(value ?? null);
+  if (!value.isData) throw BEYOND;
+  const fields = [...value.fields].filter(([, one]) => one !== undefined);
+  return `{${fields.map(([name, one]) => `${JSON.stringify(name)}:${inner(one)}`).join(",")}}`;
+}
+
+/** A value as it is printed. Python has `null` for its None, and JavaScript's `undefined` is its own. */
+export function textOf(value: Value, isPython = false): string {
+  if (value instanceof Thing && value.fields.has("toString"))
+    return textOf(invoke(value.fields.get("toString"), []));
+  if (typeof value === "object" && value !== null) throw BEYOND;
+  if (isPython && typeof value === "boolean") return value ? "True" : "False";
+  return isPython && (value ?? null) === null ? "None" : String(value);
+}
+
+/** Fills in `%s` and `%d`, and leaves in the list what was not used. */
+export const filled = (text: string, rest: Value[], isPython: boolean): string =>
+  bounded(text.replaceAll(/%[sd]/g, (place) => (rest.length > 0 ? textOf(rest.shift(), isPython) : place)));
+
+function ofText(text: string, name: string): Value {
+  const gives = (make: (other: string) => Value): Thing => action(([other = ""]) => make(textOf(other)));
+  if (name === "length") return text.length;
+  if (/^(?:trim|strip)$/.test(name)) return gives(() => text.trim());
+  if (/^(?:toUpperCase|upper)$/.test(name)) return gives(() => text.toUpperCase());
+  if (/^(?:toLowerCase|lower)$/.test(name)) return gives(() => text.toLowerCase());
+  if (/^(?:toString|encode|decode)$/.test(name)) return gives(() => text);
+  if (/^starts[wW]ith$/.test(name)) return gives((other) => text.startsWith(other));
+  if (name === "join")
+    return action(([list]) => {
+      if (!isList(list)) throw BEYOND;
+      return list.reduce<string>((all, one, i) => bounded(all + (i === 0 ? "" : text) + textOf(one)), "");
+    });
+  if (name !== "format") throw BEYOND;
+  return action((args, named) => {
+    let next = 0;
+    const at = (key: string): Value =>
+      /^\d*$/.test(key) ? args[key === "" ? next++ : Number(key)] : named.get(key);
+    return bounded(text.replaceAll(/\{(\w*)\}/g, (_, key: string) => textOf(at(key), true)));
+  });
+}
+
+export function fieldOf(value: Value, name: string, isPython: boolean): Value {
+  if (typeof value === "string") return ofText(value, name);
+  if (isList(value) && /^(?:\d+|length)$/.test(name))
+    return name === "length" ? value.length : value[Number(name)];
+  if (!(value instanceof Thing)) throw BEYOND;
+  const { fields, isData } = value;
+  if (fields.has(name) || (isData && !isPython)) return fields.get(name);
+  if (isData && name === "get") return action(([key, usual = null]) => fields.get(textOf(key)) ?? usual);
+  throw BEYOND;
+}
+
+/** Names, and what they stand for. */
+export class Scope {
+  readonly names = new Map<string, Value>();
+  /** Those that Python's `global` has named. */
+  readonly shared = new Set<string>();
+  readonly outer: Scope | undefined;
+  /** How many calls may still be made at this instant, and how deep they stand. */
+  readonly effort: { left: number; depth: number };
+
+  constructor(outer?: Scope) {
+    this.outer = outer;
+    this.effort = outer?.effort ?? { left: 0, depth: 0 };
+  }
+
+  /** The scope that has a name. */
+  holder(name: string): Scope | undefined {
+    return this.names.has(name) ? this : this.outer?.holder(name);
+  }
+
+  get(name: string): Value {
+    const holder = this.holder(name);
+    if (holder === undefined) throw BEYOND;
+    return holder.names.get(name);
+  }
+}

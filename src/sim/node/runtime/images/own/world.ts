@@ -1,0 +1,103 @@
+/** What a small program has round it, in either language: files, a clock, a port with routes. */
+import { resolvePath } from "../../../../../shared/path";
+import { formatTime } from "../../../../api/notation/time";
+import { FileError } from "../../../../userland/files";
+import { hostnameOf } from "../../files/container-root";
+import type { Answer, Asked } from "../../programs/behaviour";
+import type { Call } from "../../programs/call";
+import { BEYOND, textOf, type Value } from "./values";
+
+/** Thrown where a program ends itself. */
+export class Exit extends Error {
+  readonly code: number;
+
+  constructor(code: Value) {
+    super("the program ends");
+    this.code = typeof code === "number" ? code : 0;
+  }
+}
+
+export class World {
+  readonly call: Call;
+  /** Where what is printed goes. */
+  out: (text: string) => void;
+  /** Where it listens, once it does. `isLocal`: for its own pod alone. */
+  server:
+    | { readonly port: number; readonly isLocal: boolean; readonly answer: (asked: Asked) => Answer }
+    | undefined;
+  /** What it does once its last line is done. */
+  readonly soon: Value[] = [];
+  /** What it does when it is told to stop. */
+  onTerm: Value;
+
+  constructor(call: Call, out: (text: string) => void) {
+    this.call = call;
+    this.out = out;
+  }
+
+  get hostname(): string {
+    return hostnameOf(this.call.context);
+  }
+
+  /** `2026-01-01T00:00:00Z` */
+  get time(): string {
+    return formatTime(this.call.process.now);
+  }
+
+  /** Prints a line. */
+  say(line: string): undefined {
+    this.out(`${line}\n`);
+    return undefined;
+  }
+
+  path(name: Value): string {
+    return resolvePath(this.call.cwd, textOf(name));
+  }
+
+  read(name: Value): string {
+    const text = this.call.files.read(this.path(name));
+    if (text === undefined) throw new FileError(this.path(name), "No such file or directory");
+    return text;
+  }
+
+  write(name: Value, text: Value, appends: boolean): undefined {
+    const { files } = this.call;
+    const path = this.path(name);
+    files.write(path, (appends ? (files.read(path) ?? "") : "") + textOf(text));
+    return undefined;
+  }
+
+  listen(port: Value, host: Value, answer: (asked: Asked) => Answer): void {
+    const number = Number(textOf(port));
+    if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535) throw BEYOND;
+    this.server = { port: number, isLocal: host === "127.0.0.1" || host === "localhost", answer };
+  }
+}
+
+export interface Route {
+  /** In capitals; none: all. */
+  readonly methods: readonly string[];
+  /** With `:name` or `<name>` for a part that may be anything. */
+  readonly path: string;
+  readonly handler: Value;
+}
+
+/** The first route for a request, and the parts of its path that have names. */
+export function routeFor(
+  routes: readonly Route[],
+  { method, path }: Asked,
+): { readonly handler: Value; readonly parts: ReadonlyMap<string, string> } | undefined {
+  const given = path.split("/");
+  for (const { methods, path: pattern, handler } of routes) {
+    if (methods.length > 0 && !methods.includes(method === "HEAD" ? "GET" : method)) continue;
+    const wanted = pattern.split("/");
+    const parts = new Map<string, string>();
+    const fits = (part: string, i: number): boolean => {
+      const name = /^(?::|<(?:string:)?)(\w+)>?$/.exec(part)?.[1];
+      if (name !== undefined) parts.set(name, given[i] ?? "");
+      return name === undefined ? part === given[i] : given[i] !== "";
+    };
+    if (pattern === "*" || (wanted.length === given.length && wanted.every(fits))) return { handler, parts };
+  }
+  return undefined;
+}
