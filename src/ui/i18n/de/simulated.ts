@@ -94,7 +94,8 @@ export const simulated: Words["simulated"] = {
         "und IngressRoutes ohne ihre Middlewares.",
       "Der API-Server fragt Webhooks: Ein Schreiben scheitert, wenn hinter einem, der gefragt werden muss, niemand " +
         "ist. Programme ohne Modell lassen alles durch. Gatekeeper verweigert, was seine Vorlagen (Rego, CEL) " +
-        "verbieten, und ändert nichts. Kyverno befolgt ClusterPolicies, Policies, ValidatingPolicies und " +
+        "verbieten, und befolgt Assign, AssignMetadata und ModifySet. " +
+        "Kyverno befolgt ClusterPolicies, Policies, ValidatingPolicies und " +
         "MutatingPolicies; es prüft keine Images und keine Pod Security, und von seinen anderen Arten keine. Istio " +
         "und Linkerd stellen Proxys neben die Pods; am Verkehr ändert das nichts.",
       "Operatoren von Datenbanken, Warteschlangen und Ähnlichem (CloudNativePG, Zalando, Percona, MySQL, MongoDB, " +
@@ -124,8 +125,12 @@ export const simulated: Words["simulated"] = {
         "„private“ darin verlangt eine Anmeldung, gleich welche. Es gibt keines, das einen Buchstaben neben einem " +
         "bekannten liegt, keines bei example.com oder localhost und keines, dessen Name es sagt (does-not-exist).",
       "MySQL, MariaDB und PostgreSQL behalten Tabellen auf ihren Volumes und können das SQL erster Übungen: keine " +
-        "Joins, Gruppen, Transaktionen oder Kopien ihrer selbst. redis tut, was man ihm sagt. " +
+        "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
+        "liest. redis tut, was man ihm sagt. " +
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
+      "Kleine eigene Programme laufen, in JavaScript (http, Express) und Python (http.server, Flask): ohne " +
+        "Schleifen, Timer oder andere Pakete. Für alles andere läuft ein Ersatz.",
+      "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl.",
       "Dateien in Containern sind Texte, zusammen 16 Millionen Zeichen je Volume und je Container. Hinter denen von " +
         "ConfigMaps und Ähnlichem liegen keine Links, und das Token eines Pods wird geholt, wenn etwas im Pod danach " +
         "sehen könnte.",

@@ -85,8 +85,9 @@ export const simulated = {
         "cert-manager signs for Issuers of the types selfSigned and ca, without CertificateRequests, " +
         "Ingresses or webhook. Traefik obeys Ingresses, and IngressRoutes without their middlewares.",
       "The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are " +
-        "not modelled let everything pass. Gatekeeper refuses what its templates (Rego, CEL) forbid, and changes " +
-        "nothing. Kyverno obeys ClusterPolicies, Policies, ValidatingPolicies and MutatingPolicies; it checks no " +
+        "not modelled let everything pass. Gatekeeper refuses what its templates (Rego, CEL) forbid, and obeys " +
+        "Assign, AssignMetadata and ModifySet. " +
+        "Kyverno obeys ClusterPolicies, Policies, ValidatingPolicies and MutatingPolicies; it checks no " +
         "images or Pod Security, and none of its other kinds. Istio and Linkerd put proxies beside pods, " +
         "which changes no traffic.",
       "Operators of databases, queues and the like (CloudNativePG, Zalando, Percona, MySQL, MongoDB, CockroachDB, " +
@@ -117,8 +118,12 @@ export const simulated = {
         "it wants a login, any will do; one a letter away from a known one does not exist, nor does “does-not-exist” " +
         "or what is at example.com.",
       "MySQL, MariaDB and PostgreSQL keep tables on their volumes and know the SQL of first exercises: no joins, " +
-        "groups, transactions or copies of themselves. redis does what it is told. nginx " +
+        "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
+        "redis does what it is told. nginx " +
         "understands the parts of its configuration that tutorials use.",
+      "Small programs of your own run, in JavaScript (http, Express) and Python (http.server, Flask): without loops, " +
+        "timers or other packages. For all else a stand-in runs.",
+      "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl.",
       "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
         "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +
         "could look for it.",

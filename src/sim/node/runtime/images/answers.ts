@@ -1,6 +1,7 @@
 /** How programs word their answers. */
 import { isRecord } from "../../../../shared/record";
 import type { Process } from "../../../kernel/process";
+import type { Task } from "../../../kernel/task";
 import type { Answer, Asked } from "../programs/behaviour";
 
 export const HTML = { "content-type": "text/html" };
@@ -9,6 +10,9 @@ export const JSON_TYPE = { "content-type": "application/json; charset=utf-8" };
 
 export const plain = (body: string, status = 200): Answer => ({ status, headers: TEXT, body });
 export const html = (body: string, status = 200): Answer => ({ status, headers: HTML, body });
+
+/** An answer for which there is something to do first. */
+export const later = (task: () => Task<Answer>): Answer => ({ status: 200, body: "", later: task });
 
 /** What somebody has sent, as text. */
 export function bodyOf({ request }: Asked): string {

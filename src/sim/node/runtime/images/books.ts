@@ -1,11 +1,15 @@
 /** The programs of well-known books and courses: what their chapters on probes, updates and volumes rest on. */
 import type { Process } from "../../../kernel/process";
+import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
+import { fetchUrl } from "../../../userland/http";
+import { question } from "../../../userland/resolver";
+import { recordsOf } from "../../../wire/dns";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
-import { bodyOf, html, JSON_TYPE, plain } from "./answers";
+import { bodyOf, html, JSON_TYPE, later, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { hello } from "./hello";
 import { versionOf } from "../image-version";
@@ -84,14 +88,33 @@ function versioned(_: Asked, call: Call): Answer {
 }
 
 const DATA = "/var/data/kubia.txt";
+const dataOf = ({ files }: Call): string => files.read(DATA) ?? "No data posted yet";
 
 function pet(request: Asked, call: Call): Answer {
   if (request.method === "POST") {
     call.files.write(DATA, bodyOf(request));
     return plain(`Data stored on pod ${podOf(call)}\n`);
   }
-  const data = call.files.read(DATA) ?? "No data posted yet";
-  return plain(`You've hit ${podOf(call)}\nData stored on this pod: ${data}\n`);
+  return plain(`You've hit ${podOf(call)}\nData stored on this pod: ${dataOf(call)}\n`);
+}
+
+/** Finds the other pets by the SRV records of their Service, and asks each. */
+function* peers(call: Call): Task<Answer> {
+  const { process, context, files } = call;
+  const { dns } = context.sandbox;
+  const name = "kubia.default.svc.cluster.local";
+  const found = yield* question(process, { name, type: "SRV" }, dns.servers, process.now + 5 * SECOND);
+  let text = `You've hit ${podOf(call)}\nData stored in the cluster:\n`;
+  if (found?.code !== "NOERROR")
+    return plain(`${text}Could not look up DNS SRV records: Error: querySrv ENOTFOUND ${name}`);
+  const names = { hosts: () => files.read("/etc/hosts"), dns };
+  for (const { data } of recordsOf(found, name).filter(({ type }) => type === "SRV")) {
+    const host = data.replace(/^.* |\.$/g, "");
+    const url = { scheme: "http", host, port: 8080, path: "/data" } as const;
+    const said = yield* fetchUrl(process, { url }, { names, timeout: 5 * SECOND });
+    text += `- ${host}: ${said.ok ? said.body : `Error: ${said.failure}`}\n`;
+  }
+  return plain(text);
 }
 
 const batch: Executable = function* (call) {
@@ -146,19 +169,17 @@ export const BOOKS: readonly Entry[] = [
   kubia("luksa/kubia-unhealthy", (_, call) =>
     count(call) > 5 ? plain("I'm not well. Please restart me!", 500) : plain(`You've hit ${podOf(call)}\n`),
   ),
-  kubia("luksa/kubia-pet luksa/kubia-pet-peers", pet),
+  kubia("luksa/kubia-pet", pet),
+  kubia("luksa/kubia-pet-peers", (request, call) => {
+    if (request.method === "POST") return pet(request, call);
+    return request.path === "/data" ? plain(dataOf(call)) : later(() => peers(call));
+  }),
   runs("luksa/batch-job", "*", "batch", batch),
   runs("luksa/memoryhog", "*", "memoryhog", (call) =>
     behave(ordinary({ memoryBytes: Number(call.words[1]) || MIB }), call),
   ),
   runs("docker/whalesay", "*", "cowsay", cowsay),
   runs("luksa/fortune", "=latest env arg args", "fortuneloop.sh", fortune),
-  hello("wardviaene/k8s-demo", "*", {
-    port: 3000,
-    size: 250,
-    tools: "debian with curl",
-    answer: ({ path }) => (path === "/" ? plain("Hello World!") : plain(`Cannot GET ${path}\n`, 404)),
-  }),
   hello("ghcr.io/azure-samples/aks-store-demo/store-front", "*", {
     port: 8080,
     answer: ({ path }) =>

@@ -42,6 +42,10 @@ import { TRAEFIKS } from "./traefik";
 import { TUTORIALS } from "./tutorials";
 import { VAULTS } from "./vault/images";
 import { CONSUL } from "./consul";
+import { AMICONTAINED } from "./amicontained";
+import { VIDEO_COURSES } from "./video-courses";
+import { LUNCHES_OPERATIONS } from "./lunches-operations";
+import { TOMCATS } from "./tomcat";
 import { ZOOKEEPERS } from "./zookeeper";
 
 export const CATALOGUE: readonly Entry[] = [
@@ -67,6 +71,10 @@ export const CATALOGUE: readonly Entry[] = [
   ...BOOKS,
   ...LUNCHES,
   ...KUARDS,
+  ...TOMCATS,
+  ...LUNCHES_OPERATIONS,
+  ...VIDEO_COURSES,
+  ...AMICONTAINED,
   ...KIADAS,
   ...PATTERNS,
   ...TUTORIALS,

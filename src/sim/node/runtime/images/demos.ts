@@ -48,12 +48,33 @@ function guestbook({ path, query }: Asked): Answer {
   return { status: 200, body: "", passes: { ...command(host, words), read } };
 }
 
+/** The guestbook that is written in Go has its lists in the path: `/rpush/guestbook/hello`. */
+function guestbookOfGo({ path }: Asked, { variables }: Call): Answer {
+  const [, verb, key = "", value = ""] = path.split("/");
+  const json = (body: unknown): Answer => ({
+    status: 200,
+    headers: JSON_TYPE,
+    body: JSON.stringify(body, null, 2),
+  });
+  const list = (host: string): Answer => ({
+    ...plain(""),
+    passes: { ...command(host, ["LRANGE", key, "0", "-1"]), read: (reply) => json(jsonOrText(reply)) },
+  });
+  if (verb === "env") return json(Object.fromEntries(variables));
+  if (verb === "lrange") return list("redis-replica");
+  if (verb !== "rpush")
+    return verb === "" ? page("Guestbook", "Messages") : plain("404 page not found\n", 404);
+  const read = (): Answer => list("redis-master");
+  return { ...plain(""), passes: { ...command("redis-master", ["RPUSH", key, value]), read } };
+}
+
 const microservices = (name: string): string =>
   ["gcr.io", "us-central1-docker.pkg.dev", "us-docker.pkg.dev"]
     .map((registry) => `${registry}/google-samples/microservices-demo/${name}`)
     .join(" ");
 
 export const DEMOS: readonly Entry[] = [
+  front("registry.k8s.io/guestbook", { port: 3000, answer: guestbookOfGo }),
   front("gcr.io/google-samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend", {
     port: 80,
     answer: guestbook,

@@ -1,17 +1,22 @@
 /** kuard, the program of "Kubernetes: Up and Running": probes that fail when told to, keys to generate, a queue. */
+import { textIn } from "../../../../shared/record";
 import { readJson } from "../../../../shared/read-json";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import { formatTime } from "../../../api/notation/time";
 import { fetchUrl, parseUrl } from "../../../userland/http";
+import { candidates, question } from "../../../userland/resolver";
+import { recordsOf, type DnsType } from "../../../wire/dns";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
+import { takeMemory } from "../programs/usage";
 import { flagOf } from "./agnhost";
-import { bodyOf, html, JSON_TYPE, plain } from "./answers";
+import { bodyOf, html, JSON_TYPE, later, plain } from "./answers";
 import { alpine, ordinary, type Entry } from "./entry";
+import { certificateFrom } from "./proxy/certificates";
 import { findPage } from "./site";
 import { slashed } from "./voices";
 
@@ -33,12 +38,14 @@ interface Queue {
 interface State {
   /** Of each probe, how many requests are still to fail; fewer than none: all. */
   readonly failing: Map<string, number>;
+  /** Of each probe, the last requests: the newest first. */
+  readonly history: Map<string, readonly { id: number; when: string; code: number }[]>;
   readonly queues: Map<string, Queue>;
 }
 const states = new WeakMap<Process, State>();
 
 function stateOf(process: Process): State {
-  const known = states.get(process) ?? { failing: new Map(), queues: new Map() };
+  const known = states.get(process) ?? { failing: new Map(), history: new Map(), queues: new Map() };
   states.set(process, known);
   return known;
 }
@@ -48,6 +55,9 @@ const json = (value: unknown): Answer => ({
   headers: JSON_TYPE,
   body: JSON.stringify(value),
 });
+const MEMORY = 14 * MIB;
+/** So many requests of a probe are remembered. */
+const HISTORY = 20;
 const NOTHING: Answer = { status: 200, body: "" };
 const MISSING = plain("404 page not found\n", 404);
 const COLOURS: Readonly<Record<string, string>> = {
@@ -62,19 +72,55 @@ const word = (process: Process, length: number, letters: string): string => {
   return Array.from({ length }, () => letters.charAt(rng.below(letters.length))).join("");
 };
 
-function probe(state: State, name: string, asked: Asked, isApi: boolean): Answer {
-  const left = state.failing.get(name) ?? 0;
-  if (isApi) {
-    if (asked.method !== "PUT") return json({ probePath: `/${name}`, failNext: left, history: [] });
+function probeApi({ failing, history }: State, name: string, asked: Asked): Answer {
+  if (asked.method === "PUT") {
     const wanted = /"failNext"\s*:\s*(-?\d+)/i.exec(bodyOf(asked))?.[1];
     if (wanted === undefined) return plain("invalid request\n", 400);
-    state.failing.set(name, Number(wanted));
-    return json({ probePath: `/${name}`, failNext: Number(wanted), history: [] });
+    failing.set(name, Number(wanted));
   }
-  if (left === 0) return plain("ok");
-  if (left < 0) return plain("fail, permanent", 500);
-  state.failing.set(name, left - 1);
-  return plain(`fail, ${left - 1} left`, 500);
+  return json({ probePath: `/${name}`, failNext: failing.get(name) ?? 0, history: history.get(name) ?? [] });
+}
+
+function probe({ failing, history }: State, name: string, { now }: Process): Answer {
+  const left = failing.get(name) ?? 0;
+  const code = left === 0 ? 200 : 500;
+  const before = history.get(name) ?? [];
+  const latest = { id: (before[0]?.id ?? 0) + 1, when: formatTime(now), code };
+  history.set(name, [latest, ...before.slice(0, HISTORY - 1)]);
+  if (left <= 0) return plain(left === 0 ? "ok" : "fail, permanent", code);
+  failing.set(name, left - 1);
+  return plain(`fail, ${left - 1} left`, code);
+}
+
+/** Takes memory and gives it back, to show what a limit does. */
+function memory({ method, path, query }: Asked, { process, context }: Call): Answer {
+  if (path === "/mem/api")
+    return json({ memStats: { Alloc: process.memoryBytes, Sys: process.memoryBytes } });
+  if (method !== "POST") return plain("Method Not Allowed\n", 405);
+  const { size = "" } = query;
+  if (path.endsWith("/clear")) takeMemory(process, context, MEMORY);
+  else if (/^\d+$/.test(size)) takeMemory(process, context, process.memoryBytes + Number(size));
+  else return plain(size === "" ? "size not specified\n" : "bad size param\n", 400);
+  return NOTHING;
+}
+
+const TYPES: readonly DnsType[] = ["A", "AAAA", "CNAME", "PTR", "SRV"];
+
+/** Asks the pod's name server, with each domain of its search list until there is an answer. */
+function* lookUp(wanted: unknown, { process, context }: Call): Task<Answer> {
+  const type = TYPES.find((one) => one === textIn(wanted, "type").toUpperCase());
+  if (type === undefined) return plain(`Unknown DNS type: ${textIn(wanted, "type")}\n`, 400);
+  const { dns } = context.sandbox;
+  let result = "";
+  for (const name of candidates(textIn(wanted, "name").toLowerCase(), { ...dns, ndots: Infinity })) {
+    const said = yield* question(process, { name, type }, dns.servers, process.now + 2 * SECOND);
+    if (said === undefined) return plain(`read udp ${dns.servers[0]}:53: i/o timeout\n`, 400);
+    const records = recordsOf(said, name).filter(({ isExtra }) => isExtra !== true);
+    const lines = records.map((one) => `${one.name}.\t30\tIN\t${one.type}\t${one.data}\n`).join("");
+    result = `;; opcode: QUERY, status: ${said.code}\n\n;; QUESTION SECTION:\n;${name}.\tIN\t ${type}\n`;
+    if (lines !== "") return json({ result: `${result}\n;; ANSWER SECTION:\n${lines}` });
+  }
+  return json({ result });
 }
 
 /** Its queue in memory, from which other kuards take their work. */
@@ -125,7 +171,11 @@ function answer(asked: Asked, call: Call): Answer {
   const path = asked.path.replace(/^\/[abc](?=\/)/, "");
   const state = stateOf(call.process);
   const [, name, api] = /^\/(healthy|ready)(\/api)?$/.exec(path) ?? [];
-  if (name !== undefined) return probe(state, name, asked, api !== undefined);
+  if (name !== undefined)
+    return api === undefined ? probe(state, name, call.process) : probeApi(state, name, asked);
+  if (path.startsWith("/mem/api")) return memory({ ...asked, path }, call);
+  if (path === "/dns/api" && asked.method === "POST")
+    return later(() => lookUp(readJson(bodyOf(asked)), call));
   if (path.startsWith("/memq/server/")) return memq(state, { ...asked, path }, call.process);
   if (path === "/env/api") return json({ commandLine: call.words, env: Object.fromEntries(call.variables) });
   if (path.startsWith("/fs/")) {
@@ -202,7 +252,12 @@ function* generate(call: Call): Task {
 
 const kuard: Executable = function* (call) {
   const generates = call.words.some((one) => /^--keygen-enable(?:=true)?$/.test(one));
-  const port = Number(/:(\d+)$/.exec(flagOf(call.words, "address") ?? "")?.[1] ?? 8080);
+  const portOf = (flag: string, usual: number): number =>
+    Number(/:(\d+)$/.exec(flagOf(call.words, flag) ?? "")?.[1] ?? usual);
+  const port = portOf("address", 8080);
+  const folder = flagOf(call.words, "tls-dir") ?? "/tls";
+  const proof = call.files.isFile(`${folder}/kuard.key`) ? call.files.read(`${folder}/kuard.crt`) : undefined;
+  const secure = portOf("tls-address", 8443);
   const start = ({ process }: Call): readonly string[] => {
     const stars = "*".repeat(70);
     const lines = [
@@ -211,7 +266,7 @@ const kuard: Executable = function* (call) {
       "* WARNING: This server may expose sensitive",
       "* and secret information. Be careful.",
       stars,
-      "Could not find certificates to serve TLS",
+      proof === undefined ? "Could not find certificates to serve TLS" : `Serving HTTPS on :${secure}`,
       `Serving on HTTP on :${port}`,
     ];
     if (generates) process.spawn("keygen", generate(call));
@@ -221,12 +276,18 @@ const kuard: Executable = function* (call) {
     ({ ip, method, text }: Asked, { at }: { readonly at: number }) =>
     () =>
       `${slashed(at)} ${ip}:${40_000 + (text.length % 1000)} ${method} ${text}`;
-  const serving = { ports: [port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  const serving = {
+    ports: proof === undefined ? [port] : [port, secure],
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer,
+    certificate: (at: number) => (at === secure ? certificateFrom(proof ?? "") : undefined),
+  } as const;
   const onTerm = { kind: "exit", code: 2 } as const;
   const cpuMilli = generates ? 900 : 1;
   const voice = { start, access };
   const startup = 200 * MS;
-  return yield* behave(ordinary({ startup, memoryBytes: 14 * MIB, cpuMilli, serving, voice, onTerm }), call);
+  return yield* behave(ordinary({ startup, memoryBytes: MEMORY, cpuMilli, serving, voice, onTerm }), call);
 };
 
 export const KUARDS: readonly Entry[] = [
@@ -236,6 +297,7 @@ export const KUARDS: readonly Entry[] = [
     base: [alpine],
     size: 8 * MIB,
     tools: "alpine",
+    user: "65534",
     entrypoint: ["/kuard"],
     programs: { kuard },
   },

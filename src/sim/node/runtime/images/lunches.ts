@@ -20,7 +20,7 @@ const NUMBER = "/sixeyed/kiamol/master/ch03/numbers/rng";
 /** More places of pi are not worked out here, though the time for them passes. */
 const MOST_PLACES = 2000;
 
-const page = (...lines: readonly string[]): string =>
+export const page = (...lines: readonly string[]): string =>
   `<html>\n<body>\n${lines.join("\n")}\n</body>\n</html>\n`;
 
 /** Settings as .NET reads them: nested names joined by `:`, in any case. Of `sources` the last counts. */
@@ -37,7 +37,7 @@ function settingsOf({ files, variables }: Call, ...sources: readonly string[]): 
 }
 
 /** @param said what it logs as it starts */
-function serve(
+export function serve(
   call: Call,
   answer: (asked: Asked) => Answer,
   said = ["Application started. Press Ctrl+C to shut down."],
@@ -50,7 +50,7 @@ function serve(
 }
 
 /** An image that runs one assembly, which a volume may have hidden. */
-function dotnet(names: string, assembly: string, main: Executable, more: Partial<Entry> = {}): Entry {
+export function dotnet(names: string, assembly: string, main: Executable, more: Partial<Entry> = {}): Entry {
   const run: Executable = function* (call) {
     if (call.files.isFile(resolvePath(call.cwd, call.words[1] ?? ""))) return yield* main(call);
     call.err(`The application '${call.words[1] ?? ""}' does not exist.\nNo .NET SDKs were found.\n`);
@@ -88,9 +88,13 @@ const numbersWeb: Executable = (call) => {
   const otherwise = (): Answer => told("RNG service unavailable!");
   const read = (body: string, { status }: Answer): Answer =>
     status === 200 ? told(`Here it is: ${body}`) : otherwise();
+  const proxy = call.variables.get("http_proxy");
+  // A proxy is asked for the path, and told the host.
+  const [, host = "", path = "/"] = /^\w+:\/\/([^/]+)(.*)$/.exec(url) ?? [];
+  const to = proxy === undefined ? { url } : { url: proxy.replace(/\/$/, "") + path, headers: { host } };
   return serve(call, ({ method }) =>
     method === "POST"
-      ? { status: 200, body: "", passes: { url, method: "GET", read }, otherwise }
+      ? { status: 200, body: "", passes: { ...to, method: "GET", read }, otherwise }
       : shown('<form method="post"><input type="submit" value="Go!"/></form>'),
   );
 };

@@ -11,5 +11,5 @@ export const OFFICIAL =
   "nats-streaming neo4j:7474 neurodebian nextcloud:80 notary nuxeo odoo:8069 open-liberty opensuse orientdb " +
   "percona photon php php-zendserver phpmyadmin:80 plone postfixadmin pypy r-base rakudo-star rapidoid " +
   "redmine:3000 rethinkdb rocket.chat:3000 ros rust sapmachine satosa silverpeas sl solr:8983 " +
-  "sonarqube:9000 sourcemage spark spiped storm swarm swift swipl telegraf thrift tomcat:8080 tomee " +
+  "sonarqube:9000 sourcemage spark spiped storm swarm swift swipl telegraf thrift tomee " +
   "ubuntu-debootstrap ubuntu-upstart unit varnish websphere-liberty xwiki yourls znc";

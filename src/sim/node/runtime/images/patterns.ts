@@ -1,5 +1,5 @@
 /** The random generator of "Kubernetes Patterns": healthy, ready and slow to start as its pod says. */
-import { isRecord } from "../../../../shared/record";
+import { at, isRecord } from "../../../../shared/record";
 import { readJson } from "../../../../shared/read-json";
 import { formatTime } from "../../../api/notation/time";
 import type { Process } from "../../../kernel/process";
@@ -56,7 +56,9 @@ function answer(asked: Asked, call: Call): Answer {
       const said = json({ random: value, ...(pattern && { pattern }), id: idOf(process), version });
       const url = setting(call, "log.url");
       const cpu = Math.min(Number(asked.query["burn"] ?? 0) || 0, 10_000) * 0.1 * MS;
-      return { ...said, cpu, ...(url && { asks: [url], otherwise: () => said }) };
+      const body = JSON.stringify({ id: idOf(process), duration: cpu, random: value });
+      const passes = { url: url ?? "", method: "POST", headers: {}, body, read: () => said };
+      return { ...said, cpu, ...(url && { passes, otherwise: () => said }) };
     }
     case "/actuator/health":
       return sick.has(process) ? json({ status: "DOWN" }, 503) : json({ status: "UP" });
@@ -156,7 +158,11 @@ export const PATTERNS: readonly Entry[] = [
     port: 9009,
     answer: ({ request }, call) => {
       const body = isRecord(request) ? request["body"] : undefined;
-      call.out(`${typeof body === "string" ? JSON.stringify(readJson(body) ?? body) : "{}"}\n`);
+      const told = typeof body === "string" ? readJson(body) : body;
+      const [id, duration, random] = ["id", "duration", "random"].map((name) => String(at(told, name)));
+      call.out(
+        `Message received for processing:\n>>> ID: ${id} -- Duration: ${duration} -- Random: ${random}\n`,
+      );
       return plain("");
     },
   }),

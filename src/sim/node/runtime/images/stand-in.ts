@@ -5,10 +5,11 @@ import { MS, SECOND } from "../../../kernel/time";
 import type { ContainerConfig } from "../cri/types";
 import { FileError, type Folders } from "../../../userland/files";
 import { imageOf, MIB } from "../image-catalog";
-import type { Behaviour, Serving } from "../programs/behaviour";
+import type { Answer, Asked, Behaviour, Serving } from "../programs/behaviour";
 import type { Call } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { PLAIN } from "../programs/log-lines";
+import { argvOf } from "../programs/shell/environment";
 import { ordinary } from "./entry";
 import { grpcHealthProbe } from "./probes";
 
@@ -39,6 +40,7 @@ function make(files: Folders, path: string): void {
 const RUN = 2 * SECOND;
 
 const ENTRY = "app";
+const SHELL = /^(?:\/(?:usr\/)?bin\/)?(?:ba|a)?sh$/;
 /** What people start in an image to look around, or to keep it running. */
 const BY_HAND = /^(?:\/(?:usr\/)?bin\/)?(?:(?:ba|a)?sh|curl|dig|nc|nslookup|ping|sleep|wget)$/;
 
@@ -49,10 +51,20 @@ export function standIn(call: Call, answer?: Serving["answer"]): Task<number> {
   return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call, answer);
 }
 
+/** Paths that say that no program has them: lessons on probes ask for such. */
+const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
+
+const usual = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
+  NO_PAGE.test(path)
+    ? { status: 404, body: "404 page not found\n" }
+    : { status: 200, body: `${sandbox.name} ${container.image}\n` };
+
 /** The same, with answers of its own where there are any. */
 export function* standInThat(call: Call, answer?: Serving["answer"]): Task<number> {
   const { isMain, container } = call.context;
-  if (!isMain) {
+  // Who has a shell at the container's own terminal types one command after the other.
+  const isTyped = call.isTerminal && SHELL.test(argvOf(container, imageOf(container)).at(-1) ?? "");
+  if (!isMain || isTyped) {
     call.err(`${call.words[0] ?? ""}: not modelled here: nothing was done\n`);
     return 0;
   }
@@ -70,7 +82,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"]): Task<numbe
     ports,
     latency: [1 * MS, 4 * MS],
     cpuPerRequest: 1 * MS,
-    ...(answer && { answer }),
+    answer: answer ?? usual,
   } as const;
   return yield* behave({ ...program, serving }, call);
 }

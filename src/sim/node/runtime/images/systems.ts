@@ -4,6 +4,7 @@ import type { Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { flagOf } from "./agnhost";
 import { alpine, busybox, debian, ordinary, type Entry } from "./entry";
+import { standIn } from "./stand-in";
 
 /** Whatever is no program of the image is a URL or an option of curl's. */
 const curl: Executable = function* (call) {
@@ -118,9 +119,19 @@ export const SYSTEMS: readonly Entry[] = [
     programs: { "entrypoint.sh": curl },
   },
   {
+    // Boxes of more tools than anybody has listed.
+    names: "nicolaka/netshoot bretfisher/netshoot giantswarm/tiny-tools arunvelsriram/utils",
+    tags: "*",
+    base: [alpine],
+    size: 40 * MIB,
+    tools: "teaching",
+    more: ["openssl"],
+    cmd: ["sh"],
+    anything: standIn,
+  },
+  {
     names:
-      "nicolaka/netshoot bretfisher/netshoot giantswarm/tiny-tools governmentpaas/curl-ssl arunvelsriram/utils " +
-      "tutum/dnsutils tutum/curl " +
+      "governmentpaas/curl-ssl tutum/dnsutils tutum/curl " +
       "registry.k8s.io/e2e-test-images/jessie-dnsutils gcr.io/kubernetes-e2e-test-images/dnsutils",
     tags: "*",
     base: [alpine],

@@ -1,3 +1,4 @@
+import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { Call } from "./call";
 import type { Voice } from "./log-lines";
@@ -35,6 +36,8 @@ export interface Answer {
   readonly wait?: Micros;
   /** URLs that it asks first, one after the other: without their answers it has none either. */
   readonly asks?: readonly string[];
+  /** What it does first, however long that takes: what comes of it is the answer. */
+  readonly later?: () => Task<Answer>;
   /** Another server: what that says is the answer. */
   readonly passes?: Passed;
   /** What it says when those whom it asks say nothing useful; default: who it was, and why. */

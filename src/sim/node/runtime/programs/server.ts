@@ -87,7 +87,7 @@ export class RequestServer {
     this.#busyUntil = Math.max(this.#busyUntil, now) + work;
     const wait = this.#busyUntil - now + this.#rng.between(latency[0], latency[1]) + (answer.wait ?? 0);
     const pending: Pending = { server: this as RequestServer, exchange, asked, answer, from: now, tries: [] };
-    if (answer.asks !== undefined || answer.passes !== undefined || this.#asksFirst(asked).length > 0)
+    if ((answer.asks ?? answer.passes ?? answer.later) !== undefined || this.#asksFirst(asked).length > 0)
       this.#process.spawn("request", this.#answerLater(pending, wait));
     else this.#process.after(wait, finish, pending);
   }
@@ -118,7 +118,7 @@ export class RequestServer {
       this.finish({ ...pending, answer: answer.otherwise?.(status) ?? problem });
       return;
     }
-    let last = pending;
+    let last = answer.later === undefined ? pending : { ...pending, answer: yield* answer.later() };
     // What one has said may lead to another.
     while (last.answer.passes !== undefined) last = yield* this.#pass(last, last.answer.passes);
     this.finish(last);
