@@ -1,6 +1,7 @@
 import { parseTime } from "../sim/api/notation/time";
 import type { Node, Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
+import type { Cluster } from "../sim/cluster/cluster";
 import type { KubeletView } from "../sim/node/kubelet/view";
 import type { TimerView } from "./types";
 
@@ -10,6 +11,11 @@ const NO_TIMERS: readonly TimerView[] = [];
 export function hostUid(pod: Pod): string {
   return pod.metadata.annotations?.["kubernetes.io/config.mirror"] ?? pod.metadata.uid;
 }
+
+/** What a pod's kubelet shows of itself now; undefined: none runs. */
+export const kubeletOf = ({ kernel }: Cluster, { spec }: Pod): KubeletView | undefined =>
+  // The process of this name shows nothing else.
+  kernel.network.hosts.get(spec.nodeName ?? "")?.processes.get("kubelet")?.view as KubeletView | undefined;
 
 /** The timers that a pod waits for. */
 export function podTimers(

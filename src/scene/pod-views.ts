@@ -3,7 +3,7 @@ import type { Node, Pod } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { KubeletView } from "../sim/node/kubelet/view";
 import { actualPods, type ActualPods, type ActualPodState } from "./actual";
-import { hostUid, podTimers } from "./pod-timers";
+import { hostUid, kubeletOf, podTimers } from "./pod-timers";
 import { orphanView, podView } from "./pod-view";
 import { Slots, type Places } from "./slots";
 import type { PodView, TimerView } from "./types";
@@ -46,9 +46,7 @@ export class PodViews {
     const memo = new Map<string, Memo>();
     for (const pod of recorded.pods.values()) {
       const host = pod.spec.nodeName ?? "";
-      const kubelet = kernel.network.hosts.get(host)?.processes.get("kubelet")?.view as
-        | KubeletView
-        | undefined;
+      const kubelet = kubeletOf(this.#cluster, pod);
       const m = this.#one(pod, recorded.nodes.get(host), actual.get(host)?.get(hostUid(pod)), kubelet);
       memo.set(pod.metadata.uid, m);
       views.set(pod.metadata.uid, m.view);

@@ -5,21 +5,22 @@ import type { ContainerStatus, Deployment, Node, Pod } from "../../sim/api/types
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { LogFile, logPath } from "../../sim/node/runtime/cri/log-file";
-import type { KubeletView } from "../../sim/node/kubelet/view";
 import type { Decision } from "../../sim/scheduler/decision";
 import { plainMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
 import { loreOf } from "../lore";
-import { podTimers } from "../pod-timers";
+import { kubeletOf, podTimers } from "../pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
 import type { TimerView } from "../types";
+import { fatalProbe } from "./probes";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";
 import { hostTroubles, standingTroubles } from "./standing";
 import { volumeTroubles } from "./volume";
 import { isMirror } from "../machine-part";
 
 const LONGEST_WORDS = 160;
+const LAST_LINES = 16;
 
 /** One pod with what its answer needs. */
 interface Asked {
@@ -69,14 +70,12 @@ const reallyOf = (source: Source, { spec, status }: Pod): readonly Reason[] =>
 function ask(source: Source, pod: Pod): Asked {
   const host = pod.spec.nodeName ?? "";
   const node = source.get(`nodes/${host}`) as Node | undefined;
-  const kubelet =
-    source.standing && source.cluster.kernel.network.hosts.get(host)?.processes.get("kubelet")?.view;
   return {
     source,
     pod,
     node,
     decision: decisionOn(source, pod),
-    timers: podTimers(pod, node, kubelet as KubeletView | undefined),
+    timers: podTimers(pod, node, source.standing && kubeletOf(source.cluster, pod)),
   };
 }
 
@@ -165,18 +164,10 @@ function crash(asked: Asked, status: ContainerStatus): Reason[] {
     return [because("cannot-start", { reason: ended, message: plainMessage(message) })];
   const seconds = left(asked, named(asked, "crash-loop back-off"));
   const crashes = because("crashes", { times: restartCount + 1, code, ended, seconds });
-  const probe = fatalProbe(asked, status);
+  const probe = fatalProbe(asked.source, asked.pod, status.name);
   if (probe !== undefined) return [because("probe", { message: probe }), crashes];
   const text = lastWords(asked, status);
   return text === "" ? [crashes] : [crashes, because("last-words", { text })];
-}
-
-/** What the probe found for which the kubelet has ended a container. */
-function fatalProbe({ source, pod }: Asked, { name }: ContainerStatus): string | undefined {
-  const { message = "" } = newestEvent(source, pod, "Killing", `Container ${name} failed `) ?? {};
-  const [, kind = ""] = / failed (\w+) probe/.exec(message) ?? [];
-  const begins = `${kind.charAt(0).toUpperCase()}${kind.slice(1)} probe`;
-  return kind === "" ? undefined : newestEvent(source, pod, "Unhealthy", begins)?.message;
 }
 
 /** The last words in the log of a container, as it lies on its machine now. */
@@ -184,8 +175,13 @@ function lastWords({ source, pod }: Asked, { name, restartCount }: ContainerStat
   if (source.standing === undefined) return "";
   const disk = source.cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.disk;
   const log = disk?.read(logPath({ ...pod.metadata, podUid: pod.metadata.uid }, name, restartCount));
-  // Many a program ends with an empty line.
-  return log instanceof LogFile ? (log.tail(3, LONGEST_WORDS).trim().split("\n").at(-1) ?? "") : "";
+  if (!(log instanceof LogFile)) return "";
+  const lines = log
+    .tail(LAST_LINES, LAST_LINES * LONGEST_WORDS)
+    .trim()
+    .split("\n");
+  // What is indented belongs to the line above: advice, or a stack.
+  return (lines.findLast((line) => /^\S/.test(line)) ?? "").slice(-LONGEST_WORDS);
 }
 
 /** An init container that goes on for long waits for something, and often says for what. */

@@ -99,6 +99,10 @@ describe("why", () => {
       "echo one; cat /nope; exit 3",
       { key: "last-words", values: { text: expect.stringContaining("/nope") } },
     ],
+    [
+      "echo one; echo 'Error: no password'; echo '  Set one.'; echo; echo '  See the manual.'; exit 1",
+      { key: "last-words", values: { text: "Error: no password" } },
+    ],
     ["exec /app/run", { key: "last-words", values: { text: expect.stringContaining("/app/run") } }],
   ])("shows what a container said last: %s", (script, words) => {
     const world = new World();

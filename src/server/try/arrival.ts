@@ -5,6 +5,8 @@ import { sourceOf, subjectOf } from "../../scene/source";
 import { deadEnds } from "../../scene/why/ingress";
 import { whyService } from "../../scene/why/service";
 import { whyWorkload } from "../../scene/why/workload";
+import { fatalProbe, unproven } from "../../scene/why/probes";
+import { workloadOf } from "../../scene/workload-views";
 import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
 import { isHeard, whyUnheard } from "./heard";
@@ -16,7 +18,7 @@ import { MINUTE, SECOND } from "../../sim/kernel/time";
 
 /** Who is not ready by then never will be. */
 const PATIENCE = 10 * MINUTE;
-/** All has to be well for so long: probes take their time to kill. */
+/** All has to be well for so long, and until each liveness probe has passed once. */
 const STEADY = 60 * SECOND;
 const EVERY = SECOND;
 
@@ -43,15 +45,41 @@ export function arrival(
     recorded.refresh();
     const late = ids.filter((id) => !works(cluster, id, unknown));
     since = late.length > 0 ? undefined : (since ?? kernel.now);
-    if (since !== undefined && kernel.now - since >= STEADY) return [];
-    if (kernel.now >= end)
-      return troublesOf(
-        cluster,
-        late.filter((id) => !isBusy(cluster, id)),
-        unknown,
-      );
+    if (since !== undefined && kernel.now - since >= STEADY && onTrial(cluster, ids).length === 0) return [];
+    if (kernel.now >= end) {
+      const ended = endedByProbes(cluster, ids);
+      const others = late.filter((id) => !isBusy(cluster, id) && !ended.some((one) => one.id === id));
+      return [...ended, ...troublesOf(cluster, others, unknown)];
+    }
     kernel.runUntil(kernel.now + EVERY);
   }
+}
+
+/** A container that its liveness probe may still end. */
+interface OnTrial {
+  readonly id: string;
+  readonly pod: Pod;
+  readonly container: string;
+}
+
+const onTrial = (cluster: Cluster, ids: readonly string[]): readonly OnTrial[] =>
+  [...cluster.recorded.pods.values()].flatMap((pod) => {
+    const id = workloadOf(cluster.recorded, pod);
+    return ids.includes(id) ? unproven(cluster, pod).map((container) => ({ id, pod, container })) : [];
+  });
+
+/** Those that look well until their probe begins, and again after it has ended them. */
+function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Trouble[] {
+  const source = sourceOf(cluster, undefined);
+  const found = new Map<string, string>();
+  for (const { id, pod, container } of onTrial(cluster, ids)) {
+    const said = source && isPodReady(pod) && fatalProbe(source, pod, container);
+    if (said) found.set(id, said);
+  }
+  return [...found].map(([id, said]) => ({
+    id,
+    reasons: [asSentence(`It is ended again and again. ${said}`)],
+  }));
 }
 
 /** Who leads to a workload that does not work has no trouble of its own. */
