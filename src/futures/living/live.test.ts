@@ -130,6 +130,16 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });
 
+it("counts the copies that are missed at the end, not those that have come back", () => {
+  const { past, ask } = after(
+    "kubectl create deployment many --image=nginx --replicas=6",
+    // Three are lost with a machine, and stay in the books.
+    "kubectl create quota few --hard=count/pods=8",
+  );
+  const { finding } = live(past, ask("lose worker")[0]);
+  expect(finding).toMatchObject({ key: "short-for-good", values: { missing: 1 } });
+});
+
 it("says which rollout does not end, and which leaves nobody to answer", () => {
   const labelSelector = { matchLabels: { app: "apart" } };
   const rule = { labelSelector, topologyKey: "kubernetes.io/hostname" };

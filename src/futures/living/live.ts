@@ -9,7 +9,7 @@ import { Watch } from "./watch";
 
 /** How often it is looked how all fare… */
 const EVERY: Micros = SECOND;
-/** …and how often in the first minute, where pods may be renewed: that takes little time. */
+/** …and how often in the first minute, unless a machine is lost: a pod may be replaced in less than a second. */
 const CLOSELY: Micros = 100 * MS;
 
 /** What was set takes effect meanwhile: pods are replaced one after the other. */
@@ -46,7 +46,7 @@ export function* liveFuture(
   const begun = kernel.now;
   const lines: TypedLine[] = [];
   const steps = [...variation.steps].sort((a, b) => a.after - b.after);
-  const isClose = what.key === "set" || what.key === "restart";
+  const isClose = what.key !== "lose";
   for (let now = 0; now < length;) {
     for (let step = steps[0]; step !== undefined && step.after <= now; step = steps[0]) {
       steps.shift();

@@ -138,11 +138,10 @@ function findingOf(lived: Lived, troubled: readonly Course[]): Finding {
   if (gone.names.length > 0)
     return { key: "gone", values: { names: gone.names, time: longest(gone.some, (one) => one.gone) } };
   const short = named(({ last }) => last.fare !== "declared");
-  if (short.names.length > 0)
-    return {
-      key: "short-for-good",
-      values: { names: short.names, missing: missing(short.some), after: lived.length },
-    };
+  if (short.names.length > 0) {
+    const still = Math.max(1, ...short.some.map(({ last }) => last.want - last.ready));
+    return { key: "short-for-good", values: { names: short.names, missing: still, after: lived.length } };
+  }
   const { some, names } = named(() => true);
   if (names.length > 0) {
     const time = longest(some, (one) => one.troubled);

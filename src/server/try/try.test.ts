@@ -226,6 +226,21 @@ describe("what never works", () => {
     expect(junitOf(report)).toContain('tests="1" failures="1"');
   });
 
+  it("is found where a probe begins late, and then ends a program again and again", async () => {
+    const probed = (path: string): Parts => ({
+      ...nginx,
+      livenessProbe: { httpGet: { path, port: 80 }, initialDelaySeconds: 90 },
+    });
+    const { report } = await tryThem(
+      "",
+      ...site("ended", 2, probed("/nowhere")),
+      ...site("fine", 1, probed("/")),
+    );
+    expect(report.troubles).toEqual([
+      { id: "Deployment/default/ended", reasons: [expect.stringMatching(/Liveness probe failed.*404/)] },
+    ]);
+  });
+
   it("is found in what is to happen at night", async () => {
     const keys = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "keys" }, data: { user: "me" } };
     const nightly = (name: string, key: string): Parts => {
@@ -302,6 +317,22 @@ describe("futures", () => {
     });
     expect([...kept.keys()]).toEqual(report.futures.map(({ session }) => session));
     expect(tableOf(report)).toContain("It does not hold in 2 of 2 futures.");
+  });
+
+  it("see an absence of less than a second, and none where a probe waits for a new copy", async () => {
+    const own = { image: "registry.example/shop/own:7", ports: [{ containerPort: 80 }] };
+    const probed = { ...own, readinessProbe: { tcpSocket: { port: 80 } } };
+    // Both machines have the image.
+    const { report } = await tryThem(
+      "--drain worker-1 --restart one",
+      ...site("one", 1, probed, atBest),
+      ...site("two", 2, probed),
+      budget("two", { minAvailable: 1 }),
+    );
+    expect(report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]])).toEqual([
+      ["worker-1 drained", false, expect.stringMatching(/^one is gone for/)],
+      ["one rolled out anew", true, "Nothing is missed."],
+    ]);
   });
 
   it("do not hold when a rollout needs a machine that there is not", async () => {

@@ -8,7 +8,7 @@ import type { Call } from "../../node/runtime/programs/call";
 import { behave } from "../../node/runtime/programs/interpreter";
 import { PLAIN } from "../../node/runtime/programs/log-lines";
 
-const STARTUP = 500 * MS;
+export const STARTUP = 500 * MS;
 const MEMORY = 24 * MIB;
 /** Who is to come to an end, and was seen at work, takes this long. */
 const RUN = 2 * SECOND;

@@ -7,7 +7,7 @@ import type { ImageProgram } from "../../node/runtime/container-context";
 import type { Entrypoint } from "../../node/runtime/container-program";
 import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/types";
 import { parseImageReference } from "../../node/runtime/image-reference";
-import { acting } from "./acting";
+import { acting, STARTUP } from "./acting";
 
 /** Of several pods with one container, a new one does as the first of these. */
 const BEST: readonly TwinDeed["does"][] = ["runs", "unready", "ends", "no-image"];
@@ -18,6 +18,7 @@ const inAny = (namespace: string, container: string, image: string): string =>
   `${namespace}//${container}/${image}`;
 
 export class Casting implements Cast {
+  readonly startup = STARTUP;
   readonly #deeds = new Map<string, TwinDeed>();
   readonly #parts = new Map<string, ImageProgram>();
   /** Can it be pulled? By its whole reference. */

@@ -1,11 +1,14 @@
 import type { Result } from "../../../shared/result";
 import type { Container, Node, Pod, Taint } from "../../api/types";
+import type { Micros } from "../../kernel/time";
 import type { Reserved } from "./reserved";
 
 /** What is known of pods without looking. Who has it also has every volume that pods name, whatever kind it is. */
 export interface KubeletCast {
   /** What probes of a container find while it runs; undefined: they have to ask. */
   isReady(pod: Pod, container: Container): boolean | undefined;
+  /** So long such a container takes until it listens: no probe finds anything before. */
+  readonly startup: Micros;
   /** Was the pod there in the dump? Then it is as it was at once; others take the time that their probes take. */
   wasThere(pod: Pod): boolean;
 }

@@ -224,7 +224,9 @@ export class ProbeManager {
   /** At once when the delay has passed; a liveness probe keeps the beat of the time when the pod came. */
   #firstAttempt(worker: Worker, startedAt: string, period: Micros): Micros {
     const delay = (worker.probe.initialDelaySeconds ?? 0) * SECOND;
-    const first = Math.max(parseTime(startedAt) + delay, this.#process.now);
+    const cast = this.#cast;
+    const startup = cast?.isReady(worker.pod, worker.container) === undefined ? 0 : cast.startup;
+    const first = Math.max(parseTime(startedAt) + delay, this.#process.now + startup);
     if (worker.type !== "liveness") return first;
     const late = (first - worker.created) % period;
     return late === 0 ? first : first + period - late;
