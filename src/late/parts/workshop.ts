@@ -8,6 +8,8 @@ import { argo } from "../../sim/terminal/programs/argo";
 import { cilium } from "../../sim/terminal/programs/cilium";
 import { flux } from "../../sim/terminal/programs/flux/flux";
 import { git } from "../../sim/terminal/programs/git";
+import { grpcurl } from "../../sim/terminal/programs/grpcurl";
+import { htpasswd } from "../../sim/terminal/programs/htpasswd";
 import { gzip } from "../../sim/terminal/programs/gzip";
 import { choosers } from "../../sim/terminal/programs/kubectx";
 import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
@@ -49,6 +51,8 @@ workshopPrograms.provide(
     ["cfssl", cfssl],
     ["cfssljson", cfssljson],
     ["git", git],
+    ["grpcurl", grpcurl],
+    ["htpasswd", htpasswd],
     ["gunzip", gzip],
     ["gzip", gzip],
     ...loadTools,

@@ -85,9 +85,11 @@ export const simulated: Words["simulated"] = {
         "als unbekannt abgelehnt.",
       "CoreDNS tut, was sein Corefile sagt, mit den Plugins hosts, kubernetes, rewrite (von Namen), forward, log und " +
         "reload; die anderen liest es, und sie tun nichts.",
-      "ingress-nginx liest die Annotationen, die Tutorials verwenden (Umschreiben, Weiterleiten, Canaries), und " +
-        "nichts von seiner ConfigMap, und wird ohne seinen Admission-Webhook installiert. Envoy Gateway kennt " +
-        "HTTPRoutes mit allen Filtern außer dem Spiegeln und keine eigenen Arten. MetalLB antwortet auf einem Node " +
+      "ingress-nginx liest die Annotationen, die Tutorials verwenden (Umschreiben, Weiterleiten, Canaries, " +
+        "Passwörter, Adressen, Raten, Cookies, CORS), und von seiner ConfigMap nur die Header. Es hat keine Snippets " +
+        "und keinen Admission-Webhook. Envoy Gateway kennt HTTPRoutes und GRPCRoutes mit allen Filtern außer dem " +
+        "Spiegeln und keine anderen Routen oder Arten. Aufrufe von gRPC reisen als JSON. " +
+        "MetalLB antwortet auf einem Node " +
         "für seine Adressen und spricht kein BGP. Argo CD übernimmt Manifeste, Charts und " +
         "Kustomizations, die die simulierte Welt hat (sein eigenes Guestbook). cert-manager signiert für Issuer " +
         "der Arten selfSigned und ca, ohne CertificateRequests, Ingresses und Webhook. Traefik befolgt Ingresses, " +

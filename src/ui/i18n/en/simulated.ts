@@ -78,9 +78,10 @@ export const simulated = {
         "America; others are refused as unknown.",
       "CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, log and " +
         "reload; it reads the others, and they do nothing.",
-      "ingress-nginx reads the annotations that tutorials use (rewriting, redirects, canaries) and none of its " +
-        "ConfigMap, and is installed without its admission webhook. Envoy Gateway knows HTTPRoutes with all filters " +
-        "but mirrors, and none of its own kinds. MetalLB answers for its pools on one node, and speaks no BGP. " +
+      "ingress-nginx reads the annotations that tutorials use (rewriting, redirects, canaries, passwords, addresses, " +
+        "rates, cookies, CORS) and of its ConfigMap only the headers. It has no snippets and no admission webhook. " +
+        "Envoy Gateway knows HTTPRoutes and GRPCRoutes with all filters but mirrors, and no other routes or kinds. " +
+        "Calls of gRPC travel as JSON. MetalLB answers for its pools on one node, and speaks no BGP. " +
         "Argo CD syncs manifests, charts and kustomizations that the simulated world has (its own guestbook). " +
         "cert-manager signs for Issuers of the types selfSigned and ca, without CertificateRequests, " +
         "Ingresses or webhook. Traefik obeys Ingresses, and IngressRoutes without their middlewares.",

@@ -18,11 +18,12 @@ import { ordinary } from "../entry";
 import { backendsFrom, endpointsOf } from "../proxy/endpoints";
 import { podClient } from "../proxy/pod-client";
 import { provide, remove, XDS_PORT } from "./infrastructure";
-import { gatewayClasses, gateways, httpRoutes, referenceGrants } from "./kinds";
+import { gatewayClasses, gateways, grpcRoutes, httpRoutes, referenceGrants } from "./kinds";
 import { tellClass, tellGateway, tellRoute } from "./status";
 import type { Maker } from "./makers";
 import type { PortTable } from "./table";
-import { translate, type Translation } from "./translate";
+import { asHttpRoute } from "./grpc";
+import { translate, type RouteResult, type Translation } from "./translate";
 
 /** Changes that come together are taken in together. */
 const PAUSE = 200 * MS;
@@ -76,7 +77,7 @@ class GatewayController {
     const all = this.#informers;
     const touch = (): void => this.#changed.notify();
     const handler = { onAdd: touch, onUpdate: touch, onDelete: touch };
-    for (const def of [gatewayClasses, gateways, httpRoutes, referenceGrants] as const)
+    for (const def of [gatewayClasses, gateways, grpcRoutes, httpRoutes, referenceGrants] as const)
       all.informer(def as typeof gateways).addHandler(handler);
     for (const def of [services, endpointSlices, namespaces, secrets] as const)
       all.informer(def as typeof services).addHandler(handler);
@@ -121,11 +122,12 @@ class GatewayController {
       .list()
       .filter(({ spec }) => ours.has(spec.gatewayClassName));
     const routes = all.informer(httpRoutes).list();
+    const calls = all.informer(grpcRoutes).list();
     const backends = backendsFrom(all.informer(services), all.informer(endpointSlices));
     const found = translate({
       ...backends,
       gateways: mine,
-      routes,
+      routes: [...routes, ...calls.map(asHttpRoute)],
       grants: all.informer(referenceGrants).list(),
       namespace: (name) => all.informer(namespaces).get(name),
       secret: (key) => all.informer(secrets).get(key),
@@ -146,10 +148,12 @@ class GatewayController {
       isDone = (yield* tellGateway(client, gateway, listeners, service, ready)) && isDone;
     }
     for (const left of proxies.values()) isDone = (yield* remove(client, left)) && isDone;
-    for (const route of routes) {
-      const results = found.routes.filter((result) => result.route === route);
-      isDone = (yield* tellRoute(client, controllerName, route, results)) && isDone;
-    }
+    const resultsOf = ({ metadata }: { readonly metadata: object }): readonly RouteResult[] =>
+      found.routes.filter(({ route }) => route.metadata === metadata);
+    for (const route of routes)
+      isDone = (yield* tellRoute(client, httpRoutes, controllerName, route, resultsOf(route))) && isDone;
+    for (const route of calls)
+      isDone = (yield* tellRoute(client, grpcRoutes, controllerName, route, resultsOf(route))) && isDone;
     return isDone;
   }
 

@@ -149,7 +149,7 @@ class Envoy {
       passes: {
         url,
         others,
-        timeout: TIMEOUT,
+        timeout: entry.timeout ?? TIMEOUT,
         connectTimeout: CONNECT,
         headers: { ...headers, "x-forwarded-for": asked.ip, "x-forwarded-proto": scheme },
         read: (_, answer) => ({ ...answer, headers: answeredThrough(entry, answer.headers ?? {}) }),

@@ -10,6 +10,7 @@ import { ENVOY, NGINX } from "./makers";
 import { flagOf } from "../agnhost";
 import { standIn } from "../stand-in";
 import { envoy } from "./envoy";
+import { yages } from "./grpc";
 
 /** What arrived, and at whom: the back end of Gateway API's own examples. */
 const echoBasic: Executable = function* (call: Call) {
@@ -86,12 +87,23 @@ export const GATEWAYS: readonly Entry[] = [
     programs: { envoy: proxy },
   },
   {
-    names: "gcr.io/k8s-staging-gateway-api/echo-basic registry.k8s.io/gateway-api/echo-basic",
+    names:
+      "gcr.io/k8s-staging-gateway-api/echo-basic registry.k8s.io/gateway-api/echo-basic " +
+      "gcr.io/k8s-staging-ingressconformance/echoserver",
     tags: "*",
     base: [debian],
     size: 8 * MIB,
     tools: "none",
     entrypoint: ["/echo-basic"],
     programs: { "echo-basic": echoBasic },
+  },
+  {
+    names: "ghcr.io/projectcontour/yages quay.io/mhausenblas/yages",
+    tags: "*",
+    base: [],
+    size: 6 * MIB,
+    tools: "none",
+    entrypoint: ["/yages"],
+    programs: { yages },
   },
 ];

@@ -107,6 +107,7 @@ export interface Filter {
 export interface RouteRule {
   readonly matches?: readonly RouteMatch[];
   readonly filters?: readonly Filter[];
+  readonly timeouts?: { readonly request?: string };
   readonly backendRefs?: readonly (Reference & { readonly port?: number; readonly weight?: number })[];
 }
 
@@ -130,6 +131,23 @@ export type HttpRoute = Kind<
   { readonly parents?: readonly ParentStatus[] }
 >;
 
+export interface GrpcMatch {
+  readonly method?: {
+    readonly type?: "Exact" | "RegularExpression";
+    readonly service?: string;
+    readonly method?: string;
+  };
+  readonly headers?: readonly ValueMatch[];
+}
+
+/** As an HTTPRoute, but for what its rules match. */
+export type GrpcRoute = Kind<
+  Omit<HttpRoute["spec"], "rules"> & {
+    readonly rules?: readonly (Omit<RouteRule, "matches"> & { readonly matches?: readonly GrpcMatch[] })[];
+  },
+  NonNullable<HttpRoute["status"]>
+>;
+
 export type ReferenceGrant = Kind<{
   readonly from: readonly { readonly group: string; readonly kind: string; readonly namespace: string }[];
   readonly to: readonly { readonly group: string; readonly kind: string; readonly name?: string }[];
@@ -145,6 +163,7 @@ export const gatewayClasses = defineResource<GatewayClass>({
 });
 export const gateways = defineResource<Gateway>({ ...custom, kind: "Gateway", resource: "gateways" });
 export const httpRoutes = defineResource<HttpRoute>({ ...custom, kind: "HTTPRoute", resource: "httproutes" });
+export const grpcRoutes = defineResource<GrpcRoute>({ ...custom, kind: "GRPCRoute", resource: "grpcroutes" });
 export const referenceGrants = defineResource<ReferenceGrant>({
   ...custom,
   version: "v1beta1",

@@ -11,10 +11,10 @@ import {
   gatewayClasses,
   gateways,
   GROUP,
-  httpRoutes,
   type Condition,
   type Gateway,
   type GatewayClass,
+  type GrpcRoute,
   type HttpRoute,
   type ParentStatus,
 } from "./kinds";
@@ -61,7 +61,7 @@ export function* tellClass(client: RestClient, one: GatewayClass): Task<boolean>
   return yield* write(client, gatewayClasses, one, { ...one.status, conditions: next });
 }
 
-const KINDS = [{ group: GROUP, kind: "HTTPRoute" }];
+const KINDS = ["HTTPRoute", "GRPCRoute"].map((kind) => ({ group: GROUP, kind }));
 
 export function* tellGateway(
   client: RestClient,
@@ -110,10 +110,11 @@ function programmed(isAddressed: boolean, ready: number): Verdict {
 }
 
 /** Writes what became of a route at each Gateway of ours; what other controllers say of it stays. */
-export function* tellRoute(
+export function* tellRoute<T extends HttpRoute | GrpcRoute>(
   client: RestClient,
+  def: ResourceDefinition<T>,
   ownName: string,
-  route: HttpRoute,
+  route: T,
   results: readonly RouteResult[],
 ): Task<boolean> {
   const before = route.status?.parents ?? [];
@@ -127,5 +128,5 @@ export function* tellRoute(
   });
   const others = before.filter(({ controllerName }) => controllerName !== ownName);
   if (ours.length === 0 && others.length === before.length) return true;
-  return yield* write(client, httpRoutes, route, { parents: [...others, ...ours] });
+  return yield* write(client, def, route, { parents: [...others, ...ours] });
 }

@@ -19,6 +19,8 @@ export interface Entry {
   readonly match: RouteMatch;
   readonly filters: readonly Filter[];
   readonly targets: readonly Target[];
+  /** How long a request may take, in microseconds; 0: any time. */
+  readonly timeout?: number | undefined;
   /** `httproute/default/shop/rule/0`, as logs name it. */
   readonly name: string;
   /** When its route was made: of two alike the older has it. */

@@ -2,6 +2,7 @@
 import { objectKey } from "../../../../api/objects/meta";
 import { compileLabelMap } from "../../../../api/requests/selector";
 import { decodeBase64 } from "../../../../api/notation/base64";
+import { parseGoDuration } from "../../../../api/notation/go-duration";
 import type { Namespace, Secret } from "../../../../api/types";
 import { endpointsOf, type Backends } from "../proxy/endpoints";
 import { commonHost } from "./hosts";
@@ -104,6 +105,8 @@ export function translate(world: World): Translation {
   return { tables, listeners, routes };
 }
 
+const kindOf = ({ kind }: HttpRoute): string => kind ?? "HTTPRoute";
+
 const SPOKEN = new Set(["HTTP", "HTTPS"]);
 
 /** A listener, and what its certificate is. */
@@ -157,12 +160,12 @@ function isGranted(
 /** Where the requests of a rule go, and the first thing that is wrong with that. */
 function targetsOf(
   world: World,
-  { metadata }: HttpRoute,
+  route: HttpRoute,
   { backendRefs = [] }: RouteRule,
   rule: number,
 ): { readonly targets: readonly Target[]; readonly problem: Verdict | undefined } {
   let problem: Verdict | undefined;
-  const own = metadata.namespace ?? "";
+  const own = route.metadata.namespace ?? "";
   const targets = backendRefs.map((reference, i): Target => {
     const { kind = "Service", name, port, weight = 1 } = reference;
     const namespace = reference.namespace ?? own;
@@ -173,7 +176,7 @@ function targetsOf(
     };
     if (kind !== "Service") return bad("InvalidKind", `kind ${kind} is not supported.`);
     const to = { ...reference, kind, namespace };
-    if (!isGranted(world.grants, { kind: "HTTPRoute", namespace: own }, to))
+    if (!isGranted(world.grants, { kind: kindOf(route), namespace: own }, to))
       return bad(
         "RefNotPermitted",
         `backend ref to ${kind} ${namespace}/${name} not permitted by any ReferenceGrant.`,
@@ -225,9 +228,10 @@ function attach(
   return no("Accepted", "NoMatchingListenerHostname", message);
 }
 
-function isAllowed(world: World, { gateway, listener }: Open, { metadata }: HttpRoute): boolean {
+function isAllowed(world: World, { gateway, listener }: Open, route: HttpRoute): boolean {
+  const { metadata } = route;
   const { namespaces, kinds } = listener.allowedRoutes ?? {};
-  if (kinds !== undefined && !kinds.some(({ kind }) => kind === "HTTPRoute")) return false;
+  if (kinds !== undefined && !kinds.some(({ kind }) => kind === kindOf(route))) return false;
   const { from = "Same", selector } = namespaces ?? {};
   if (from === "All") return true;
   if (from === "Same") return metadata.namespace === gateway.metadata.namespace;
@@ -236,17 +240,19 @@ function isAllowed(world: World, { gateway, listener }: Open, { metadata }: Http
 }
 
 function entriesOf(
-  { metadata, spec }: HttpRoute,
+  route: HttpRoute,
   host: string,
   targets: readonly (readonly Target[])[],
 ): readonly Entry[] {
-  return (spec.rules ?? [{}]).flatMap(({ matches = [{}], filters = [] }, rule) =>
+  const { metadata, spec } = route;
+  return (spec.rules ?? [{}]).flatMap(({ matches = [{}], filters = [], timeouts }, rule) =>
     (matches.length === 0 ? [{}] : matches).map((match) => ({
       host,
       match,
       filters,
       targets: targets[rule] ?? [],
-      name: `httproute/${metadata.namespace}/${metadata.name}/rule/${rule}`,
+      timeout: parseGoDuration(timeouts?.request ?? ""),
+      name: `${kindOf(route).toLowerCase()}/${metadata.namespace}/${metadata.name}/rule/${rule}`,
       since: metadata.creationTimestamp,
     })),
   );

@@ -11,6 +11,25 @@ export interface Rules {
   /** Where the root of the site is. */
   readonly appRoot: string | undefined;
   readonly upstreamHost: string | undefined;
+  /** The name of the Secret with the passwords that it asks by, and what it says then. */
+  readonly auth: { readonly secret: string; readonly realm: string } | undefined;
+  /** Who is asked whether a request may pass. */
+  readonly authUrl: string | undefined;
+  /** Networks; none that are allowed: all are. */
+  readonly allowed: readonly string[];
+  readonly denied: readonly string[];
+  /** Requests a second from one address; 0: any number. */
+  readonly rate: number;
+  readonly burst: number;
+  /** In bytes; 0: any. */
+  readonly largestBody: number;
+  /** The cookie that keeps somebody with one pod. */
+  readonly sticky: { readonly name: string; readonly age: number } | undefined;
+  /** What answers are given for browsers at other sites. */
+  readonly cors: Readonly<Record<string, string>> | undefined;
+  readonly backendScheme: "http" | "https";
+  /** In seconds. */
+  readonly readTimeout: number;
   /** For canaries: whom they take. */
   readonly weight: number;
   readonly weightTotal: number;
@@ -20,6 +39,16 @@ export interface Rules {
 }
 
 const PREFIX = "nginx.ingress.kubernetes.io/";
+
+const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1_048_576, g: 1_073_741_824 };
+const CORS: Readonly<Record<string, string>> = {
+  "allow-origin": "*",
+  "allow-credentials": "true",
+  "allow-methods": "GET, PUT, POST, DELETE, PATCH, OPTIONS",
+  "allow-headers":
+    "DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization",
+  "max-age": "1728000",
+};
 
 /** Is a path with these rules read as a regular expression? */
 export const isPattern = ({ regex, rewrite }: Rules, path: string): boolean =>
@@ -33,7 +62,31 @@ export function rulesOf(annotations: Readonly<Record<string, string>>): Rules {
   };
   const permanent = text("permanent-redirect");
   const temporal = text("temporal-redirect");
+  const list = (...names: string[]): string[] => names.flatMap((name) => text(name)?.split(/\s*,\s*/) ?? []);
+  const [, size = "1", unit = "m"] =
+    /^(\d+)([kmg]?)$/.exec(text("proxy-body-size")?.toLowerCase() ?? "") ?? [];
+  const cors = Object.entries(CORS).map(([name, usual]) => [
+    `access-control-${name}`,
+    text(`cors-${name}`) ?? usual,
+  ]);
   return {
+    auth:
+      text("auth-type") === "basic"
+        ? { secret: text("auth-secret") ?? "", realm: text("auth-realm") ?? "" }
+        : undefined,
+    authUrl: text("auth-url"),
+    allowed: list("whitelist-source-range", "allowlist-source-range"),
+    denied: list("denylist-source-range"),
+    rate: number("limit-rps", 0) || number("limit-rpm", 0) / 60,
+    burst: (number("limit-rps", 0) || number("limit-rpm", 0)) * number("limit-burst-multiplier", 5),
+    largestBody: Number(size) * (UNITS[unit] ?? 1),
+    sticky:
+      text("affinity") === "cookie"
+        ? { name: text("session-cookie-name") ?? "INGRESSCOOKIE", age: number("session-cookie-max-age", 0) }
+        : undefined,
+    cors: text("enable-cors") === "true" ? Object.fromEntries(cors) : undefined,
+    backendScheme: /^(?:HTTPS|GRPCS)$/i.test(text("backend-protocol") ?? "") ? "https" : "http",
+    readTimeout: number("proxy-read-timeout", 60),
     regex: text("use-regex") === "true",
     rewrite: text("rewrite-target"),
     toHttps:

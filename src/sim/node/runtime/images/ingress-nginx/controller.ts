@@ -6,7 +6,10 @@ import { ingressClasses as CLASSES } from "../../../../api/kinds/ingress-class";
 import { endpointSlices } from "../../../../api/kinds/endpoint-slice";
 import { secrets as SECRETS } from "../../../../api/kinds/secret";
 import { services as SERVICES } from "../../../../api/kinds/service";
-import type { Ingress, IngressClass, Secret } from "../../../../api/types";
+import { configMaps } from "../../../../api/kinds/config-map";
+import { decodeBase64 } from "../../../../api/notation/base64";
+import { firstPart } from "../../../../../shared/path";
+import type { ConfigMap, Ingress, IngressClass, Secret } from "../../../../api/types";
 import { EventRecorder } from "../../../../client/event-recorder";
 import { Informer } from "../../../../client/informer";
 import type { RestClient } from "../../../../client/rest-client";
@@ -28,6 +31,11 @@ export interface Configuration {
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   /** By host; those that have none get the controller's own. */
   readonly certificates: ReadonlyMap<string, ServerCertificate>;
+  /** Lines of `NAME:HASH`, by the Ingress that asks for them. */
+  readonly passwords: ReadonlyMap<string, string>;
+  /** Headers that its ConfigMap adds to requests, and to answers. */
+  readonly toPods: Readonly<Record<string, string>>;
+  readonly toClients: Readonly<Record<string, string>>;
 }
 
 /** `default-web-80`, as logs name what requests are passed to. */
@@ -43,6 +51,10 @@ export interface ControllerOptions extends ClassOptions {
   readonly uid: string;
   /** Only Ingresses of this namespace; default: all. */
   readonly watchNamespace: string | undefined;
+  /** `namespace/name` of its ConfigMap. */
+  readonly settings?: string | undefined;
+  /** Is told each time that its servers change. */
+  readonly reloaded?: (servers: readonly Server[]) => void;
   /** Another program with the same duties: how it reads an Ingress, and what it obeys beside them. It says nothing. */
   readonly other?: { readonly read: (ingress: Ingress) => Ingress; readonly more: () => readonly Ingress[] };
 }
@@ -51,6 +63,7 @@ export interface ControllerOptions extends ClassOptions {
 export class Controller {
   configuration: Configuration | undefined;
   readonly #secrets: Informer<Secret>;
+  readonly #maps: Informer<ConfigMap>;
   readonly #process: Process;
   readonly #options: ControllerOptions;
   readonly #ingresses: Informer<Ingress>;
@@ -74,6 +87,7 @@ export class Controller {
     this.#ingresses = new Informer<Ingress>(client, INGRESSES, scope);
     this.#classes = new Informer<IngressClass>(client, CLASSES);
     this.#secrets = new Informer<Secret>(client, SECRETS, scope);
+    this.#maps = new Informer<ConfigMap>(client, configMaps, scope);
     const services = new Informer(client, SERVICES, scope);
     const slices = new Informer(client, endpointSlices, scope);
     this.#backends = backendsFrom(services, slices);
@@ -89,6 +103,7 @@ export class Controller {
     });
     this.#classes.addHandler(handler);
     this.#secrets.addHandler(handler);
+    this.#maps.addHandler(handler);
     services.addHandler(handler);
     slices.addHandler(handler);
     this.#informers = [this.#classes, this.#secrets, services, slices, this.#ingresses];
@@ -100,6 +115,7 @@ export class Controller {
   }
 
   *run(): Task {
+    if (this.#options.settings !== undefined) this.#maps.start(this.#process);
     for (const informer of this.#informers) {
       informer.start(this.#process);
       yield* informer.synced;
@@ -150,12 +166,41 @@ export class Controller {
       if (!upstreams.has(name)) upstreams.set(name, this.#addresses(backend, complaints));
     }
     const certificates = this.#certificates(servers, complaints);
+    const passwords = this.#passwords(servers, complaints);
     for (const [text, where] of complaints)
       if (!this.#complaints.has(text) && other === undefined) klog(this.#process, "W", where, text);
     this.#complaints = complaints;
     const loaded = JSON.stringify(servers);
-    if (loaded !== this.#loaded) this.#reload(loaded);
-    this.configuration = { servers, upstreams, certificates };
+    if (loaded !== this.#loaded) {
+      this.#reload(loaded);
+      this.#options.reloaded?.(servers);
+    }
+    const [toPods, toClients] = [this.#headers("proxy-set-headers"), this.#headers("add-headers")];
+    this.configuration = { servers, upstreams, certificates, passwords, toPods, toClients };
+  }
+
+  /** The ConfigMap that a key of its own names, as headers. */
+  #headers(key: string): Readonly<Record<string, string>> {
+    const name = this.#maps.get(this.#options.settings ?? "")?.data?.[key] ?? "";
+    const given = Object.entries(this.#maps.get(name)?.data ?? {});
+    return Object.fromEntries(given.map(([header, value]) => [header.toLowerCase(), value]));
+  }
+
+  #passwords(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, string> {
+    const found = new Map<string, string>();
+    for (const { ingress, rules } of servers.flatMap(({ locations }) => locations)) {
+      if (rules.auth === undefined) continue;
+      const { secret } = rules.auth;
+      const key = secret.includes("/") ? secret : `${firstPart(ingress)}/${secret}`;
+      const lines = this.#secrets.get(key)?.data?.["auth"];
+      if (lines !== undefined) found.set(ingress, decodeBase64(lines) ?? "");
+      else
+        complaints.set(
+          `error reading Ingress annotation: no secret ${key} with the key auth`,
+          "annotations.go:216",
+        );
+    }
+    return found;
   }
 
   #certificates(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, ServerCertificate> {

@@ -12,6 +12,7 @@ export const INGRESS_NGINXES: readonly Entry[] = [
     entrypoint: ["/usr/bin/dumb-init", "--"],
     cmd: ["/nginx-ingress-controller"],
     user: "101",
+    home: "/etc/nginx",
     programs: { "nginx-ingress-controller": ingressController, "dumb-init": init },
   },
 ];

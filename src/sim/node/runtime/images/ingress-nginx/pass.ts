@@ -4,12 +4,13 @@ import { SECOND } from "../../../../kernel/time";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { choose, serverFor, type Choice } from "./choice";
+import { Door } from "./door";
+import { longHash } from "../../../../../shared/hash";
 import { upstreamName, type Configuration, type Controller } from "./controller";
 
-/** `proxy_next_upstream_tries`, `proxy_connect_timeout`, `proxy_read_timeout`. */
+/** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
 const TRIES = 3;
 const CONNECT: number = 5 * SECOND;
-const READ: number = 60 * SECOND;
 
 /** In what one proxy differs from another. */
 export interface Look {
@@ -29,6 +30,8 @@ export class IngressProxy {
   readonly choices = new WeakMap<Asked, Choice>();
   /** Whose turn it is behind each port of a Service. */
   readonly #turns = new Map<string, number>();
+
+  readonly #door = new Door();
 
   /** What it proves to be: its own certificate where a host has none. */
   readonly certificate: ServerCertificate;
@@ -59,14 +62,39 @@ export class IngressProxy {
         return { ...page, headers: { ...page.headers, location: choice.to } };
       }
       case "pass":
-        return this.#pass(asked, choice, configuration, scheme);
+        return this.#admit(asked, choice, configuration, scheme);
     }
+  }
+
+  #admit(
+    asked: Asked,
+    choice: Choice & { kind: "pass" },
+    configuration: Configuration,
+    scheme: "http" | "https",
+  ): Answer {
+    const { location } = choice;
+    const { auth, authUrl, cors } = location.rules;
+    if (cors !== undefined && asked.method === "OPTIONS") return { status: 204, headers: cors, body: "" };
+    const passwords = configuration.passwords.get(location.ingress);
+    const refusal = this.#door.refusal(asked, location, passwords, this.#call.process.now);
+    if (refusal !== undefined) {
+      const page = this.#look.error(refusal);
+      const wish = refusal === 401 && { "www-authenticate": `Basic realm="${auth?.realm}"` };
+      return { ...page, headers: { ...page.headers, ...wish } };
+    }
+    const pass = (): Answer => this.#pass(asked, choice, configuration, scheme);
+    if (authUrl === undefined) return pass();
+    const { host: _, ...headers } = asked.headers;
+    const read = (_body: string, { status }: Answer): Answer =>
+      status < 300 ? pass() : this.#look.error(status === 401 || status === 403 ? status : 500);
+    const passes = { url: authUrl, method: "GET", headers, read };
+    return { status: 200, body: "", passes, otherwise: () => this.#look.error(500) };
   }
 
   #pass(
     asked: Asked,
     { backend, instead, location, path }: Choice & { kind: "pass" },
-    { upstreams }: Configuration,
+    { upstreams, toPods, toClients }: Configuration,
     scheme: "http" | "https",
   ): Answer {
     const own = upstreams.get(upstreamName(backend)) ?? [];
@@ -74,11 +102,22 @@ export class IngressProxy {
     const name = own.length === 0 && instead !== undefined ? upstreamName(instead) : upstreamName(backend);
     const addresses = upstreams.get(name) ?? [];
     if (addresses.length === 0) return this.#look.error(503);
-    const turn = this.#turns.get(name) ?? 0;
-    this.#turns.set(name, turn + 1);
+    const { sticky, cors, backendScheme, readTimeout } = location.rules;
+    const cookies = (asked.headers["cookie"] ?? "").split(/;\s*/);
+    const cookieOf = (address = ""): string => `${sticky?.name}=${longHash(address, 4)}`;
+    const kept = sticky === undefined ? -1 : addresses.findIndex((one) => cookies.includes(cookieOf(one)));
+    const turn = kept < 0 ? (this.#turns.get(name) ?? 0) : kept;
+    if (kept < 0) this.#turns.set(name, turn + 1);
+    const age = sticky?.age ? `; Max-Age=${sticky.age}` : "";
+    const cookie = `${cookieOf(addresses[turn % addresses.length])}${age}; Path=${location.path}; HttpOnly`;
+    const added = {
+      ...toClients,
+      ...cors,
+      ...(sticky !== undefined && kept < 0 && { "set-cookie": cookie }),
+    };
     const urls = Array.from(
       { length: Math.min(TRIES, addresses.length) },
-      (_, i) => `http://${addresses[(turn + i) % addresses.length]}${path}`,
+      (_, i) => `${backendScheme}://${addresses[(turn + i) % addresses.length]}${path}`,
     );
     const host = asked.headers["host"] ?? "";
     return {
@@ -87,7 +126,8 @@ export class IngressProxy {
       passes: {
         url: urls[0] as string,
         others: urls.slice(1),
-        timeout: READ,
+        timeout: readTimeout * SECOND,
+        read: (_, answer) => ({ ...answer, headers: { ...answer.headers, ...added } }),
         connectTimeout: CONNECT,
         headers: {
           ...asked.headers,
@@ -99,6 +139,7 @@ export class IngressProxy {
           "x-forwarded-proto": scheme,
           "x-forwarded-scheme": scheme,
           "x-scheme": scheme,
+          ...toPods,
         },
       },
       otherwise: (status) => this.#look.error(status),

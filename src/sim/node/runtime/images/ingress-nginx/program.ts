@@ -16,6 +16,9 @@ import { versionOf } from "../../image-version";
 import { common } from "../voices";
 import { Controller, upstreamName } from "./controller";
 import { IngressProxy } from "./pass";
+import type { Location, Server } from "./servers";
+import { afterFirst } from "../../../../../shared/path";
+import { FileError } from "../../../../userland/files";
 import { keepStatus } from "./status";
 
 const HTTP = 80;
@@ -34,6 +37,7 @@ export const ingressController: Executable = function* (call) {
   const [pod, namespace] = [variables.get("POD_NAME"), variables.get("POD_NAMESPACE")];
   const version = versionOf(call.context, NEWEST);
   banner(call, version);
+  if (words.includes("--version")) return 0;
   const client = podClient(call, `nginx-ingress-controller/v${version} (linux/amd64)`);
   const fatal = (text: string): number => {
     klog(process, "E", "main.go:83", text);
@@ -51,6 +55,8 @@ export const ingressController: Executable = function* (call) {
     annotation: flagOf(words, "ingress-class") ?? "nginx",
     takesOthers: flagOf(words, "watch-ingress-without-class") === "true",
     watchNamespace: flagOf(words, "watch-namespace") || undefined,
+    settings: flagOf(words, "configmap"),
+    reloaded: (servers) => writeConfiguration(call, servers),
   });
   klogS(process, "I", "nginx.go:271", "Starting NGINX Ingress controller");
   process.spawn("controller", controller.run());
@@ -87,6 +93,42 @@ export const ingressController: Executable = function* (call) {
     call,
   );
 };
+
+/** What it goes by, for people to read: the parts of nginx's configuration that follow from Ingresses. */
+function writeConfiguration({ files }: Call, servers: readonly Server[]): void {
+  const SIGNS = { exact: "= ", prefix: "", regex: "~* ^" };
+  const place = ({ kind, path, backend, ingress, rules }: Location): readonly string[] => [
+    `location ${SIGNS[kind]}${path} {`,
+    `\tset $namespace "${backend?.namespace ?? ""}";`,
+    `\tset $ingress_name "${afterFirst(ingress)}";`,
+    `\tset $service_name "${backend?.service ?? ""}";`,
+    `\tset $service_port "${backend?.port ?? ""}";`,
+    `\tset $proxy_upstream_name "${backend === undefined ? "upstream-default-backend" : upstreamName(backend)}";`,
+    `\tclient_max_body_size ${rules.largestBody};`,
+    `\tproxy_read_timeout ${rules.readTimeout}s;`,
+    ...(rules.rewrite === undefined ? [] : [`\trewrite "(?i)${path}" ${rules.rewrite} break;`]),
+    `\tproxy_pass ${rules.backendScheme}://upstream_balancer;`,
+    "}",
+  ];
+  const lines = servers.flatMap(({ host, locations }) => [
+    `## start server ${host}`,
+    "server {",
+    ...[`server_name ${host} ;`, "listen 80;", "listen 443 ssl;", ...locations.flatMap(place)].map(
+      (line) => `\t${line}`,
+    ),
+    "}",
+    `## end server ${host}`,
+  ]);
+  const head = "# Kubarium writes what follows from Ingresses. Changes here do nothing.";
+  try {
+    files.write(
+      "/etc/nginx/nginx.conf",
+      `${head}\nhttp {\n${lines.map((line) => `\t${line}\n`).join("")}}\n`,
+    );
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+  }
+}
 
 function banner({ out }: Call, version: string): void {
   const line = `${"-".repeat(79)}\n`;

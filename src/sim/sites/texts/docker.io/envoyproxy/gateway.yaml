@@ -24,10 +24,10 @@ rules:
     resources: [endpointslices]
     verbs: [get, list, watch]
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses, gateways, httproutes, referencegrants]
+    resources: [gatewayclasses, gateways, grpcroutes, httproutes, referencegrants]
     verbs: [get, list, watch, patch, update]
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses/status, gateways/status, httproutes/status]
+    resources: [gatewayclasses/status, gateways/status, grpcroutes/status, httproutes/status]
     verbs: [update, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

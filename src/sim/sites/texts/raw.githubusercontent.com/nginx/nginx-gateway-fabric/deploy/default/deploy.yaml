@@ -27,10 +27,10 @@ rules:
     resources: [endpointslices]
     verbs: [get, list, watch]
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses, gateways, httproutes, referencegrants]
+    resources: [gatewayclasses, gateways, grpcroutes, httproutes, referencegrants]
     verbs: [get, list, watch]
   - apiGroups: [gateway.networking.k8s.io]
-    resources: [gatewayclasses/status, gateways/status, httproutes/status]
+    resources: [gatewayclasses/status, gateways/status, grpcroutes/status, httproutes/status]
     verbs: [patch, update]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

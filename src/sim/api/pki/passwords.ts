@@ -1,0 +1,40 @@
+/** Passwords as web servers keep them: lines of `NAME:HASH`, which `htpasswd` writes. */
+import { md5Bytes } from "../../../shared/md5";
+import { sha1 } from "../../../shared/sha1";
+import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
+
+export const SALT_LETTERS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+const MAGIC = "$apr1$";
+/** Which bytes of the sum make each four letters. */
+const GROUPS = [[0, 6, 12], [1, 7, 13], [2, 8, 14], [3, 9, 15], [4, 10, 5], [11]];
+
+/** Apache's way of MD5. */
+export function apr1(password: string, salt: string): string {
+  const [word, grain] = [utf8(password.slice(0, 255)), utf8(salt)];
+  const other = md5Bytes([...word, ...grain, ...word]);
+  const first = [...word, ...utf8(MAGIC), ...grain, ...word.map((_, i) => other[i % 16] ?? 0)];
+  for (let bits = word.length; bits > 0; bits >>= 1) first.push(bits & 1 ? 0 : (word[0] ?? 0));
+  let sum = md5Bytes(first);
+  for (let i = 0; i < 1000; i++)
+    sum = md5Bytes([i & 1 ? word : sum, i % 3 ? grain : [], i % 7 ? word : [], i & 1 ? sum : word].flat());
+  const letters = GROUPS.flatMap((group) => {
+    const number = group.reduce((all, at) => (all << 8) | (sum[at] ?? 0), 0);
+    return Array.from({ length: group.length + 1 }, (_, i) => SALT_LETTERS[(number >> (6 * i)) & 63]);
+  });
+  return `${MAGIC}${salt}$${letters.join("")}`;
+}
+
+export const bySha = (password: string): string =>
+  `{SHA}${encodeBytes((sha1(utf8(password)).match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)))}`;
+
+/** Does the header `Authorization` name somebody of these lines, with the right password? */
+export function isLetIn(lines: string, authorization = ""): boolean {
+  const given = decodeBase64(/^Basic (.+)$/i.exec(authorization)?.[1] ?? "") ?? "";
+  const [, user, password = ""] = /^([^:]+):(.*)$/s.exec(given) ?? [];
+  const hash = lines
+    .split("\n")
+    .map((line) => line.trim().split(":"))
+    .find(([name]) => name === user)?.[1];
+  if (hash === undefined) return false;
+  return [apr1(password, hash.split("$")[2] ?? ""), bySha(password), `{PLAIN}${password}`].includes(hash);
+}

@@ -1,0 +1,1 @@
+#include raw.githubusercontent.com/kubernetes/ingress-nginx/deploy/static/provider/cloud/deploy.yaml

@@ -1,0 +1,47 @@
+/** htpasswd: writes the file of passwords that a web server asks by. */
+import { resolvePath } from "../../../shared/path";
+import { apr1, bySha, SALT_LETTERS } from "../../api/pki/passwords";
+import type { Task } from "../../kernel/task";
+import type { ShellIo } from "../../userland/shell-io";
+import { misused } from "../../userland/tools/inputs";
+import { options } from "../../userland/tools/options";
+
+/** @returns undefined when the second differs from the first */
+function* asked(io: ShellIo): Task<string | undefined> {
+  io.err("New password: ");
+  const first = yield* io.input.line();
+  io.err("Re-type new password: ");
+  return first === (yield* io.input.line()) ? first : undefined;
+}
+
+export function* htpasswd(io: ShellIo): Task<number> {
+  const { has, rest, problem } = options(io.args, { flags: "bcinmsBD", values: "C" });
+  const [file = "", user, given] = has("n") ? ["", ...rest] : rest;
+  if (problem !== undefined || user === undefined || has("b") !== (given !== undefined))
+    return misused(
+      io,
+      "Usage: htpasswd [-cimsD] FILE USER; -b: with the password after it; -n: without a file",
+      2,
+    );
+  const path = resolvePath(io.cwd, file);
+  const old = has("c") || has("n") ? "" : io.files.read(path);
+  if (old === undefined) return misused(io, `cannot modify file ${file}; use '-c' to create it`);
+  const lines = old.split("\n").filter((line) => line !== "");
+  const kept = lines.filter((line) => !line.startsWith(`${user}:`));
+  const verb = has("D") ? "Deleting" : kept.length < lines.length ? "Updating" : "Adding";
+  if (!has("D")) {
+    const password = given ?? (yield* has("i") ? io.input.line() : asked(io));
+    if (password === undefined) return misused(io, "password verification error", 3);
+    if (has("B")) io.err("htpasswd: Kubarium has no bcrypt, and takes MD5\n");
+    const rng = io.process.kernel.rng("salts");
+    const salt = Array.from({ length: 8 }, () => SALT_LETTERS[rng.below(SALT_LETTERS.length)]).join("");
+    kept.push(`${user}:${has("s") ? bySha(password) : apr1(password, salt)}`);
+  }
+  const text = kept.map((line) => `${line}\n`).join("");
+  if (has("n")) io.out(`${text}\n`);
+  else {
+    io.files.write(path, text);
+    io.err(`${verb} password for user ${user}\n`);
+  }
+  return 0;
+}
