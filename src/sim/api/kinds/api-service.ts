@@ -38,7 +38,8 @@ export const apiServices = defineResource<ApiService>({
   validate: (service) => lateRules.get().apiService.validate(service),
   warnings: (service, prev) => {
     const { group = "" } = service.spec;
-    const isAsked = service.spec.service === undefined || /^(?:external\.)?metrics\.k8s\.io$/.test(group);
+    const isAsked =
+      service.spec.service === undefined || /^(?:custom\.|external\.)?metrics\.k8s\.io$/.test(group);
     return isAsked ? [] : NOT_ASKED(service, prev);
   },
 });

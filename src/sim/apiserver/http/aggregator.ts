@@ -48,13 +48,13 @@ export const GROUPS: readonly AggregatedGroup[] = [
     service: { namespace: "kube-system", name: "metrics-server", port: 443 },
     resources: [readOnly("nodes", "NodeMetrics", false), readOnly("pods", "PodMetrics", true)],
   },
-  // Its resources are the names of metrics, and come and go.
-  {
-    root: "/apis/external.metrics.k8s.io",
-    group: "external.metrics.k8s.io",
+  // Their resources are the names of metrics, and come and go.
+  ...["custom.metrics.k8s.io", "external.metrics.k8s.io"].map((group) => ({
+    root: `/apis/${group}`,
+    group,
     version: "v1beta1",
     resources: [],
-  },
+  })),
 ];
 
 /** Where requests for a group go, if anybody has said so. */

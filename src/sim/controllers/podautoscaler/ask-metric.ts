@@ -1,3 +1,4 @@
+import { assertDefined } from "../../../shared/assert";
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue } from "../../api/notation/quantity";
 import { isPodReady } from "../../api/objects/meta";
@@ -6,7 +7,7 @@ import type { HorizontalPodAutoscaler, HpaMetric, HpaMetricStatus, Pod } from ".
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
-import { askExternal, customProblem, type MetricAnswer } from "./outside-metrics";
+import { askExternal, askObject, customValues, type MetricAnswer } from "./outside-metrics";
 import { calculate, type Goal } from "./replica-calculator";
 import { podUses } from "./resource-metrics";
 
@@ -25,11 +26,16 @@ interface Asking {
   readonly now: Micros;
 }
 
-/** What it is called where its value is missed. */
+/** What goes before the reason why its value is missed. */
 export function metricWords({ type, resource, containerResource, external }: HpaMetric): string {
-  if (resource !== undefined) return `${resource.name} resource`;
-  if (containerResource !== undefined) return `${containerResource.container} container`;
-  return external === undefined ? type.toLowerCase() : `${external.metric.name} external`;
+  const failed = (what: string): string => `failed to get ${what} metric value: `;
+  if (resource !== undefined) return failed(`${resource.name} resource`);
+  if (containerResource !== undefined) return failed(`${containerResource.container} container`);
+  if (external === undefined) return failed(type.toLowerCase());
+  const { name } = external.metric;
+  const inner =
+    external.target.averageValue === undefined ? `external metric ${name}` : `${name} external metric`;
+  return `${failed(`${name} external`)}failed to get ${inner}: `;
 }
 
 /** What a metric asks for, or why that cannot be said. */
@@ -43,11 +49,22 @@ export function* askMetric(
   const mine = pods.filter((pod) => matching.matches(pod.metadata.labels));
   const { scaleUp, scaleDown } = hpa.spec.behavior ?? {};
   const tolerance = { up: toleranceOf(scaleUp), down: toleranceOf(scaleDown) };
-  if (metric.external !== undefined) {
-    const ready = mine.filter(isPodReady).length;
-    return yield* askExternal(client, metric.external, { namespace, replicas, ready, tolerance });
+  const scaled = { namespace, replicas, ready: mine.filter(isPodReady).length, tolerance };
+  if (metric.external !== undefined) return yield* askExternal(client, metric.external, scaled);
+  if (metric.object !== undefined) return yield* askObject(client, metric.object, scaled);
+  const common = { replicas, tolerance, pods: mine, now };
+  if (source === undefined) {
+    const { metric: which, target } = assertDefined(metric.pods);
+    const found = yield* customValues(client, namespace, `pods/*/${which.name}`, selector);
+    if (!found.ok) return err(`unable to get metric ${which.name}: ${found.error}`);
+    const uses = new Map([...found.value].map(([pod, milli]) => [pod, { milli, at: now, window: 0 }]));
+    const goal = { averageMilli: milliValue(target.averageValue ?? "1") };
+    const proposal = calculate({ ...common, resource: "", container: "", goal, uses });
+    if (!proposal.ok) return proposal;
+    const current = { averageValue: formatMilli(proposal.value.averageMilli) };
+    const status = { type: "Pods", pods: { metric: which, current } };
+    return ok({ replicas: proposal.value.replicas, name: `pods metric ${which.name}`, status });
   }
-  if (source === undefined) return err(customProblem(metric, namespace));
   const { name: resource, target } = source;
   const container = metric.containerResource?.container ?? "";
   const { averageUtilization: share } = target;
@@ -59,17 +76,7 @@ export function* askMetric(
   const goal: Goal = byShare
     ? { utilization: share }
     : { averageMilli: milliValue(target.averageValue ?? "0") };
-  const asked = {
-    replicas,
-    resource,
-    container,
-    goal,
-    tolerance,
-    pods: mine,
-    uses: uses.value,
-    now,
-  };
-  const proposal = calculate(asked);
+  const proposal = calculate({ ...common, resource, container, goal, uses: uses.value });
   if (!proposal.ok) return failed(proposal.error);
   const { utilization, averageMilli } = proposal.value;
   const current = {

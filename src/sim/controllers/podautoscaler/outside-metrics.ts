@@ -3,22 +3,13 @@ import { at, recordsIn, textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue, quantityProblem } from "../../api/notation/quantity";
 import { compileLabelSelector, SelectorError } from "../../api/requests/selector";
-import type { HpaMetric, HpaMetricStatus, LabelSelector } from "../../api/types";
+import type { HpaMetric, HpaMetricStatus, HpaMetricTarget, LabelSelector } from "../../api/types";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { isWithin, type Tolerance } from "./replica-calculator";
 import { fetchMetrics } from "./resource-metrics";
 
-/** No program here serves that API. */
-const NO_CUSTOM =
-  "unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered";
-
-/** Why a metric of pods or of an object is not known. */
-export function customProblem({ pods, object }: HpaMetric, namespace: string): string {
-  if (object === undefined) return `unable to get metric ${pods?.metric.name}: ${NO_CUSTOM}`;
-  const { kind, name } = object.describedObject;
-  return `unable to get metric ${object.metric.name}: ${kind} on ${namespace} ${name}/${NO_CUSTOM}`;
-}
+const CUSTOM = "custom.metrics.k8s.io";
 
 /** What a metric asks for, and what the status says of it. */
 export interface MetricAnswer {
@@ -37,19 +28,77 @@ interface Scaled {
 export function* askExternal(
   client: RestClient,
   { metric, target }: NonNullable<HpaMetric["external"]>,
-  { namespace, replicas, ready, tolerance }: Scaled,
+  scaled: Scaled,
 ): Task<Result<MetricAnswer, string>> {
+  const { namespace } = scaled;
   const selector = goText(metric.selector);
   const labels = queryOf(metric.selector);
   if (!labels.ok) return labels;
   const failed = (why: string): Result<MetricAnswer, string> =>
     err(`unable to get external metric ${namespace}/${metric.name}/${selector}: ${why}`);
-  const found = yield* fetchMetrics(client, "external.metrics.k8s.io", namespace, metric.name, labels.value);
+  const found = yield* fetchMetrics(
+    client,
+    "external.metrics.k8s.io",
+    namespace,
+    metric.name.toLowerCase(),
+    labels.value,
+  );
   const values = found.ok ? recordsIn(at(found.value, "items")).map((one) => textIn(one, "value")) : [];
   const problem = found.ok ? values.map(quantityProblem).find(Boolean) : found.error;
   if (problem !== undefined) return failed(`unable to fetch metrics from external metrics API: ${problem}`);
   if (values.length === 0) return failed("no metrics returned from external metrics API");
-  const total = values.reduce((sum, one) => sum + milliValue(one), 0);
+  const { current, wanted } = judged(
+    values.reduce((sum, one) => sum + milliValue(one), 0),
+    target,
+    scaled,
+  );
+  return ok({
+    replicas: wanted,
+    name: `external metric ${metric.name}(${selector})`,
+    status: { type: "External", external: { metric, current } },
+  });
+}
+
+/** The values that custom.metrics.k8s.io has of some objects, by their names. */
+export function* customValues(
+  client: RestClient,
+  namespace: string,
+  path: string,
+  selector: string,
+): Task<Result<ReadonlyMap<string, number>, string>> {
+  const found = yield* fetchMetrics(client, CUSTOM, namespace, path, selector);
+  const items = found.ok ? recordsIn(at(found.value, "items")) : [];
+  const problem = found.ok
+    ? items.map((one) => quantityProblem(textIn(one, "value"))).find(Boolean)
+    : found.error.replace(
+        /^the server could not find the requested.*/,
+        `no custom metrics API (${CUSTOM}) registered`,
+      );
+  if (problem !== undefined) return err(`unable to fetch metrics from custom metrics API: ${problem}`);
+  if (items.length === 0) return err("no metrics returned from custom metrics API");
+  return ok(
+    new Map(items.map((one) => [textIn(one["describedObject"], "name"), milliValue(textIn(one, "value"))])),
+  );
+}
+
+export function* askObject(
+  client: RestClient,
+  { metric, target, describedObject }: NonNullable<HpaMetric["object"]>,
+  scaled: Scaled,
+): Task<Result<MetricAnswer, string>> {
+  const { kind, name } = describedObject;
+  const { namespace } = scaled;
+  const path = `${kind.toLowerCase()}${kind.endsWith("s") ? "es" : "s"}/${name}/${metric.name}`;
+  const found = yield* customValues(client, namespace, path, "");
+  if (!found.ok)
+    return err(`unable to get metric ${metric.name}: ${kind} on ${namespace} ${name}/${found.error}`);
+  const { current, wanted } = judged(found.value.get(name) ?? 0, target, scaled);
+  const status = { type: "Object", object: { metric, describedObject, current } };
+  return ok({ replicas: wanted, name: `${kind} metric ${metric.name}`, status });
+}
+
+/** What one amount for all pods asks for. */
+function judged(total: number, target: HpaMetricTarget, { replicas, ready, tolerance }: Scaled) {
   const isShared = target.averageValue !== undefined;
   const goal = milliValue(target.averageValue ?? target.value ?? "1");
   const ratio = total / (isShared ? goal * replicas : goal);
@@ -57,11 +106,7 @@ export function* askExternal(
   const current = isShared
     ? { averageValue: formatMilli(Math.ceil(total / replicas)) }
     : { value: formatMilli(total) };
-  return ok({
-    replicas: isWithin(tolerance, ratio) ? replicas : wanted,
-    name: `external metric ${metric.name}(${selector})`,
-    status: { type: "External", external: { metric, current } },
-  });
+  return { current, wanted: isWithin(tolerance, ratio) ? replicas : wanted };
 }
 
 /** A metric's selector in a request. The API takes any: nobody has looked at it before. */

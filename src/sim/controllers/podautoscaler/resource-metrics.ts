@@ -49,14 +49,17 @@ export function* fetchMetrics(
   resource: string,
   labelSelector: string,
 ): Task<Result<unknown, string>> {
-  const path = `/apis/${group}/v1beta1/namespaces/${namespace}/${resource.toLowerCase()}`;
+  const path = `/apis/${group}/v1beta1/namespaces/${namespace}/${resource}`;
   const headers = { accept: "application/json", "user-agent": client.userAgent };
   const request = { method: "GET", path, query: { labelSelector }, headers, body: undefined } as const;
   const answer = yield* client.raw(request, { quiet: true });
   if (!answer.ok) return err(answer.error.message ?? "");
   const { status, body } = answer.value;
   if (status === 200) return ok(body);
-  return err((status === 500 && textIn(body, "message")) || why(status, `(get ${resource}.${group})`));
+  const said = textIn(body, "message");
+  return err(
+    ((status === 500 || said.includes(" metric ")) && said) || why(status, `(get ${resource}.${group})`),
+  );
 }
 
 /** As client-go words an answer that is no Status. */

@@ -20,6 +20,9 @@ import { CERT_MANAGERS } from "./cert-manager/images";
 import { CERTGENS } from "./ingress-nginx/certgen";
 import { INGRESS_NGINXES } from "./ingress-nginx/images";
 import { JENKINSES } from "./jenkins";
+import { DASHBOARD } from "./dashboard";
+import { ARTIFACT } from "./artifacts";
+import { METRICS_ADAPTER } from "./metrics-adapter";
 import { KEDAS } from "./keda/images";
 import { KIADAS } from "./kiada";
 import { KUARDS } from "./kuard";
@@ -89,6 +92,9 @@ export const CATALOGUE: readonly Entry[] = [
   ...CERTGENS,
   ...MAKERS,
   ...KEDAS,
+  METRICS_ADAPTER,
+  ARTIFACT,
+  DASHBOARD,
   ...OPERATORS,
   ...NETWORK_PLUGINS,
   ...POLICY_ENGINES,

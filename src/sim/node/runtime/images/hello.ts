@@ -134,6 +134,9 @@ const httpEcho: Executable = (call) => {
   return behave(ordinary({ memoryBytes: 4 * MIB, serving, voice }), call);
 };
 
+/** How many requests each podinfo has had. */
+const served = new WeakMap<object, number>();
+
 /** `podcli check http localhost:9898/healthz`: podinfo's own way to ask it. */
 const podcli: Executable = function* ({ words, run, err }) {
   const code = yield* run(["wget", "-qO-", words.at(-1) ?? ""]);
@@ -250,6 +253,10 @@ export const HELLO: readonly Entry[] = [
     size: 25,
     answer: ({ path }, call) => {
       const version = versionOf(call.context, "6.9.4");
+      const count = (served.get(call.process) ?? 0) + 1;
+      served.set(call.process, count);
+      if (path === "/metrics")
+        return plain(`# TYPE http_requests_total counter\nhttp_requests_total ${count}\n`);
       if (path === "/healthz" || path === "/readyz")
         return { status: 200, headers: JSON_TYPE, body: '{\n  "status": "OK"\n}' };
       const message = call.variables.get("PODINFO_UI_MESSAGE") ?? `greetings from podinfo v${version}`;

@@ -118,6 +118,8 @@ spec:
         - name: kong
           image: kubernetesui/dashboard:v2.7.0
           args: [--auto-generate-certificates]
+          readinessProbe:
+            httpGet: { scheme: HTTPS, path: /, port: 8443 }
           ports:
             - containerPort: 8443
 ---

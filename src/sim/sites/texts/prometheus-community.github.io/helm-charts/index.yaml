@@ -22,7 +22,13 @@ entries:
           server:
             { persistentVolume: { enabled: true, size: 8Gi }, service: { servicePort: 80, type: ClusterIP } },
         }
+  prometheus-adapter:
+    - name: prometheus-adapter
+      version: 5.2.0
+      appVersion: v0.12.0
+      description: Serves what pods count to autoscalers.
 ---
+#include prometheus-community.github.io/helm-charts/adapter.tpl
 #include prometheus-community.github.io/helm-charts/charts.tpl
 #include prometheus-community.github.io/helm-charts/parts.tpl
 ---
