@@ -10,6 +10,7 @@ import { flux } from "../../sim/terminal/programs/flux/flux";
 import { git } from "../../sim/terminal/programs/git";
 import { grpcurl } from "../../sim/terminal/programs/grpcurl";
 import { htpasswd } from "../../sim/terminal/programs/htpasswd";
+import { krew } from "../../sim/terminal/programs/krew";
 import { gzip } from "../../sim/terminal/programs/gzip";
 import { choosers } from "../../sim/terminal/programs/kubectx";
 import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
@@ -59,6 +60,9 @@ workshopPrograms.provide(
     ["httpd", httpd],
     ["istioctl", istioctl],
     ["kompose", kompose],
+    ["krew", krew],
+    ["krew-linux_amd64", krew],
+    ["kubectl-krew", krew],
     ["kube-bench", kubeBench],
     ["kubectl-argo", rollouts],
     ["kubectl-argo-rollouts", rollouts],

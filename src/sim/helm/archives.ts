@@ -1,7 +1,6 @@
 /** Packed charts: `helm package shop` makes `shop-0.1.0.tgz`, and such a file can be installed. */
 import { longHash } from "../../shared/hash";
 import { readTar, writeTar } from "../../shared/tar";
-import type { Command } from "../kubectl/cli/command";
 import { fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { ProgramIo } from "../userland/io";
@@ -76,28 +75,3 @@ export function unpacked(io: ProgramIo, path: string): string | undefined {
   for (const { kind, name, text } of entries) if (kind === "file") io.files.write(`${to}/${name}`, text);
   return `${to}/${chart}`;
 }
-
-export const packaging: Command = {
-  name: "package",
-  summary: "Packs a chart into an archive",
-  usage: "package [CHART_PATH] [...]",
-  flags: [
-    { name: "destination", short: "d", type: "string", default: ".", help: "Folder to write it to." },
-    { name: "version", type: "string", help: "Version that the archive is given." },
-    { name: "app-version", type: "string", help: "Version of what the chart runs." },
-  ],
-  // eslint-disable-next-line require-yield
-  *run(context) {
-    const { args, io, flags } = context;
-    if (args.length === 0) throw fail("need at least one argument, the path to the chart");
-    for (const chart of args) {
-      const into = resolvePath(io, flags.string("destination"));
-      const path = pack(io, resolvePath(io, chart), into, {
-        version: flags.string("version"),
-        appVersion: flags.string("app-version"),
-      });
-      context.out(`Successfully packaged chart and saved it to: ${path}\n`);
-    }
-    return 0;
-  },
-};

@@ -31,8 +31,8 @@ export interface Chart {
 export const nameOf = (chart: Chart): string => textOf(chart.metadata["name"] ?? "");
 
 /** Here is no way to charts elsewhere; this says which way there is. */
-export const NO_REPOSITORIES =
-  "this cannot be had here: the simulated world has repositories of charts (helm repo add), and no registries.\n" +
+const NO_REPOSITORIES =
+  "this cannot be had here: the simulated world has repositories of charts (helm repo add), and no archives.\n" +
   "Your own Helm works with this cluster: click the plug in the top bar, paste the line that it shows into your\n" +
   "own shell, and run helm there. Here, helm knows the charts on this disk: try helm create shop";
 

@@ -3,13 +3,13 @@ import { compareText } from "../../shared/compare";
 import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import type { Task } from "../kernel/task";
 import type { Command, Flag } from "../kubectl/cli/command";
-import { fail, Failure, silent } from "../kubectl/cli/failure";
+import { fail, Failure } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import { fetchDependencies } from "./dependencies";
 import { ANY_CLUSTER, debugOf, renderFor, renderRelease } from "./actions";
-import { chartFolder, loadChart, NO_REPOSITORIES } from "./chart";
+import { chartFolder, loadChart } from "./chart";
 import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
 import { manifestText, readHooks } from "./manifests";
@@ -156,20 +156,27 @@ export const lint: Command = {
   flags: [
     ...VALUE_FLAGS,
     { name: "strict", type: "bool", help: "Makes no difference: here are no warnings." },
+    {
+      name: "with-subcharts",
+      type: "bool",
+      help: "Makes no difference: they are rendered with their chart.",
+    },
+    { name: "quiet", type: "bool", help: "Only what is wrong." },
   ],
   *run(context) {
     const paths = context.args.length === 0 ? ["."] : context.args;
     let failed = 0;
     for (const path of paths) {
-      context.out(`==> Linting ${path}\n`);
       const problem = yield* problemOf(context, path);
+      if (problem === undefined && context.flags.bool("quiet")) continue;
+      context.out(`==> Linting ${path}\n`);
       if (problem === undefined) context.out("[INFO] Chart.yaml: icon is recommended\n\n");
       else context.out(`[ERROR] ${problem}\n\n`);
       if (problem !== undefined) failed++;
     }
     const sum = `${paths.length} chart(s) linted, ${failed} chart(s) failed`;
     if (failed > 0) throw fail(sum);
-    context.out(`${sum}\n`);
+    if (!context.flags.bool("quiet")) context.out(`${sum}\n`);
     return 0;
   },
 };
@@ -356,17 +363,3 @@ export const show: Command = {
     },
   })),
 };
-
-/** What needs charts from elsewhere. */
-export const elsewhere: readonly Command[] = ["push", "registry"].map((name) => ({
-  name,
-  summary: "Is not here: it needs charts from elsewhere",
-  usage: name,
-  hidden: true,
-  stopsAtFirstArgument: true,
-  *run(context): Task<number> {
-    yield* [];
-    context.err(`Error: ${NO_REPOSITORIES}.\n`);
-    throw silent();
-  },
-}));

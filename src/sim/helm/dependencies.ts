@@ -1,7 +1,8 @@
-/** `helm dependency`: the charts that `Chart.yaml` names come into `charts/`, packed. */
+/** `helm dependency` and `package`: the charts that `Chart.yaml` names come into `charts/`, and all into an archive. */
 import { recordsIn } from "../../shared/record";
 import type { Task } from "../kernel/task";
 import type { Command } from "../kubectl/cli/command";
+import { fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
@@ -87,4 +88,35 @@ export const dependency: Command = {
     },
     fetching("update", ["up"]),
   ],
+};
+
+export const packaging: Command = {
+  name: "package",
+  summary: "Packs a chart into an archive",
+  usage: "package [CHART_PATH] [...]",
+  flags: [
+    { name: "destination", short: "d", type: "string", default: ".", help: "Folder to write it to." },
+    { name: "version", type: "string", help: "Version that the archive is given." },
+    { name: "app-version", type: "string", help: "Version of what the chart runs." },
+    {
+      name: "dependency-update",
+      short: "u",
+      type: "bool",
+      help: "First fetch the charts that it depends on.",
+    },
+  ],
+  *run(context) {
+    const { args, io, flags } = context;
+    if (args.length === 0) throw fail("need at least one argument, the path to the chart");
+    for (const chart of args) {
+      if (flags.bool("dependency-update")) yield* fetchDependencies(context, chart);
+      const into = resolvePath(io, flags.string("destination"));
+      const path = pack(io, resolvePath(io, chart), into, {
+        version: flags.string("version"),
+        appVersion: flags.string("app-version"),
+      });
+      context.out(`Successfully packaged chart and saved it to: ${path}\n`);
+    }
+    return 0;
+  },
 };

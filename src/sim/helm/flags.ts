@@ -21,11 +21,17 @@ export const REUSE_FLAGS: readonly Flag[] = [
   { name: "reset-values", type: "bool", help: "Forget the values of the last revision." },
 ];
 export const OUTPUT_FLAG: Flag = { name: "output", short: "o", type: "string", help: "table, json or yaml." };
+export const PLAIN_HTTP: Flag = {
+  name: "plain-http",
+  type: "bool",
+  help: "Makes no difference: no TLS is asked for.",
+};
 /** Which chart of a repository. */
 export const SOURCE_FLAGS: readonly Flag[] = [
   { name: "version", type: "string", help: "Which version of the chart; the newest one without it." },
   { name: "repo", type: "string", help: "Address of a repository that was not added." },
   { name: "devel", type: "bool", help: "Also versions that are not released: here are none." },
+  PLAIN_HTTP,
 ];
 export const SKIP_KINDS: Flag = {
   name: "skip-crds",

@@ -6,23 +6,33 @@ import { flagList } from "../kubectl/cli/help";
 import { commandPath, parseCommandLine, subcommand } from "../kubectl/cli/parse";
 import { Context } from "../kubectl/context";
 import { GLOBAL_FLAGS } from "../kubectl/global-flags";
-import { packaging } from "./archives";
 import { install, rollback, test, uninstall, upgrade } from "./changes";
-import { create, elsewhere, get, history, lint, list, show, status, template } from "./commands";
-import { dependency } from "./dependencies";
+import { create, get, history, lint, list, show, status, template } from "./commands";
+import { dependency, packaging } from "./dependencies";
 import { ADDRESSES, CACHE, pull, repo, search } from "./repositories";
 import { modelledOf, plugin, PLUGINS, pluginsOf, runPlugin, type HelmIo } from "./plugins";
+import { push, registry } from "./registry";
 import { formatOf } from "./report";
-import { versionText } from "./version";
+import { own } from "../../shared/own";
+import { HELM_BUILD, versionText } from "./version";
 
 const version: Command = {
   name: "version",
   summary: "Says which Helm this is like",
   usage: "version",
-  flags: [{ name: "short", type: "bool", help: "The number alone." }],
+  flags: [
+    { name: "short", type: "bool", help: "The number alone." },
+    { name: "template", type: "string", help: "A template over its fields: {{.Version}}." },
+  ],
   // eslint-disable-next-line require-yield
   *run({ flags, io }) {
-    io.out(`${versionText(flags.bool("short"))}\n`);
+    const wanted = flags.string("template");
+    const field = (all: string, name: string): string => own<string>(HELM_BUILD, name) ?? all;
+    io.out(
+      wanted === ""
+        ? `${versionText(flags.bool("short"))}\n`
+        : wanted.replace(/\{\{\s*\.(\w+)\s*\}\}/g, field),
+    );
     return 0;
   },
 };
@@ -91,6 +101,8 @@ const ROOT: Command = {
     packaging,
     plugin,
     pull,
+    push,
+    registry,
     repo,
     rollback,
     search,
@@ -101,7 +113,6 @@ const ROOT: Command = {
     uninstall,
     upgrade,
     version,
-    ...elsewhere,
   ],
 };
 

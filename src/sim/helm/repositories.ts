@@ -7,10 +7,13 @@ import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import type { ProgramIo } from "../userland/io";
-import { pack, unpacked } from "./archives";
+import { baseName } from "../../shared/path";
+import { filesOf, pack, unpacked } from "./archives";
 import { OUTPUT_FLAG, SOURCE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
 import { HUB } from "./hub";
+import { fromRegistry, isInLocalRegistry } from "./registry";
+import { inRange } from "./functions/versions";
 import { printRows } from "./report";
 import { newChart } from "./scaffold";
 import { overlay, readValues, type Values } from "./values";
@@ -72,6 +75,8 @@ function chartsOf(io: ProgramIo, name: string): readonly Values[] | undefined {
 
 /** The argument that finds the chart: another one where `--repo` says whose it is. */
 export function* located(context: Context, argument: string): Task<string> {
+  if (isInLocalRegistry(argument))
+    return yield* fromRegistry(context.io, argument, context.flags.string("version"));
   const [, registry, name] = /^oci:\/\/(.+)\/([^/]+)$/.exec(argument) ?? [];
   if (registry !== undefined) return yield* fromAddress(context.io, `oci://${registry}`, name ?? "");
   const url = context.flags.string("repo");
@@ -234,7 +239,10 @@ const index: Command = {
   name: "index",
   summary: "Writes the index of the packed charts in a folder",
   usage: "index [DIR]",
-  flags: [{ name: "url", type: "string", help: "Where the folder is served." }],
+  flags: [
+    { name: "url", type: "string", help: "Where the folder is served." },
+    { name: "merge", type: "string", help: "An index whose other charts stay in the new one." },
+  ],
   *run({ args, io, flags }) {
     yield* [];
     if (args.length !== 1)
@@ -248,6 +256,14 @@ const index: Command = {
       const name = textOf(metadata["name"]);
       const urls = [flags.string("url").replace(/(.)\/?$/, "$1/") + file];
       entries.set(name, [{ ...metadata, urls }, ...(entries.get(name) ?? [])]);
+    }
+    const old = readValues(io.files.read(resolvePath(io, flags.string("merge"))) ?? "", "index.yaml")[
+      "entries"
+    ];
+    for (const [name, versions] of Object.entries(isRecord(old) ? old : {})) {
+      const fresh = entries.get(name) ?? [];
+      const isNew = ({ version }: Values): boolean => fresh.some((one) => one["version"] === version);
+      entries.set(name, [...fresh, ...recordsIn(versions).filter((one) => !isNew(one))]);
     }
     io.files.write(
       `${folder}/index.yaml`,
@@ -317,13 +333,25 @@ export const search: Command = {
       name: "repo",
       summary: "Looks in the repositories that were added",
       usage: "repo [KEYWORD]",
-      flags: [VERSIONS, OUTPUT_FLAG],
+      flags: [
+        VERSIONS,
+        OUTPUT_FLAG,
+        { name: "version", type: "string", help: "Only versions in this range: ^1.2." },
+        { name: "devel", type: "bool", help: "Also versions that are not released: here are none." },
+      ],
       // eslint-disable-next-line require-yield
       *run(context) {
         const { io, flags } = context;
         if (addresses(io).length === 0) throw fail("no repositories configured");
+        const isInRange = ({ version }: Values): boolean =>
+          flags.string("version") === "" || inRange(flags.string("version"), textOf(version)) === true;
         const rows = addresses(io).flatMap(({ name }) =>
-          found(context, textOf(name), chartsOf(io, textOf(name)) ?? [], flags.bool("versions")),
+          found(
+            context,
+            textOf(name),
+            (chartsOf(io, textOf(name)) ?? []).filter(isInRange),
+            flags.bool("versions"),
+          ),
         );
         return printFound(context, rows, ["name", ...ABOUT]);
       },
@@ -348,7 +376,12 @@ export const pull: Command = {
     const into = resolvePath({ ...io, cwd }, flags.string("untardir"));
     for (const chart of args) {
       const from = yield* located(context, chart);
-      if (flags.bool("untar")) unpack(io, from, flags.string("version"), into);
+      const folder = from.endsWith(".tgz") ? unpacked(io, from) : undefined;
+      if (folder !== undefined && flags.bool("untar"))
+        for (const file of filesOf(io, folder))
+          io.files.write(`${into}/${baseName(folder)}/${file}`, io.files.read(`${folder}/${file}`) ?? "");
+      else if (folder !== undefined) pack(io, folder, cwd);
+      else if (flags.bool("untar")) unpack(io, from, flags.string("version"), into);
       else pack(io, unpack(io, from, flags.string("version")), cwd);
     }
     return 0;

@@ -42,6 +42,11 @@ const RELEASES: readonly Release[] = [
       `${GITHUB}(?<name>argocd|kompose|kubectl-argo-rollouts|minikube)-linux-(?:amd|arm)64$`,
     ),
   },
+  { address: new RegExp(`${GITHUB}(?<name>cfssl(?:json)?)_[\\d.]+_linux_(?:amd|arm)64$`) },
+  {
+    address: new RegExp(`${GITHUB}krew-linux_amd64\\.tar\\.gz$`),
+    packed: { folder: ".", programs: "krew-linux_amd64" },
+  },
   { address: /^storage\.googleapis\.com\/minikube\/releases\/[^/]+\/(?<name>minikube)-linux-(?:amd|arm)64$/ },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
   ...["cilium", "flux", "kube-bench", "kubeseal", "kubesec", "kustomize", "trivy"].map((program) => ({

@@ -7,6 +7,7 @@ import { MONTH_NAMES } from "../../api/notation/civil";
 import { isGoMap } from "../../api/notation/go-float";
 import { formatTime, parseTime } from "../../api/notation/time";
 import { EPOCH_SECONDS, issue, makeAuthority, type Authority } from "../../api/pki/authorities";
+import { apr1 } from "../../api/pki/passwords";
 import { NO_NAMES } from "../../api/pki/names";
 import type { Fn } from "../../kubectl/print/template/functions";
 import { TemplateError } from "../../kubectl/print/template/parse";
@@ -53,6 +54,7 @@ export function madeFunctions(process: Process | undefined): Readonly<Record<str
     dateInZone: ([layout, time]) => goDate(textOf(layout), textOf(time)),
     dateModify: ([change, time]) =>
       formatTime(parseTime(textOf(time)) + (parseGoDuration(textOf(change)) ?? 0)),
+    htpasswd: ([user, password]) => `${textOf(user)}:${apr1(textOf(password), letters(LETTERS)([8]))}`,
     genPrivateKey: () => authority("key").Key,
     htmlDate: ([time]) => goDate("2006-01-02", textOf(time)),
     htmlDateInZone: ([time]) => goDate("2006-01-02", textOf(time)),

@@ -15,6 +15,8 @@ import {
 } from "../config/edit-kubeconfig";
 import { EMPTY_KUBECONFIG, loadKubeconfig, type Kubeconfig } from "../config/kubeconfig";
 import { resolvePath } from "../config/paths";
+import { at, recordsIn, textIn } from "../../../shared/record";
+import { literal } from "./create/maker";
 import type { Context } from "../context";
 
 /** Help goes before what is wrong, as these commands do. */
@@ -122,7 +124,24 @@ const setCredentials: Command = {
   name: "set-credentials",
   summary: "Sets a user of the kubeconfig",
   usage: "set-credentials NAME [--client-certificate=FILE] [--client-key=FILE] [--token=TOKEN]",
-  flags: [EMBED],
+  flags: [
+    EMBED,
+    {
+      name: "auth-provider",
+      type: "string",
+      help: "Who gives tokens. It is written down, and not asked here.",
+    },
+    { name: "auth-provider-arg", type: "strings", help: "`key=value` for that; `key-` takes one away." },
+    {
+      name: "exec-command",
+      type: "string",
+      help: "Program that gives tokens. It is written down, and not run here.",
+    },
+    { name: "exec-api-version", type: "string", help: "In which version it answers." },
+    { name: "exec-arg", type: "strings", help: "Its arguments." },
+    { name: "exec-env", type: "array", help: "`key=value` for it; `key-` takes one away." },
+    { name: "exec-interactive-mode", type: "string", help: "Never, IfAvailable or Always." },
+  ],
   complete: completeContexts("users"),
   *run(context) {
     const { args, flags } = context;
@@ -141,11 +160,51 @@ const setCredentials: Command = {
     takeFlags(context, entry, ["token", "username", "password"]);
     takeFile(context, entry, "client-certificate");
     takeFile(context, entry, "client-key");
+    takeGivers(context, entry);
     write(context, "users", name, entry);
     context.out(`User ${goQuote(name)} set.\n`);
     return 0;
   },
 };
+
+/** Pairs, after `key=value` and `key-`. */
+function changedPairs(
+  old: readonly (readonly [string, unknown])[],
+  changes: readonly string[],
+): [string, unknown][] {
+  const pairs = new Map(old);
+  for (const change of changes)
+    if (change.includes("=")) pairs.set(...literal(change));
+    else pairs.delete(change.replace(/-$/, ""));
+  return [...pairs];
+}
+
+/** What the flags say of those who give a user tokens. */
+function takeGivers({ flags }: Context, entry: Record<string, unknown>): void {
+  const { "auth-provider": provider, exec } = entry;
+  const isGiven = (start: string): boolean =>
+    flags.known.some(({ name }) => name.startsWith(start) && flags.changed(name));
+  if (isGiven("auth-provider")) {
+    const name = flags.string("auth-provider") || textIn(provider, "name");
+    const old = name === textIn(provider, "name") ? Object.entries(at(provider, "config") ?? {}) : [];
+    entry["auth-provider"] = {
+      name,
+      config: Object.fromEntries(changedPairs(old, flags.strings("auth-provider-arg"))),
+    };
+  }
+  if (!isGiven("exec-")) return;
+  const old = recordsIn(at(exec, "env")).map((one) => [textIn(one, "name"), one["value"]] as const);
+  const env = changedPairs(old, flags.strings("exec-env")).map(([name, value]) => ({ name, value }));
+  entry["exec"] = {
+    command: flags.string("exec-command") || textIn(exec, "command"),
+    args: flags.changed("exec-arg") ? flags.strings("exec-arg") : (at(exec, "args") ?? null),
+    env: env.length === 0 ? null : env,
+    apiVersion: flags.string("exec-api-version") || textIn(exec, "apiVersion"),
+    provideClusterInfo: false,
+    interactiveMode:
+      flags.string("exec-interactive-mode") || textIn(exec, "interactiveMode") || "IfAvailable",
+  };
+}
 
 const FIELDS: Readonly<Record<Section, readonly string[]>> = {
   clusters: CLUSTER_FIELDS.map((f) => f.replace("!", "")),

@@ -21,15 +21,23 @@ import {
   type Dict,
   type Resource,
 } from "./resource";
-import { listOf, readKustomization, textsOf, type Folder } from "./kustomization";
+import { fieldsOf, inflated } from "./built-in";
+import { dictsOf, listOf, readKustomization, textsOf, type Folder } from "./kustomization";
 import { applyPatches } from "./patches";
 import { followNames } from "./references";
 import { clone, isRemote } from "./remote";
 import { fillVariables, replaceFields, variablesOf, type Variable } from "./replacements";
 import { setAnnotations, setImages, setLabels, setNamespace, setReplicas, wrapNames } from "./transformers";
 
+/** What only flags allow. */
+export interface Allowed {
+  readonly helm?: boolean;
+  /** Files that do not lie below the kustomization that names them. */
+  readonly anyFile?: boolean;
+}
+
 /** The objects of a folder's kustomization as YAML. @throws Failure when it cannot be built */
-export function* kustomize(io: ProgramIo, path: string): Task<string> {
+export function* kustomize(io: ProgramIo, path: string, allowed: Allowed = {}): Task<string> {
   const cloned = new Map<string, string>();
   const files: Folder = {
     read: (file) => cloned.get(file) ?? io.files.read(file),
@@ -42,10 +50,10 @@ export function* kustomize(io: ProgramIo, path: string): Task<string> {
     const why = isFile ? `'${path}' is not a directory` : `'${path}' doesn't exist`;
     throw fail(isFile ? `must build at directory: ${why}` : `unable to read kustomization: ${why}`);
   }
-  const build = new Build(io, files, cloned);
+  const build = new Build(io, files, cloned, allowed);
   const all = yield* build.top(folder);
   for (const resource of all)
-    if (resource.hashed) rename(resource, `${nameOf(resource)}-${hashOf(resource)}`);
+    if (resource.hashed) rename(resource, `${nameOf(resource)}-${hashOf(resource.object)}`);
   followNames(all);
   fillVariables(all, build.variables);
   return sorted(all, build.order)
@@ -72,6 +80,7 @@ function within<T>(prefix: string, work: () => T, suffix = ""): T {
 class Build {
   readonly #io: ProgramIo;
   readonly #files: Folder;
+  readonly #allowed: Allowed;
   readonly #cloned: Map<string, string>;
   /** `sortOptions` of the topmost kustomization. */
   order = "legacy";
@@ -79,7 +88,8 @@ class Build {
   /** `vars` of all kustomizations: they are filled in when all names are known. */
   readonly variables: Variable[] = [];
 
-  constructor(io: ProgramIo, files: Folder, cloned: Map<string, string>) {
+  constructor(io: ProgramIo, files: Folder, cloned: Map<string, string>, allowed: Allowed) {
+    this.#allowed = allowed;
     this.#cloned = cloned;
     this.#io = io;
     this.#files = files;
@@ -107,6 +117,11 @@ class Build {
     const folder = path.at(-1) ?? "/";
     for (const name of [...listOf(kustomization, "resources"), ...listOf(kustomization, "bases")].map(String))
       yield* this.#accumulate(name, path, all);
+    for (const chart of dictsOf(kustomization, "helmCharts")) {
+      if (this.#allowed.helm !== true)
+        throw fail("trouble configuring builtin HelmChartInflationGenerator: must specify --enable-helm");
+      add(all, objectsIn(yield* inflated(this.#io, folder, chart), textOf(chart["name"]), folder));
+    }
     generate(this.#files, folder, kustomization, all);
     for (const name of listOf(kustomization, "components").map(String)) {
       const part = yield* this.#pathOf(folder, name);
@@ -114,6 +129,11 @@ class Build {
       yield* this.#build(this.#read(part, "Component"), [...path, part], all);
     }
     this.#transform(folder, kustomization, all);
+    const transformers: Resource[] = [];
+    for (const name of listOf(kustomization, "transformers").map(String))
+      if (name.includes("\n")) add(transformers, objectsIn(name, "transformers", folder));
+      else yield* this.#accumulate(name, path, transformers);
+    for (const { object } of transformers) this.#transform(folder, fieldsOf(object), all);
     this.variables.push(...variablesOf(all, kustomization));
     return all;
   }
@@ -145,7 +165,7 @@ class Build {
       const missing = `evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`;
       throw fail(`${from(name)}${missing}': must build at directory: not a valid directory: ${missing}`);
     }
-    if (!isBelow(full, folder)) {
+    if (!isBelow(full, folder) && this.#allowed.anyFile !== true) {
       const why = `security; file '${full}' is not in or below '${folder}'`;
       throw fail(from(name) + why + notDirectory(full));
     }

@@ -101,10 +101,9 @@ function pair(text: string): [string, string] {
 
 const LETTERS: Readonly<Record<string, string>> = { "0": "g", "1": "h", "3": "k", a: "m", e: "t" };
 
-/** What the name of a ConfigMap or Secret ends with, as long as nothing in it changes. */
-export function hashOf(resource: Resource): string {
-  const { object } = resource;
-  const said: Dict = { kind: kindOf(resource), name: "", data: object["data"] ?? "" };
+/** What the name of a ConfigMap or Secret ends with, as long as nothing in it changes. kustomize counts no name. */
+export function hashOf(object: Readonly<Dict>, name = ""): string {
+  const said: Dict = { kind: object["kind"], name, data: object["data"] ?? "" };
   if (said["kind"] === "Secret") said["type"] = object["type"] ?? "";
   for (const field of ["binaryData", "stringData"]) if (isRecord(object[field])) said[field] = object[field];
   return sha256(utf8(compactJson(said)))

@@ -12,11 +12,13 @@ const FIELDS: ReadonlySet<string> = new Set([
     " ",
   ),
   ..."labels commonAnnotations images replicas patches patchesStrategicMerge patchesJson6902".split(" "),
-  ..."configMapGenerator secretGenerator generatorOptions replacements sortOptions vars".split(" "),
+  ..."configMapGenerator secretGenerator generatorOptions replacements sortOptions vars transformers helmCharts".split(
+    " ",
+  ),
 ]);
 const NOT_SIMULATED: ReadonlySet<string> = new Set(
   (
-    "crds configurations generators transformers validators openapi buildMetadata helmCharts helmGlobals " +
+    "crds configurations generators validators openapi buildMetadata helmGlobals " +
     "helmChartInflationGenerator"
   ).split(" "),
 );

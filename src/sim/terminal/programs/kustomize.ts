@@ -10,7 +10,8 @@ const NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as co
 const HEAD = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
 const HERE =
   "Here: kustomize build, create, version; edit set image, namespace, nameprefix, namesuffix, replicas; " +
-  "edit add resource, label, annotation, configmap, secret, patch; edit remove resource";
+  "edit add resource, component, transformer, label, annotation, configmap, secret, patch; " +
+  "edit remove resource; edit fix";
 const LONG = {
   autodetect: "A",
   resources: "r",
@@ -61,6 +62,40 @@ const generated =
     };
   };
 
+const listed =
+  (field: string): Edit =>
+  (old, words) => ({ [field]: [...new Set([...listIn(old[field]), ...words])] });
+
+/** Says in today's fields what those of old say. */
+const fixed: Edit = ({
+  bases,
+  resources,
+  commonLabels,
+  labels,
+  patches,
+  patchesJson6902,
+  patchesStrategicMerge,
+}) => {
+  const merging = listIn(patchesStrategicMerge).map((one) =>
+    String(one).includes("\n") ? { patch: one } : { path: one },
+  );
+  const lists = {
+    resources: [...listIn(resources), ...listIn(bases)],
+    labels: [
+      ...listIn(labels),
+      ...(isRecord(commonLabels) ? [{ includeSelectors: true, pairs: commonLabels }] : []),
+    ],
+    patches: [...listIn(patches), ...listIn(patchesJson6902), ...merging],
+    bases: [],
+    commonLabels: [],
+    patchesJson6902: [],
+    patchesStrategicMerge: [],
+  };
+  return Object.fromEntries(
+    Object.entries(lists).map(([field, list]) => [field, list.length === 0 ? undefined : list]),
+  );
+};
+
 const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
   ["set image", (old, words) => ({ images: replaced(old["images"], words.map(imageOf)) })],
   ["set namespace", (_, [namespace]) => ({ namespace })],
@@ -77,7 +112,13 @@ const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
       return { replicas: replaced(old["replicas"], counts) };
     },
   ],
-  ["add resource", (old, words) => ({ resources: [...new Set([...listIn(old["resources"]), ...words])] })],
+  ["add resource", listed("resources")],
+  ["add base", listed("resources")],
+  ["add component", listed("components")],
+  ["add transformer", listed("transformers")],
+  ["set label", paired("commonLabels")],
+  ["set annotation", paired("commonAnnotations")],
+  ["fix", fixed],
   [
     "remove resource",
     (old, words) => ({
@@ -126,7 +167,8 @@ export function* kustomize(io: ShellIo): Task<number> {
   const edit = verb === "edit" ? EDITS.get(given.rest.slice(0, 2).join(" ")) : undefined;
   if (edit === undefined) return failed(HERE);
   if (file === undefined) return failed("Missing kustomization file 'kustomization.yaml'.");
-  if (given.rest.length < 3 && !given.has("P")) return failed(`must specify a ${given.rest[1]}`);
+  if (given.rest.length < 3 && !given.has("P") && edit !== fixed)
+    return failed(`must specify a ${given.rest[1]}`);
   const old = yaml.read(read(file) ?? "");
   if (!old.ok) return failed(`invalid Kustomization: ${old.error}`);
   const fields = isRecord(old.value) ? old.value : {};

@@ -45,7 +45,8 @@ export const simulated: Words["simulated"] = {
     items: [
       "Der cloud-controller-manager läuft als statischer Pod; Clouds installieren ihn als DaemonSet.",
       "kube-proxy schreibt in jedem seiner Modi die Regeln von iptables.",
-      "metrics-server ist von Anfang an da. Von den APIServices reichen nur seiner und der von KEDA Anfragen weiter. " +
+      "metrics-server ist von Anfang an da. Von den APIServices reichen nur seiner, der von KEDA und der des " +
+        "Prometheus-Adapters Anfragen weiter. " +
         "Was die Control Plane selbst an CPU und Speicher braucht, ist eine feste Zahl.",
       "Auf eigenen Servern sagt jeder Node den Routern des Netzwerks, wo seine Pods sind, wie es BGP-Plugins " +
         "tun; dafür läuft kein Pod.",
@@ -86,8 +87,8 @@ export const simulated: Words["simulated"] = {
       "CoreDNS tut, was sein Corefile sagt, mit den Plugins hosts, kubernetes, rewrite (von Namen), forward, log und " +
         "reload; die anderen liest es, und sie tun nichts.",
       "ingress-nginx liest die Annotationen, die Tutorials verwenden (Umschreiben, Weiterleiten, Canaries, " +
-        "Passwörter, Adressen, Raten, Cookies, CORS), und von seiner ConfigMap nur die Header. Es hat keine Snippets " +
-        "und keinen Admission-Webhook. Envoy Gateway kennt HTTPRoutes und GRPCRoutes mit allen Filtern außer dem " +
+        "Passwörter, Adressen, Raten, Cookies, CORS), und von seiner ConfigMap nur die Header. Es hat keine " +
+        "Snippets und keinen Admission-Webhook. Envoy Gateway kennt HTTPRoutes und GRPCRoutes mit allen Filtern außer dem " +
         "Spiegeln und keine anderen Routen oder Arten. Aufrufe von gRPC reisen als JSON. " +
         "MetalLB antwortet auf einem Node " +
         "für seine Adressen und spricht kein BGP. Argo CD übernimmt Manifeste, Charts und " +
@@ -158,19 +159,20 @@ export const simulated: Words["simulated"] = {
       "Das Kubelet gibt keinem Container eigene CPUs: cpuManagerPolicy und die Policies für Topologie und Speicher " +
         "tun nichts. Ein Provider der Art kms markiert Werte in etcd und fragt kein Plugin.",
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
-      "Metriken von Pods und Objekten für Autoscaler: Nichts bedient custom.metrics.k8s.io.",
+      "Prometheus misst nichts. Sein Adapter fragt markierte Pods selbst und liefert Autoscalern ihre Metriken für " +
+        "Pods und Services, ohne eigene Regeln.",
       "Snapshots und Kopien von Volumes; Volumes, die geleert werden sollen (Recycle), scheitern.",
       "Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt, Webhooks konvertieren nicht.",
       "Die Hilfe von kubectl ist in eigenen Worten.",
       "Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups " +
         "nehmen jede Menge, wie sie ist.",
       "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: " +
-        "nicht alle Funktionen von sprig, kein Hochladen in Registries und von fremden Plugins nur " +
+        "nicht alle Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur " +
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, keine Listen mit " +
         "Namen, keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; awk kennt keine eigenen Funktionen; " +
-        "kustomize kennt keine Plugins und Charts; Schlüssel von openssl sind nur der Form nach " +
+        "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
       "apt-get und apk installieren in Containern curl, wget, jq, openssl und die Werkzeuge für Netz und Prozesse " +

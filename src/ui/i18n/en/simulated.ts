@@ -43,8 +43,8 @@ export const simulated = {
     items: [
       "The cloud-controller-manager runs as a static pod; clouds install it as a DaemonSet.",
       "kube-proxy makes the rules of iptables in each of its modes.",
-      "metrics-server is installed from the start. Of APIServices, only its own and KEDA’s pass requests on. " +
-        "The control plane’s own use of CPU and memory is a fixed figure.",
+      "metrics-server is installed from the start. Of APIServices, only its own, KEDA’s and that of Prometheus’ " +
+        "adapter pass requests on. The control plane’s own use of CPU and memory is a fixed figure.",
       "On-premises, each node tells the routers where its pods are, as BGP plugins do. No pod does that.",
       "On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. " +
         "An open connection stays open when a new policy forbids it.",
@@ -149,19 +149,20 @@ export const simulated = {
       "The kubelet gives no container CPUs of its own: cpuManagerPolicy and the policies for topology and memory " +
         "do nothing. A provider of the kind kms marks values in etcd, and asks no plugin.",
       `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
-      "Metrics of pods and objects for autoscalers: nothing serves custom.metrics.k8s.io.",
+      "Prometheus measures nothing. Its adapter asks marked pods itself, and serves their metrics to autoscalers for " +
+        "pods and Services, by no rules of one’s own.",
       "Snapshots and clones of volumes; volumes that are to be recycled fail.",
       "Custom kinds: patterns of more than some thousand parts are refused, webhooks do not convert.",
       "The help of kubectl is in our own words.",
       "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
         "amount as it is.",
       "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +
-        "not all of sprig’s functions, no pushing to registries, and of others’ plugins only " +
+        "not all of sprig’s functions, pushing only to a local registry, and of others’ plugins only " +
         "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no lists by name, no " +
         "file descriptors beyond 2 and no halted jobs; a full pipe ends its writer instead of holding it " +
         "up; its awk knows no functions of one’s own; kustomize knows no plugins " +
-        "or charts; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
+        "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "apt-get and apk in containers install curl, wget, jq, openssl and the tools for networks and processes, " +
         "and know no other packages; tar -z packs without compressing.",

@@ -17,13 +17,12 @@ const SOURCES: readonly Flag[] = [
 const APPEND_HASH: Flag = {
   name: "append-hash",
   type: "bool",
-  help: "End the name with a hash. Not simulated.",
+  help: "End the name with a hash of what is in it.",
 };
 
 /** The values that the flags name, by key. */
 function values(context: Context, what: string): Readonly<Record<string, string>> {
   const { flags } = context;
-  if (flags.bool("append-hash")) throw fail("--append-hash is not simulated");
   if (flags.strings("from-env-file").length > 0) {
     if (flags.strings("from-file").length > 0 || flags.strings("from-literal").length > 0) {
       throw fail("from-env-file cannot be combined with from-file or from-literal");

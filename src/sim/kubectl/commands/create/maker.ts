@@ -11,6 +11,7 @@ import {
 } from "../../cli/dry-run";
 import { fail, Failure } from "../../cli/failure";
 import type { Context } from "../../context";
+import { hashOf } from "../../kustomize/generators";
 import { objectPrinter, PRINT_FLAGS, printRequest } from "../../print/printers";
 import type { AnyObject } from "../../resource/info";
 import { withLastApplied } from "../../resource/last-applied";
@@ -67,7 +68,11 @@ export function creator(maker: Maker): Command {
       const name = nameOf(context);
       const made = maker.make(context, name);
       const object = isTask(made) ? yield* made : made;
-      yield* createMade(context, maker.target, object, maker.failure);
+      const isHashed = context.flags.has("append-hash") && context.flags.bool("append-hash");
+      const metadata = isHashed && {
+        name: `${name}-${hashOf({ ...object, kind: maker.target.kind }, name)}`,
+      };
+      yield* createMade(context, maker.target, metadata ? { ...object, metadata } : object, maker.failure);
       return 0;
     },
   };
