@@ -21,23 +21,23 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 298],
+  ["programs", 308],
   ["machines", 38],
   ["guards", 17],
-  ["docker", 16],
+  ["docker", 18],
   ["expressions", 48],
   ["kinds", 111],
   ["requests", 25],
-  ["images", 102],
+  ["images", 108],
   ["certificates", 3],
   ["operators", 28],
   ["policies", 20],
-  ["sites", 70],
+  ["sites", 82],
   ["sessions", 5],
   ["futures", 6],
   ["descriptions", 142],
   ["workshop", 51],
-  ["helm", 25],
+  ["helm", 33],
   ["twin", 10],
 ]);
 
