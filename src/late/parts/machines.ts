@@ -1,7 +1,7 @@
 /** What administrators use on the machines of a cluster, and beginners to have one. */
 import { knownFlags } from "../../sim/cluster/component-flags";
 import { isFlag } from "../../sim/cluster/flags";
-import { init } from "../../sim/cluster/kubeadm/init";
+import { init, validate } from "../../sim/cluster/kubeadm/init";
 import { join } from "../../sim/cluster/kubeadm/join";
 import { reset } from "../../sim/cluster/kubeadm/reset";
 import { helpOf } from "../../sim/cluster/component-help";
@@ -39,7 +39,7 @@ machinePrograms.provide(
     ["iptables", iptables],
     ["iptables-save", iptablesSave],
     ["journalctl", journalctl],
-    ["kubeadm", kubeadmWith({ init, join, reset })],
+    ["kubeadm", kubeadmWith({ init, join, reset, "config validate": validate })],
     ["lsmod", lsmod],
     ["argocd", argocd],
     ["minikube", minikube],

@@ -120,7 +120,8 @@ export const etcdctl: WorkstationProgram = (io) =>
     const moved = Object.keys(UTILITY).find((words) => ` ${io.args.join(" ")} `.includes(` ${words} `));
     if (moved !== undefined) {
       io.err(`Deprecated: Use \`etcdutl ${moved}\` instead.\n\n`);
-      return yield* etcdutl({ ...io, args: withoutConnection(io.args) });
+      const folder = moved === "snapshot restore" ? ["--data-dir=default.etcd"] : [];
+      return yield* etcdutl({ ...io, args: [...folder, ...withoutConnection(io.args)] });
     }
     const flags = parseFlags(io.args, io.env);
     const [first, second] = flags.words;

@@ -92,7 +92,8 @@ export class Session {
     if (found === null) throw new CommandFailure(`failed to parse endpoint "${name}"`, EXIT.badArguments);
     const [, host = "", port = "2379"] = found;
     if (port !== "2379") throw new CommandFailure(`${name}: only the client port 2379 is simulated`);
-    const ip = host === "localhost" ? "127.0.0.1" : host;
+    const ip =
+      host === "localhost" ? "127.0.0.1" : (this.io.process.kernel.network.hosts.get(host)?.ip ?? host);
     const options = identity === undefined ? {} : { identity };
     return { name, client: new EtcdClient(this.io.process, ip, { dialTimeout: this.timeout, ...options }) };
   }

@@ -48,11 +48,25 @@ const RELEASES: readonly Release[] = [
     packed: { folder: ".", programs: "krew-linux_amd64" },
   },
   { address: /^storage\.googleapis\.com\/minikube\/releases\/[^/]+\/(?<name>minikube)-linux-(?:amd|arm)64$/ },
+  {
+    address: new RegExp(`${GITHUB}containerd-[\\w.-]+\\.tar\\.gz$`),
+    packed: { folder: "bin", programs: "containerd containerd-shim-runc-v2 ctr" },
+  },
+  {
+    address: new RegExp(`${GITHUB}cni-plugins-[\\w.-]+\\.tgz$`),
+    packed: {
+      folder: ".",
+      programs: "bridge dhcp firewall host-local loopback macvlan portmap ptp static vlan",
+    },
+  },
+  { address: new RegExp(`${GITHUB}(?<name>runc|cri-dockerd)(?:\\.a[mr][dm]64|_[\\w.~-]+\\.deb)$`) },
   { address: /^kind\.sigs\.k8s\.io\/dl\/(?<version>v[\d.]+)\/(?<name>kind)-linux-(?:amd|arm)64$/ },
-  ...["cilium", "flux", "kube-bench", "kubeseal", "kubesec", "kustomize", "trivy"].map((program) => ({
-    address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),
-    packed: { folder: ".", programs: program },
-  })),
+  ...["cilium", "crictl", "flux", "kube-bench", "kubeseal", "kubesec", "kustomize", "trivy"].map(
+    (program) => ({
+      address: new RegExp(`${GITHUB}${program}[_-][\\w.-]+\\.tar\\.gz$`),
+      packed: { folder: ".", programs: program },
+    }),
+  ),
 ];
 
 export const RELEASE_HOSTS = [

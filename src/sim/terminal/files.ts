@@ -18,6 +18,8 @@ export const falcoProgram = new Late<Program>("Falco");
 /** By their paths; each is written when somebody looks at it. */
 export const MACHINE_FILES = [
   "/etc/apt/sources.list.d/kubernetes.list",
+  "/boot/config-6.12.48",
+  "/etc/default/kubelet",
   "/etc/falco/falco.yaml",
   "/etc/falco/falco_rules.local.yaml",
   "/etc/falco/falco_rules.yaml",
@@ -44,6 +46,7 @@ export const MACHINE_FILES = [
   "/var/lib/kubelet/pki/kubelet.crt",
   "/var/lib/kubelet/pki/kubelet.key",
   "/var/log/syslog",
+  "/usr/lib/systemd/system/containerd.service",
   "/usr/lib/systemd/system/kubelet.service",
   "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf",
   "/proc/self/ns/user",

@@ -113,7 +113,12 @@ export function readDate(text: string, now: number): number | undefined {
   const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(text.trim());
   if (stamp !== null) return Number(stamp[1]);
   const meant = (word: string): string => WORDS[word.toLowerCase()] ?? "";
-  let rest = ` ${text.trim().replace(/\b(?:now|today|tomorrow|yesterday)\b/gi, meant)} `;
+  // As `date` itself writes it, the year stands last.
+  const ordered = text.replace(
+    /^[A-Z][a-z]{2} ([A-Z][a-z]{2}) +(\d\d?) ([\d:]+(?: [A-Z]+)?) (\d{4})$/,
+    "$2 $1 $4 $3",
+  );
+  let rest = ` ${ordered.trim().replace(/\b(?:now|today|tomorrow|yesterday)\b/gi, meant)} `;
   const take = (pattern: RegExp): string[] | undefined => {
     const found = pattern.exec(rest);
     if (found === null) return undefined;

@@ -23,7 +23,7 @@ import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
 import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, send, startKubelet, until } from "./phases";
 
 const RULES = {
-  flags: "u",
+  flags: "ud",
   values: `${COMMON.values}psaekcntxK`,
   long: {
     ...COMMON.long,
@@ -36,6 +36,7 @@ const RULES = {
     "skip-phases": "K",
     "upload-certs": "u",
     "node-name": "n",
+    "dry-run": "d",
     config: "c",
     token: "t",
   },
@@ -221,6 +222,16 @@ Then you can join any number of worker nodes by running the following on each as
 ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 `;
 
+/** `kubeadm config validate --config FILE`: as far as init reads it. */
+export function* validate(io: ShellIo): Task<number> {
+  const given = options(io.args, RULES);
+  if (!given.has("c")) return fail(io, given.problem ?? "the --config flag is mandatory");
+  const plan = yield* planOf(io, given);
+  if (!plan.ok) return fail(io, plan.error);
+  io.out("ok\n");
+  return 0;
+}
+
 /** Asks the API server for what these phases make. */
 function* request(io: ShellIo, plan: Plan, isWanted: (phase: string) => boolean): Task<number> {
   const { process } = io;
@@ -271,6 +282,10 @@ export function* init(io: ShellIo): Task<number> {
   const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
   const wanted = { ports: PORTS_OF_A_MASTER, files, folders: [DATA_DIRECTORY], ignored: given.all("I") };
   if (!(yield* preflight(io, wanted))) return 1;
+  if (given.has("d")) {
+    for (const path of [ADMIN_CONF, ...files]) say(io, "dryrun", `Would write file "${path}"`);
+    return 0;
+  }
   writeFiles(io, plan.value);
   yield* host.disk.fsync();
   say(

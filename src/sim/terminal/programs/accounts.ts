@@ -1,4 +1,5 @@
 /** Who has an account on a machine: `useradd -m will`, `usermod -aG docker will`, `getent passwd will`. */
+import { longHash } from "../../../shared/hash";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
@@ -189,6 +190,24 @@ function* getent(io: ShellIo): Task<number> {
   return found.length === 0 ? 2 : 0;
 }
 
+/** `passwd will`: asks twice, and notes that there is a password. Nothing here asks for one. */
+function* passwd(io: ShellIo): Task<number> {
+  const name = io.args.find((arg) => !arg.startsWith("-")) ?? io.place.system.user.name;
+  if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
+  const given: (string | undefined)[] = [];
+  const isLocked = io.args.includes("-l");
+  for (const question of isLocked ? [] : ["New password: ", "Retype new password: "]) {
+    io.err(question);
+    given.push(yield* io.input.line());
+  }
+  if (!isLocked && (!given[0] || given[0] !== given[1])) return misused(io, "password unchanged", 10);
+  const secret = isLocked ? "!" : `$y$${longHash(`${name} ${given[0]}`, 5)}`;
+  const others = rowsOf(io, "/etc/shadow").filter(([known]) => known !== name);
+  write(io, "/etc/shadow", [...others, [name, secret, "20454", "0", "99999", "7", "", "", ""]]);
+  io.err(isLocked ? "passwd: password changed.\n" : "passwd: password updated successfully\n");
+  return 0;
+}
+
 export const accountTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ["adduser", useradd],
   ["useradd", useradd],
@@ -199,5 +218,6 @@ export const accountTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
   ["addgroup", groupadd],
   ["groupdel", groupadd],
   ["gpasswd", gpasswd],
+  ["passwd", passwd],
   ["getent", getent],
 ]);

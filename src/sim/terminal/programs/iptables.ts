@@ -69,10 +69,11 @@ export function* iptablesSave(io: ShellIo): Task<number> {
 }
 
 const LISTING = {
-  flags: "nvLSVxw",
+  flags: "nvLSVxwFXZ",
   values: "t",
   long: {
     list: "L",
+    flush: "F",
     "list-rules": "S",
     table: "t",
     numeric: "n",
@@ -90,11 +91,17 @@ export function* iptables(io: ShellIo): Task<number> {
     return 0;
   }
   const name = given.value("t") ?? "filter";
+  if (given.has("F") || given.has("X") || given.has("Z")) {
+    const { host } = io.process;
+    // A kube-proxy that runs writes them again at once.
+    if (given.has("F") && name === "nat" && !host.processes.has("kube-proxy")) host.packetRules = undefined;
+    return 0;
+  }
   const table = own({ filter: "filter", nat: "nat" } as const, name);
   if (table === undefined)
     return misused(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);
   if (!given.has("L") && !given.has("S"))
-    return misused(io, "only -L and -S can be had here: kube-proxy writes the rules", 2);
+    return misused(io, "only -L, -S and -F can be had here: kube-proxy writes the rules", 2);
   const { builtIn, others, rules } = chainsOf(io, table);
   const [wanted] = given.rest;
   const chains = [...builtIn, ...others].filter((chain) => wanted === undefined || chain === wanted);

@@ -92,6 +92,11 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/apt/sources.list.d/kubernetes.list": () =>
     "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] " +
     `https://pkgs.k8s.io/core:/stable:/${KUBERNETES_VERSION.replace(/\.\d+$/, "")}/deb/ /\n`,
+  "/boot/config-6.12.48": () =>
+    ["HAVE_ARCH_SECCOMP_FILTER", "SECCOMP", "SECCOMP_FILTER", "SECURITY_APPARMOR"]
+      .map((name) => `CONFIG_${name}=y\n`)
+      .join(""),
+  "/etc/default/kubelet": () => "KUBELET_EXTRA_ARGS=\n",
   "/etc/falco/falco.yaml": () => FALCO.configuration,
   "/etc/falco/falco_rules.local.yaml": () => FALCO.own,
   "/etc/falco/falco_rules.yaml": () => FALCO.rules,
@@ -133,6 +138,8 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
       .entries()
       .map((entry) => lineOf(name, entry, false))
       .join(""),
+  "/usr/lib/systemd/system/containerd.service": () =>
+    "[Unit]\nDescription=containerd container runtime\n\n[Service]\nExecStart=/usr/bin/containerd\nRestart=always\n",
   "/usr/lib/systemd/system/kubelet.service": () => KUBELET_UNIT,
   "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf": () => DROP_IN,
   "/proc/self/ns/user": () => "user:[4026531837]\n",

@@ -92,7 +92,7 @@ function* ssh(io: ShellIo): Task<number> {
   }
   const way = yield* wayTo(io, destination, given, "p");
   if (typeof way === "number") return way;
-  const command = words.length === 0 ? undefined : words.join(" ");
+  const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
   const wanted = command === undefined || given.has("t");
   if (wanted && io.input.piped)
     io.err("Pseudo-terminal will not be allocated because stdin is not a terminal.\n");

@@ -9,7 +9,6 @@ import { lineOf } from "./journalctl";
 export const OWN_UNITS = "/etc/systemd/system";
 
 const ABOUT: ReadonlyMap<string, string> = new Map([
-  ["containerd", "containerd container runtime"],
   ["falco", "Falco: Container Native Runtime Security"],
   ["sshd", "OpenBSD Secure Shell server"],
 ]);

@@ -2,6 +2,7 @@
 import { compareText } from "../../../shared/compare";
 import { own } from "../../../shared/own";
 import { resolvePath } from "../../../shared/path";
+import { programOfText } from "../../../shared/program-text";
 import { minorOf } from "../../api/version";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -52,7 +53,7 @@ function newer(io: ShellIo, name: string): string | undefined {
 
 /** The package in a file; undefined: it is none. */
 const packageAt = (io: ShellIo, path: string): string | undefined =>
-  /^!<arch>\n[^]*?^Package: (\S+)/m.exec(io.files.read(resolvePath(io.cwd, path)) ?? "")?.[1];
+  path.endsWith(".deb") ? programOfText(io.files.read(resolvePath(io.cwd, path)) ?? "") : undefined;
 
 function* add(io: ShellIo, names: readonly string[]): Task {
   yield* install(io, names, (name) => `Setting up ${name} ...`);

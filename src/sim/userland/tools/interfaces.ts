@@ -1,13 +1,14 @@
 /** The network as a machine or a pod sees it: ip, ifconfig, route, arp. */
 import { longHash } from "../../../shared/hash";
 import type { Task } from "../../kernel/task";
+import { isCapableOf } from "../capabilities";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { table } from "./columns";
 import { misused } from "./inputs";
 
 interface Device {
   readonly name: string;
-  readonly kind: "loopback" | "ether" | "bridge" | "veth";
+  readonly kind: "loopback" | "ether" | "bridge" | "veth" | "dummy";
   readonly mtu: number;
   readonly mac: string;
   /** In a /24, but for the loopback; one end of a pair at the bridge has none. */
@@ -50,7 +51,24 @@ function podsOf({ process: { host }, place }: ShellIo): readonly string[] {
   return Array.from({ length: 254 }, (_, n) => blockOf(first.ip) + n).filter((ip) => host.ownsAddress(ip));
 }
 
-function devicesOf(io: ShellIo): readonly Device[] {
+/** Devices that somebody has made: by a container's files, or by a machine. */
+const dummies = new WeakMap<object, readonly string[]>();
+const networkOf = ({ place: { system }, process }: ShellIo): object =>
+  system.machine === undefined ? process.host : system.files;
+const dummiesOf = (io: ShellIo): readonly string[] => dummies.get(networkOf(io)) ?? [];
+
+const devicesOf = (io: ShellIo): readonly Device[] => [
+  ...ownDevicesOf(io),
+  ...dummiesOf(io).map((name, i): Device => ({
+    index: 300 + i,
+    name,
+    kind: "dummy",
+    mtu: 1500,
+    mac: macOf(`0.0.0.${i}`, "44"),
+  })),
+];
+
+function ownDevicesOf(io: ShellIo): readonly Device[] {
   const { address } = io.place.system;
   const own = { index: 2, name: "eth0", mtu: 1500, mac: macOf(address), address };
   if (address !== io.process.host.ip) return [LOOPBACK, { ...own, kind: "veth", peer: endOf(address) }];
@@ -106,13 +124,17 @@ function neighboursOf(io: ShellIo): readonly (readonly [string, string])[] {
 }
 
 const flagsOf = ({ kind }: Device): string =>
-  kind === "loopback" ? "<LOOPBACK,UP,LOWER_UP>" : "<BROADCAST,MULTICAST,UP,LOWER_UP>";
+  kind === "loopback"
+    ? "<LOOPBACK,UP,LOWER_UP>"
+    : kind === "dummy"
+      ? "<BROADCAST,NOARP>"
+      : "<BROADCAST,MULTICAST,UP,LOWER_UP>";
 
 function printDevice(io: ShellIo, device: Device, withAddress: boolean): void {
   const { index, name, kind, mtu, mac, address, peer } = device;
   const isLoopback = kind === "loopback";
   const called = peer === undefined ? name : `${name}@if${peer}`;
-  const state = isLoopback ? "UNKNOWN" : "UP";
+  const state = isLoopback ? "UNKNOWN" : kind === "dummy" ? "DOWN" : "UP";
   const inet = address === undefined ? "" : `${address}/${isLoopback ? 8 : 24}`;
   const scope = isLoopback ? "scope host" : `brd ${blockOf(address ?? "")}255 scope global`;
   const has = (flag: RegExp): boolean => io.args.some((arg) => flag.test(arg));
@@ -127,7 +149,7 @@ function printDevice(io: ShellIo, device: Device, withAddress: boolean): void {
   if (withAddress && isOneLine) return io.out(`${index}: ${name}${addresses.join("\\")}\n`);
   const lines = [
     `${index}: ${called}: ${flagsOf(device)} mtu ${mtu} qdisc ${kind === "ether" ? "fq_codel" : "noqueue"} ` +
-      `${address === undefined ? `master ${BRIDGE} ` : ""}state ${state} ` +
+      `${kind === "veth" && address === undefined ? `master ${BRIDGE} ` : ""}state ${state} ` +
       `${withAddress ? "" : "mode DEFAULT "}group default`,
     ...(withAddress && has(/^-4$/)
       ? []
@@ -170,6 +192,23 @@ function printRoutes(io: ShellIo, [first, address = ""]: readonly string[]): num
   return 0;
 }
 
+/** Devices that lead nowhere can be made and removed, by who may: `ip link add dummy0 type dummy`. */
+function change(io: ShellIo, object: string | undefined, words: readonly string[]): number {
+  const refused = (why: string): number => (io.err(`RTNETLINK answers: ${why}\n`), 2);
+  if (!isCapableOf(io, "NET_ADMIN")) return refused("Operation not permitted");
+  const [verb = "", name = "", ...more] = words.filter((word) => word !== "dev" && word !== "name");
+  const made = dummiesOf(io);
+  const isAdded = verb === "add" && more.join(" ") === "type dummy" && /^[\w.-]{1,15}$/.test(name);
+  if (object !== "link" || !(isAdded || (verb.startsWith("del") && made.includes(name))))
+    return misused(
+      io,
+      "in Kubarium it shows the network, and adds and deletes links of the type dummy alone",
+    );
+  if (isAdded && devicesOf(io).some((device) => device.name === name)) return refused("File exists");
+  dummies.set(networkOf(io), isAdded ? [...made, name] : made.filter((one) => one !== name));
+  return 0;
+}
+
 /** `ip addr`, `ip link`, `ip route`, `ip neigh` */
 function* ip(io: ShellIo): Task<number> {
   yield* [];
@@ -191,7 +230,7 @@ function* ip(io: ShellIo): Task<number> {
   if (object === undefined && what !== "netns")
     return misused(io, `Object "${what}" is unknown, try "ip help".`);
   if (object === undefined || /^(?:add|del|delete|set|replace|change|flush)$/.test(rest[0] ?? ""))
-    return misused(io, "in Kubarium it shows addresses, links, routes and neighbours, and changes none");
+    return change(io, object, rest);
   const words = rest.filter((word) => !/^(?:s|sh|show|list|ls)$/.test(word));
   if (object === "route") return printRoutes(io, words);
   if (object !== "neighbour") return printDevices(io, words, object === "address");

@@ -1,4 +1,5 @@
 /** `ps`, `ps aux`, `ps -ef`, `ps -eo pid,cmd`: what runs here, in procps' columns. */
+import { compareText } from "../../../shared/compare";
 import { baseName } from "../../../shared/path";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
@@ -79,18 +80,30 @@ const AUX = "user pid pcpu pmem vsz rss tty stat start bsdtime command";
 function asked(args: readonly string[]): {
   readonly columns: readonly string[];
   readonly pids?: ReadonlySet<string>;
+  /** Names of the programs that are asked for. */
+  readonly programs: readonly string[] | undefined;
+  /** The column to go by; from the largest with `-`. */
+  readonly order: string | undefined;
+  readonly isTitled: boolean;
 } {
   const valueOf = (flag: RegExp): string | undefined => {
     const at = args.findIndex((arg) => flag.test(arg));
     if (at < 0) return undefined;
     return args[at]?.replace(flag, "").replace(/^=/, "") || args[at + 1];
   };
-  const shape = valueOf(/^-?[a-zA-Z]*o|^--format/);
-  const pid = valueOf(/^-[a-zA-Z]*p|^--pid/);
+  const shape = valueOf(/^-[a-zA-BD-Z]*o|^[auxw]*o$|^--format/);
+  const pid = valueOf(/^-[a-np-zA-BD-Z]*p|^--pid/);
   const letters = args.filter((arg) => !arg.startsWith("--")).join("");
-  const usual = args.some((arg) => /^-?[a-z]*u/.test(arg)) ? AUX : /-\w*f/.test(letters) ? FULL : USUAL;
+  const usual = args.some((arg, i) => args[i - 1] !== "-C" && /^-?[a-z]*u/.test(arg))
+    ? AUX
+    : /-\w*f/.test(letters)
+      ? FULL
+      : USUAL;
   return {
     columns: (shape ?? usual).split(/[\s,]+/).map((name) => name.replace(/=.*$/, "").toLowerCase()),
+    programs: valueOf(/^-C/)?.split(","),
+    order: valueOf(/^--sort/),
+    isTitled: !args.some((arg) => arg.startsWith("--no-head")) && shape?.endsWith("=") !== true,
     ...(pid !== undefined && { pids: new Set(pid.split(",")) }),
   };
 }
@@ -106,7 +119,7 @@ export function* ps(io: ShellIo): Task<number> {
       io.out(`${String(pid).padStart(5)} ${name.padEnd(8)}  0:00 ${command}\n`);
     return 0;
   }
-  const { columns: names, pids } = asked(io.args);
+  const { columns: names, pids, programs, order = "pid", isTitled } = asked(io.args);
   const columns: Column[] = [];
   for (const name of names) {
     const column = COLUMNS[ALIASES[name] ?? name];
@@ -122,11 +135,18 @@ export function* ps(io: ShellIo): Task<number> {
       })
       .join(" ")
       .trimEnd();
-  io.out(`${line(columns.map(({ title }) => title))}\n`);
-  const shown = inOrder.filter(({ pid }) => pids?.has(String(pid)) !== false);
-  for (const child of shown) {
-    const row = { child, user: child.user ?? own, process: known.get(child.pid), io };
+  const by = order.replace(/^[-+]/, "");
+  const key = COLUMNS[ALIASES[by] ?? by];
+  if (key === undefined) return misused(io, "unknown sort specifier");
+  if (isTitled) io.out(`${line(columns.map(({ title }) => title))}\n`);
+  const shown = inOrder
+    .filter(({ pid }) => pids?.has(String(pid)) !== false)
+    .filter(({ command }) => programs?.includes(baseName(command.split(" ")[0] ?? "")) !== false)
+    .map((child) => ({ child, user: child.user ?? own, process: known.get(child.pid), io }))
+    .toSorted(
+      (a, b) => Number(key.value(a)) - Number(key.value(b)) || compareText(key.value(a), key.value(b)),
+    );
+  for (const row of order.startsWith("-") ? shown.toReversed() : shown)
     io.out(`${line(columns.map(({ value }) => value(row)))}\n`);
-  }
   return shown.length === 0 ? 1 : 0;
 }

@@ -114,7 +114,7 @@ export const simulated: Words["simulated"] = {
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
         "die Subnetze, die Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
-      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und ändert nichts. " +
+      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready; was darin steht, ändert nichts.",
       "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. " +
         "Nur Container zeigen Geräte in /dev, und darunter keine Festplatten und Links.",

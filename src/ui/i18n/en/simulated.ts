@@ -105,7 +105,7 @@ export const simulated = {
         "Flannel and Weave add only their file to that. " +
         "Of a configuration file, init reads the subnets, the version and the " +
         "addresses. Who joins asks for no certificate.",
-      "Files keep no times: ls shows that of the machine’s start. ip shows the network, and changes nothing. " +
+      "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d; what that says changes nothing.",
       "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. " +
         "Only containers list devices in /dev, and no disks or links among them.",

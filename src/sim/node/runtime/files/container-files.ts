@@ -360,7 +360,8 @@ function mounted(
   const tree = image === undefined ? volumeAt(host, hostPath) : imageRoot(textsOf(shown), shown?.scripts);
   if (tree === undefined) {
     const path = subPath === "" ? hostPath : `${hostPath}/${subPath}`;
-    const files = group === undefined ? diskFiles(host.disk) : openTo(group, diskFiles(host.disk));
+    const disk = writtenBy(user, diskFiles(host.disk));
+    const files = group === undefined ? disk : openTo(group, disk);
     return { at, files, inner: path.replace(/\/+$/, ""), readOnly: readOnly === true };
   }
   // What is made for a mount is open to whom the volume is.
@@ -368,6 +369,21 @@ function mounted(
   const made = { mode: mode & 0o2777, uid, gid };
   const top = nodeAt(tree.root, subPath) ?? makeFolders(tree.root, subPath, made) ?? tree.root;
   return { at, files: new TreeFiles(tree, top, user), inner: "", readOnly: readOnly === true };
+}
+
+/** What somebody makes on a machine's disk is theirs. */
+function writtenBy({ uid, gid }: RunAs, files: Folders): Folders {
+  const making = (path: string, make: () => void): void => {
+    const isNew = !files.isFile(path) && !files.isFolder(path);
+    make();
+    if (isNew) files.chown?.(path, uid, gid);
+  };
+  if (uid === 0) return files;
+  return {
+    ...files,
+    write: (path, text) => making(path, () => files.write(path, text)),
+    mkdir: (path) => making(path, () => files.mkdir(path)),
+  };
 }
 
 /** Files of a machine's disk that a group may write, too. */

@@ -159,6 +159,7 @@ export const EXAMS: readonly Entry[] = [
     entrypoint: ["throw-dice.sh"],
     programs: { "throw-dice.sh": throwDice },
   },
+  { names: "infoblox/dnstools", tags: "*", base: [alpine], size: 8 * MIB, tools: "teaching", cmd: ["sh"] },
   hello("dgkanatsios/simpleapp", "*", {
     port: 8080,
     answer: (_, { context }) => plain(`Hello world from ${context.sandbox.name} and version 2.0\n`),

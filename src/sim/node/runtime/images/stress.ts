@@ -1,13 +1,17 @@
 /** Programs that use what they are told to: for lessons on requests, limits and autoscaling. */
+import { textIn } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { quantityProblem, value } from "../../../api/notation/quantity";
 import { MIB } from "../image-catalog";
+import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
-import { takeMemory } from "../programs/usage";
+import { shareOf, takeMemory } from "../programs/usage";
 import { flagOf } from "./agnhost";
 import { alpine, ordinary, type Entry } from "./entry";
+import { plain } from "./answers";
+import { hello } from "./hello";
 
 /** `250M` as stress reads it; `150Mi` as a quantity. */
 const bytesOf = (text: string): number => (quantityProblem(text) === undefined ? value(text) : 0);
@@ -76,9 +80,39 @@ function* allocate({ process, context }: Call, total: number, step: number, seco
   }
 }
 
+/** `curl -d 'millicores=300&durationSec=600' …/ConsumeCPU`, and `megabytes=200` at `/ConsumeMem`. */
+function consumeOnRequest({ path, request }: Asked, { process, context }: Call): Answer {
+  const form = textIn(request, "body") ?? "";
+  const asked = (name: string): number => Number(new RegExp(`(?:^|&)${name}=(\\d+)`).exec(form)?.[1]);
+  const isCpu = path === "/ConsumeCPU";
+  if (!isCpu && path !== "/ConsumeMem") return plain(`unknown function: ${path}\n`, 404);
+  const [amount, seconds] = [asked(isCpu ? "millicores" : "megabytes"), asked("durationSec")];
+  if (Number.isNaN(amount + seconds)) return plain("not given function argument\n", 400);
+  function* hold(): Task {
+    const more = isCpu ? shareOf(context, process.cpuMilli + amount) - process.cpuMilli : amount * MIB;
+    const change = (by: number): void => {
+      if (isCpu) process.cpuMilli = Math.max(0, process.cpuMilli + by);
+      else takeMemory(process, context, process.memoryBytes + by);
+    };
+    change(more);
+    yield seconds * SECOND;
+    change(-more);
+  }
+  process.spawn("consume", hold());
+  return plain(`${path.slice(1)}\n${amount} ${isCpu ? "millicores" : "megabytes"}\n${seconds} durationSec\n`);
+}
+
 const image = { base: [alpine], size: 4 * MIB, tools: "alpine" } as const;
 
 export const STRESS: readonly Entry[] = [
+  hello(
+    "gcr.io/kubernetes-e2e-test-images/resource-consumer registry.k8s.io/e2e-test-images/resource-consumer",
+    "*",
+    {
+      port: 8080,
+      answer: consumeOnRequest,
+    },
+  ),
   {
     ...image,
     names: "polinux/stress progrium/stress polinux/stress-ng alexeiled/stress-ng",

@@ -218,13 +218,32 @@ export function* trivy(io: ShellIo): Task<number> {
   return yield* command(io, { ...words, rest });
 }
 
+/** The packages of a document of SPDX, in JSON or in tags. */
+function outline(io: ShellIo, path: string): number {
+  const text = readNamed(io, path);
+  if (text === undefined) return 1;
+  const name = /(?:"name": "|DocumentName: )([^"\n]+)/.exec(text)?.[1];
+  if (name === undefined || !/spdxVersion/i.test(text))
+    return io.complain("opening doc: unable to detect SBOM format");
+  const packages = text.matchAll(
+    /(?:Package-|PackageName: )([^"\n]+)"?,?\s+(?:"versionInfo": "|PackageVersion: )([^"\n]+)/g,
+  );
+  io.out(` 📂 SPDX Document ${name}\n  │\n`);
+  for (const [, one, version] of packages)
+    if (one !== name) io.out(`  ├ CONTAINS PACKAGE ${one}@${version}\n`);
+  return 0;
+}
+
 /** `bom generate --image IMAGE`: the same from the makers of Kubernetes. */
 export function* bom(io: ShellIo): Task<number> {
   yield* [];
   const words = wordsOf(io.args);
   const image = words.flags.get("image") ?? words.flags.get("input");
+  if (words.rest[0] === "document" && words.rest[1] === "outline") return outline(io, words.rest[2] ?? "");
   if (words.rest[0] !== "generate" || image === undefined)
-    return io.complain("Here: bom generate --image IMAGE --format json --output FILE");
+    return io.complain(
+      "Here: bom generate --image IMAGE --format json --output FILE, bom document outline FILE",
+    );
   const bill = billOf(image, "spdx");
   const packages = isRecord(bill) ? recordsIn(bill["packages"]) : [];
   const asTags = packages.map(

@@ -14,7 +14,7 @@ import { NGINX, slashed } from "../voices";
 import { certificateFrom } from "../proxy/certificates";
 import { ConfError, readConf, type Directive } from "./conf";
 import { ACCESS_LOG, ERROR_LOG, openLog, writeLog } from "./logs";
-import { accessLogOf, answerOf, certificateFile, portsOf, type Site } from "./routes";
+import { accessLogOf, answerOf, certificateFile, portsOf, refusesOldTls, type Site } from "./routes";
 
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 const PID_FILE = "/run/nginx.pid";
@@ -27,7 +27,13 @@ const ERRORS: Readonly<Record<string, number>> = {
 };
 
 /** The configuration that each nginx runs with: `nginx -s reload` gives it another. */
-const running = new WeakMap<Process, { site: Site }>();
+interface Running {
+  site: Site;
+  /** Listens on one more port. */
+  open?: (port: number) => void;
+}
+
+const running = new WeakMap<Process, Running>();
 
 /** Reads the configuration and finds those that it passes requests to. */
 function* load(call: Call, path: string): Task<Site> {
@@ -132,7 +138,7 @@ export const nginx: Executable = function* (call) {
     }
     if (signal !== undefined) return signalled(call, signal, site);
     prepare(call, site);
-    const state = { site };
+    const state: Running = { site };
     running.set(process, state);
     const ports = [...new Set(site.servers.flatMap(portsOf))];
     const serves = behave(
@@ -144,9 +150,19 @@ export const nginx: Executable = function* (call) {
           ports,
           latency: [300, 2 * MS],
           cpuPerRequest: 400,
+          opens: (open) => void (state.open = open),
           certificate: (port) => {
             const file = certificateFile(state.site, port);
-            return file && certificateFrom(call.files.read(resolvePath("/etc/nginx", file)) ?? "");
+            const shown = file && certificateFrom(call.files.read(resolvePath("/etc/nginx", file)) ?? "");
+            return (
+              shown && {
+                ...shown,
+                // Asked at each handshake, as a reload changes it.
+                get refusesOldTls() {
+                  return refusesOldTls(state.site, port);
+                },
+              }
+            );
           },
           answer: (asked, itself) => answerOf(state.site, asked, itself),
           log: (asked, line) => writeLog(call, accessLogOf(state.site, asked), line),
@@ -174,8 +190,11 @@ function signalled(call: Call, signal: string, site: Site): number {
     call.err('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)\n');
     return 1;
   }
-  if (signal === "reload") state.site = site;
-  else if (signal === "stop" || signal === "quit") call.context.term.resolve();
+  if (signal === "reload") {
+    const { host, ip } = call.process;
+    state.site = site;
+    for (const port of site.servers.flatMap(portsOf)) if (!host.isTaken(ip, port)) state.open?.(port);
+  } else if (signal === "stop" || signal === "quit") call.context.term.resolve();
   else {
     call.err(`nginx: invalid option: "-s ${signal}"\n`);
     return 1;

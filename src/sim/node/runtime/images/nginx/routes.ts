@@ -40,15 +40,20 @@ export const portsOf = (server: Directive): readonly number[] => {
   return ports.length === 0 ? [80] : ports;
 };
 
-/** The file with the certificate that a port shows; undefined: it speaks no TLS. */
-export function certificateFile({ http, servers }: Site, port: number): string | undefined {
+/** What a directive says for the server that speaks TLS on a port; undefined: nothing, or there is none. */
+function tlsSetting({ http, servers }: Site, port: number, name: string): readonly string[] | undefined {
   const server = servers.find(({ block = [] }) =>
     named(block, "listen").some(({ args }) => portOf(args[0] ?? "") === port && args.includes("ssl")),
   );
-  return (
-    server && [...named(server.block ?? [], "ssl_certificate"), ...named(http, "ssl_certificate")][0]?.args[0]
-  );
+  return server && [...named(server.block ?? [], name), ...named(http, name)][0]?.args;
 }
+
+/** The file with the certificate that a port shows; undefined: it speaks no TLS. */
+export const certificateFile = (site: Site, port: number): string | undefined =>
+  tlsSetting(site, port, "ssl_certificate")?.[0];
+
+export const refusesOldTls = (site: Site, port: number): boolean =>
+  tlsSetting(site, port, "ssl_protocols")?.includes("TLSv1.2") === false;
 
 /** nginx's own page for what went wrong. */
 export function errorPage(status: number, version: string): Answer {
