@@ -126,6 +126,10 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
     expect.objectContaining({ ...lost, grounds: expect.arrayContaining(["unkept"]) }),
   );
 
+  // Who asks about one of the cluster's own helpers is told of it first.
+  const helper = ask("lose-pod workload").find(({ id }) => id.endsWith("/metrics-server"));
+  expect(told(live(past, helper, 60 * SECOND))).toMatchObject({ finding: "gone", grounds: ["one-copy"] });
+
   const [master] = ask("lose master");
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });

@@ -42,7 +42,7 @@ export function* liveFuture(
   const past = kernel.now;
   if (variation.first !== undefined) yield* set(cluster, variation.first);
   const { what } = variation;
-  const watch = new Watch(cluster, variation.only, what.key === "set" && what.fate === "rushed");
+  const watch = new Watch(cluster, variation.only, what);
   const begun = kernel.now;
   const lines: TypedLine[] = [];
   const steps = [...variation.steps].sort((a, b) => a.after - b.after);

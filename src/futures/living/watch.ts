@@ -8,7 +8,7 @@ import { isPodReady } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
-import { FARES, type Fare, type Stretch } from "../experiment";
+import { FARES, type Fare, type Stretch, type What } from "../experiment";
 
 /** How one workload fares at an instant. */
 export interface Look {
@@ -93,6 +93,7 @@ export class Watch {
   readonly #cluster: Cluster;
   readonly #only: ReadonlySet<string> | undefined;
   readonly #byPeople: boolean;
+  readonly #about: string | undefined;
   readonly #begun: Micros;
   readonly #workloads = new Map<string, Since[]>();
   /** How it was when the watch began. */
@@ -103,9 +104,11 @@ export class Watch {
   readonly hosts: ReadonlySet<string>;
   readonly #frozen: { readonly from: Micros; readonly is: boolean }[] = [];
 
-  /** `only`: workloads that are asked about; else all are. `byPeople`: what people outside are answered counts, too. */
-  constructor(cluster: Cluster, only?: readonly string[], byPeople = false) {
-    this.#byPeople = byPeople;
+  /** `only`: workloads that are asked about; else all are. `what` is about to happen. */
+  constructor(cluster: Cluster, only?: readonly string[], what?: What) {
+    // What people outside are answered counts, too.
+    this.#byPeople = what?.key === "set" && what.fate === "rushed";
+    this.#about = what !== undefined && "workload" in what ? what.workload : undefined;
     this.#cluster = cluster;
     this.#only = only && new Set(only);
     this.#begun = cluster.kernel.now;
@@ -128,9 +131,9 @@ export class Watch {
     return this.#frozen;
   }
 
-  /** Do people ask it, rather than the cluster itself? */
+  /** Do people ask it, rather than the cluster itself, or is it what they ask about? */
   isAsked(workload: string): boolean {
-    return this.#only !== undefined || !isHelper(workload);
+    return this.#only !== undefined || workload === this.#about || !isHelper(workload);
   }
 
   /** To be called often: nothing is known of the time between two looks. */
