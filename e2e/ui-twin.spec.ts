@@ -93,6 +93,11 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
   await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
   await expect(worst).toContainText("cart-0 and another one are gone");
   expect(await faults(page, ".futures")).toEqual([]);
+  // A time stands above its place on the strips.
+  const strip = await worst.locator(".future-strip").boundingBox();
+  const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
+  const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
+  expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
   await worst.locator(".future-strip").press("Enter");
   const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
   await expect(machine).toHaveAttribute("data-actual", "off");

@@ -3,7 +3,7 @@ import type { Finding, Findings, Future, Ground, Grounds, What } from "../../fut
 import { byHarm } from "../../futures/rank";
 import { futures as english } from "./en/futures";
 import type { FutureWords } from "./en/futures";
-import { foreign } from "./text";
+import { foreign, text } from "./text";
 import { reasonText } from "./why";
 
 export const futureWords = (): FutureWords => foreign?.futures ?? english;
@@ -36,7 +36,7 @@ export function lostText(what: What): readonly [name: string, more: string] {
     case "lose":
       return what.zone === undefined
         ? [what.hosts.join(", "), ""]
-        : [futureWords().zone(what.zone), what.hosts.join(", ")];
+        : [text.stage.zone(what.zone), what.hosts.join(", ")];
     case "drain":
       return [what.host, ""];
     case "told":

@@ -75,7 +75,6 @@ export const futures: FutureWords = {
     "lose-pod workload": "Ein Pod weniger",
     "restart workload": "Neu ausgerollt",
   },
-  zone: (name) => `Zone ${name}`,
   from: (time, length) => `Ab ${time}, je ${length}. Mit dem Cluster auf der Bühne geschieht nichts.`,
   worstFirst: "Das Schlimmste zuerst",
   lived: (count, seconds) => `${count === 1 ? "1 Zukunft" : `${count} Zukünfte`}, durchlebt in ${seconds} s`,

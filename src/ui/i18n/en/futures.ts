@@ -85,7 +85,6 @@ export const futures = {
     "lose-pod workload": "One pod less",
     "restart workload": "Rolled out",
   } satisfies Record<Question, string>,
-  zone: (name: string) => `zone ${name}`,
   from: (time: string, length: string) =>
     `From ${time} on, ${length} each. Nothing happens to the cluster on the stage.`,
   worstFirst: "The worst first",
