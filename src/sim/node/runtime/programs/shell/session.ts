@@ -1,12 +1,13 @@
+import type { Future } from "../../../../kernel/future";
 import type { Process } from "../../../../kernel/process";
-import { Signal, type Task } from "../../../../kernel/task";
+import { race, Signal, type Task } from "../../../../kernel/task";
 import { programs } from "../../../../userland/programs";
 import type { Pipe } from "../../../../userland/pipe";
 import { newState } from "../../../../userland/shell-state";
-import { Group } from "../../../../userland/signals";
+import { Group, INTERRUPTED } from "../../../../userland/signals";
 import { FileError } from "../../../../userland/files";
 import type { ContainerContext } from "../../container-context";
-import type { Call } from "../call";
+import type { Call, Executable } from "../call";
 import { programOf } from "./commands";
 import { containerSystem, FORK } from "./container-system";
 import { environmentOf, folderOf } from "./environment";
@@ -45,6 +46,8 @@ export function* runCommand(
   if (program === undefined) return yield* runTool(process, context, words, streams);
   // What an image is there for runs also where nobody has loaded the shell.
   yield FORK;
+  /** How many others it has started and waits for: Ctrl+C is theirs. */
+  let others = 0;
   const call: Call = {
     process,
     context,
@@ -59,14 +62,34 @@ export function* runCommand(
     input: streams.input,
     out: streams.out,
     err: streams.err,
-    run: (command) => runCommand(process, context, command, streams),
+    *run(command) {
+      others++;
+      const code = yield* runCommand(process, context, command, streams);
+      others--;
+      return code;
+    },
   };
+  const { interrupts } = streams;
+  if (interrupts === undefined) return yield* runProgram(program, call);
+  const running = process.spawn(name, runProgram(program, call));
+  try {
+    for (;;) {
+      const ends = [running.done as Future<unknown>, interrupts.wait() as Future<unknown>];
+      if ((yield* race(process.kernel, ends)) === 0) return yield* running.done;
+      if (others === 0) return INTERRUPTED;
+    }
+  } finally {
+    running.cancel();
+  }
+}
+
+function* runProgram(program: Executable, call: Call): Task<number> {
   try {
     return yield* program(call);
   } catch (e) {
     // Few programs look whether they may write where they want to.
     if (!(e instanceof FileError)) throw e;
-    streams.err(`${name}: ${e.path}: ${e.message}\n`);
+    call.err(`${call.words[0] ?? ""}: ${e.path}: ${e.message}\n`);
     return 1;
   }
 }
