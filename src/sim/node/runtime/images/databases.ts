@@ -15,7 +15,7 @@ import { answerMongo, firstDocuments, MONGO } from "./mongo/server";
 import { isOpen } from "./probes";
 import { mysqldump, POSTGRES_DUMPS } from "./sql/dump";
 import { mysql, MYSQL, noMysql } from "./sql/mysql";
-import { POSTGRES, psql } from "./sql/psql";
+import { POSTGRES, POSTGRES_WRAPPERS, psql } from "./sql/psql";
 import { answerAmqp, rabbitmqctl } from "./rabbitmq";
 import { baseBackup } from "./sql/base-backup";
 import { sourceOf } from "./sql/replication";
@@ -256,6 +256,7 @@ export const DATABASES: readonly Entry[] = [
       psql,
       pg_basebackup: baseBackup,
       ...POSTGRES_DUMPS,
+      ...POSTGRES_WRAPPERS,
     },
   }),
   database({

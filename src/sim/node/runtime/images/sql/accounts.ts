@@ -26,6 +26,21 @@ interface Outcome {
   readonly accounts?: readonly Account[];
 }
 
+/** `\du`, and `SELECT user, host FROM mysql.user`. The first account is the one that may do all. */
+function list(statement: string, all: readonly Account[], isMysql: boolean): Reply | undefined {
+  if (!isMysql) {
+    if (!/^\s*\\du\+?\s*$/.test(statement)) return undefined;
+    const mighty = "Superuser, Create role, Create DB, Replication, Bypass RLS";
+    const rows = all.map(({ name }, i) => [name, i === 0 ? mighty : ""]);
+    return { title: "List of roles", columns: ["Role name", "Attributes"], rows, footer: "" };
+  }
+  const columns = /^\s*select\s+((?:user|host)(?:\s*,\s*(?:user|host))?)\s+from\s+mysql\.user\s*$/i
+    .exec(statement)?.[1]
+    ?.split(/\s*,\s*/);
+  const rows = all.map(({ name }) => (columns ?? []).map((column) => (/user/i.test(column) ? name : "%")));
+  return columns && { columns, rows };
+}
+
 /** What a statement makes of the accounts; undefined: it is about something else. */
 export function administer(
   statement: string,
@@ -33,6 +48,8 @@ export function administer(
   isMysql: boolean,
 ): Outcome | undefined {
   if (isMysql && /^\s*flush\s+privileges\b/i.test(statement)) return { reply: { changed: 0 } };
+  const listed = list(statement, all, isMysql);
+  if (listed !== undefined) return { reply: listed };
   const found = CHANGE.exec(statement) ?? GRANT.exec(statement);
   if (found === null) return undefined;
   const [, word = "", more, name = ""] = found;

@@ -167,3 +167,26 @@ export const psql: Executable = function* psql(call) {
   });
   return isWell ? 0 : 3;
 };
+
+/** `createdb NAME` and its like: one statement, by psql. */
+const wrapper = (statement: string): Executable =>
+  function* (call) {
+    const given = options(call.words.slice(1), { ...RULES, values: "hpUOE" });
+    const [name] = given.rest;
+    if (given.problem !== undefined || name === undefined) {
+      call.err(`${call.words[0] ?? ""}: error: ${given.problem ?? "missing required argument"}\n`);
+      return 1;
+    }
+    const login = ["h", "p", "U"].flatMap((flag) => given.all(flag).flatMap((value) => [`-${flag}`, value]));
+    return yield* psql({
+      ...call,
+      words: ["psql", ...login, "-qd", "postgres", "-c", `${statement} "${name}"`],
+    });
+  };
+
+export const POSTGRES_WRAPPERS = {
+  createdb: wrapper("CREATE DATABASE"),
+  dropdb: wrapper("DROP DATABASE"),
+  createuser: wrapper("CREATE USER"),
+  dropuser: wrapper("DROP USER"),
+} as const;
