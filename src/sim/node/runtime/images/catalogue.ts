@@ -49,6 +49,7 @@ import { AMICONTAINED } from "./amicontained";
 import { VIDEO_COURSES } from "./video-courses";
 import { LUNCHES_OPERATIONS } from "./lunches-operations";
 import { TOMCATS } from "./tomcat";
+import { CONTOURS } from "./contour";
 import { ZOOKEEPERS } from "./zookeeper";
 
 export const CATALOGUE: readonly Entry[] = [
@@ -74,6 +75,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...BOOKS,
   ...LUNCHES,
   ...KUARDS,
+  ...CONTOURS,
   ...TOMCATS,
   ...LUNCHES_OPERATIONS,
   ...VIDEO_COURSES,

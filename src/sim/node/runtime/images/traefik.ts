@@ -72,15 +72,19 @@ function ingressOf({ metadata, spec }: Route): Ingress {
 }
 
 /** What annotations ask of nginx is nothing to it, and it sends nobody to HTTPS by itself. */
-const read = (ingress: Ingress): Ingress => ({
+export const read = (ingress: Ingress): Ingress => ({
   ...ingress,
   metadata: { ...ingress.metadata, annotations: { "nginx.ingress.kubernetes.io/ssl-redirect": "false" } },
 });
 
-function* keepStatus(client: RestClient, call: Call, controller: Controller): Task {
+/** Writes the address of a Service into the Ingresses that it obeys. */
+export function* publish(
+  client: RestClient,
+  call: Call,
+  controller: Controller,
+  publishService: string,
+): Task {
   const { namespace, name: pod } = call.context.sandbox;
-  const flag = "providers.kubernetesingress.ingressendpoint.publishedservice";
-  const publishService = flagOf(call.words, flag) ?? `${namespace}/traefik`;
   for (;;) {
     yield STATUS_INTERVAL;
     yield* updateStatus(client, { namespace, pod, publishService, mine: () => controller.mine() });
@@ -115,7 +119,8 @@ const traefik: Executable = function* (call) {
     });
     process.spawn("controller", controller.run());
     routes.start(process);
-    process.spawn("status", keepStatus(client, call, controller));
+    const flag = "providers.kubernetesingress.ingressendpoint.publishedservice";
+    process.spawn("status", publish(client, call, controller, flagOf(words, flag) ?? `${namespace}/traefik`));
   }
   return yield* behave(
     ordinary({
