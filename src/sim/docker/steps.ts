@@ -13,6 +13,7 @@ import type { Folders } from "../userland/files";
 import type { ShellIo } from "../userland/shell-io";
 import { below } from "../userland/tools/folders";
 import { PLAIN, removed, started, statusOf } from "./engine";
+import { goBuild } from "./go-build";
 import type { Source } from "./sources";
 import type { Stage } from "./stage";
 
@@ -70,6 +71,7 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
   // Of what is not there the shell says so itself.
   if (unknown.length > 0 && !(isBare && unknown.every((name) => LACKING.has(name)))) {
     stage.isStrange = true;
+    for (const [name, ...args] of calls) if (name === "go") goBuild(stage, args);
     io.err(`Not modelled here, and taken as done: ${[...new Set(unknown)].join(", ")}\n`);
     return 0;
   }

@@ -94,7 +94,8 @@ export const simulated: Words["simulated"] = {
         "für seine Adressen und spricht kein BGP. Argo CD übernimmt Manifeste, Charts und " +
         "Kustomizations, die die simulierte Welt hat (sein eigenes Guestbook). cert-manager signiert für Issuer " +
         "der Arten selfSigned und ca, ohne CertificateRequests, Ingresses und Webhook. Traefik befolgt Ingresses, " +
-        "und IngressRoutes ohne ihre Middlewares.",
+        "und IngressRoutes ohne ihre Middlewares. " +
+        "Von Contour gibt es den Schnellstart, für Ingresses: keine HTTPProxies.",
       "Der API-Server fragt Webhooks: Ein Schreiben scheitert, wenn hinter einem, der gefragt werden muss, niemand " +
         "ist. Programme ohne Modell lassen alles durch. Gatekeeper verweigert, was seine Vorlagen (Rego, CEL) " +
         "verbieten, und befolgt Assign, AssignMetadata und ModifySet. " +
@@ -131,7 +132,7 @@ export const simulated: Words["simulated"] = {
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
-      "Kleine eigene Programme laufen, in JavaScript (http, Express) und Python (http.server, Flask): ohne " +
+      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: ohne " +
         "Schleifen, Timer oder andere Pakete. Für alles andere läuft ein Ersatz.",
       "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl.",
       "Dateien in Containern sind Texte, zusammen 16 Millionen Zeichen je Volume und je Container. Hinter denen von " +

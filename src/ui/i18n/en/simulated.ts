@@ -84,7 +84,8 @@ export const simulated = {
         "Calls of gRPC travel as JSON. MetalLB answers for its pools on one node, and speaks no BGP. " +
         "Argo CD syncs manifests, charts and kustomizations that the simulated world has (its own guestbook). " +
         "cert-manager signs for Issuers of the types selfSigned and ca, without CertificateRequests, " +
-        "Ingresses or webhook. Traefik obeys Ingresses, and IngressRoutes without their middlewares.",
+        "Ingresses or webhook. Traefik obeys Ingresses, and IngressRoutes without their middlewares. " +
+        "Of Contour there is its quickstart, for Ingresses: no HTTPProxies.",
       "The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are " +
         "not modelled let everything pass. Gatekeeper refuses what its templates (Rego, CEL) forbid, and obeys " +
         "Assign, AssignMetadata and ModifySet. " +
@@ -122,8 +123,8 @@ export const simulated = {
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
         "redis does what it is told. nginx " +
         "understands the parts of its configuration that tutorials use.",
-      "Small programs of your own run, in JavaScript (http, Express) and Python (http.server, Flask): without loops, " +
-        "timers or other packages. For all else a stand-in runs.",
+      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
+        "without loops, timers or other packages. For all else a stand-in runs.",
       "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl.",
       "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
         "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +

@@ -1,4 +1,4 @@
-/** Images with a language to run one's own programs in. Small ones in JavaScript and Python are understood. */
+/** Images with a language to run one's own programs in. Small ones in JavaScript, Python and Go are understood. */
 import { resolvePath } from "../../../../shared/path";
 import { readJson } from "../../../../shared/read-json";
 import { at as within, textIn } from "../../../../shared/record";
@@ -85,7 +85,7 @@ const application: Executable = (call) => {
     : (said("bind")?.split(":") ?? []);
   const path = resolvePath(call.cwd, `${module.replace(/\.py$/, "").replaceAll(".", "/")}.py`);
   const served = { name, host: host ?? "127.0.0.1", port: Number(port ?? 8000) };
-  return runOwn(call, { text: call.files.read(path) ?? "", path, isPython: true, served });
+  return runOwn(call, { text: call.files.read(path) ?? "", path, language: "Python", served });
 };
 
 const python: Executable = function* (call) {
@@ -104,7 +104,11 @@ const python: Executable = function* (call) {
   const lived = isLived ? liveScript(script, call.variables, input) : undefined;
   if (lived === undefined) {
     if (script === "") return yield* runner("Python ", "3.14.2")(call);
-    return yield* runOwn(call, { text: script, path: resolvePath(call.cwd, file ?? "."), isPython: true });
+    return yield* runOwn(call, {
+      text: script,
+      path: resolvePath(call.cwd, file ?? "."),
+      language: "Python",
+    });
   }
   const ends = { after: 100 * MS + lived.took, code: lived.code };
   call.out(lived.out);
@@ -170,7 +174,7 @@ const node: Executable = (call) => {
     .find((one) => first !== "" && call.files.isFile(one));
   const text = /^(?:-e|--eval)$/.test(first) ? second : path && call.files.read(path);
   if (text === undefined) return runner("v", "24.12.0")(call);
-  return runOwn(call, { text, path: path ?? `${call.cwd}/-`, isPython: false });
+  return runOwn(call, { text, path: path ?? `${call.cwd}/-`, language: "JavaScript" });
 };
 
 /** `npm start` and `npm run NAME` do what `package.json` says; what is to be installed is taken as there. */
@@ -184,6 +188,15 @@ const npm: Executable = function* (call) {
   if (!/^node(?:mon)? [\w./-]+$/.test(script)) return yield* runner("", "11.6.2")(call);
   call.out(`\n> ${name}\n> ${script}\n\n`);
   return yield* node({ ...call, words: script.split(" ") });
+};
+
+const go: Executable = (call) => {
+  const [, verb, name = ""] = call.words;
+  const path = resolvePath(call.cwd, name.endsWith(".go") ? name : `${name}/main.go`);
+  const text = verb === "run" ? call.files.read(path) : undefined;
+  return text === undefined
+    ? runner("go version go", "1.25.5")(call)
+    : runOwn(call, { text, path, language: "Go" });
 };
 
 const installed: Executable = function* ({ words, err }) {
@@ -208,13 +221,7 @@ export const LANGUAGES: readonly Entry[] = [
     { node, npm, yarn: npm },
     { variable: "NODE_VERSION", newest: "24.12.0" },
   ),
-  language(
-    "golang",
-    "1.3-27",
-    280,
-    { go: runner("go version go", "1.25.5") },
-    { variable: "GOLANG_VERSION", newest: "1.25.5" },
-  ),
+  language("golang", "1.3-27", 280, { go }, { variable: "GOLANG_VERSION", newest: "1.25.5" }),
   language("ruby", "2.0-7 3.0-5 4.0", 330, { irb: runner("irb ", "3.4.8"), ruby: runner("ruby ", "3.4.8") }),
   // Nothing but the language: no shell, and no tools.
   ...Object.entries({

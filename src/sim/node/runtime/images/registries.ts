@@ -9,6 +9,7 @@ import { CATALOGUE } from "./catalogue";
 import { alpine, debian, type Entry } from "./entry";
 import { CLIENTS } from "./database-clients";
 import { OFFICIAL } from "./official";
+import { compiled } from "./own/program";
 import { UNKNOWN } from "./stand-in";
 import { isSlip } from "./typos";
 import { hasTag } from "./versions";
@@ -23,6 +24,7 @@ const withRegistry = (name: string): string => {
 
 const STRANGER: Image = {
   ...UNKNOWN,
+  anything: compiled,
   base: [debian],
   size: 50 * MIB,
   programs: { ...UNKNOWN.programs, ...CLIENTS },

@@ -1,4 +1,4 @@
-/** Expressions of JavaScript and of Python, which are much alike: each is read into what works it out. */
+/** Expressions of JavaScript, Python and Go, which are much alike: each is read into what works it out. */
 import { own } from "../../../../../shared/own";
 import { Tokens } from "./tokens";
 import {
@@ -92,7 +92,11 @@ export class Expressions {
   /** Reads the statements between `{` and `}`. */
   readonly #block: (() => Statement) | undefined;
 
-  constructor(tokens: Tokens, block?: () => Statement) {
+  /** Reads what a third language has of its own, if such a thing is next. */
+  readonly #foreign: (() => Code | undefined) | undefined;
+
+  constructor(tokens: Tokens, block?: () => Statement, foreign?: () => Code | undefined) {
+    this.#foreign = foreign;
     this.#tokens = tokens;
     this.#block = block;
   }
@@ -214,7 +218,7 @@ export class Expressions {
 
   #primary(): Code {
     const tokens = this.#tokens;
-    const made = this.#function();
+    const made = this.#foreign?.() ?? this.#function();
     if (made !== undefined) return made;
     const { kind } = tokens.ahead();
     const text = tokens.take();

@@ -1,5 +1,6 @@
-/** Runs a small program that somebody has written, in JavaScript or Python, if all of it is understood. */
-import { resolvePath } from "../../../../../shared/path";
+/** Runs a small program that somebody has written, in JavaScript, Python or Go, if all of it is understood. */
+import { LOADER, sourceIn } from "../../../../../shared/compiled";
+import { baseName, resolvePath } from "../../../../../shared/path";
 import type { Task } from "../../../../kernel/task";
 import { MS } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
@@ -7,19 +8,21 @@ import { MIB } from "../../image-catalog";
 import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
+import { PATH } from "../../programs/shell/environment";
 import { NO_HTTP, plain } from "../answers";
 import { ordinary } from "../entry";
 import { standIn } from "../stand-in";
+import { goNames, readGo } from "./go";
 import { nodeNames } from "./node";
-import { pythonNames, SERVES } from "./python";
+import { pythonNames } from "./python";
 import { readProgram } from "./statements";
 import { BEYOND, fieldOf, invoke, Scope } from "./values";
-import { Exit, World } from "./world";
+import { Exit, SERVES, World } from "./world";
 
 export interface Source {
   readonly text: string;
   readonly path: string;
-  readonly isPython: boolean;
+  readonly language: "JavaScript" | "Python" | "Go";
   /** A server loads it, and runs the application that it has under this name. */
   readonly served?: { readonly name: string; readonly host: string; readonly port: number };
 }
@@ -43,16 +46,19 @@ function attempt<T>({ effort }: Scope, act: () => T): T | Error {
 const complaint = ({ path, message }: FileError): string => `Error: ${message}: '${path}'\n`;
 
 /** Something stands in for what is not understood. */
-export function* runOwn(call: Call, { text, path, isPython, served }: Source): Task<number> {
+export function* runOwn(call: Call, { text, path, language, served }: Source): Task<number> {
+  const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
   const world = new World(call, (more) => (said += more));
   const scope = new Scope();
   const names = isPython
     ? pythonNames(world, served ? "app" : "__main__")
-    : nodeNames(world, resolvePath(path, ".."));
+    : isGo
+      ? goNames(world)
+      : nodeNames(world, resolvePath(path, ".."));
   for (const [name, value] of names.fields) scope.names.set(name, value);
   const outcome = attempt(scope, () => {
-    readProgram(text, isPython)(scope);
+    (isGo ? readGo(text) : readProgram(text, isPython))(scope);
     if (served) invoke(fieldOf(scope.get(served.name), "run", true), [served.host, served.port]);
     for (const then of world.soon) invoke(then, []);
   });
@@ -76,11 +82,26 @@ export function* runOwn(call: Call, { text, path, isPython, served }: Source): T
   };
   // The first process of a container hears the stop signal only if it listens for it.
   const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
-  const onTerm: OnTerm = hears ? { kind: "drain", code: 0 } : { kind: "ignore" };
+  const onTerm: OnTerm = isGo
+    ? { kind: "exit", code: 2 }
+    : hears
+      ? { kind: "drain", code: 0 }
+      : { kind: "ignore" };
   const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
   const serving = { ports: [server.port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
   return yield* behave(
     ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, onTerm, voice: { stop } }),
     call,
   );
+}
+
+/** What runs under a name that nobody knows: a program that somebody has compiled here, or a stand-in. */
+export function compiled(call: Call): Task<number> {
+  const name = call.words[baseName(call.words[0] ?? "") === baseName(LOADER) ? 1 : 0] ?? "";
+  const folders = [call.cwd, ...(name.includes("/") ? [] : `${PATH}:/go/bin:/`.split(":"))];
+  for (const path of folders.map((folder) => resolvePath(folder, name))) {
+    const text = call.files.isFile(path) ? sourceIn(call.files.read(path)) : undefined;
+    if (text !== undefined) return runOwn(call, { text, path, language: "Go" });
+  }
+  return standIn(call);
 }

@@ -17,12 +17,9 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, type Route, type World } from "./world";
+import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
 const text = (value: Value): string => textOf(value, true);
-
-/** Thrown where a program begins to serve: it does not get past that line. */
-export const SERVES = new Error("the program serves");
 
 /** The line that both kinds of server log for a request. */
 function logged(world: World, { ip, method, text: path }: Asked, answer: Answer): Answer {

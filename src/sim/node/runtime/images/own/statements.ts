@@ -7,17 +7,18 @@ import { BEYOND, fieldOf, invoke, Scope, Thing, type Value } from "./values";
 /** The name under which a program finds what loads modules. */
 export const LOAD = "require";
 
-const NOTHING: Statement = () => undefined;
-const doing =
+export const NOTHING: Statement = () => undefined;
+export const doing =
   (code: (scope: Scope) => unknown): Statement =>
   (scope) =>
     void code(scope);
-const naming = (name: string, code: Code): Statement => doing((scope) => scope.names.set(name, code(scope)));
-const loading =
+export const naming = (name: string, code: Code): Statement =>
+  doing((scope) => scope.names.set(name, code(scope)));
+export const loading =
   (name: string): Code =>
   (scope) =>
     invoke(scope.get(LOAD), [name]);
-const branching =
+export const branching =
   (test: Code, yes: Statement, no: Statement): Statement =>
   (scope) =>
     (test(scope) ? yes : no)(scope);

@@ -1,4 +1,4 @@
-/** What a small program has round it, in either language: files, a clock, a port with routes. */
+/** What a small program has round it, in any language: files, a clock, a port with routes. */
 import { resolvePath } from "../../../../../shared/path";
 import { formatTime } from "../../../../api/notation/time";
 import { FileError } from "../../../../userland/files";
@@ -16,6 +16,9 @@ export class Exit extends Error {
     this.code = typeof code === "number" ? code : 0;
   }
 }
+
+/** Thrown where a program begins to serve: it does not get past that line. */
+export const SERVES = new Error("the program serves");
 
 export class World {
   readonly call: Call;

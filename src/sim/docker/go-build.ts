@@ -1,0 +1,22 @@
+/** What `go build` and `go install` leave in an image, where a program is one file. */
+import { compiledFrom } from "../../shared/compiled";
+import { baseName, resolvePath } from "../../shared/path";
+import type { Stage } from "./stage";
+
+export function goBuild(stage: Stage, [verb, ...args]: readonly string[]): void {
+  if (verb !== "build" && verb !== "install") return;
+  const { files, folder } = stage;
+  const named = args.find((arg) => /^[^$*]+\.go$/.test(arg));
+  const [source, ...others] = Object.keys(files).filter((path) =>
+    named === undefined
+      ? resolvePath(path, "..") === folder && /(?<!_test)\.go$/.test(path)
+      : path === resolvePath(folder, named),
+  );
+  if (source === undefined || others.length > 0) return;
+  const module = /^module (\S+)/m.exec(files[resolvePath(folder, "go.mod")] ?? "")?.[1];
+  const name = baseName(named?.replace(/\.go$/, "") ?? module ?? folder);
+  const wanted = args.find((_, i) => args[i - 1] === "-o") ?? (verb === "install" ? `/go/bin/${name}` : name);
+  const path = resolvePath(folder, wanted.endsWith("/") ? wanted + name : wanted);
+  stage.files = { ...files, [path]: compiledFrom(files[source] ?? "") };
+  stage.scripts = new Set([...stage.scripts, path]);
+}
