@@ -22,8 +22,8 @@ const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
   ["programs", 308],
-  ["machines", 38],
-  ["guards", 17],
+  ["machines", 44],
+  ["guards", 18],
   ["docker", 18],
   ["expressions", 48],
   ["kinds", 111],
@@ -36,7 +36,7 @@ const LATER_KIB = new Map([
   ["sessions", 5],
   ["futures", 6],
   ["descriptions", 142],
-  ["workshop", 51],
+  ["workshop", 53],
   ["helm", 33],
   ["twin", 10],
 ]);

@@ -1,7 +1,7 @@
 /** What exercises call now and then on any machine. */
 import { accountTools } from "../../sim/terminal/programs/accounts";
 import { falcoProgram } from "../../sim/terminal/files";
-import { falco, falcoService } from "../../sim/terminal/programs/falco/falco";
+import { falco, falcoService, sysdig } from "../../sim/terminal/programs/falco/falco";
 import { capsh } from "../../sim/terminal/programs/capsh";
 import { cfssl, cfssljson } from "../../sim/terminal/programs/cfssl";
 import { argo } from "../../sim/terminal/programs/argo";
@@ -72,6 +72,7 @@ workshopPrograms.provide(
     ["linkerd", linkerd],
     ["lsof", lsof],
     ["make", make],
+    ["sysdig", sysdig],
     ["tkn", tkn],
     ["trivy", trivy],
     ["vault", vault],

@@ -160,7 +160,12 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
     authorizer,
     tokens,
     eventLeases: new EventLeases(kernel, etcd),
-    services: new ServiceAllocator(caches, kernel, options.serviceCidr ?? DEFAULT_SERVICE_CIDR),
+    services: new ServiceAllocator(
+      caches,
+      kernel,
+      options.serviceCidr ?? DEFAULT_SERVICE_CIDR,
+      extras.nodePorts,
+    ),
     rng,
   };
   return server;

@@ -1,5 +1,6 @@
 import { twoHashes } from "../../shared/hash";
-import { encodeBase64 } from "../api/notation/base64";
+import { isRecord } from "../../shared/record";
+import { decodeBase64, encodeBase64 } from "../api/notation/base64";
 import { formatMicroTime } from "../api/notation/time";
 import { ETCD_VERSION } from "../etcd/client/version";
 import type { KeyValue, MemberInfo } from "../etcd/records";
@@ -67,10 +68,20 @@ function cipher(text: string): string {
   return String.fromCodePoint(...codes);
 }
 
+/** base64 belongs to the API's JSON: in etcd what a Secret keeps stands as it is, for anybody to read. */
+function unwrapped(object: unknown): unknown {
+  if (!isRecord(object) || object["kind"] !== "Secret" || !isRecord(object["data"])) return object;
+  const entries = Object.entries(object["data"]).map(([key, text]) => [
+    key,
+    decodeBase64(String(text)) ?? text,
+  ]);
+  return { ...object, data: Object.fromEntries(entries) };
+}
+
 /** What a value looks like as text: etcd holds objects here, and a real one protobuf. */
 export function valueText(value: unknown): string {
   if (typeof value !== "object" || value === null) return typeof value === "string" ? value : "";
-  const text = JSON.stringify("object" in value ? value.object : value);
+  const text = JSON.stringify(unwrapped("object" in value ? value.object : value));
   const seal = "seal" in value ? String(value.seal) : "";
   return seal === "" ? text : seal + cipher(text);
 }

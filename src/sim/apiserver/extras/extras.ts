@@ -35,6 +35,8 @@ export interface Extras {
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
   /** `--tls-min-version=VersionTLS13` */
   readonly refusesOldTls?: boolean;
+  /** `--service-node-port-range` */
+  readonly nodePorts?: { readonly first: number; readonly count: number };
   /** `--token-auth-file` */
   readonly tokens?: readonly StaticToken[];
   /** `--anonymous-auth=false` */

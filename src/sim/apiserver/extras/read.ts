@@ -29,12 +29,19 @@ export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): R
   if (!plugins.ok) return plugins;
   const tokens = readTokens(flags.get("token-auth-file"), files);
   if (!tokens.ok) return tokens;
+  const range = flags.get("service-node-port-range") ?? "30000-32767";
+  const [first = 0, last = 0] = /^\d+-\d+$/.test(range) ? range.split("-").map(Number) : [];
+  if (first < 1 || last < first || last > 65_535)
+    return err(
+      `invalid argument "${range}" for "--service-node-port-range" flag: unable to parse port range`,
+    );
   const findEtcd = readEtcd(flags, files);
   return ok({
     ...(findEtcd && { findEtcd }),
     ...(audit.value && { audit: audit.value }),
     ...(sealFor.value && { sealFor: sealFor.value }),
     ...(plugins.value && { plugins: plugins.value }),
+    nodePorts: { first, count: last - first + 1 },
     tokens: tokens.value,
     refusesOldTls: flags.get("tls-min-version") === "VersionTLS13",
     knownOnly: flags.get("anonymous-auth") === "false",

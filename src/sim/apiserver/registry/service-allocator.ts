@@ -23,8 +23,7 @@ import { ownedByServer } from "./manage";
 
 const IP_KEY = `${ipAddresses.storagePrefix}/`;
 const PORT_KEY = "/registry/ranges/servicenodeports/";
-const NODE_PORT_MIN = 30_000;
-const NODE_PORT_COUNT = 2768;
+const USUAL_PORTS = { first: 30_000, count: 2768 };
 const ADDRESS_LABELS = {
   "ipaddress.kubernetes.io/ip-family": "IPv4",
   "ipaddress.kubernetes.io/managed-by": "ipallocator.k8s.io",
@@ -57,7 +56,10 @@ export class ServiceAllocator {
   /** Keys of allocations that this API server knows of, with the Service that holds them. */
   readonly #held = new Map<string, string>();
 
-  constructor(caches: Caches, kernel: Kernel, cidr: string) {
+  readonly #nodePorts: typeof USUAL_PORTS;
+
+  constructor(caches: Caches, kernel: Kernel, cidr: string, nodePorts = USUAL_PORTS) {
+    this.#nodePorts = nodePorts;
     this.#kernel = kernel;
     this.cidr = cidr;
     this.#usual = rangeOf(cidr);
@@ -172,9 +174,10 @@ export class ServiceAllocator {
         if (!mine.has(key) && (taken.has(key) || this.#held.has(key))) {
           return err(portError(service, i, given, "provided port is already allocated"));
         }
-        if (given < NODE_PORT_MIN || given >= NODE_PORT_MIN + NODE_PORT_COUNT) {
-          const last = NODE_PORT_MIN + NODE_PORT_COUNT - 1;
-          const text = `provided port is not in the valid range. The range of valid ports is ${NODE_PORT_MIN}-${last}`;
+        const { first, count } = this.#nodePorts;
+        const last = first + count - 1;
+        if (given < first || given > last) {
+          const text = `provided port is not in the valid range. The range of valid ports is ${first}-${last}`;
           return err(portError(service, i, given, text));
         }
         mine.add(key);
@@ -220,9 +223,9 @@ export class ServiceAllocator {
     mine: ReadonlySet<string>,
     taken: ReadonlySet<string>,
   ): number | undefined {
-    const start = this.#draw(service, what, NODE_PORT_COUNT);
-    for (let i = 0; i < NODE_PORT_COUNT; i++) {
-      const port = NODE_PORT_MIN + ((start + i) % NODE_PORT_COUNT);
+    const start = this.#draw(service, what, this.#nodePorts.count);
+    for (let i = 0; i < this.#nodePorts.count; i++) {
+      const port = this.#nodePorts.first + ((start + i) % this.#nodePorts.count);
       const key = PORT_KEY + String(port);
       if (!mine.has(key) && !this.#held.has(key) && !taken.has(key)) return port;
     }

@@ -184,7 +184,7 @@ export const simulated: Words["simulated"] = {
       "ssh erreicht die Maschinen des Clusters als root, ohne Schlüssel oder Passwörter. Es gibt Dateien der " +
         "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete, aber keine eigenen; eine " +
         "Shell dort hat weder Tab noch Verlauf. Falco hat fünf seiner Regeln und sieht, welche Programme Container " +
-        "starten und welche Dateien sie öffnen.",
+        "starten und welche Dateien sie öffnen; sysdig sieht dasselbe.",
       "Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von " +
         "ihnen war; eines, das mit anderem Namen oder anderer Adresse wiederhergestellt wurde, zeigt diese " +
         "weiter.",

@@ -173,7 +173,7 @@ export const simulated = {
       "ssh reaches the cluster’s machines as root, without keys or passwords to keep. There are files of the " +
         "control plane, logs and etcd’s data, and the services of packages, but none of your own; a shell there has " +
         "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +
-        "files they open.",
+        "files they open; sysdig sees the same.",
       "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +
         "one restored with another name or address keeps showing that.",
       "Volumes of the kind NFS can be mounted from servers that run in the cluster. There are no others.",

@@ -40,6 +40,24 @@ export function serveKubelet(parts: ServerParts): void {
     SELF_SIGNED,
   );
   parts.process.listen(PORTS.kubeletHealth.port, (exchange) => exchange.respond(text(200, "ok")));
+  // No configuration has it before somebody has written it, and that is a text.
+  const written = parts.process.host.disk.read(parts.options.configFile ?? "");
+  const port = Number(typeof written === "string" && /^readOnlyPort: *(\d+)/m.exec(written)?.[1]);
+  if (port > 0 && !parts.process.host.isTaken(parts.process.ip, port))
+    parts.process.listen(
+      port,
+      (exchange) => void parts.process.spawn("kubelet request", show(parts, exchange)),
+    );
+}
+
+/** The read-only port asks nobody who they are. */
+function* show(parts: ServerParts, exchange: Exchange): Task {
+  const request = exchange.request as ApiRequest;
+  const isOpen = /^\/(?:pods|metrics|stats|healthz)\b/.test(request.path);
+  const response = isOpen
+    ? yield* route(parts, exchange, request)
+    : text(405, "Debug endpoints are disabled.\n");
+  if (response !== undefined) exchange.respond(response);
 }
 
 function* serve(parts: ServerParts, doorman: Doorman, exchange: Exchange): Task {

@@ -58,6 +58,8 @@ const FIELDS: Readonly<Record<string, (seen: Seen) => string | undefined>> = {
   "k8s.ns.name": ({ deed: { sandbox } }) => sandbox.namespace,
 };
 
+export const FIELD_NAMES = Object.keys(FIELDS);
+
 export const isField = (name: string): boolean =>
   Object.hasOwn(FIELDS, name) || /^proc\.(?:aname|acmdline)\[\d+\]$/.test(name);
 

@@ -13,7 +13,7 @@ import { programs } from "../../../userland/programs";
 import type { ShellIo } from "../../../userland/shell-io";
 import { misused } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
-import { fieldOf, told, type Seen } from "./event";
+import { FIELD_NAMES, fieldOf, told, type Seen } from "./event";
 import { readRules, type Rule } from "./rules";
 
 const CONFIGURATION = "/etc/falco/falco.yaml";
@@ -168,6 +168,7 @@ export const falcoService: Program = function* falcoService(process) {
 
 /** `falco`, `falco -M 45 -r my-rules.yaml`, `falco -L` */
 export function* falco(io: ShellIo): Task<number> {
+  if (io.args.includes("--list")) return yield* sysdig({ ...io, args: ["-l"] });
   const given = options(io.args, {
     flags: "UAbh",
     values: "rMcoV",
@@ -204,4 +205,29 @@ export function* falco(io: ShellIo): Task<number> {
   const wrong = yield* watch(io.process, io.files, (line) => io.out(`${line}\n`), rules, seconds, asked);
   if (wrong !== undefined) io.err(`Error: ${wrong}\n`);
   return wrong === undefined ? 0 : 1;
+}
+
+const USUAL_LINE = "%evt.time %container.name %proc.name %evt.dir %evt.type %fd.name";
+
+/** `sysdig -M 30 -p '%evt.time,%proc.name' container.name=web`: tells what Falco sees, by one rule. */
+export function* sysdig(io: ShellIo): Task<number> {
+  const given = options(io.args, {
+    flags: "lA",
+    values: "Mp",
+    long: { list: "l", print: "p", unbuffered: "A" },
+  });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.has("l")) {
+    for (const name of FIELD_NAMES) io.out(`${name}\n`);
+    return 0;
+  }
+  const format = given.value("p") ?? "c";
+  const output = /^c(?:ontainer)?$/.test(format) ? USUAL_LINE : format.replace(/^\*/, "");
+  const condition = given.rest.join(" ") || "evt.dir = <";
+  const rules = JSON.stringify([{ rule: "filter", desc: "filter", condition, output, priority: "NOTICE" }]);
+  const files = { ...io.files, read: (path: string) => (path === CONFIGURATION ? "" : rules) };
+  const say = (line: string): void => io.out(line.replace(/^(?:\S+: Notice (.*)|.*)$/s, "$1\n").trimStart());
+  const time = given.has("M") ? (Number(given.value("M")) || 0) * SECOND : undefined;
+  const wrong = yield* watch(io.process, files, say, ["filter"], time);
+  return wrong === undefined ? 0 : misused(io, wrong);
 }
