@@ -8,7 +8,7 @@ const NAME = "VolumeRestrictions";
 const IN_USE = new Rejection(
   NAME,
   "Unschedulable",
-  "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode",
+  "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod",
 );
 
 /**

@@ -168,7 +168,8 @@ describe("a pod with a claim", () => {
     pod("second", "data");
     world.run(5);
     expect(failures("second")[0]).toContain(
-      "2 node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode.",
+      "2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode " +
+        "already in-use by another pod.",
     );
     api.remove("pods", "default", "first");
     world.run(10);
