@@ -134,6 +134,35 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });
 
+it("blames no machine for copies that fail by themselves, and names the pod that holds up a drain", () => {
+  const patch = (name: string, spec: object): string =>
+    `kubectl patch deployment ${name} -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
+  const readinessProbe = { exec: { command: ["cat", "/ok"] }, periodSeconds: 2 };
+  const { past, ask } = after(
+    "kubectl create deployment tired --image=busybox --replicas=2 -- sh -c 'touch /ok; sleep 80; rm /ok; sleep 1d'",
+    patch("tired", { containers: [{ name: "busybox", readinessProbe }] }),
+    "kubectl create deployment slow --image=busybox --replicas=2 -- sleep 1d",
+    patch("slow", { terminationGracePeriodSeconds: 900 }),
+  );
+  expect(live(past, ask("lose worker")[0], 60 * SECOND)).toMatchObject({
+    finding: { key: "gone-for-good", values: { names: ["Deployment/default/tired"] } },
+  });
+  const [drain] = ask("drain worker").map((one) => ({ ...one, only: ["Deployment/default/slow"] }));
+  expect(live(past, drain, 60 * SECOND)).toMatchObject({
+    finding: { key: "stuck" },
+    grounds: [{ values: { reason: { key: "ending", pod: expect.stringMatching(/^slow-/) } } }],
+  });
+});
+
+it("says that copies ran together only where they did", () => {
+  const { past, ask } = after(
+    "kubectl create deployment frail --image=busybox --replicas=2 -- sh -c 'sleep 100; exit 1'",
+  );
+  const [lost] = ask("lose worker");
+  const { finding, grounds } = live(past, lost, 180 * SECOND);
+  expect([finding.key, grounds.some(({ key }) => key === "together")]).toEqual(["gone", false]);
+});
+
 it("counts the copies that are missed at the end, not those that have come back", () => {
   const { past, ask } = after(
     "kubectl create deployment many --image=nginx --replicas=6",

@@ -1,6 +1,6 @@
 /** What there is to say of a future that was lived: the worst first, and why. */
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
-import { whyWorkload } from "../../scene/why/workload";
+import { whyWorkload, worst as worstOf } from "../../scene/why/workload";
 import { sourceOf, subjectOf } from "../../scene/source";
 import { complaintIn } from "../../shared/kubectl-drain";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -190,7 +190,9 @@ function* mainGrounds(
       if (what.key === "set" && what.fate !== "lost") return;
       if (what.key === "restart") yield { key: "ended-first", values: { copies } };
       else if (copies === 1) yield { key: "one-copy", values: {} };
-      else if (worst?.looks.some(({ ready }) => ready === 0)) yield { key: "together", values: { copies } };
+      else if (worst !== undefined && wereTogether(watch.hostsOf(worst.id), what))
+        yield { key: "together", values: { copies } };
+      else yield* why(worst && reasonFor(cluster, worst.id));
       return;
     case "gone-for-good":
     case "short-for-good": {
@@ -200,7 +202,7 @@ function* mainGrounds(
       if (refused !== undefined) yield { key: "why", values: { reason: refused } };
       else if (worst?.id.startsWith("Pod/")) yield { key: "unkept", values: {} };
       else if (worst && !hasNumber(worst.id)) yield { key: "unled", values: {} };
-      else if (reason !== undefined) yield { key: "why", values: { reason } };
+      else yield* why(reason);
       return;
     }
     case "short": {
@@ -213,20 +215,43 @@ function* mainGrounds(
       else yield { key: "back", values: backOf(worst, length) };
       return;
     case "stuck":
-    case "refused":
-      yield* complaints(lines);
-      return;
-    case "halted": {
-      const reason = what.key === "restart" ? reasonFor(cluster, what.workload) : undefined;
-      if (reason !== undefined) yield { key: "why", values: { reason } };
+    case "refused": {
+      const [said] = complaints(lines);
+      if (said !== undefined) yield said;
+      else if (what.key === "drain") yield* why(lingering(cluster, what.host));
       return;
     }
+    case "halted":
+      if (what.key === "restart") yield* why(reasonFor(cluster, what.workload));
+      return;
     default:
       if (what.key === "set" && what.fate === "rushed") yield* growth(watch, what.workload);
       if (what.key === "restart") yield* complaints(lines);
-      if (what.key === "lose" && key === "nothing" && !what.hosts.some((host) => watch.hosts.has(host)))
+      if (
+        what.key === "lose" &&
+        key === "nothing" &&
+        !what.hosts.some((host) => watch.hostsOf().includes(host))
+      )
         yield { key: "everywhere", values: {} };
   }
+}
+
+const why = (reason: Reason | undefined): readonly Ground[] =>
+  reason === undefined ? [] : [{ key: "why", values: { reason } }];
+
+/** Did all copies run on what was taken away? */
+function wereTogether(hosts: readonly string[], what: What): boolean {
+  if (what.key === "lose") return hosts.every((host) => what.hosts.includes(host));
+  return hosts.length === 1 && (what.key !== "drain" || hosts[0] === what.host);
+}
+
+/** Why a pod that was told to leave a machine is still there. */
+function lingering(cluster: Cluster, host: string): Reason | undefined {
+  const source = sourceOf(cluster, undefined);
+  const told = source
+    ?.pods()
+    .filter(({ metadata, spec }) => spec.nodeName === host && metadata.deletionTimestamp !== undefined);
+  return source && told && worstOf(source, told).reasons[0];
 }
 
 /** The last thing that kubectl complained of. */

@@ -3,6 +3,7 @@ import { hostUid } from "../../scene/pod-timers";
 import { actualOf } from "../../scene/pod-view";
 import { hasQuorum, standingOf } from "../../scene/standing";
 import { isMachinePart } from "../../scene/machine-part";
+import { saysUnready } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
@@ -100,8 +101,8 @@ export class Watch {
   readonly #before = new Map<string, Look>();
   /** To which workload a pod belongs. */
   readonly #owners = new WeakMap<Pod, string>();
-  /** Machines on which one of these workloads ran when the watch began. */
-  readonly hosts: ReadonlySet<string>;
+  /** Where the pods of these workloads were when the watch began. */
+  readonly #places: readonly { readonly workload: string; readonly host: string }[];
   readonly #frozen: { readonly from: Micros; readonly is: boolean }[] = [];
 
   /** `only`: workloads that are asked about; else all are. `what` is about to happen. */
@@ -113,12 +114,15 @@ export class Watch {
     this.#only = only && new Set(only);
     this.#begun = cluster.kernel.now;
     this.look();
-    const pods = [...cluster.recorded.pods.values()];
-    this.hosts = new Set(
-      pods
-        .filter((pod) => this.#workloads.has(workloadOf(cluster.recorded, pod)))
-        .map(({ spec }) => spec.nodeName ?? ""),
-    );
+    this.#places = [...cluster.recorded.pods.values()]
+      .map((pod) => ({ workload: workloadOf(cluster.recorded, pod), host: pod.spec.nodeName ?? "" }))
+      .filter(({ workload, host }) => host !== "" && this.#workloads.has(workload));
+  }
+
+  /** Machines on which a workload ran when the watch began; without one: any of them. */
+  hostsOf(id?: string): readonly string[] {
+    const places = this.#places.filter(({ workload }) => id === undefined || workload === id);
+    return [...new Set(places.map(({ host }) => host))];
   }
 
   /** By the ids of the workloads. */
@@ -185,7 +189,8 @@ export class Watch {
       let count = counts.get(id);
       if (count === undefined) counts.set(id, (count = { ...NONE }));
       const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
-      const works = host !== undefined && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
+      const runs = host !== undefined && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
+      const works = runs && (isPodReady(pod) || !saysUnready(this.#cluster, pod));
       if (works) count.ready++;
       count.believed ||= isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
       if (!endpoints.has(`${pod.metadata.namespace}/${pod.metadata.name}`)) continue;

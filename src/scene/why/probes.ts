@@ -1,13 +1,21 @@
-/** What the probes that end containers have found. */
+/** What probes have found. */
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
+import type { KubeletPodView } from "../../sim/node/kubelet/view";
 import { newestEvent } from "../events";
 import { hostUid, kubeletOf } from "../pod-timers";
 import type { Source } from "../source";
 
+const probesOf = (cluster: Cluster, pod: Pod): KubeletPodView["probes"] =>
+  kubeletOf(cluster, pod)?.pod(hostUid(pod))?.probes ?? [];
+
+/** Does a container say itself that it cannot work, whatever the cluster believes? */
+export const saysUnready = (cluster: Cluster, pod: Pod): boolean =>
+  probesOf(cluster, pod).some(({ type, result }) => type === "readiness" && result === false);
+
 /** Containers whose liveness probe has not passed since they began: nobody knows yet whether they may go on. */
 export const unproven = (cluster: Cluster, pod: Pod): readonly string[] =>
-  (kubeletOf(cluster, pod)?.pod(hostUid(pod))?.probes ?? [])
+  probesOf(cluster, pod)
     .filter(({ type, result }) => type === "liveness" && result !== true)
     .map(({ container }) => container);
 
