@@ -42,6 +42,7 @@ export const MACHINE_FILES = [
   "/opt/cni/bin/host-local",
   "/opt/cni/bin/loopback",
   "/opt/cni/bin/portmap",
+  "/var/lib/kubelet/cpu_manager_state",
   "/var/lib/kubelet/kubeadm-flags.env",
   "/var/lib/kubelet/pki/kubelet.crt",
   "/var/lib/kubelet/pki/kubelet.key",

@@ -75,7 +75,8 @@ const view: Command = {
     const chosen = flags.bool("minify") ? minified(file, current) : { ...file, currentContext: current };
     const shown = flags.bool("raw") || flags.bool("flatten") ? chosen : withoutSecrets(chosen);
     const object = kubeconfigObject(shown);
-    const request = printRequest(context);
+    const asked = printRequest(context);
+    const request = asked.template === "" || flags.changed("output") ? asked : { ...asked, output: "" };
     if (request.output === "json") context.out(`${indentedJson(object, "    ", "", "given")}\n`);
     else if (request.output === "name") context.out("config/<unknown>\n");
     else context.out(objectPrinter(context, request)(object));

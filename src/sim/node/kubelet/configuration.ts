@@ -3,6 +3,8 @@ import { isRecord } from "../../../shared/record";
 import { ok } from "../../../shared/result";
 import type { Process } from "../../kernel/process";
 import { clusterDnsOf, clusterDomainOf } from "./containers/dns-config";
+import { allCpus, cpusIn } from "../runtime/cri/cpu-state";
+import { startCpuManager } from "./cpu-manager";
 import { MAX_PODS } from "./defaults";
 import type { KubeletOptions } from "./options";
 import { flagged, reservedBy } from "./reserved";
@@ -53,6 +55,11 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
       `failed to construct kubelet dependencies: unable to load client CA file ${authority}: ` +
       `open ${authority}: no such file or directory`
     );
+  const named = cpusIn(host, textOr(found["reservedSystemCPUs"], ""));
+  const reserved = { ...reservedBy(found, host), ...(named.length > 0 && { cpuMilli: named.length * 1000 }) };
+  const kept = named.length > 0 ? named : allCpus(host).slice(0, Math.ceil(reserved.cpuMilli / 1000));
+  const problem = startCpuManager(host, textOr(found["cpuManagerPolicy"], "none"), kept);
+  if (problem !== undefined) return problem;
   return {
     ...options,
     answers: {
@@ -64,6 +71,6 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     clusterDomain: textOr(clusterDomain, clusterDomainOf(options)),
     // Without a folder it has no static pods.
     manifestDirectory: textOr(staticPodPath, ""),
-    reserved: reservedBy(found, host),
+    reserved,
   };
 }

@@ -128,6 +128,8 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/opt/cni/bin/host-local": plugin("host-local"),
   "/opt/cni/bin/loopback": plugin("loopback"),
   "/opt/cni/bin/portmap": plugin("portmap"),
+  "/var/lib/kubelet/cpu_manager_state": () =>
+    '{"policyName":"none","defaultCpuSet":"","checksum":1353318690}',
   "/var/lib/kubelet/kubeadm-flags.env": () =>
     `KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=${RUNTIME}"
 `,

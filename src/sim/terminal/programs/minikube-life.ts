@@ -11,6 +11,13 @@ const NAMES = "-o jsonpath='{.items[*].metadata.name}'";
 /** How long it waits for the API to answer again, in seconds. */
 const PATIENCE = 180;
 
+/** The variable in which commands are told the name of the cluster. */
+export const PROFILE = "MINIKUBE_PROFILE";
+export const nameOf = ({ env }: ShellIo): string => env.get(PROFILE) ?? "minikube";
+
+/** The usual name leads to the cluster whichever it is given. */
+export const namesOf = (io: ShellIo): readonly string[] => [...new Set(["minikube", nameOf(io)])];
+
 /** Has what it did, and the machines that it did that to: nobody can be asked for them while they are halted. */
 const haltedAt = ({ env }: ShellIo): string => `${env.get("HOME")}/.minikube/halted`;
 const haltedOf = (io: ShellIo): readonly string[] => io.files.read(haltedAt(io))?.split(" ") ?? [];
@@ -50,7 +57,7 @@ export function* status(io: ShellIo): Task<number> {
   const [state] = haltedOf(io);
   const isUp = state === undefined && (yield* io.output("kubectl get --raw /livez 2> /dev/null")) === "ok";
   io.out(
-    `minikube\ntype: Control Plane\nhost: ${state === "Stopped" ? state : "Running"}\n` +
+    `${nameOf(io)}\ntype: Control Plane\nhost: ${state === "Stopped" ? state : "Running"}\n` +
       `kubelet: ${state === undefined ? "Running" : "Stopped"}\n` +
       `apiserver: ${isUp ? "Running" : (state ?? "Stopped")}\n` +
       `kubeconfig: ${state === "Stopped" ? state : "Configured"}\n\n`,
@@ -63,11 +70,11 @@ export function* remove(io: ShellIo): Task<number> {
   yield* resume(io);
   const current = yield* io.output("kubectl config current-context");
   for (const what of ["context", "cluster", "user"])
-    yield* io.output(`kubectl config delete-${what} minikube 2> /dev/null`);
+    for (const name of namesOf(io)) yield* io.output(`kubectl config delete-${what} ${name} 2> /dev/null`);
   const [next] = (yield* io.output("kubectl config get-contexts -o name")).split("\n");
-  if (current.trim() === "minikube") yield* io.output(`kubectl config use-context '${next}'`);
+  if (namesOf(io).includes(current.trim())) yield* io.output(`kubectl config use-context '${next}'`);
   io.out(
-    'Removed the name "minikube". The cluster is none of minikube\'s: it stays, with all that is in it.\n',
+    `Removed the name "${nameOf(io)}". The cluster is none of minikube's: it stays, with all that is in it.\n`,
   );
   return 0;
 }

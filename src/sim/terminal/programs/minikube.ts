@@ -6,7 +6,7 @@ import { quoted } from "../completion";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
-import { config, halt, MASTERS, remove, resume, status } from "./minikube-life";
+import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./minikube-life";
 
 const THERE =
   "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
@@ -42,7 +42,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     io.out(io.args.includes("--short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
     return 0;
   },
-  "update-context": (io) => io.runLine(CONTEXT),
+  "update-context": (io) => io.runLine(contextLine(io)),
   *node(io) {
     if (io.args[0] !== "list")
       return misused(io, "Here: minikube node list. Machines are added and removed on the stage.");
@@ -59,7 +59,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     if (io.args[0] === "list") {
       const names = (yield* io.output("kubectl get nodes -o name")).trim().split("\n");
       const version = yield* io.output(`${NODE}'{.items[0].status.nodeInfo.kubeletVersion}'`);
-      const row = ["minikube", "containerd", yield* io.output(ADDRESS), version, String(names.length)];
+      const row = [nameOf(io), "containerd", yield* io.output(ADDRESS), version, String(names.length)];
       io.out(framed([["PROFILE", "RUNTIME", "IP", "VERSION", "NODES"], row]));
     } else io.out("minikube\n");
     return 0;
@@ -117,28 +117,40 @@ const withoutProfile = (args: readonly string[]): readonly string[] =>
     (arg, i) => !/^(?:-p|--profile)(?:=|$)/.test(arg) && !/^(?:-p|--profile)$/.test(args[i - 1] ?? ""),
   );
 
+/** The name that `-p` gives the cluster. */
+function profileOf({ args }: ShellIo): string {
+  const name = /(?:^| )(?:-p|--profile)[ =]([\w.-]+)/.exec(
+    args.slice(0, args.includes("--") ? args.indexOf("--") : undefined).join(" "),
+  )?.[1];
+  return name ?? "minikube";
+}
+
 export function* minikube(io: ShellIo): Task<number> {
   const [verb = "", ...args] = withoutProfile(io.args);
   const command = Object.hasOwn(COMMANDS, verb) ? COMMANDS[verb] : undefined;
-  if (command !== undefined) return yield* command({ ...io, args });
+  if (command !== undefined)
+    return yield* command({ ...io, args, env: new Map([...io.env, [PROFILE, profileOf(io)]]) });
   io.out(`${THERE}Here: minikube ${Object.keys(COMMANDS).join(", ")}\n`);
   return verb === "" ? 0 : 1;
 }
 
 /** What tutorials name by minikube's names, `--cluster=minikube --user=minikube`, is there under these, too. */
-const CONTEXT = [
-  "kubectl config view --raw --minify --flatten > /tmp/minikube.yaml",
-  "sed -i 's/\\(name\\|cluster\\|user\\|current-context\\): kubernetes.*/\\1: minikube/' /tmp/minikube.yaml",
-  "KUBECONFIG=$HOME/.kube/config:/tmp/minikube.yaml kubectl config view --raw --flatten > /tmp/both.yaml",
-  "mv /tmp/both.yaml $HOME/.kube/config",
-  "rm /tmp/minikube.yaml",
-  "kubectl config use-context minikube > /dev/null",
-].join(" && ");
+const naming = (name: string): string =>
+  [
+    "kubectl config view --raw --minify --flatten > /tmp/minikube.yaml",
+    `sed -i 's/^\\([- ]*\\(name\\|cluster\\|user\\|current-context\\)\\): .*/\\1: ${name}/' /tmp/minikube.yaml`,
+    "KUBECONFIG=$HOME/.kube/config:/tmp/minikube.yaml kubectl config view --raw --flatten > /tmp/both.yaml",
+    "mv /tmp/both.yaml $HOME/.kube/config",
+    "rm /tmp/minikube.yaml",
+    `kubectl config use-context ${name} > /dev/null`,
+  ].join(" && ");
+
+const contextLine = (io: ShellIo): string => namesOf(io).map(naming).join(" && ");
 
 function* start(io: ShellIo): Task<number> {
   io.out(THERE);
   yield* resume(io);
-  yield* io.output(CONTEXT);
+  yield* io.output(contextLine(io));
   const wanted = options(io.args, { flags: "", values: "a", long: { addons: "a" } }).all("a");
   for (const name of wanted.flatMap((list) => list.split(",")))
     yield* addons({ ...io, args: ["enable", name] });
@@ -197,15 +209,18 @@ function* services(io: ShellIo): Task<number> {
 
 /** `minikube service web --url`: where a Service is reached from outside. */
 function* service(io: ShellIo): Task<number> {
-  const words = io.args.filter((arg) => arg !== "--url");
-  if (words[0] === "list" || words.includes("--all")) return yield* services(io);
-  if (words.length === 0) return misused(io, "You must specify a service name");
+  const long = { url: "u", https: "s", all: "A", namespace: "n", format: "f", wait: "w", interval: "w" };
+  const { rest, has, value } = options(io.args, { flags: "usA", values: "nfw", long });
+  if (rest[0] === "list" || has("A")) return yield* services(io);
+  if (rest.length === 0) return misused(io, "You must specify a service name");
+  const words = [...rest.slice(0, 1), ...(has("n") ? ["-n", value("n") ?? ""] : [])];
   const ports = "{range .spec.ports[*]}{.nodePort}{' '}{end}".replaceAll("'", '"');
   const found = yield* io.output(`kubectl get service ${words.map(quoted).join(" ")} -o jsonpath='${ports}'`);
   const address = yield* io.output(ADDRESS);
   const open = found.split(" ").filter((port) => port !== "");
   if (open.length === 0) return misused(io, `service ${words[0]} has no node port`);
-  for (const port of open) io.out(`http://${address}:${port}\n`);
+  const format = value("f") ?? `http${has("s") ? "s" : ""}://{{.IP}}:{{.Port}}`;
+  for (const port of open) io.out(`${format.replace("{{.IP}}", address).replace("{{.Port}}", port)}\n`);
   return 0;
 }
 

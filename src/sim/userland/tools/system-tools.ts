@@ -359,7 +359,11 @@ function* nohup(io: ShellIo): Task<number> {
 }
 
 function* nproc(io: ShellIo): Task<number> {
-  io.out(`${Math.max(1, Math.floor(io.process.host.cpuMilli / 1000))}\n`);
+  const ranges = io.files.read("/sys/fs/cgroup/cpuset.cpus.effective")?.split(",") ?? [];
+  const allowed = ranges
+    .map((range) => range.split("-").map(Number))
+    .reduce((sum, [from = 0, to = from]) => sum + to - from + 1, 0);
+  io.out(`${allowed || Math.max(1, Math.floor(io.process.host.cpuMilli / 1000))}\n`);
   return 0;
 }
 

@@ -157,8 +157,8 @@ export const simulated: Words["simulated"] = {
         "Selektoren, Anzahlen, Alternativen und matchAttribute; keine Konfiguration, Taints, Teile und " +
         "Admin-Zugriffe. ResourceSlices und DeviceClasses prüft die API nicht. Der Controller für Claims hat " +
         "keine eigene Rolle: Seine Rechte stehen in system:kube-controller-manager.",
-      "Das Kubelet gibt keinem Container eigene CPUs: cpuManagerPolicy und die Policies für Topologie und Speicher " +
-        "tun nichts. Ein Provider der Art kms markiert Werte in etcd und fragt kein Plugin.",
+      "Eigene CPUs (cpuManagerPolicy: static) machen einen Container nicht schneller. Die Policies für Topologie " +
+        "und Speicher tun nichts. Ein Provider der Art kms markiert Werte in etcd und fragt kein Plugin.",
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
       "Prometheus misst nichts. Sein Adapter fragt markierte Pods selbst und liefert Autoscalern ihre Metriken für " +
         "Pods und Services, ohne eigene Regeln.",

@@ -147,8 +147,8 @@ export const simulated = {
         "selectors, counts, alternatives and matchAttribute; no configuration, taints, parts or admin access. " +
         "The API checks no ResourceSlices and DeviceClasses. The controller of claims has no role of its own: " +
         "its rights are in system:kube-controller-manager.",
-      "The kubelet gives no container CPUs of its own: cpuManagerPolicy and the policies for topology and memory " +
-        "do nothing. A provider of the kind kms marks values in etcd, and asks no plugin.",
+      "CPUs that a container has to itself (cpuManagerPolicy: static) make it no faster. The policies for topology " +
+        "and memory do nothing. A provider of the kind kms marks values in etcd, and asks no plugin.",
       `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
       "Prometheus measures nothing. Its adapter asks marked pods itself, and serves their metrics to autoscalers for " +
         "pods and Services, by no rules of one’s own.",

@@ -1,4 +1,5 @@
 import type { Container, Pod } from "../../../api/types";
+import { freeCpus } from "../cpu-manager";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
 import { Future } from "../../../kernel/future";
 import type { Process } from "../../../kernel/process";
@@ -49,6 +50,7 @@ export class PodKiller {
       if (sandbox.state !== "READY" && sandbox.ip === "") continue;
       const stopped = yield* this.#cri.call("StopPodSandbox", { sandboxId: sandbox.id });
       fine = stopped.ok && fine;
+      if (stopped.ok) freeCpus(this.#process.host, status.uid);
     }
     return fine;
   }

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from "../../../../shared/result";
+import { takeCpus } from "../cpu-manager";
 import { klogS } from "../../../api/klog";
 import { conditionHolds } from "../../../api/objects/meta";
 import { runtimeClasses } from "../../../api/kinds/runtime-class";
@@ -242,6 +243,7 @@ export class PodRuntime {
     const { cri, recorder, killer, process } = this.#parts;
     const { hostIp } = this.#parts.place;
     const ref = objectRef(pod, `spec.containers{${container.name}}`);
+    takeCpus(process.host, pod, container);
     const created = yield* cri.call("CreateContainer", { sandboxId, config });
     if (!created.ok) {
       const error = { reason: "CreateContainerError", message: created.error.message };

@@ -2,6 +2,7 @@
 import type { Process } from "../../../kernel/process";
 import type { Folders } from "../../../userland/files";
 import type { ContainerContext } from "../container-context";
+import { cpusOf } from "../cri/cpu-state";
 import { fileTree } from "../cri/file-tree";
 import { TreeFiles } from "./tree-files";
 
@@ -15,13 +16,12 @@ const weightOf = (milli: number): number =>
 /** Each file says what is so when it is read. */
 export function controlGroup(process: Process, context: ContainerContext): Folders {
   const of = () => context.container.resources;
-  const last = Math.ceil(context.host.cpuMilli / 1000) - 1;
   const texts: Readonly<Record<string, () => string | number>> = {
     "cgroup.controllers": () => "cpuset cpu io memory hugetlb pids rdma misc",
     "cpu.max": () => `${(of().cpuLimit * PERIOD) / 1000 || "max"} ${PERIOD}`,
     "cpu.stat": () => `usage_usec ${Math.round(process.cpuTime)}`,
     "cpu.weight": () => weightOf(of().cpuRequest),
-    "cpuset.cpus.effective": () => (last === 0 ? 0 : `0-${last}`),
+    "cpuset.cpus.effective": () => cpusOf(context.host, context.sandbox.podUid, context.container.name),
     "memory.current": () => process.memoryBytes,
     "memory.max": () => of().memoryLimit || "max",
     "memory.swap.max": () => 0,

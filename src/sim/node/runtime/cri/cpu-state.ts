@@ -1,0 +1,56 @@
+/** Which processors of a machine each container may use. The kubelet writes that into a file, and containers obey. */
+import { readJson } from "../../../../shared/read-json";
+import { at, isRecord, textIn } from "../../../../shared/record";
+import type { Host } from "../../../kernel/host";
+
+export const CPU_STATE = "/var/lib/kubelet/cpu_manager_state";
+
+/** Lists of processors by container, by the uid of its pod. */
+export type CpuEntries = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+/** `0,2-3` as numbers, of those that a machine has. */
+export const cpusIn = (host: Host, list: string): readonly number[] =>
+  allCpus(host).filter((cpu) =>
+    list.split(",").some((part) => {
+      const [from = Number.NaN, to = from] = part.split("-").map((one) => Number.parseInt(one, 10));
+      return cpu >= from && cpu <= to;
+    }),
+  );
+
+export const allCpus = ({ cpuMilli }: Host): readonly number[] =>
+  Array.from({ length: Math.ceil(cpuMilli / 1000) }, (_, i) => i);
+
+export const cpuList = (cpus: readonly number[]): string =>
+  cpus
+    .map((cpu, i) => (cpus[i - 1] !== cpu - 1 ? `,${cpu}` : cpus[i + 1] === cpu + 1 ? "" : `-${cpu}`))
+    .join("")
+    .slice(1);
+
+/** What the file says; undefined: there is none. One that nobody has written to is of the policy `none`. */
+export function cpuState({
+  disk,
+}: Host): { readonly policy: string; readonly shared: string; readonly entries: CpuEntries } | undefined {
+  const content = disk.read(CPU_STATE);
+  if (content === undefined) return undefined;
+  const state = typeof content === "string" ? readJson(content) : undefined;
+  const pods = Object.entries(at(state, "entries") ?? {}).map(
+    ([uid, lists]: [string, unknown]) =>
+      [
+        uid,
+        Object.fromEntries(
+          Object.keys(isRecord(lists) ? lists : {}).map((name) => [name, textIn(lists, name)]),
+        ),
+      ] as const,
+  );
+  return {
+    policy: textIn(state, "policyName") || "none",
+    shared: textIn(state, "defaultCpuSet"),
+    entries: Object.fromEntries(pods),
+  };
+}
+
+/** The list of a container: its own, or the one that all others share. */
+export function cpusOf(host: Host, podUid: string, container: string): string {
+  const state = cpuState(host);
+  return textIn(state?.entries[podUid], container) || state?.shared || cpuList(allCpus(host));
+}
