@@ -23,6 +23,7 @@ import { editLastApplied } from "../edit/edit";
 import { setLastApplied, viewLastApplied } from "./last-applied";
 import { queryOf, type ApplyOptions } from "./options";
 import { applyPatch, infoText } from "./patcher";
+import { applySetOf, asMember, pruneSet, writeParent } from "./apply-set";
 import { prune, pruneKinds, type PruneKind } from "./prune";
 import { applyOnServer } from "./server-side";
 import { warnOfDeletion, warnOfMissing } from "./warnings";
@@ -43,6 +44,7 @@ export const apply: Command = {
   ],
   flags: [
     { name: "all", type: "bool", help: "With --prune: all objects of the kinds in the namespace." },
+    { name: "applyset", type: "string", help: "With --prune and KUBECTL_APPLYSET=true: the Secret that knows what was applied." },
     CASCADE_FLAG,
     DRY_RUN_FLAG,
     fieldManagerFlag(CLIENT_SIDE),
@@ -77,7 +79,8 @@ function* run(context: Context): Task<number> {
   const options = optionsOf(context);
   const files = fileOptions(flags, context.config.namespaceGiven);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
-  const kinds = flags.bool("prune")
+  const set = yield* applySetOf(context);
+  const kinds = flags.bool("prune") && set === undefined
     ? yield* pruneKinds(context, flags.strings("prune-allowlist"))
     : undefined;
   check(context, options);
@@ -88,7 +91,12 @@ function* run(context: Context): Task<number> {
     continueOnError: true,
   });
   if (found.infos.length === 0 && found.failure === undefined) throw fail("no objects passed to apply");
-  return yield* applyAll(context, options, found.infos, found.failure, kinds);
+  if (set === undefined) return yield* applyAll(context, options, found.infos, found.failure, kinds);
+  const members = found.infos.map((info) => asMember(set, info));
+  yield* writeParent(context, options, set, members, true);
+  yield* applyAll(context, options, members, found.failure, undefined);
+  yield* pruneSet(context, options, set, members);
+  return 0;
 }
 
 function optionsOf(context: Context): ApplyOptions {
@@ -127,7 +135,7 @@ function check(context: Context, options: ApplyOptions): void {
   if (dryRun === "server" && force) throw fail("--dry-run=server cannot be used with --force");
   const selector = flags.string("selector");
   if (flags.bool("all") && selector !== "") throw fail("cannot set --all and --selector at the same time");
-  if (flags.bool("prune") && !flags.bool("all") && selector === "") {
+  if (flags.bool("prune") && !flags.bool("all") && selector === "" && !flags.changed("applyset")) {
     throw fail(
       "all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all " +
         "flag. If you did not mean to prune all resources, specify a label selector",

@@ -63,7 +63,10 @@ export function* prune(
   applied: readonly AnyObject[],
 ): Task {
   if (named.length === 0) warnOfClusterScoped(context);
-  yield* visitPrunable(context, named, infos, applied, function* ({ mapping, namespace, name, object }) {
+  yield* visitPrunable(context, named, infos, applied, (info) => pruneOne(context, options, info));
+}
+
+export function* pruneOne(context: Context, options: ApplyOptions, { mapping, namespace, name, object }: Info): Task {
     if (options.dryRun !== "client") {
       const body = {
         ...deletionBody(options.deletion),
@@ -73,7 +76,6 @@ export function* prune(
     }
     const request = printRequest(context, operation("pruned", options.dryRun));
     context.out(objectPrinter(context, request)(object as AnyObject), refOf({ mapping, namespace, name }));
-  });
 }
 
 function warnOfClusterScoped(context: Context): void {
