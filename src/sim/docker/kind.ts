@@ -54,11 +54,8 @@ function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
 }
 
 /** Does what a configuration says to the machines that are there: labels, files, and the ports that lead to them. */
-function* configure(io: ShellIo, file: string): Task<string | undefined> {
-  const text = file === "-" ? yield* io.input.rest() : readNamed(io, file);
-  const read = programs.get().yaml.read(text ?? "");
-  if (text === undefined || !read.ok) return undefined;
-  const wanted = recordsIn(at(read.value, "nodes"));
+function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
+  const wanted = recordsIn(at(config, "nodes"));
   const nodes = yield* nodesOf(io);
   const ports: NodePort[] = [];
   for (const role of ROLES) {
@@ -97,18 +94,24 @@ function* configure(io: ShellIo, file: string): Task<string | undefined> {
   yield* refreshPorts(io, yield* runtimeOf(io));
   const count = Math.max(1, wanted.length);
   const others = count === nodes.length ? "" : `, not ${count}`;
-  const copied = text.includes("extraMounts")
+  const copied = wanted.some((one) => "extraMounts" in one)
     ? "What extraMounts names was copied: later changes stay here.\n"
     : "";
   return `Labels and ports are as ${file} says; there are ${nodes.length} machines${others}.\n${copied}`;
 }
 
 /** `kind create cluster --name psa`: what is there gets one more name. */
-function* create(io: ShellIo, name: string, config: string | undefined): Task<number> {
+function* create(io: ShellIo, given: string | undefined, file: string | undefined): Task<number> {
+  const text = file === undefined ? "" : file === "-" ? yield* io.input.rest() : readNamed(io, file);
+  const config = programs.get().yaml.read(text ?? "");
+  if (text === undefined || !config.ok) return misused(io, `error reading file: ${file}`);
+  const name = given ?? (textIn(config.value, "name") || "kind");
+  if (!/^[a-z0-9.-]+$/.test(name))
+    return misused(io, `'${name}' is not a valid cluster name, cluster names must match \`^[a-z0-9.-]+$\``);
   if ((yield* clusters(io)).includes(name))
     return misused(io, `node(s) already exist for a cluster with the name "${name}"`);
-  const done = config === undefined ? "" : yield* configure(io, config);
-  if (done === undefined) return misused(io, `error reading file: ${config}`);
+  const done =
+    file === undefined ? "" : yield* configure(io, file === "-" ? "the configuration" : file, config.value);
   const { host, now } = io.process;
   const nodes = yield* nodesOf(io);
   const named = ROLES.flatMap((role) =>
@@ -176,7 +179,7 @@ export function* kind(io: ShellIo): Task<number> {
   }
   if (verb === "export" && what === "logs")
     return yield* exportLogs(io, name, names[0] ?? `/tmp/${name}-logs`);
-  if (verb === "create" && what === "cluster") return yield* create(io, name, value("c"));
+  if (verb === "create" && what === "cluster") return yield* create(io, value("n"), value("c"));
   if (verb === "delete" && what?.startsWith("cluster") === true) {
     for (const one of has("A") ? yield* clusters(io) : [names[0] ?? name]) yield* remove(io, one);
     return 0;

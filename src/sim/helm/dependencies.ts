@@ -1,7 +1,7 @@
 /** `helm dependency` and `package`: the charts that `Chart.yaml` names come into `charts/`, and all into an archive. */
 import { recordsIn } from "../../shared/record";
 import type { Task } from "../kernel/task";
-import type { Command } from "../kubectl/cli/command";
+import type { Command, Flag } from "../kubectl/cli/command";
 import { fail } from "../kubectl/cli/failure";
 import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
@@ -98,6 +98,8 @@ export const packaging: Command = {
     { name: "destination", short: "d", type: "string", default: ".", help: "Folder to write it to." },
     { name: "version", type: "string", help: "Version that the archive is given." },
     { name: "app-version", type: "string", help: "Version of what the chart runs." },
+    { name: "sign", type: "bool", help: "Is not simulated." },
+    ...["key", "keyring"].map((name): Flag => ({ name, type: "string", help: "For --sign." })),
     {
       name: "dependency-update",
       short: "u",
@@ -107,6 +109,7 @@ export const packaging: Command = {
   ],
   *run(context) {
     const { args, io, flags } = context;
+    if (flags.bool("sign")) throw fail("signing charts is not simulated: here are no keys of GnuPG");
     if (args.length === 0) throw fail("need at least one argument, the path to the chart");
     for (const chart of args) {
       if (flags.bool("dependency-update")) yield* fetchDependencies(context, chart);

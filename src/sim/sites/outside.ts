@@ -29,8 +29,8 @@ export const BEYOND = [
   "Bring a file of your own: drop it on the page, or paste it into `vi NAME`.",
 ].join("\n");
 
-function visit(stable: string, host: string, path: string): SiteAnswer {
-  const answer = served(host, path);
+function visit(stable: string, host: string, path: string, login = ""): SiteAnswer {
+  const answer = served(host, path, login);
   if (answer !== undefined) return answer;
   const address = `${host}${path.replace(/\?.*$/, "")}`;
   for (const [from, to] of REDIRECTS)
@@ -75,5 +75,5 @@ const hosts = [...new Set([...others, ...named])].sort(compareText);
 export const worldOf = (stable: string): Sites => ({
   hosts,
   hint: BEYOND,
-  visit: (host, path) => visit(stable, host, path),
+  visit: (host, path, login) => visit(stable, host, path, login),
 });

@@ -36,7 +36,7 @@ const PAGES: Readonly<Record<string, SiteAnswer>> = {
 };
 
 /** undefined: it is none of these. */
-export function served(host: string, path: string): SiteAnswer | undefined {
+export function served(host: string, path: string, login: string): SiteAnswer | undefined {
   if (MIRRORS_OF_US.includes(host))
     return host === "ipinfo.io" && !path.startsWith("/ip")
       ? json({ ip: WE })
@@ -45,6 +45,11 @@ export function served(host: string, path: string): SiteAnswer | undefined {
   const page = path.replace(/[?#].*$/, "");
   const status = /^\/status\/([1-5]\d\d)$/.exec(page)?.[1];
   if (status !== undefined) return answer(Number(status), "text/html; charset=utf-8", "");
+  const [, user, password] = /^\/basic-auth\/([^/]+)\/(.+)$/.exec(page) ?? [];
+  if (user !== undefined)
+    return login === `${user}:${password}`
+      ? json({ authenticated: true, user })
+      : answer(401, "text/plain", "");
   if (/^\/(?:get|headers|anything(?:\/.*)?|delay\/\d+)$/.test(page)) return json(asked(host, path));
   return own(PAGES, page) ?? answer(404, "text/html; charset=utf-8", "<title>404 Not Found</title>\n");
 }

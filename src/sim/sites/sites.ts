@@ -15,8 +15,8 @@ export interface Sites {
   readonly hosts: readonly string[];
   /** What helps whoever looks for something else. */
   readonly hint: string;
-  /** What a site says. `path` begins with a slash. */
-  readonly visit: (host: string, path: string) => SiteAnswer;
+  /** What a site says. `path` begins with a slash; `login` is `USER:PASSWORD`. */
+  readonly visit: (host: string, path: string, login?: string) => SiteAnswer;
 }
 
 export const sites = new Late<Sites>("the world outside");

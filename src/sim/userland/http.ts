@@ -1,5 +1,5 @@
 /** Requests over HTTP and HTTPS as programs send them: `curl`, `wget`, servers that call others. */
-import { encodeBase64 } from "../api/notation/base64";
+import { decodeBase64, encodeBase64 } from "../api/notation/base64";
 import { jsonOrText } from "../../shared/read-json";
 import {
   certificateFor,
@@ -129,7 +129,10 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const { address } = found.value;
   const isReached = yield* reachOutside(process, address, url.port, connectEnd - process.now);
   if (isReached === false) return failed("unreachable", address);
-  if (isReached === true) return { ok: true, ...sites.get().visit(url.host.toLowerCase(), url.path) };
+  if (isReached === true) {
+    const login = decodeBase64(request.headers?.["authorization"]?.replace(/^Basic /, "") ?? "");
+    return { ok: true, ...sites.get().visit(url.host.toLowerCase(), url.path, login) };
+  }
   const connection = process.connect(address, url.port, {
     dialTimeout: Math.max(1, connectEnd - process.now),
     ...(options.identity !== undefined && { identity: options.identity }),

@@ -3,13 +3,33 @@ import { fail } from "../cli/failure";
 import { resolvePath } from "../config/paths";
 import { kustomize } from "../kustomize/build";
 
+/** `apps_v1_deployment_web.yaml` */
+function fileOf(text: string): string {
+  const parts = [
+    /^ {2}namespace: (.+)$/m,
+    /^apiVersion: (.+)$/m,
+    /^kind: (.+)$/m,
+    /^metadata:\n(?: .*\n)*? {2}name: (.+)$/m,
+  ];
+  return `${parts
+    .flatMap((part) => part.exec(text)?.[1] ?? [])
+    .join("_")
+    .replaceAll("/", "_")
+    .toLowerCase()}.yaml`;
+}
+
 export const kustomizeCommand: Command = {
   name: "kustomize",
   summary: "Prints the objects of a kustomization",
   usage: "kustomize DIR",
   examples: ["kubectl kustomize overlays/production"],
   flags: [
-    { name: "output", short: "o", type: "string", help: "File to write them to." },
+    {
+      name: "output",
+      short: "o",
+      type: "string",
+      help: "File to write them to, or a folder that gets a file for each.",
+    },
     { name: "enable-helm", type: "bool", help: "Have Helm make what helmCharts names." },
     {
       name: "load-restrictor",
@@ -26,7 +46,9 @@ export const kustomizeCommand: Command = {
     });
     const file = flags.string("output");
     if (file === "") io.out(text);
-    else io.files.write(resolvePath(io, file), text);
+    else if (io.files.list(resolvePath(io, file)) === undefined) io.files.write(resolvePath(io, file), text);
+    else
+      for (const one of text.split(/^---\n/m)) io.files.write(resolvePath(io, `${file}/${fileOf(one)}`), one);
     return 0;
   },
 };

@@ -1,6 +1,6 @@
 /** kustomize as a program of its own: builds as kubectl does, and writes what it is told into a kustomization. */
 import { resolvePath } from "../../../shared/path";
-import { isRecord, listIn, recordsIn } from "../../../shared/record";
+import { at, isRecord, listIn, recordsIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
@@ -21,6 +21,16 @@ const LONG = {
   "from-file": "f",
   "from-env-file": "e",
   path: "P",
+  patch: "T",
+  group: "G",
+  version: "V",
+  kind: "K",
+  name: "N",
+  "label-selector": "L",
+  namesuffix: "s",
+  force: "F",
+  "without-selector": "W",
+  "include-templates": "I",
 };
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -96,6 +106,22 @@ const fixed: Edit = ({
   );
 };
 
+const labelled: Edit = (old, words, given) => {
+  if (!given.has("W")) return paired("commonLabels")(old, words, given);
+  const pairs = at(paired("pairs")({}, words, given), "pairs");
+  return { labels: [...listIn(old["labels"]), { ...(given.has("I") && { includeTemplates: true }), pairs }] };
+};
+
+const TARGET = { group: "G", version: "V", kind: "K", name: "N", namespace: "n", labelSelector: "L" };
+
+const patched: Edit = (old, _, given) => {
+  if (given.has("P") === given.has("T")) return "must provide either patch or path";
+  const named = Object.entries(TARGET).filter(([, flag]) => given.has(flag));
+  const target = Object.fromEntries(named.map(([field, flag]) => [field, given.value(flag)]));
+  const one = { path: given.value("P"), patch: given.value("T"), ...(named.length > 0 && { target }) };
+  return { patches: [...listIn(old["patches"]), one] };
+};
+
 const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
   ["set image", (old, words) => ({ images: replaced(old["images"], words.map(imageOf)) })],
   ["set namespace", (_, [namespace]) => ({ namespace })],
@@ -125,11 +151,11 @@ const EDITS: ReadonlyMap<string, Edit> = new Map<string, Edit>([
       resources: listIn(old["resources"]).filter((one) => !words.some((word) => word === one)),
     }),
   ],
-  ["add label", paired("commonLabels")],
+  ["add label", labelled],
   ["add annotation", paired("commonAnnotations")],
   ["add configmap", generated("configMapGenerator")],
   ["add secret", generated("secretGenerator")],
-  ["add patch", (old, _, given) => ({ patches: [...listIn(old["patches"]), { path: given.value("P") }] })],
+  ["add patch", patched],
 ]);
 
 export function* kustomize(io: ShellIo): Task<number> {
@@ -142,7 +168,7 @@ export function* kustomize(io: ShellIo): Task<number> {
     return 1;
   };
   const { yaml } = programs.get();
-  const given = options(rest, { flags: "A", values: "rnplfeP", long: LONG });
+  const given = options(rest, { flags: "AFWI", values: "rnplfePTGVKNLs", long: LONG });
   if (given.problem !== undefined) return failed(given.problem);
   const read = (name: string): string | undefined => io.files.read(resolvePath(io.cwd, name));
   const file = NAMES.find((name) => read(name) !== undefined);
@@ -162,12 +188,13 @@ export function* kustomize(io: ShellIo): Task<number> {
       ...(resources.length > 0 && { resources }),
       namespace: given.value("n"),
       namePrefix: given.value("p"),
+      nameSuffix: given.value("s"),
     });
   }
   const edit = verb === "edit" ? EDITS.get(given.rest.slice(0, 2).join(" ")) : undefined;
   if (edit === undefined) return failed(HERE);
   if (file === undefined) return failed("Missing kustomization file 'kustomization.yaml'.");
-  if (given.rest.length < 3 && !given.has("P") && edit !== fixed)
+  if (given.rest.length < 3 && edit !== patched && edit !== fixed)
     return failed(`must specify a ${given.rest[1]}`);
   const old = yaml.read(read(file) ?? "");
   if (!old.ok) return failed(`invalid Kustomization: ${old.error}`);

@@ -1,4 +1,5 @@
 /** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
+import { own } from "../../../shared/own";
 import { readJson } from "../../../shared/read-json";
 import { at, recordsIn, textIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
@@ -26,6 +27,14 @@ const ADDONS: Readonly<Record<string, string>> = {
   "storage-provisioner": "",
   dashboard: `${GITHUB}/dashboard/v2.7.0/aio/deploy/recommended.yaml`,
   ingress: `${GITHUB}/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml`,
+};
+
+/** What installs the plugin that `--cni` names. */
+const NETWORKS: Readonly<Record<string, string>> = {
+  calico:
+    "kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/master/manifests/calico.yaml",
+  cilium: "cilium install",
+  flannel: "kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
 };
 
 /** What `minikube logs` shows of a master, by titles. */
@@ -151,8 +160,10 @@ function* start(io: ShellIo): Task<number> {
   io.out(THERE);
   yield* resume(io);
   yield* io.output(contextLine(io));
-  const wanted = options(io.args, { flags: "", values: "a", long: { addons: "a" } }).all("a");
-  for (const name of wanted.flatMap((list) => list.split(",")))
+  const given = options(io.args, { flags: "", values: "ac", long: { addons: "a", cni: "c" } });
+  const network = own(NETWORKS, given.value("c") ?? "");
+  if (network !== undefined) yield* io.output(network);
+  for (const name of given.all("a").flatMap((list) => list.split(",")))
     yield* addons({ ...io, args: ["enable", name] });
   return yield* io.run(["kubectl", "get", "nodes"]);
 }

@@ -1,4 +1,4 @@
-/** `kubectl apply --prune --applyset`: a Secret or ConfigMap remembers which kinds were applied, and a label which objects. */
+/** `kubectl apply --prune --applyset`: a parent remembers which kinds were applied, and a label which objects. */
 import { compareText } from "../../../../shared/compare";
 import { sha256 } from "../../../../shared/sha256";
 import { encodeBytes, utf8 } from "../../../api/notation/base64";
@@ -41,7 +41,9 @@ export function* applySetOf(context: Context): Task<ApplySet | undefined> {
   if (found instanceof Failure && found.status?.reason !== "NotFound") throw found;
   const object = found instanceof Failure ? undefined : found;
   if (object !== undefined && object.metadata?.labels?.[`${PREFIX}id`] !== id)
-    throw fail(`ApplySet parent object "${mapping.resource}./${name}" exists and does not have required label ${PREFIX}id`);
+    throw fail(
+      `ApplySet parent object "${mapping.resource}./${name}" exists and does not have required label ${PREFIX}id`,
+    );
   return { id, parent: { mapping, namespace, name, object, source: "" } };
 }
 
@@ -52,21 +54,38 @@ export function asMember({ id }: ApplySet, info: Info): Info {
 }
 
 /** Kinds and further namespaces that members are of; `withOld`: also those that the parent knew. */
-function reachOf({ parent }: ApplySet, infos: readonly Info[], withOld: boolean): readonly (readonly string[])[] {
+function reachOf(
+  { parent }: ApplySet,
+  infos: readonly Info[],
+  withOld: boolean,
+): readonly (readonly string[])[] {
   const kinds = infos.map(({ mapping: { kind, group } }) => (group === "" ? kind : `${kind}.${group}`));
   const namespaces = infos.map(({ namespace }) => namespace).filter((one) => one !== parent.namespace);
-  return [[KINDS, ...kinds], [NAMESPACES, ...namespaces]].map(([key = "", ...fresh]) => {
+  return [
+    [KINDS, ...kinds],
+    [NAMESPACES, ...namespaces],
+  ].map(([key = "", ...fresh]) => {
     const old = withOld ? (parent.object?.metadata?.annotations?.[key]?.split(",") ?? []) : [];
     return [...new Set([...old, ...fresh])].filter((one) => one !== "").sort(compareText);
   });
 }
 
 /** Before anything is applied with what it knew, too: a run that breaks off leaves nothing that is forgotten. */
-export function* writeParent(context: Context, options: ApplyOptions, set: ApplySet, infos: readonly Info[], withOld: boolean): Task {
+export function* writeParent(
+  context: Context,
+  options: ApplyOptions,
+  set: ApplySet,
+  infos: readonly Info[],
+  withOld: boolean,
+): Task {
   if (options.dryRun === "client" || options.dryRun === "server") return;
   const { mapping, namespace, name } = set.parent;
   const [kinds = [], namespaces = []] = reachOf(set, infos, withOld);
-  const annotations = { [`${PREFIX}tooling`]: `kubectl/${KUBERNETES_VERSION}`, [KINDS]: kinds.join(","), [NAMESPACES]: namespaces.join(",") };
+  const annotations = {
+    [`${PREFIX}tooling`]: `kubectl/${KUBERNETES_VERSION}`,
+    [KINDS]: kinds.join(","),
+    [NAMESPACES]: namespaces.join(","),
+  };
   const metadata = { name, namespace, annotations, labels: { [`${PREFIX}id`]: set.id } };
   yield* context.rest.call("PATCH", pathOf(mapping, namespace, name), {
     body: { apiVersion: "v1", kind: mapping.kind, metadata },
@@ -76,7 +95,12 @@ export function* writeParent(context: Context, options: ApplyOptions, set: Apply
 }
 
 /** Deletes the members that are in no file. */
-export function* pruneSet(context: Context, options: ApplyOptions, set: ApplySet, infos: readonly Info[]): Task {
+export function* pruneSet(
+  context: Context,
+  options: ApplyOptions,
+  set: ApplySet,
+  infos: readonly Info[],
+): Task {
   const [kinds = [], namespaces = []] = reachOf(set, infos, true);
   for (const kind of kinds) {
     const mapping = yield* context.resource(kind);
@@ -85,7 +109,9 @@ export function* pruneSet(context: Context, options: ApplyOptions, set: ApplySet
       const list = yield* context.rest.get<AnyObject>(pathOf(mapping, namespace), { labelSelector });
       for (const object of itemsOf(list) ?? []) {
         const name = object.metadata?.name ?? "";
-        const isKept = infos.some((one) => one.mapping.kind === mapping.kind && one.namespace === namespace && one.name === name);
+        const isKept = infos.some(
+          (one) => one.mapping.kind === mapping.kind && one.namespace === namespace && one.name === name,
+        );
         if (!isKept) yield* pruneOne(context, options, { mapping, namespace, name, object, source: "" });
       }
     }

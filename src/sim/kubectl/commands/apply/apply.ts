@@ -44,7 +44,11 @@ export const apply: Command = {
   ],
   flags: [
     { name: "all", type: "bool", help: "With --prune: all objects of the kinds in the namespace." },
-    { name: "applyset", type: "string", help: "With --prune and KUBECTL_APPLYSET=true: the Secret that knows what was applied." },
+    {
+      name: "applyset",
+      type: "string",
+      help: "With --prune and KUBECTL_APPLYSET=true: the Secret that knows what was applied.",
+    },
     CASCADE_FLAG,
     DRY_RUN_FLAG,
     fieldManagerFlag(CLIENT_SIDE),
@@ -80,9 +84,10 @@ function* run(context: Context): Task<number> {
   const files = fileOptions(flags, context.config.namespaceGiven);
   if (!hasFiles(files)) throw bare("error: must specify one of -f and -k\n");
   const set = yield* applySetOf(context);
-  const kinds = flags.bool("prune") && set === undefined
-    ? yield* pruneKinds(context, flags.strings("prune-allowlist"))
-    : undefined;
+  const kinds =
+    flags.bool("prune") && set === undefined
+      ? yield* pruneKinds(context, flags.strings("prune-allowlist"))
+      : undefined;
   check(context, options);
   const found = yield* findObjects(context, {
     files,

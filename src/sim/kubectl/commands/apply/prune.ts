@@ -66,16 +66,20 @@ export function* prune(
   yield* visitPrunable(context, named, infos, applied, (info) => pruneOne(context, options, info));
 }
 
-export function* pruneOne(context: Context, options: ApplyOptions, { mapping, namespace, name, object }: Info): Task {
-    if (options.dryRun !== "client") {
-      const body = {
-        ...deletionBody(options.deletion),
-        ...(options.dryRun === "server" ? { dryRun: ["All"] } : {}),
-      };
-      yield* context.rest.call("DELETE", pathOf(mapping, namespace, name), { body });
-    }
-    const request = printRequest(context, operation("pruned", options.dryRun));
-    context.out(objectPrinter(context, request)(object as AnyObject), refOf({ mapping, namespace, name }));
+export function* pruneOne(
+  context: Context,
+  options: ApplyOptions,
+  { mapping, namespace, name, object }: Info,
+): Task {
+  if (options.dryRun !== "client") {
+    const body = {
+      ...deletionBody(options.deletion),
+      ...(options.dryRun === "server" ? { dryRun: ["All"] } : {}),
+    };
+    yield* context.rest.call("DELETE", pathOf(mapping, namespace, name), { body });
+  }
+  const request = printRequest(context, operation("pruned", options.dryRun));
+  context.out(objectPrinter(context, request)(object as AnyObject), refOf({ mapping, namespace, name }));
 }
 
 function warnOfClusterScoped(context: Context): void {

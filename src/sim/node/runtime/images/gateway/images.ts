@@ -1,3 +1,4 @@
+import { parseGoDuration } from "../../../../api/notation/go-duration";
 import { MIB } from "../../image-catalog";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call, Executable } from "../../programs/call";
@@ -15,7 +16,7 @@ import { yages } from "./grpc";
 /** What arrived, and at whom: the back end of Gateway API's own examples. */
 const echoBasic: Executable = function* (call: Call) {
   const { variables } = call;
-  const answer = ({ path, method, headers }: Asked): Answer => {
+  const answer = ({ path, method, headers, query }: Asked): Answer => {
     const { host = "", ...others } = headers;
     const listed = Object.entries(others).map(([name, value]) => [
       name.replaceAll(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase()),
@@ -32,7 +33,11 @@ const echoBasic: Executable = function* (call: Call) {
       service: variables.get("SERVICE_NAME") ?? "",
       pod: variables.get("POD_NAME") ?? "",
     };
-    return { status: 200, headers: JSON_TYPE, body: JSON.stringify(facts, null, 1) };
+    // Who asks may wish for headers of the answer, and for it to come late.
+    const wished = [...(headers["x-echo-set-header"] ?? "").matchAll(/([\w-]+):\s*([^,]*)/g)];
+    const added = Object.fromEntries(wished.map(([, name = "", value = ""]) => [name.toLowerCase(), value]));
+    const wait = Math.max(0, parseGoDuration(query["delay"] ?? "") ?? 0);
+    return { status: 200, headers: { ...JSON_TYPE, ...added }, body: JSON.stringify(facts, null, 1), wait };
   };
   const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 300, answer } as const;
   return yield* behave(ordinary({ serving, memoryBytes: 10 * MIB }), call);
