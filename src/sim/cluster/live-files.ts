@@ -4,6 +4,7 @@ import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
 import type { Host } from "../kernel/host";
 import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings";
+import { copyBetween } from "../node/runtime/files/tree-files";
 import { containersOn } from "../node/runtime/shims";
 import type { FileStat, Folders } from "../userland/files";
 
@@ -86,7 +87,7 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
     const kind = read(path) === undefined ? list(path) && "folder" : "file";
     return kind && { kind, mode: kind === "file" ? 0o644 : 0o555, uid: 0, gid: 0, size: 0 };
   };
-  return {
+  const all: Folders = {
     ...disk,
     read,
     list,
@@ -94,7 +95,7 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
     content: (path) => (isLive(path) ? read(path) : disk.content(path)),
     isFile: (path) => (isLive(path) ? read(path) !== undefined : disk.isFile(path)),
     isFolder: (path) => (isLive(path) ? list(path) !== undefined : disk.isFolder(path)),
-    copy: (from, to) => (isLive(from) ? disk.write(to, read(from) ?? "") : disk.copy(from, to)),
+    copy: (from, to) => (isLive(from) || isLive(to) ? copyBetween(all, from, all, to) : disk.copy(from, to)),
     linkAt(path) {
       const [program] = /^\/proc\/\d+\/exe$/.test(path)
         ? (read(path.replace(/exe$/, "cmdline"))?.split("\0") ?? [])
@@ -110,4 +111,5 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
       return files.remove(there);
     },
   };
+  return all;
 }

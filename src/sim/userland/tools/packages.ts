@@ -48,6 +48,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
     (
       "apparmor-utils apt-transport-https ipcalc build-base build-essential ca-certificates coreutils cowsay " +
       "bash-completion conntrack docker.io ebtables etcd-client ethtool nfs-common openssh-server psmisc runc sysdig " +
+      "clang dialog dkms linux-headers-6.12.48 llvm " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
       "figlet file g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
       "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
