@@ -69,6 +69,8 @@ const programOf = ({ program, port, title }: Server): Program =>
 /** As Debian does: what is installed is started, and starts with the machine. */
 export function addService({ process: { host }, files }: ShellIo, name: string): void {
   const server = own(SERVERS, name);
+  // Falco is there from the start, and waits for who wants it.
+  if (name === "falco" && host.disabledUnits.delete(name)) host.startUnit(name);
   if (server === undefined) return;
   const { unit, about, program } = server;
   files.write(

@@ -6,5 +6,5 @@ export const USUAL_DEVICES: readonly string[] = ["full", "null", "ptmx", "random
 /** What a machine has, and a privileged container on it. */
 export const ALL_DEVICES: readonly string[] = [
   ...USUAL_DEVICES,
-  ..."console fuse kmsg loop-control mapper/control net/tun".split(" "),
+  ..."console fuse kmsg loop-control mapper/control mem net/tun".split(" "),
 ];
