@@ -28,7 +28,7 @@ const LATER_KIB = new Map([
   ["expressions", 48],
   ["kinds", 111],
   ["requests", 25],
-  ["images", 108],
+  ["images", 126],
   ["certificates", 3],
   ["operators", 28],
   ["policies", 20],
