@@ -38,6 +38,7 @@ const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram
   ["jq", jq],
   ["kubectl", (io) => kubectl(withNames(io))],
   ["openssl", openssl],
+  ["su", su],
   ...statusTools,
   ...archiveTools,
 ]);
@@ -57,7 +58,6 @@ programs.provide({
     ["nano", editor],
     ["edit", editor],
     ["sudo", sudo],
-    ["su", su],
     ...foreign,
   ]),
 });

@@ -231,7 +231,7 @@ export const DATABASES: readonly Entry[] = [
     mark: (call) => `${dataOf(call, "postgres")}/PG_VERSION`,
     // Also those that are made of Alpine Linux have bash.
     image: {
-      more: ["bash"],
+      more: ["bash", "su"],
       env: { PGDATA: "/var/lib/postgresql/data" },
       home: "/var/lib/postgresql/data",
       files: accountOf("postgres"),

@@ -1,4 +1,5 @@
 /** What stands in for a program that nobody here knows: it fits its pod, listens where that says, and is well. */
+import { resolvePath } from "../../../../shared/path";
 import { ANY_PORT } from "../../../kernel/listener";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
@@ -10,6 +11,7 @@ import type { Call } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { PLAIN } from "../programs/log-lines";
 import { argvOf } from "../programs/shell/environment";
+import { containersOn } from "../shims";
 import { ordinary } from "./entry";
 import { grpcHealthProbe } from "./probes";
 
@@ -33,6 +35,28 @@ function make(files: Folders, path: string): void {
     if (!files.isFile(path)) files.write(path, "");
   } catch (e) {
     if (!(e instanceof FileError)) throw e;
+  }
+}
+
+/** How long after its start it looks at the others of its pod: all have been started by then, but for slow pulls. */
+const LOOKS_AFTER = [2 * SECOND, 30 * SECOND];
+
+/** Makes the logs that containers beside it follow with `tail`, in volumes that it has, too. */
+function* makeLogs(call: Call): Task {
+  const { host, sandbox, container } = call.context;
+  for (const pause of LOOKS_AFTER) {
+    yield pause;
+    for (const { sandbox: of, config } of containersOn(host)) {
+      if (of.config !== sandbox || config === container) continue;
+      const line = [...config.command, ...config.args].join(" ");
+      const path = /\btail\s[^;&|/]*(\/[\w./-]+)(?![\w*$])/.exec(line)?.[1] ?? "";
+      const theirs = config.mounts.find(({ containerPath }) =>
+        path.startsWith(resolvePath("/", containerPath) + "/"),
+      );
+      const ours = container.mounts.find(({ hostPath }) => hostPath === theirs?.hostPath);
+      if (theirs !== undefined && ours !== undefined)
+        make(call.files, resolvePath(ours.containerPath, `./${path.slice(theirs.containerPath.length)}`));
+    }
   }
 }
 
@@ -72,6 +96,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"]): Task<numbe
   if (container.endsByItself === true)
     return yield* behave({ ...program, startup: 0, ends: { after: RUN, code: 0 } }, call);
   for (const path of container.sought ?? []) make(call.files, path);
+  if (container.mounts.some(({ readOnly }) => readOnly !== true)) call.process.spawn("logs", makeLogs(call));
   const { exposes = [] } = imageOf(container) ?? {};
   const named = [...new Set([...(container.ports ?? []), ...exposes])];
   // A Service may ask it on a port that its pod does not speak of.

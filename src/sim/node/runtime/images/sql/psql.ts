@@ -88,7 +88,8 @@ export function loginToPostgres({ variables }: Call, given: Options): Login {
     named ?? "",
   );
   const [, who, secret, where, port, what] = address ?? [];
-  const user = given.value("U") ?? given.rest[1] ?? who ?? variables.get("PGUSER") ?? "root";
+  const user =
+    given.value("U") ?? given.rest[1] ?? who ?? variables.get("PGUSER") ?? variables.get("USER") ?? "root";
   return {
     host: given.value("h") ?? (where || undefined) ?? variables.get("PGHOST") ?? "localhost",
     port: Number(given.value("p") ?? port ?? variables.get("PGPORT") ?? POSTGRES),
