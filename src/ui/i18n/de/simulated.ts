@@ -133,8 +133,8 @@ export const simulated: Words["simulated"] = {
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
-      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: ohne " +
-        "Schleifen, Timer oder andere Pakete. Für alles andere läuft ein Ersatz.",
+      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: nur " +
+        "mit den einfachsten Schleifen, ohne andere Pakete. Für alles andere läuft ein Ersatz.",
       "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl.",
       "Dateien in Containern sind Texte, zusammen 16 Millionen Zeichen je Volume und je Container. Hinter denen von " +
         "ConfigMaps und Ähnlichem liegen keine Links, und das Token eines Pods wird geholt, wenn etwas im Pod danach " +

@@ -124,7 +124,7 @@ export const simulated = {
         "redis does what it is told. nginx " +
         "understands the parts of its configuration that tutorials use.",
       "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
-        "without loops, timers or other packages. For all else a stand-in runs.",
+        "with the simplest loops alone, and no other packages. For all else a stand-in runs.",
       "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl.",
       "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
         "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +

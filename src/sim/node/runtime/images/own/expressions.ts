@@ -171,6 +171,15 @@ export class Expressions {
   #postfix(): Code {
     const tokens = this.#tokens;
     if (tokens.takes("!")) return this.#negated(() => this.#postfix());
+    if (tokens.sees("++") || tokens.sees("-")) {
+      const isStep = tokens.take() === "++";
+      const inner = tokens.nested(() => this.#postfix());
+      return (scope) => {
+        const value = combined(isStep ? "+" : "*", inner(scope), isStep ? 1 : -1, true);
+        if (isStep) inner.set?.(scope, value);
+        return value;
+      };
+    }
     // What makes objects here does so with or without it.
     tokens.takes("new");
     return this.#after(this.#primary());

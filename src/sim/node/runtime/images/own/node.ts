@@ -164,6 +164,10 @@ export function nodeNames(world: World, folder: string): Thing {
     Date: date,
     Number: ([value]) => Number(textOf(value)),
     parseInt: ([value]) => Number.parseInt(textOf(value), 10),
+    setInterval([act, every]) {
+      const first = Number(textOf(every)) / 1000;
+      return void world.turns.push({ first, turn: () => (invoke(act, []), first) });
+    },
     String: ([value]) => textOf(value),
     process: thing({
       env: data(variables),

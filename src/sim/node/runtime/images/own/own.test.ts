@@ -128,6 +128,19 @@ except KeyboardInterrupt:
   });
 });
 
+it("does things again and again", () => {
+  const ticks = node(
+    "let n = -1; setInterval(() => { console.log(++n); if (n === 2) process.exit(4) }, 1000)",
+  );
+  const sums = python(
+    "import time\nn = 0\nwhile True:\n  for i in range(1, 3): n += i\n  print(n)\n  time.sleep(1)",
+  );
+  machine.wait(5);
+  expect([ticks.log, ticks.exitCode]).toEqual(["0\n1\n2\n", 4]);
+  expect(sums.log).toMatch(/^3\n6\n9\n/);
+  expect(python("while True: pass").log).toBe("listening\n");
+});
+
 it.each([
   "console.log('begun'); require('redis').createClient()",
   "for (;;) {}",

@@ -2,7 +2,7 @@
 import { LOADER, sourceIn } from "../../../../../shared/compiled";
 import { baseName, resolvePath } from "../../../../../shared/path";
 import type { Task } from "../../../../kernel/task";
-import { MS } from "../../../../kernel/time";
+import { MS, SECOND } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
 import { MIB } from "../../image-catalog";
 import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
@@ -45,6 +45,19 @@ function attempt<T>({ effort }: Scope, act: () => T): T | Error {
 
 const complaint = ({ path, message }: FileError): string => `Error: ${message}: '${path}'\n`;
 
+/** No turn follows another sooner, in seconds. */
+const SHORTEST_PAUSE = 0.1;
+
+function* repeat({ process, err }: Call, scope: Scope, { first, turn }: World["turns"][number]): Task {
+  let pause: number | Error = first;
+  for (; typeof pause === "number"; pause = attempt(scope, turn))
+    yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
+  if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
+  if (pause instanceof FileError) err(complaint(pause));
+  const code = pause instanceof Exit ? pause.code : 1;
+  process.exit(code, code === 0 ? "Completed" : "Error");
+}
+
 /** Something stands in for what is not understood. */
 export function* runOwn(call: Call, { text, path, language, served }: Source): Task<number> {
   const [isPython, isGo] = [language === "Python", language === "Go"];
@@ -62,16 +75,18 @@ export function* runOwn(call: Call, { text, path, language, served }: Source): T
     if (served) invoke(fieldOf(scope.get(served.name), "run", true), [served.host, served.port]);
     for (const then of world.soon) invoke(then, []);
   });
-  const { server } = world;
+  const { server, turns } = world;
+  const stays = server !== undefined || turns.length > 0;
   // Of a file that says and does nothing, an application may be all that somebody wants to see.
-  if (outcome === BEYOND || (outcome === undefined && server === undefined && said === ""))
-    return yield* standIn(call);
+  if (outcome === BEYOND || (outcome === undefined && !stays && said === "")) return yield* standIn(call);
   call.out(said);
   world.out = call.out;
   if (outcome instanceof FileError) call.err(complaint(outcome));
   if (outcome instanceof Exit) return outcome.code;
-  if (outcome instanceof FileError || server === undefined) return Number(outcome !== undefined);
+  if (outcome instanceof FileError || !stays) return Number(outcome !== undefined);
+  for (const one of turns) call.process.spawn("timer", repeat(call, scope, one));
   const answer = (asked: Asked): Answer => {
+    if (server === undefined) return NO_HTTP;
     if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
     const made = attempt(scope, () => server.answer(asked));
     if (!(made instanceof Error)) return made;
@@ -88,7 +103,12 @@ export function* runOwn(call: Call, { text, path, language, served }: Source): T
       ? { kind: "drain", code: 0 }
       : { kind: "ignore" };
   const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
-  const serving = { ports: [server.port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  const serving = {
+    ports: server === undefined ? [] : [server.port],
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer,
+  } as const;
   return yield* behave(
     ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, onTerm, voice: { stop } }),
     call,

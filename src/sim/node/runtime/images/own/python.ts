@@ -3,7 +3,7 @@ import { own } from "../../../../../shared/own";
 import { dateText, unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html } from "../answers";
-import { LOAD } from "./statements";
+import { FOREVER, LOAD } from "./statements";
 import {
   action,
   BEYOND,
@@ -19,6 +19,7 @@ import {
 } from "./values";
 import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
+const LONGEST_RANGE = 200;
 const text = (value: Value): string => textOf(value, true);
 
 /** The line that both kinds of server log for a request. */
@@ -107,7 +108,7 @@ function handle(handler: Value, asked: Asked): Answer {
   return { ...made, headers };
 }
 
-function moduleOf(world: World, name: string): Thing {
+function moduleOf(world: World, name: string, sleep: Act): Thing {
   const { variables, words } = world.call;
   const server: Act = ([address, handler]) => {
     if (!isList(address)) throw BEYOND;
@@ -133,7 +134,7 @@ function moduleOf(world: World, name: string): Thing {
     socket: () => thing({ gethostname: () => world.hostname }),
     platform: () => thing({ node: () => world.hostname }),
     json: () => thing({ dumps: ([value]) => jsonOf(value) }),
-    time: () => thing({ strftime }),
+    time: () => thing({ strftime, sleep }),
     datetime: () => thing({ datetime: thing({ now, utcnow: now }) }),
     sys: () =>
       thing({
@@ -157,8 +158,25 @@ function moduleOf(world: World, name: string): Thing {
 /** The names that a program begins with. @param name `__main__`, or that of a module which a server loads */
 export function pythonNames(world: World, name: string): Thing {
   const loaded = new Map<string, Thing>();
+  /** How long it has slept in this turn of its loop; outside of one it cannot. */
+  let slept: number | undefined;
+  const sleep: Act = ([seconds]) => {
+    if (slept === undefined || typeof seconds !== "number") throw BEYOND;
+    return void (slept += seconds);
+  };
+  const forever: Act = ([body]) => {
+    if (slept !== undefined) throw BEYOND;
+    const turn = (): number => {
+      slept = 0;
+      invoke(body, []);
+      if (slept <= 0) throw BEYOND;
+      return slept;
+    };
+    world.turns.push({ first: turn(), turn });
+    throw SERVES;
+  };
   const load = (module: string): Thing => {
-    const made = loaded.get(module) ?? moduleOf(world, module);
+    const made = loaded.get(module) ?? moduleOf(world, module, sleep);
     loaded.set(module, made);
     return made;
   };
@@ -170,6 +188,13 @@ export function pythonNames(world: World, name: string): Thing {
     [LOAD]: ([module]) => load(text(module)),
     print: (args) => world.say(args.map(text).join(" ")),
     str: ([value]) => text(value),
+    [FOREVER]: forever,
+    range([first, second, ...more]) {
+      const [from, to] = second === undefined ? [0, first] : [first, second];
+      if (typeof from !== "number" || typeof to !== "number" || more.length > 0 || to - from > LONGEST_RANGE)
+        throw BEYOND;
+      return Array.from({ length: to - from }, (_, i) => from + i);
+    },
     bytes: ([value]) => text(value),
     map: ([act, list]) => (isList(list) ? list.map((one) => invoke(act, [one])) : undefined),
     int([value]) {

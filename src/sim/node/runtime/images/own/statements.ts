@@ -1,11 +1,13 @@
-/** Statements of JavaScript and of Python, as far as small servers use them: there are no loops. */
+/** Statements of JavaScript and of Python, as far as small servers use them. */
 import { FileError } from "../../../../userland/files";
 import { Expressions, functionOf, inOrder, type Code, type Statement } from "./expressions";
 import { Tokens } from "./tokens";
-import { BEYOND, fieldOf, invoke, Scope, Thing, type Value } from "./values";
+import { action, BEYOND, fieldOf, invoke, isList, Scope, Thing, type Value } from "./values";
 
 /** The name under which a program finds what loads modules. */
 export const LOAD = "require";
+/** And what does something again and again, with the pauses that it makes. */
+export const FOREVER = "while True";
 
 export const NOTHING: Statement = () => undefined;
 export const doing =
@@ -173,6 +175,15 @@ class Python {
     if (tokens.sees("@") || tokens.sees("def") || tokens.sees("async")) return this.#definition(indentation);
     if (tokens.takes("class")) return this.#class(indentation);
     if (tokens.sees("import") || tokens.sees("from")) return this.#import();
+    if (tokens.takes("for")) return this.#for(indentation);
+    if (tokens.takes("while")) {
+      tokens.needs("True");
+      const body = this.#suite(indentation);
+      const turn = (scope: Scope): undefined => {
+        if (body(scope) !== undefined) throw BEYOND;
+      };
+      return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
+    }
     if (tokens.takes("global")) {
       const names = this.#several(() => tokens.take("name"));
       return doing((scope) => names.map((name) => scope.shared.add(name)));
@@ -191,6 +202,23 @@ class Python {
     if (!tokens.takes("return")) return doing(this.#expressions.read());
     const all = /line|end/.test(tokens.ahead().kind) ? [] : this.#several(() => this.#expressions.read());
     return (scope) => ({ value: all.length > 1 ? all.map((one) => one(scope)) : all[0]?.(scope) });
+  }
+
+  #for(indentation: string): Statement {
+    const name = this.#tokens.take("name");
+    this.#tokens.needs("in");
+    const list = this.#expressions.read();
+    const body = this.#suite(indentation);
+    return (scope) => {
+      const all = list(scope);
+      if (!isList(all) || (scope.effort.left -= all.length) < 0) throw BEYOND;
+      for (const one of all) {
+        scope.names.set(name, one);
+        const returned = body(scope);
+        if (returned !== undefined) return returned;
+      }
+      return undefined;
+    };
   }
 
   #several<T>(read: () => T): readonly T[] {

@@ -17,7 +17,7 @@ export class Exit extends Error {
   }
 }
 
-/** Thrown where a program begins to serve: it does not get past that line. */
+/** Thrown where a program begins to serve, or a loop without end: it does not get past that line. */
 export const SERVES = new Error("the program serves");
 
 export class World {
@@ -30,6 +30,8 @@ export class World {
     | undefined;
   /** What it does once its last line is done. */
   readonly soon: Value[] = [];
+  /** What it does again and again; each gives the pause before the next time, in seconds. */
+  readonly turns: { readonly first: number; readonly turn: () => number }[] = [];
   /** What it does when it is told to stop. */
   onTerm: Value;
 
