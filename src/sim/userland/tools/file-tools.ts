@@ -11,7 +11,7 @@ import { options, type OptionRules, type Options } from "./options";
 /** `ls -R` looks into so many folders. */
 const MOST_FOLDERS = 10_000;
 
-const LISTED = { flags: "la1RhFdtrSAinsp", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
+const LISTED = { flags: "la1RhFdtrSAinspL", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
 
 function* ls(io: ShellIo): Task<number> {
   const given = options(
@@ -88,7 +88,7 @@ function listNames(
   if (isWhole) io.out(`total ${plain.length * 4}\n`);
   for (const name of plain) {
     const path = resolvePath(folder, name);
-    const stat = statOf(io.files, path);
+    const stat = given.has("L") ? io.files.stat(path) : statOf(io.files, path);
     if (stat === undefined) continue;
     const leads = stat.kind === "link" ? ` -> ${io.files.linkAt?.(path) ?? ""}` : "";
     const user = owner(io, stat.uid);
