@@ -10,6 +10,11 @@ export const JSON_TYPE = { "content-type": "application/json; charset=utf-8" };
 
 export const plain = (body: string, status = 200): Answer => ({ status, headers: TEXT, body });
 export const html = (body: string, status = 200): Answer => ({ status, headers: HTML, body });
+export const json = (value: unknown, status = 200): Answer => ({
+  status,
+  headers: JSON_TYPE,
+  body: JSON.stringify(value),
+});
 
 /** An answer for which there is something to do first. */
 export const later = (task: () => Task<Answer>): Answer => ({ status: 200, body: "", later: task });

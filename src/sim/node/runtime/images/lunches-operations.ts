@@ -7,7 +7,7 @@ import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { takeMemory } from "../programs/usage";
-import { html, JSON_TYPE, plain } from "./answers";
+import { html, json, plain } from "./answers";
 import { alpine, ordinary, type Entry } from "./entry";
 import { dotnet, page, serve } from "./lunches";
 
@@ -73,11 +73,6 @@ const webPing: Executable = (call) => {
   });
 };
 
-const json = (value: unknown, status = 200): Answer => ({
-  status,
-  headers: JSON_TYPE,
-  body: JSON.stringify(value),
-});
 const PICTURE = {
   url: "https://apod.nasa.gov/apod/image/m31.jpg",
   caption: "The Andromeda Galaxy",

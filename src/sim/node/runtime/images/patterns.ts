@@ -10,7 +10,7 @@ import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { takeMemory } from "../programs/usage";
-import { newId, JSON_TYPE, plain } from "./answers";
+import { newId, json, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { hello } from "./hello";
 
@@ -28,11 +28,6 @@ function idOf(process: Process): string {
 
 const random = ({ kernel }: Process): number =>
   kernel.rng("random generator").below(4_294_967_296) - 2_147_483_648;
-const json = (value: unknown, status = 200): Answer => ({
-  status,
-  headers: JSON_TYPE,
-  body: JSON.stringify(value),
-});
 
 /** A setting: from a variable, or from the file that one names. */
 function setting({ variables, files }: Call, name: string): string | undefined {
