@@ -10,6 +10,7 @@ import {
   filled,
   invoke,
   isList,
+  isTrue,
   Scope,
   textOf,
   Thing,
@@ -45,6 +46,12 @@ export const functionOf =
       return value;
     });
 
+/** What is declared within a block ends with it. */
+export const scoped =
+  (block: Statement): Statement =>
+  (outer) =>
+    block(new Scope(outer));
+
 export const inOrder =
   (statements: readonly Statement[]): Statement =>
   (scope) => {
@@ -73,6 +80,7 @@ const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
 
 function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
   if (/^(?:[=!]==?|is)$/.test(sign)) {
+    if (!isPython && sign.length === 3) return (a === b) === (sign === "===");
     const isLoose = !isPython && sign.length === 2 && [a, b].some((one) => typeof one === "number");
     return (
       (isLoose ? Number(textOf(a)) === Number(textOf(b)) : (a ?? null) === (b ?? null)) !==
@@ -140,7 +148,7 @@ export class Expressions {
     tokens.needs(tokens.isPython ? "else" : ":");
     const no = this.read();
     const [test, yes] = tokens.isPython ? [second, first] : [first, second];
-    return (scope) => (test(scope) ? yes(scope) : no(scope));
+    return (scope) => (isTrue(test(scope)) ? yes(scope) : no(scope));
   }
 
   #binary(level: number): Code {
@@ -152,20 +160,22 @@ export class Expressions {
     const rest: (readonly [string, Code])[] = [];
     while (signs.some((sign) => tokens.sees(sign))) {
       const sign = tokens.take();
+      // Python and Go tell whole numbers from others, and nothing here does.
+      if (sign === "/" && (tokens.isPython || this.#foreign !== undefined)) throw BEYOND;
       rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);
     }
     if (rest.length === 0) return first;
     return (scope) =>
       rest.reduce((value, [sign, next]) => {
         if (sign === "??") return value ?? next(scope);
-        if (level < 2) return Boolean(value) === (level === 0) ? value : next(scope);
+        if (level < 2) return isTrue(value) === (level === 0) ? value : next(scope);
         return combined(sign, value, next(scope), tokens.isPython);
       }, first(scope));
   }
 
   #negated(read: () => Code): Code {
     const inner = this.#tokens.nested(read);
-    return (scope) => !inner(scope);
+    return (scope) => !isTrue(inner(scope));
   }
 
   #postfix(): Code {

@@ -4,10 +4,22 @@ import { baseName } from "../../../../../shared/path";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { plain, TEXT } from "../answers";
 import { slashed } from "../voices";
-import { Expressions, functionOf, inOrder, type Code, type Statement } from "./expressions";
+import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { branching, doing, LOAD, loading, naming, NOTHING } from "./statements";
 import { Tokens } from "./tokens";
-import { BEYOND, filled, invoke, isList, textOf, thing, Thing, type Act, type Value } from "./values";
+import {
+  BEYOND,
+  bounded,
+  filled,
+  invoke,
+  isList,
+  joined,
+  textOf,
+  thing,
+  Thing,
+  type Act,
+  type Value,
+} from "./values";
 import { Exit, SERVES, type World } from "./world";
 
 class Go {
@@ -71,7 +83,7 @@ class Go {
     if (tokens.takes("{")) {
       const all: Statement[] = [];
       while (!tokens.takes("}")) all.push(this.#statement());
-      return inOrder(all);
+      return scoped(inOrder(all));
     }
     if (tokens.takes("var") || tokens.takes("const")) return this.#group(() => this.#declaration());
     if (tokens.takes("return")) {
@@ -83,7 +95,7 @@ class Go {
     if (first !== undefined) tokens.needs(";");
     const test = this.#expressions.read();
     const rest = branching(test, this.#statement(), tokens.takes("else") ? this.#statement() : NOTHING);
-    return inOrder([first ?? NOTHING, rest]);
+    return scoped(inOrder([first ?? NOTHING, rest]));
   }
 
   #declaration(): Statement {
@@ -122,8 +134,8 @@ function printers(
 ): Record<string, Act> {
   const texts = (args: readonly Value[]): readonly string[] => args.slice(skipped).map((one) => textOf(one));
   return {
-    [name]: (args) => take(texts(args).join(""), args[0]),
-    [`${name}ln`]: (args) => take(`${texts(args).join(" ")}\n`, args[0]),
+    [name]: (args) => take(joined(texts(args), ""), args[0]),
+    [`${name}ln`]: (args) => take(`${joined(texts(args), " ")}\n`, args[0]),
     [`${name}f`](args) {
       const [format = "", ...rest] = texts(args);
       const text = filled(format.replaceAll("%v", "%s").replaceAll("%q", '"%s"'), rest, false);
@@ -146,7 +158,7 @@ function handle(routes: ReadonlyMap<string, Value>, asked: Asked): Answer {
   const headers: Record<string, string> = { ...TEXT };
   const made = { status: 200, body: "" };
   const response = thing({
-    Write: ([text]) => void (made.body += textOf(text)),
+    Write: ([text]) => void (made.body = bounded(made.body + textOf(text))),
     WriteHeader: ([code]) => void (made.status = Number(textOf(code))),
     Header: () =>
       thing({ Set: ([name, value]) => void (headers[textOf(name).toLowerCase()] = textOf(value)) }),

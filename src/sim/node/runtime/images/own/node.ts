@@ -5,7 +5,21 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import { html, JSON_TYPE } from "../answers";
 import { findPage } from "../site";
 import { LOAD } from "./statements";
-import { BEYOND, data, filled, invoke, jsonOf, textOf, thing, Thing, type Act, type Value } from "./values";
+import {
+  action,
+  BEYOND,
+  bounded,
+  data,
+  filled,
+  invoke,
+  joined,
+  jsonOf,
+  textOf,
+  thing,
+  Thing,
+  type Act,
+  type Value,
+} from "./values";
 import { Exit, routeFor, type Route, type World } from "./world";
 
 const HTML = "text/html; charset=utf-8";
@@ -30,7 +44,7 @@ function handle(
   };
   const end = (text: Value, type?: string): Value => {
     if (type !== undefined) headers["content-type"] ??= type;
-    made.body += textOf(text ?? "");
+    made.body = bounded(made.body + textOf(text ?? ""));
     made.isEnded = true;
     return response;
   };
@@ -41,7 +55,7 @@ function handle(
     writeHead: status,
     set,
     setHeader: set,
-    write: ([text]) => void (made.body += textOf(text)),
+    write: ([text]) => void (made.body = bounded(made.body + textOf(text))),
     end: ([text]) => end(text),
     json: ([value]) => json(value),
     send: ([value]) => (typeof value === "object" ? json(value) : end(value, HTML)),
@@ -122,7 +136,16 @@ function moduleOf(world: World, name: string): Thing {
     os: () =>
       thing({ hostname: () => world.hostname, platform: () => "linux", arch: () => "x64", EOL: "\n" }),
     path: () =>
-      thing({ join: (parts) => resolvePath(world.call.cwd, parts.map((one) => textOf(one)).join("/")) }),
+      thing({
+        join: (parts) =>
+          resolvePath(
+            world.call.cwd,
+            joined(
+              parts.map((one) => textOf(one)),
+              "/",
+            ),
+          ),
+      }),
     fs: () =>
       thing({
         existsSync: ([path]) => files.stat(world.path(path)) !== undefined,
@@ -145,12 +168,24 @@ export function nodeNames(world: World, folder: string): Thing {
   const { variables, words } = world.call;
   const log: Act = ([first = "", ...rest]) => {
     const head = filled(textOf(first), rest, false);
-    return world.say([head, ...rest.map((one) => textOf(one))].join(" "));
+    return world.say(joined([head, ...rest.map((one) => textOf(one))], " "));
   };
   const date: Act = (args) => {
     if (args.length > 0) throw BEYOND;
     return thing({ toISOString: () => world.time.replace("Z", ".000Z") });
   };
+  const exit: Act = ([code]) => {
+    throw new Exit(code ?? process.fields.get("exitCode"));
+  };
+  const process: Thing = thing({
+    env: data(variables),
+    argv: words,
+    platform: "linux",
+    on: ([signal, handler]) => void (signal === "SIGTERM" && (world.onTerm = handler)),
+    exit,
+  });
+  const isOver = (): boolean => world.server === undefined && world.turns.length === 0;
+  world.soon.push(action((...none) => process.fields.has("exitCode") && isOver() && exit(...none)));
   return thing({
     true: true,
     false: false,
@@ -169,14 +204,6 @@ export function nodeNames(world: World, folder: string): Thing {
       return void world.turns.push({ first, turn: () => (invoke(act, []), first) });
     },
     String: ([value]) => textOf(value),
-    process: thing({
-      env: data(variables),
-      argv: words,
-      platform: "linux",
-      on: ([signal, handler]) => void (signal === "SIGTERM" && (world.onTerm = handler)),
-      exit([code]) {
-        throw new Exit(code);
-      },
-    }),
+    process,
   });
 }

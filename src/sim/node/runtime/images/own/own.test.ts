@@ -128,6 +128,28 @@ except KeyboardInterrupt:
   });
 });
 
+it("fails where a program says that it does", () => {
+  const python3 = python('import socket, sys\nprint("a", 1, sep="-", end="!\\n")\nsys.exit("no DB")');
+  expect([python3.log, python3.exitCode]).toEqual(["a-1!\nno DB\n", 1]);
+  expect(node("console.log('failing'); process.exitCode = 3").exitCode).toBe(3);
+});
+
+it("keeps what a block declares to that block, and tells null from undefined", () => {
+  expect(node("let x = 1; if (true) { let x = 2 } console.log(x, null === undefined)").log).toBe("1 false\n");
+});
+
+it("gives no answer where the languages differ", () => {
+  for (const line of ['if []: print("full")', "print(6 / 2)", 'print("\\u00e9")'])
+    expect(python(`import socket\nh = socket.gethostname()\n${line}`).log).toBe("listening\n");
+});
+
+it("survives a response that is its own text", () => {
+  const server = node(
+    'require("http").createServer((q, r) => { r.toString = r.end; r.end("" + r) }).listen(80)',
+  );
+  expect(server.get(":80/")).toContain("is not modelled");
+});
+
 it("does things again and again", () => {
   const ticks = node(
     "let n = -1; setInterval(() => { console.log(++n); if (n === 2) process.exit(4) }, 1000)",
@@ -148,6 +170,7 @@ it.each([
   "const f = (t) => f(t + t); f('x'.constructor)",
   `console.log(${"(".repeat(5000)}1)`,
   `console.log(1)${".a".repeat(5000)}`,
+  `s = "aaaaaaaaaaaaaaa"; ${"s = s + s;".repeat(16)} console.log(${"s,".repeat(600)} s)`,
   "const a = {}; a.a = a; console.log(JSON.stringify(a))",
 ])("something stands in for what is more than a small program: %#", (text) => {
   const { log, exitCode } = node(text);

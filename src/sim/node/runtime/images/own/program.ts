@@ -16,7 +16,7 @@ import { goNames, readGo } from "./go";
 import { nodeNames } from "./node";
 import { pythonNames } from "./python";
 import { readProgram } from "./statements";
-import { BEYOND, fieldOf, invoke, Scope } from "./values";
+import { BEYOND, bounded, fieldOf, invoke, Scope } from "./values";
 import { Exit, SERVES, World } from "./world";
 
 export interface Source {
@@ -62,7 +62,7 @@ function* repeat({ process, err }: Call, scope: Scope, { first, turn }: World["t
 export function* runOwn(call: Call, { text, path, language, served }: Source): Task<number> {
   const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
-  const world = new World(call, (more) => (said += more));
+  const world = new World(call, (more) => (said = bounded(said + more)));
   const scope = new Scope();
   const names = isPython
     ? pythonNames(world, served ? "app" : "__main__")

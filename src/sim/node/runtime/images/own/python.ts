@@ -7,10 +7,13 @@ import { FOREVER, LOAD } from "./statements";
 import {
   action,
   BEYOND,
+  bounded,
   data,
   invoke,
   isList,
+  joined,
   jsonOf,
+  replaced,
   textOf,
   thing,
   Thing,
@@ -76,7 +79,7 @@ function flask(world: World): Thing {
     jsonify: ([value], named) => value ?? data(named),
     render_template([name], named) {
       const page = world.read(`templates/${text(name)}`);
-      const made = page.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (_, key: string) => text(named.get(key) ?? ""));
+      const made = replaced(page, /\{\{\s*(\w+)\s*\}\}/, (key) => text(named.get(key) ?? ""));
       if (/\{[{%]/.test(made)) throw BEYOND;
       return made;
     },
@@ -97,7 +100,7 @@ function handle(handler: Value, asked: Asked): Answer {
     send_response: ([code]) => void (made.status = Number(text(code))),
     send_header: ([name, value]) => void (headers[text(name).toLowerCase()] = text(value)),
     end_headers: () => null,
-    wfile: thing({ write: ([more]) => void (made.body += text(more)) }),
+    wfile: thing({ write: ([more]) => void (made.body = bounded(made.body + text(more))) }),
   });
   for (const [name, one] of handler.fields)
     self.fields.set(
@@ -140,7 +143,8 @@ function moduleOf(world: World, name: string, sleep: Act): Thing {
       thing({
         argv: words.slice(1),
         exit([code]) {
-          throw new Exit(code);
+          if (typeof code === "string") world.say(code);
+          throw new Exit(typeof code === "string" || code === true ? 1 : code);
         },
       }),
     http: () =>
@@ -186,7 +190,10 @@ export function pythonNames(world: World, name: string): Thing {
     None: null,
     __name__: name,
     [LOAD]: ([module]) => load(text(module)),
-    print: (args) => world.say(args.map(text).join(" ")),
+    print(args, named) {
+      world.out(joined(args.map(text), text(named.get("sep") ?? " ")) + text(named.get("end") ?? "\n"));
+      return null;
+    },
     str: ([value]) => text(value),
     [FOREVER]: forever,
     range([first, second, ...more]) {

@@ -1,8 +1,8 @@
 /** Statements of JavaScript and of Python, as far as small servers use them. */
 import { FileError } from "../../../../userland/files";
-import { Expressions, functionOf, inOrder, type Code, type Statement } from "./expressions";
+import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { Tokens } from "./tokens";
-import { action, BEYOND, fieldOf, invoke, isList, Scope, Thing, type Value } from "./values";
+import { action, BEYOND, fieldOf, invoke, isList, isTrue, Scope, Thing, type Value } from "./values";
 
 /** The name under which a program finds what loads modules. */
 export const LOAD = "require";
@@ -23,7 +23,7 @@ export const loading =
 export const branching =
   (test: Code, yes: Statement, no: Statement): Statement =>
   (scope) =>
-    (test(scope) ? yes : no)(scope);
+    (isTrue(test(scope)) ? yes : no)(scope);
 
 /** Of all that can go wrong, a file that is missing is what small programs catch. */
 const trying =
@@ -68,7 +68,7 @@ class JavaScript {
   #bare(): Statement {
     const tokens = this.#tokens;
     if (tokens.sees(";")) return NOTHING;
-    if (tokens.takes("{")) return this.all(true);
+    if (tokens.takes("{")) return scoped(this.all(true));
     if (tokens.takes("if")) {
       tokens.needs("(");
       const test = this.#expressions.read();

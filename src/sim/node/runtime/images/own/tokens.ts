@@ -19,6 +19,12 @@ const END: Token = { kind: "end", text: "" };
 /** No small program is longer. */
 const LONGEST = 20_000;
 
+function unescaped(letter: string): string {
+  const known = own(ESCAPES, letter);
+  if (known === undefined && /\w/.test(letter)) throw BEYOND;
+  return known ?? letter;
+}
+
 function tokensOf(source: string, isPython: boolean): readonly Token[] {
   if (source.length > LONGEST) throw BEYOND;
   const tokens: Token[] = [];
@@ -30,9 +36,7 @@ function tokensOf(source: string, isPython: boolean): readonly Token[] {
       tokens.push({ kind: "line", text: line });
     } else if (text !== undefined) {
       const edge = isPython && /^(["'])\1\1/.test(text) ? 3 : 1;
-      const said = text
-        .slice(edge, -edge)
-        .replaceAll(/\\([^])/g, (_, one: string) => own(ESCAPES, one) ?? one);
+      const said = text.slice(edge, -edge).replaceAll(/\\([^])/g, (_, one: string) => unescaped(one));
       tokens.push({ kind: mark === "f" || text.startsWith("`") ? "template" : "text", text: said });
     } else if (name !== undefined) tokens.push({ kind: "name", text: name });
     else if (number !== undefined) tokens.push({ kind: "number", text: number });

@@ -52,6 +52,26 @@ export function bounded(text: string): string {
   return text;
 }
 
+/** It is refused before it is made. */
+export function joined(texts: readonly string[], between: string): string {
+  if (texts.reduce((sum, { length }) => sum + length + between.length, 0) > LONGEST) throw BEYOND;
+  return texts.join(between);
+}
+
+/** A text with something else in the places that a pattern, which has one group, finds. */
+export const replaced = (text: string, places: RegExp, by: (found: string) => string): string =>
+  joined(
+    text.split(places).map((part, i) => (i % 2 === 0 ? part : by(part))),
+    "",
+  );
+
+/** Of a list or a map with nothing in it, the languages say different things. */
+export function isTrue(value: Value): boolean {
+  if (isList(value) ? value.length === 0 : value instanceof Thing && value.isData && value.fields.size === 0)
+    throw BEYOND;
+  return Boolean(value);
+}
+
 export function jsonOf(value: Value, depth = 0): string {
   if (depth > DEEPEST) throw BEYOND;
   let length = 0;
@@ -69,8 +89,8 @@ export function jsonOf(value: Value, depth = 0): string {
 
 /** A value as it is printed. Python has `null` for its None, and JavaScript's `undefined` is its own. */
 export function textOf(value: Value, isPython = false): string {
-  if (value instanceof Thing && value.fields.has("toString"))
-    return textOf(invoke(value.fields.get("toString"), []));
+  const said = value instanceof Thing && invoke(value.fields.get("toString"), []);
+  if (typeof said === "string") return said;
   if (typeof value === "object" && value !== null) throw BEYOND;
   if (isPython && typeof value === "boolean") return value ? "True" : "False";
   return isPython && (value ?? null) === null ? "None" : String(value);
@@ -78,7 +98,7 @@ export function textOf(value: Value, isPython = false): string {
 
 /** Fills in `%s` and `%d`, and leaves in the list what was not used. */
 export const filled = (text: string, rest: Value[], isPython: boolean): string =>
-  bounded(text.replaceAll(/%[sd]/g, (place) => (rest.length > 0 ? textOf(rest.shift(), isPython) : place)));
+  replaced(text, /(%[sd])/, (place) => (rest.length > 0 ? textOf(rest.shift(), isPython) : place));
 
 function ofText(text: string, name: string): Value {
   const gives = (make: (other: string) => Value): Thing => action(([other = ""]) => make(textOf(other)));
@@ -91,14 +111,17 @@ function ofText(text: string, name: string): Value {
   if (name === "join")
     return action(([list]) => {
       if (!isList(list)) throw BEYOND;
-      return list.reduce<string>((all, one, i) => bounded(all + (i === 0 ? "" : text) + textOf(one)), "");
+      return joined(
+        list.map((one) => textOf(one)),
+        text,
+      );
     });
   if (name !== "format") throw BEYOND;
   return action((args, named) => {
     let next = 0;
     const at = (key: string): Value =>
       /^\d*$/.test(key) ? args[key === "" ? next++ : Number(key)] : named.get(key);
-    return bounded(text.replaceAll(/\{(\w*)\}/g, (_, key: string) => textOf(at(key), true)));
+    return replaced(text, /\{(\w*)\}/, (key) => textOf(at(key), true));
   });
 }
 
