@@ -60,7 +60,7 @@ v1.GlusterfsPersistentVolumeSource readOnly
 v1.GlusterfsVolumeSource readOnly
 v1.ISCSIPersistentVolumeSource fsType iscsiInterface portals readOnly
 v1.ISCSIVolumeSource fsType iscsiInterface portals readOnly
-v1.JSONSchemaProps $schema additionalItems externalDocs patternProperties x-kubernetes-validations
+v1.JSONSchemaProps $schema additionalItems externalDocs x-kubernetes-validations
 v1.LabelSelectorAttributes rawSelector requirements
 v1.LeaseSpec preferredHolder
 v1.Lifecycle stopSignal

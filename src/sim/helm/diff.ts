@@ -31,8 +31,15 @@ function byTitle({ namespace }: Context, manifest: string): ReadonlyMap<string, 
   );
 }
 
+/** Where more lines differ, all are shown as changed: to find the fewest would take long. */
+const MOST_EDITS = 1000;
+
 function changedLines(from: string, to: string, round: number): string {
-  const lines = diffLines(from, to).flatMap(({ added, removed, value }) =>
+  const parts = diffLines(from, to, { maxEditLength: MOST_EDITS }) ?? [
+    { added: false, removed: true, value: from },
+    { added: true, removed: false, value: to },
+  ];
+  const lines = parts.flatMap(({ added, removed, value }) =>
     value
       .split("\n")
       .slice(0, -1)

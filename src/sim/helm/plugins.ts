@@ -15,6 +15,9 @@ export const PLUGINS = "~/.local/share/helm/plugins";
 /** What the file of a plugin from the internet says in place of a command, where this Helm has its program. */
 const MODELLED: Readonly<Record<string, Command>> = { diff };
 const FILE = "plugin.yaml";
+/** Plugins may call Helm, and so each other. This variable counts how deep they stand. */
+const DEPTH = "HELM_PLUGIN_DEPTH";
+const DEEPEST = 10;
 
 /** Plugins are programs of others: Helm has to start them. */
 export interface HelmIo extends ProgramIo {
@@ -48,7 +51,14 @@ export function* runPlugin(
   { name, folder, about }: Plugin,
   settings: ReadonlyMap<string, string>,
 ): Task<number> {
-  const env = new Map([...settings, ["HELM_PLUGIN_NAME", name], ["HELM_PLUGIN_DIR", folder]]);
+  const depth = (Number(io.env.get(DEPTH)) || 0) + 1;
+  if (depth > DEEPEST) throw fail(`plugin "${name}" calls itself without end`);
+  const env = new Map([
+    ...settings,
+    ["HELM_PLUGIN_NAME", name],
+    ["HELM_PLUGIN_DIR", folder],
+    [DEPTH, `${depth}`],
+  ]);
   const commands = recordsIn(at(about, "runtimeConfig.platformCommand") ?? about["platformCommand"]);
   const chosen = commands.find(({ os = "linux" }) => os === "linux") ?? about;
   const words = [...textIn(chosen, "command").split(" "), ...textsIn(chosen["args"])].map((word) =>

@@ -27,9 +27,19 @@ function measure(value: unknown): readonly [size: number, least: string, most: s
   return Array.isArray(value) ? [value.length, "minItems", "maxItems"] : undefined;
 }
 
+/** The schemas that name a member of an object, by its name or by a pattern. */
+function schemasNaming(name: string, { properties: known, patternProperties: patterns }: Values): unknown[] {
+  const fitting = Object.entries(isRecord(patterns) ? patterns : {}).filter(([pattern]) =>
+    expression(pattern).test(name),
+  );
+  const named = isRecord(known) && Object.hasOwn(known, name) ? [known[name]] : [];
+  return [...named, ...fitting.map(([, schema]) => schema)];
+}
+
 /** What is wrong with a value itself, whatever is in it. */
 function ownProblems(value: unknown, schema: Values): string[] {
-  const { type, enum: allowed, pattern, required, properties: known, additionalProperties } = schema;
+  const { type, pattern, required, additionalProperties } = schema;
+  const allowed = "const" in schema ? [schema["const"]] : schema["enum"];
   const types = typeof type === "string" ? [type] : textsIn(type);
   const isWhole = Number.isInteger(value) && types.includes("integer");
   if (types.length > 0 && !types.includes(kindOf(value)) && !isWhole)
@@ -45,10 +55,15 @@ function ownProblems(value: unknown, schema: Values): string[] {
     if (typeof bound === "number" && (i === 0 ? size < bound : size > bound))
       found.push(`${word}: got ${size}, want ${bound}`);
   }
+  for (const [i, word] of ["exclusiveMinimum", "exclusiveMaximum"].entries()) {
+    const bound = schema[word];
+    if (typeof bound === "number" && typeof value === "number" && (i === 0 ? value <= bound : value >= bound))
+      found.push(`${word}: got ${value}, want ${bound}`);
+  }
   if (!isRecord(value)) return found;
   const missing = textsIn(required).filter((name) => !Object.hasOwn(value, name));
   if (missing.length > 0) found.push(`missing ${properties(missing)}`);
-  const others = Object.keys(value).filter((name) => !isRecord(known) || !Object.hasOwn(known, name));
+  const others = Object.keys(value).filter((name) => schemasNaming(name, schema).length === 0);
   if (additionalProperties === false && others.length > 0)
     found.push(`additional properties ${others.map(shown).join(", ")} not allowed`);
   return found;
@@ -59,20 +74,19 @@ function problemsOf(values: unknown, root: unknown): readonly string[] {
   function check(value: unknown, schema: unknown, path: string, depth: number): string[] {
     if (!isRecord(schema) || depth > DEEPEST || ++steps > MOST_STEPS) return [];
     const here = (other: unknown): string[] => check(value, other, path, depth + 1);
-    const { $ref, allOf, items, properties: known, additionalProperties } = schema;
+    const { $ref, allOf, items, additionalProperties } = schema;
     const found = ownProblems(value, schema);
-    for (const word of ["anyOf", "oneOf"]) {
-      const fitting = recordsIn(schema[word]).filter((one) => here(one).length === 0).length;
-      if (word in schema && (fitting === 0 || (word === "oneOf" && fitting > 1)))
+    // That two fit where one may says nothing: `not`, `if` and `format`, which might tell them apart, are not read.
+    for (const word of ["anyOf", "oneOf"])
+      if (word in schema && recordsIn(schema[word]).every((one) => here(one).length > 0))
         found.push(`'${word}' failed`);
-    }
     const keys = typeof $ref === "string" && $ref.startsWith("#") ? $ref.split("/").slice(1) : undefined;
     const meant = keys?.reduce((at: unknown, key) => (isRecord(at) ? own(at, key) : undefined), root);
     const within = Array.isArray(value) || isRecord(value) ? Object.entries(value) : [];
-    const schemaOf = (key: string): unknown =>
-      Array.isArray(value)
-        ? items
-        : ((isRecord(known) ? own(known, key) : undefined) ?? additionalProperties);
+    const schemaOf = (key: string): unknown => {
+      const naming = Array.isArray(value) ? [items] : schemasNaming(key, schema);
+      return naming.length === 0 ? additionalProperties : { allOf: naming };
+    };
     return [
       ...found.map((problem) => `- at '${path}': ${problem}\n`),
       ...[meant, ...recordsIn(allOf)].flatMap(here),

@@ -2,9 +2,13 @@
 import { own } from "../../shared/own";
 import { recordsIn, textsIn } from "../../shared/record";
 import { isGoMap } from "../api/notation/go-float";
+import { fail } from "../kubectl/cli/failure";
 import { nameOf, type Chart } from "./chart";
 import { textOf } from "./functions/text";
 import { coalesce, overlay, type Values } from "./values";
+
+/** Each alias at each level multiplies them. */
+const MOST_CHARTS = 1000;
 
 const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const keysOf = (path: unknown): string[] => textOf(path).trim().split(".").filter(Boolean);
@@ -37,7 +41,8 @@ function imported({ "import-values": wishes }: Values, values: Values): Values {
  * A chart as it is rendered: with only those charts that are wanted, each once for each name that it is given.
  * Its values have theirs under these names.
  */
-export function assembled(chart: Chart, given: Values, outerTags?: Values): Chart {
+export function assembled(chart: Chart, given: Values, outerTags?: Values, all = { charts: 0 }): Chart {
+  if (++all.charts > MOST_CHARTS) throw fail(`Kubarium renders up to ${MOST_CHARTS} charts in one`);
   let values = coalesce(chart.values, given);
   const tags = outerTags ?? mapOf(values["tags"]);
   const listed = recordsIn(chart.metadata["dependencies"]);
@@ -48,7 +53,7 @@ export function assembled(chart: Chart, given: Values, outerTags?: Values): Char
       const name = textOf(own(dependency, "alias") ?? nameOf(inner));
       const global = { global: mapOf(values["global"]) };
       const renamed = { ...inner, metadata: { ...inner.metadata, name } };
-      const made = assembled(renamed, overlay(mapOf(own(values, name)), global), tags);
+      const made = assembled(renamed, overlay(mapOf(own(values, name)), global), tags, all);
       const withIt = { ...values, [name]: made.values };
       if (!isWanted(dependency, withIt, tags)) continue;
       values = overlay(imported(dependency, made.values), withIt);
