@@ -103,7 +103,8 @@ export class Learner {
     this.#wait(BREATH);
     if (!typed.until(() => typed.waits || moment.kind === "key", patience) || typed.code !== undefined)
       return false;
-    if (moment.kind === "key") typed.input({ kind: moment.key });
+    if (moment.kind === "key")
+      typed.input(moment.key === "end" ? { kind: "end" } : { kind: "interrupt", key: true });
     else if (typed.edited === undefined) typed.input({ kind: "text", text: moment.text });
     else edit(typed, moment.text);
     return true;

@@ -61,8 +61,8 @@ export class Shell {
   }
 
   /** Ctrl+C: ends what runs, and what was to follow it; or is for the program that has asked for it. */
-  interrupt(): void {
-    this.#group?.interrupt();
+  interrupt(isKey = false): void {
+    this.#group?.interrupt(isKey);
   }
 
   /** Ends what runs, and what was to follow it. */

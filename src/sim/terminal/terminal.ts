@@ -24,7 +24,8 @@ export interface TerminalSink {
 
 /** What a user gives to a line that runs. */
 export type ShellInput =
-  | { readonly kind: "interrupt" }
+  /** `key`: somebody has pressed Ctrl+C, which `kubectl exec -it` passes on. Else it is the signal alone. */
+  | { readonly kind: "interrupt"; readonly key?: boolean }
   /** A line typed into what reads the keyboard, without its newline. */
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: "end" }
@@ -96,7 +97,7 @@ export class TerminalSession {
       case "interrupt":
         // A terminal forgets with Ctrl+C what was typed and not read yet.
         job.keyboard.takeUnread();
-        this.shell.interrupt();
+        this.shell.interrupt(input.key === true);
         return;
       case "text":
         job.keyboard.write(`${input.text}\n`);

@@ -66,8 +66,8 @@ export interface ProgramIo {
   download(url: string): Task<Download>;
   /** The address of a name; undefined: it has none. Where this is absent, no name has one. */
   readonly resolve?: (name: string) => Task<string | undefined>;
-  /** Itself, for whom signals may be: `onSignal` says whether it has dealt with one. */
-  readonly child?: { onSignal: ((signal: string) => boolean) | undefined } | undefined;
+  /** Itself, for whom Ctrl+C may be: `onKey` says whether it has dealt with it. */
+  readonly child?: { onKey: (() => boolean) | undefined } | undefined;
 }
 
 /** A program: runs to its exit code. */

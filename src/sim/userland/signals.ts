@@ -55,6 +55,8 @@ export class Child {
   readonly done: Future<number>;
   /** What it does about a signal; false: it does not care. */
   onSignal: ((signal: string) => boolean) | undefined;
+  /** What it does about the key Ctrl+C, before that becomes a signal; false: it does not care. */
+  onKey: (() => boolean) | undefined;
   readonly #facts: ChildFacts;
 
   constructor(kernel: Kernel, facts: ChildFacts) {
@@ -98,8 +100,9 @@ export class Group {
   }
 
   /** Ctrl+C: for the program that takes care of it, or the end. */
-  interrupt(): void {
-    for (const child of this.running) if (child.onSignal?.("INT") === true) return;
+  interrupt(isKey = false): void {
+    for (const child of this.running)
+      if ((isKey && child.onKey?.() === true) || child.onSignal?.("INT") === true) return;
     this.end("INT");
   }
 

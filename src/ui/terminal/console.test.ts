@@ -193,7 +193,7 @@ describe("a console", () => {
     await d.type("echo a\recho b\r");
     await d.type("\u0003");
     await d.end();
-    expect([d.lines, d.inputs]).toEqual([["echo a"], [{ kind: "interrupt" }]]);
+    expect([d.lines, d.inputs]).toEqual([["echo a"], [{ kind: "interrupt", key: true }]]);
   });
 
   it("sends keys to what runs: lines, Ctrl+C and Ctrl+D", async () => {
@@ -202,7 +202,11 @@ describe("a console", () => {
     await d.type("hi\u0004");
     await d.type("\u0004");
     await d.type("\u0003");
-    expect(d.inputs).toEqual([{ kind: "text", text: "hi" }, { kind: "end" }, { kind: "interrupt" }]);
+    expect(d.inputs).toEqual([
+      { kind: "text", text: "hi" },
+      { kind: "end" },
+      { kind: "interrupt", key: true },
+    ]);
   });
 
   it("sends a paste of several lines to what runs, and Ctrl+D after it", async () => {

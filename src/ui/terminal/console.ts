@@ -311,7 +311,7 @@ export class Console {
       this.line.reset();
       this.#screen.write("^C\r\n");
       this.#midLine = false;
-      await this.#wire.input(id, { kind: "interrupt" }).catch(() => {});
+      await this.#wire.input(id, { kind: "interrupt", key: true }).catch(() => {});
     } else if (event?.t === "end") await this.#wire.input(id, { kind: "end" }).catch(() => {});
     else if (event?.t === "line") {
       this.#screen.write("\r\n");

@@ -95,10 +95,9 @@ export function* talk(
   const listen = (): Thread<void> =>
     process.spawn("stdin", passInput(context, stream, tty ? echo : undefined));
   let typing = stdin ? listen() : undefined;
-  const before = child?.onSignal;
   if (tty && stdin && child !== undefined)
-    child.onSignal = (signal) => {
-      if (signal !== "INT" || !passInterrupt(stream, echo)) return false;
+    child.onKey = () => {
+      if (!passInterrupt(stream, echo)) return false;
       // It asks anew for what is typed from now on.
       typing?.cancel();
       typing = listen();
@@ -107,7 +106,7 @@ export function* talk(
   try {
     return yield* passOutput(context, stream, echo);
   } finally {
-    if (child !== undefined) child.onSignal = before;
+    if (child !== undefined) child.onKey = undefined;
     // What is typed from now on is for whoever comes next.
     typing?.cancel();
   }

@@ -34,6 +34,14 @@ function stop(typed: TypedLine): void {
   typed.until(() => typed.code !== undefined, 10);
 }
 
+it("passes the key Ctrl+C on to a pod's shell, and ends by the signal alone, as kept sessions have it", () => {
+  const shell = begin("kubectl exec -it hello -- sh", "# ");
+  shell.input({ kind: "interrupt", key: true });
+  expect(shell.until(() => shell.code !== undefined, 5)).toBe(false);
+  stop(shell);
+  expect(shell.code).toBe(130);
+});
+
 describe("port-forward", () => {
   it("leads from a port of this machine to the pod, until Ctrl+C", () => {
     const forward = begin("kubectl port-forward pod/hello 8080:80", "Forwarding");
