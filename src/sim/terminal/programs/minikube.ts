@@ -238,7 +238,7 @@ function* service(io: ShellIo): Task<number> {
 /** Where an addon's Deployment is, by a part of its name. */
 const DEPLOYMENTS = "kubectl get deployments -A -o name";
 
-/** minikube's own way in is a port of its machine, beside the Service. */
+/** minikube's own way in is a port of its machine, beside the Service. Ingresses without a class get its class. */
 function* openPorts(io: ShellIo): Task<void> {
   const node = yield* io.output(`${NODE}'{.items[0].metadata.name}'`);
   const ports = [80, 443].map((port) => ({ containerPort: port, hostPort: port }));
@@ -246,6 +246,9 @@ function* openPorts(io: ShellIo): Task<void> {
   const spec = { nodeSelector, containers: [{ name: "controller", ports }] };
   const patch = quoted(JSON.stringify({ spec: { template: { spec } } }));
   yield* io.output(`kubectl patch deployment ingress-nginx-controller -n ingress-nginx -p ${patch}`);
+  yield* io.output(
+    "kubectl annotate --overwrite ingressclass nginx ingressclass.kubernetes.io/is-default-class=true",
+  );
 }
 
 /** `minikube addons enable ingress` */
