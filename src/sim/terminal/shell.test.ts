@@ -75,6 +75,7 @@ describe("lists, pipes and redirections", () => {
     ["printf 'a b' | xargs -n 1 echo -", "- a\n- b\n"],
     ["printf 'a\\nb\\n' | xargs -I{} echo '<{}>'", "<a>\n<b>\n"],
     ["alias hi='echo hello'; hi you", "hello you\n"],
+    [`alias q='printenv "WHO"'; WHO="a b" q`, "a b\n"],
     ["cd /; pwd; cd -; cd; pwd", "/\n/root\n/root\n"],
   ])("%s", (line, output) => {
     expect(new TestTerminal().run(line)).toBe(output);

@@ -5,6 +5,7 @@ import { expandWords } from "./expand";
 import type { Interpreter } from "./interpreter";
 import { quotedForShell } from "./printing";
 import { redirect } from "./streams";
+import { expandText } from "./values";
 
 /** The name of such an alias, if a command begins with one. */
 export function lineAlias({ state: { aliases } }: Interpreter, { words }: SimpleCommand): string | undefined {
@@ -20,6 +21,9 @@ export function lineAlias({ state: { aliases } }: Interpreter, { words }: Simple
 export function* runAlias(shell: Interpreter, name: string, command: SimpleCommand): Task<number> {
   const { state, place } = shell;
   const words = yield* expandWords(command.words.slice(1), shell.surroundings());
+  const given: string[] = [];
+  for (const { name: variable, value } of command.assignments)
+    given.push(`${variable}=${quotedForShell(yield* expandText(value, shell.surroundings()))}`);
   const devices = { kernel: place.process.kernel, console: place.system.console };
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devices);
   if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
@@ -27,7 +31,7 @@ export function* runAlias(shell: Interpreter, name: string, command: SimpleComma
   // Within itself, its name is that of a program.
   state.aliases.delete(name);
   try {
-    return yield* shell.with(streams).nested([meant, ...words.map(quotedForShell)].join(" "));
+    return yield* shell.with(streams).nested([...given, meant, ...words.map(quotedForShell)].join(" "));
   } finally {
     state.aliases.set(name, meant);
   }

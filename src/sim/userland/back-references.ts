@@ -2,8 +2,8 @@
 import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import { TooMuch } from "./effort";
 
-/** Tries for one text, and how many of them may wait for each other. */
-const [MOST_TRIES, MOST_DEPTH] = [500_000, 1500];
+/** Tries for one text, and how many of them may wait for each other: each takes up to ten places on the stack. */
+const [MOST_TRIES, MOST_DEPTH] = [500_000, 400];
 
 type Span = readonly [start: number, end: number];
 const NOWHERE: Span = [-1, -1];
@@ -74,6 +74,7 @@ class Backtracker {
   readonly #ignoreCase: boolean;
   readonly #whole: Part;
   #groups = 0;
+  #last: Attempt | undefined;
 
   constructor(pieces: readonly string[], ignoreCase: boolean) {
     this.size = pieces.length;
@@ -125,12 +126,17 @@ class Backtracker {
     };
   }
 
+  get tried(): number {
+    return this.#last?.tries ?? 0;
+  }
+
   test(text: string): boolean {
     return this.all(text).next().done !== true;
   }
 
   *all(text: string): Generator<readonly [Span, ...Span[]]> {
     const attempt: Attempt = { text, groups: [], tries: 0, depth: 0 };
+    this.#last = attempt;
     for (let at = 0; at <= text.length; at++) {
       attempt.groups.length = 0;
       if (!this.#whole(attempt, at, () => true)) continue;
@@ -141,7 +147,10 @@ class Backtracker {
   }
 }
 
-export type Finder = Pick<Expression, "size" | "test" | "all">;
+export type Finder = Pick<Expression, "size" | "test" | "all"> & {
+  /** Ways that the last search has tried, where it tries them in turn. */
+  readonly tried?: number;
+};
 
 /** undefined: it refers to no group. @throws ExpressionError */
 export function withReferences(source: string, ignoreCase = false): Finder | undefined {

@@ -23,7 +23,8 @@ export class Search {
 
   /** Steps of work that it takes to look through a text. */
   steps(text: string): number {
-    return 16 + text.length * (1 + this.#expression.size / 16);
+    const { size, tried = 0 } = this.#expression;
+    return 16 + text.length * (1 + size / 16) + tried;
   }
 
   #checked(text: string): Finder {

@@ -1,5 +1,6 @@
 /** Small programs about the machine and the terminal itself. */
 import { keepBusy } from "../busy";
+import { isCapableOf } from "../capabilities";
 import { dateText, readDate, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
@@ -42,23 +43,14 @@ function* date(io: ShellIo): Task<number> {
   const [format] = given.rest;
   if (format !== undefined && !format.startsWith("+")) return misused(io, `invalid date '${format}'`);
   const other = iso !== undefined ? (ISO[iso] ?? "%F") : given.has("R") ? "%a, %d %b %Y %T %z" : undefined;
-  const isRefused = given.has("s") && !maySetClock(io);
+  // Who may is told that it is done; all clocks go on as before.
+  const isRefused = given.has("s") && !isCapableOf(io, "SYS_TIME");
   if (isRefused) misused(io, "cannot set date: Operation not permitted");
   io.out(`${dateText(time, format?.slice(1) ?? other)}\n`);
   return isRefused ? 1 : 0;
 }
 
 /** The bit of the capability `SYS_TIME`. */
-const SYS_TIME = 1n << 25n;
-
-/** Who may is told that it is done; all clocks go on as before. */
-function maySetClock({ files, place: { system } }: ShellIo): boolean {
-  const capabilities = /^CapEff:\s*(\w+)/m.exec(files.read("/proc/1/status") ?? "")?.[1];
-  return (
-    system.user.uid === 0 && (capabilities === undefined || (BigInt(`0x${capabilities}`) & SYS_TIME) !== 0n)
-  );
-}
-
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** `2`, `0.5`, `3m`: in seconds. */
