@@ -1,5 +1,6 @@
 /** Passwords as web servers keep them: lines of `NAME:HASH`, which `htpasswd` writes. */
 import { md5Bytes } from "../../../shared/md5";
+import { remembered } from "../../../shared/remembered";
 import { sha1 } from "../../../shared/sha1";
 import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
 
@@ -27,6 +28,12 @@ export function apr1(password: string, salt: string): string {
 export const bySha = (password: string): string =>
   `{SHA}${encodeBytes((sha1(utf8(password)).match(/../g) ?? []).map((pair) => Number.parseInt(pair, 16)))}`;
 
+/** Of `SALT$PASSWORD`. It is slow on purpose, and whoever is let in shows the same again and again. */
+const knownApr1 = remembered(256, (both: string): string => {
+  const at = both.indexOf("$");
+  return apr1(both.slice(at + 1), both.slice(0, at));
+});
+
 /** Does the header `Authorization` name somebody of these lines, with the right password? */
 export function isLetIn(lines: string, authorization = ""): boolean {
   const given = decodeBase64(/^Basic (.+)$/i.exec(authorization)?.[1] ?? "") ?? "";
@@ -36,5 +43,6 @@ export function isLetIn(lines: string, authorization = ""): boolean {
     .map((line) => line.trim().split(":"))
     .find(([name]) => name === user)?.[1];
   if (hash === undefined) return false;
-  return [apr1(password, hash.split("$")[2] ?? ""), bySha(password), `{PLAIN}${password}`].includes(hash);
+  if (hash.startsWith(MAGIC)) return knownApr1(`${hash.split("$")[2] ?? ""}$${password}`) === hash;
+  return [bySha(password), `{PLAIN}${password}`].includes(hash);
 }

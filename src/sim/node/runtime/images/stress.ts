@@ -27,7 +27,7 @@ const stress: Executable = function* (call) {
   const cpu = Number(option("cpu", "c") ?? 0);
   const workers = Number(option("vm", "m") ?? 0);
   const memory = workers * binary(flagOf(call.words, "vm-bytes") ?? "256M");
-  const seconds = Number(/^\d+/.exec(option("timeout", "t") ?? "")?.[0] ?? 0);
+  const seconds = Number(/^\d{1,9}/.exec(option("timeout", "t") ?? "")?.[0] ?? 0);
   if (cpu + workers === 0) {
     call.out(
       "`stress' imposes certain types of compute stress on your system\n\nUsage: stress [OPTION [ARG]] ...\n",
@@ -83,7 +83,8 @@ function* allocate({ process, context }: Call, total: number, step: number, seco
 /** `curl -d 'millicores=300&durationSec=600' …/ConsumeCPU`, and `megabytes=200` at `/ConsumeMem`. */
 function consumeOnRequest({ path, request }: Asked, { process, context }: Call): Answer {
   const form = textIn(request, "body") ?? "";
-  const asked = (name: string): number => Number(new RegExp(`(?:^|&)${name}=(\\d+)`).exec(form)?.[1]);
+  const asked = (name: string): number =>
+    Number(new RegExp(`(?:^|&)${name}=(\\d{1,9})(?!\\d)`).exec(form)?.[1]);
   const isCpu = path === "/ConsumeCPU";
   if (!isCpu && path !== "/ConsumeMem") return plain(`unknown function: ${path}\n`, 404);
   const [amount, seconds] = [asked(isCpu ? "millicores" : "megabytes"), asked("durationSec")];

@@ -1,4 +1,5 @@
 /** What Gatekeeper's Assign, AssignMetadata and ModifySet do to an object. */
+import { own } from "../../../../../shared/own";
 import { at, isRecord, listIn, recordsIn, textIn } from "../../../../../shared/record";
 import { deepEqual } from "../../../../api/deep-equal";
 import type { Custom } from "../operators/crew";
@@ -8,7 +9,11 @@ import type { Review } from "./review";
 /** A field, or those members of a list that have a key: `containers[name: *]` is one of each. */
 type Step = { readonly field: string } | { readonly key: string; readonly value: string };
 
+/** No field of an object lies at the end of a longer way. */
+const LONGEST = 256;
+
 function stepsOf(location: string): readonly Step[] {
+  if (location.length > LONGEST) return [];
   const parts = location.matchAll(/\[\s*(\w+)\s*:\s*"?([^"\]]*?)"?\s*\]|"([^"]*)"|([^.["\s]+)/g);
   return [...parts].map(([, key, value = "", quoted, word = ""]) =>
     key === undefined ? { field: quoted ?? word } : { key, value },
@@ -29,7 +34,7 @@ function changed(value: unknown, wish: Wish, depth: number): unknown {
   if (step === undefined) return wish.make(value);
   if ("field" in step) {
     const fields = isRecord(value) ? value : {};
-    const inner = changed(fields[step.field], wish, depth + 1);
+    const inner = changed(own(fields, step.field), wish, depth + 1);
     return inner === undefined ? value : { ...fields, [step.field]: inner };
   }
   const all = listIn(value);

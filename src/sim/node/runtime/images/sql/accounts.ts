@@ -10,6 +10,8 @@ export interface Account {
 
 /** What every account of MySQL may look at. */
 const OPEN = "information_schema";
+/** By then a statement has said whom it is about. */
+const LONGEST_HEAD = 1000;
 const NAME = String.raw`["'\x60]?([\w.$-]+)["'\x60]?(?:@\S+)?`;
 const CHANGE = new RegExp(
   String.raw`^\s*(create|alter|drop)\s+(?:user|role)\s+(if\s+(?:not\s+)?exists\s+)?${NAME}`,
@@ -50,7 +52,8 @@ export function administer(
   if (isMysql && /^\s*flush\s+privileges\b/i.test(statement)) return { reply: { changed: 0 } };
   const listed = list(statement, all, isMysql);
   if (listed !== undefined) return { reply: listed };
-  const found = CHANGE.exec(statement) ?? GRANT.exec(statement);
+  const head = statement.replaceAll(/\s+/g, " ").slice(0, LONGEST_HEAD);
+  const found = CHANGE.exec(head) ?? GRANT.exec(head);
   if (found === null) return undefined;
   const [, word = "", more, name = ""] = found;
   const verb = word.toUpperCase();
