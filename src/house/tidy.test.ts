@@ -53,6 +53,7 @@ function inspectText(file: string, source: string): string[] {
     const columns = !file.endsWith(".md") ? MAX_COLUMNS : UNWRAPPED.test(line) ? Infinity : MAX_PROSE;
     if (line.length > columns) found.push(`${at}: ${line.length} columns`);
     if (/\b(?:TODO|FIXME|XXX)\b/.test(line)) found.push(`${at}: unfinished work belongs into an issue`);
+    if (/<{7} /.test(line)) found.push(`${at}: what a merge has left`);
   }
   return found;
 }
