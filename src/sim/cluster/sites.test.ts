@@ -10,17 +10,18 @@ const MANIFEST = /\.(?:ya?ml|json)$/;
 /**
  * Templates, lists of charts, what is there already, what brings the namespace that the rest of it is in, what has a
  * version in its address, what gets its name from the server, what wants an account of its own, what is warned of,
- * files for nodes, kind and `kubectl debug`, what wants IPv6 or a driver of devices, and what wants resources for a pod
- * as a whole, which nothing here acts on.
+ * files for nodes, kind, cfssl and `kubectl debug`, what wants IPv6 or a driver of devices, and what wants resources
+ * for a pod as a whole, which nothing here acts on.
  */
 const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +
     "kind-multinode|flannel|fluxcd/flux2|shpod|" +
     "linkerd|istio.io/|tekton|projected-svc|audit-policy|seccomp/(?:profiles|kind)|custom-profile|pod-level|" +
-    "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack",
+    "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack|low-latency|signing-config",
 );
 
-for (const name of ["mem-example", "cpu-example", "qos-example"]) station.run(`create namespace ${name}`);
+for (const name of ["mem-example", "cpu-example", "qos-example", "ingress-nginx", "projectcontour"])
+  station.run(`create namespace ${name} --save-config`);
 station.run("create priorityclass high --value=1000");
 station.run("apply -f https://k8s.io/examples/admin/namespace-dev.json");
 station.run("apply -f https://k8s.io/examples/customresourcedefinition/shirt-resource-definition.yaml");
