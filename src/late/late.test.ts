@@ -60,6 +60,8 @@ it("is the same run whether the parts come late or were there from the start", a
     expect([command, cluster.apply(command)]).toMatchObject([command, { ok: true }]);
     pass(30);
   }
+  // A terminal shows its prompt before anything is typed.
+  expect(cluster.machines.terminals.session("1").shell.state.cwd).toBe("/root");
   // Nothing of that has missed a part.
   expect(faults).toEqual([]);
 

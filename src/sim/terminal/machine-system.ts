@@ -39,7 +39,9 @@ const masterOf = ({ kernel }: Host): string =>
 /** A machine as shells see it: each program is a process of its own. */
 export function machineSystem({ host, has }: Machine): System {
   const { kernel } = host;
-  const files = liveFiles.get()(host, diskFiles(host.disk));
+  // Not before a line runs: a terminal opens without the late parts.
+  let made: System["files"] | undefined;
+  const files = (): System["files"] => (made ??= liveFiles.get()(host, diskFiles(host.disk)));
   const children = new WeakMap<Process, Child>();
   const childOf = (process: Process, command = process.commandLine?.() || process.name): Child => {
     let child = children.get(process);
@@ -54,8 +56,10 @@ export function machineSystem({ host, has }: Machine): System {
     hostname: host.name,
     address: host.ip,
     user: { name: "root", uid: 0, gid: 0, groups: [] },
-    files,
-    names: { hosts: () => files.read("/etc/hosts"), dns: { servers: [], searches: [], ndots: 1 } },
+    get files() {
+      return files();
+    },
+    names: { hosts: () => files().read("/etc/hosts"), dns: { servers: [], searches: [], ndots: 1 } },
     dialect: GNU,
     folder: "/usr/local/bin",
     aliases: new Map([
