@@ -246,6 +246,11 @@ describe("certificates and mistakes", () => {
     expect(desk.err).toContain("Use `etcdutl snapshot status`");
   });
 
+  it("takes the words of a moved command for a key or a value, where they stand as such", () => {
+    expect(desk.run("etcdctl put k 'snapshot status'")).toBe("OK\n");
+    expect(desk.run("etcdctl put snapshot restore")).toBe("OK\n");
+  });
+
   const cluster = "--name m1 --initial-cluster m1=https://10.0.0.1:2380";
   const urls = ["http://localhost:2380", "https://10.0.0.1:2380"];
   it.each([

@@ -117,8 +117,8 @@ const withoutConnection = (args: readonly string[]): readonly string[] =>
 export const etcdctl: WorkstationProgram = (io) =>
   failing(io, function* run(): Task<number> {
     // Version 3.6 has dropped these. They go on working as in 3.5, which courses and exams have.
-    const moved = Object.keys(UTILITY).find((words) => ` ${io.args.join(" ")} `.includes(` ${words} `));
-    if (moved !== undefined) {
+    const moved = parseFlags(io.args, io.env, true).words.slice(0, 2).join(" ");
+    if (own(UTILITY, moved) !== undefined) {
       io.err(`Deprecated: Use \`etcdutl ${moved}\` instead.\n\n`);
       const folder = moved === "snapshot restore" ? ["--data-dir=default.etcd"] : [];
       return yield* etcdutl({ ...io, args: [...folder, ...withoutConnection(io.args)] });
