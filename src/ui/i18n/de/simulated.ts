@@ -111,7 +111,8 @@ export const simulated: Words["simulated"] = {
         "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
         "kubernetes-workload und startet keine ScaledJobs.",
       "Der Vertical Pod Autoscaler geht nach den Messungen des letzten Tages, einer pro Minute, und vergisst sie " +
-        "mit seinem Pod. etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5.",
+        "mit seinem Pod.",
+      "etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5.",
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
@@ -129,6 +130,8 @@ export const simulated: Words["simulated"] = {
         "antwortet, und endet in Jobs und Init-Containern gut. Registries kennen Images nur am Namen: eines mit " +
         "„private“ darin verlangt eine Anmeldung, gleich welche. Es gibt keines, das einen Buchstaben neben einem " +
         "bekannten liegt, keines bei example.com oder localhost und keines, dessen Name es sagt (does-not-exist).",
+      "Ein Ersatz antwortet auf jeden Pfad mit 200, außer auf solche mit Wörtern wie „not-found“ oder „wrong“: 404. " +
+        "Er legt das Log an, dem ein Container neben ihm mit tail folgt, und lässt es leer.",
       "MySQL, MariaDB und PostgreSQL behalten Tabellen auf ihren Volumes und können das SQL erster Übungen: keine " +
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +

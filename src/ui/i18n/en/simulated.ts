@@ -99,8 +99,8 @@ export const simulated = {
         "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
         "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
         "and runs no ScaledJobs.",
-      "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod. " +
-        "etcdctl still restores snapshots, as it did until 3.5.",
+      "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod.",
+      "etcdctl still restores snapshots, as it did until 3.5.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
         "Flannel and Weave add only their file to that. " +
@@ -119,6 +119,8 @@ export const simulated = {
         "and init containers. Its card has a ≈. Registries know images by their names alone: one with “private” in " +
         "it wants a login, any will do; one a letter away from a known one does not exist, nor does “does-not-exist” " +
         "or what is at example.com.",
+      "A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. " +
+        "It makes the log that a container beside it follows with tail, and leaves it empty.",
       "MySQL, MariaDB and PostgreSQL keep tables on their volumes and know the SQL of first exercises: no joins, " +
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
         "redis does what it is told. nginx " +
