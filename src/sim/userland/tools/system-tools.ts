@@ -50,7 +50,6 @@ function* date(io: ShellIo): Task<number> {
   return isRefused ? 1 : 0;
 }
 
-/** The bit of the capability `SYS_TIME`. */
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** `2`, `0.5`, `3m`: in seconds. */

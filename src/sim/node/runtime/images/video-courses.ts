@@ -181,7 +181,7 @@ export const VIDEO_COURSES: readonly Entry[] = [
     more: { voice: { start: () => ["app listening on port 3000!"] } },
     answer: ({ path }) =>
       path === "/"
-        ? html("<html>\n<body>\n<h1>User profile</h1>\n<p>Name: Anna Smith</p>\n</body>\n</html>\n")
+        ? html("<html>\n<body>\n<h1>User profile</h1>\n</body>\n</html>\n")
         : html(`Cannot GET ${path}\n`, 404),
   }),
   {
