@@ -10,7 +10,13 @@ import type { Session } from "./session";
 interface SnapshotFile {
   readonly format: "etcd snapshot";
   readonly image: StateImage;
+  /** In bytes, for who lists the file. */
+  readonly size: number;
 }
+
+/** What counts for the hash and the size of a snapshot. */
+const textOf = ({ store }: StateImage): string =>
+  JSON.stringify(store.versions.map(({ value, ...kv }) => ({ ...kv, value: valueText(value) })));
 
 export const pathOf = (session: Session, name: string): string =>
   name.startsWith("/") ? name : `${session.io.cwd === "/" ? "" : session.io.cwd}/${name}`;
@@ -29,7 +35,8 @@ export function* save(session: Session, words: readonly string[]): Task<number> 
   const { endpoint } = yield* session.reach("Maintenance/Snapshot");
   const answer = yield* endpoint.client.snapshot({ timeout: session.timeout });
   const { image } = session.need(answer, endpoint, "Maintenance/Snapshot");
-  session.io.files.put(pathOf(session, name), { format: "etcd snapshot", image } satisfies SnapshotFile);
+  const file: SnapshotFile = { format: "etcd snapshot", image, size: textOf(image).length };
+  session.io.files.put(pathOf(session, name), file);
   session.io.out(`Snapshot saved at ${name}\nServer version 3.6.0\n`);
   return 0;
 }
@@ -52,8 +59,9 @@ export function* status(session: Session, words: readonly string[]): Task<number
   const [name] = words;
   if (name === undefined || words.length > 1)
     throw new CommandFailure("snapshot status requires exactly one argument", EXIT.badArguments);
-  const { store } = readSnapshot(session, name, "stat").image;
-  const text = JSON.stringify(store.versions.map(({ value, ...kv }) => ({ ...kv, value: valueText(value) })));
+  const { image } = readSnapshot(session, name, "stat");
+  const { store } = image;
+  const text = textOf(image);
   const row = [
     (mixText(FNV_START, text) >>> 0).toString(16),
     String(store.revision),

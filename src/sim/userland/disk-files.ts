@@ -2,7 +2,7 @@ import { compareText } from "../../shared/compare";
 import { own } from "../../shared/own";
 import { isRecord } from "../../shared/record";
 import type { Disk } from "../kernel/disk";
-import { ProgramFile, type Folders } from "./files";
+import { ProgramFile, statedSize, type Folders } from "./files";
 import { programs } from "./programs";
 
 /** The whole disk may hold so many characters, one file so many: a page's memory is not a machine's disk. */
@@ -100,7 +100,7 @@ export function diskFiles(disk: Disk): Folders {
       const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
       const mode = modeOf(path) ?? (path === "/tmp" ? 0o1777 : usual);
       const [uid = 0, gid = 0] = [modeOf(OWNER + path), modeOf(GROUP + path)];
-      return { kind, mode, uid, gid, size: text?.length ?? 4096 };
+      return { kind, mode, uid, gid, size: statedSize(content(path)) ?? text?.length ?? 4096 };
     },
     chown(path, uid, gid) {
       if (uid !== undefined) setMode(OWNER + path, uid || undefined);

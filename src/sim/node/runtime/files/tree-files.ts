@@ -1,5 +1,5 @@
 import { compareText } from "../../../../shared/compare";
-import { FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
+import { statedSize, FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
 
@@ -186,7 +186,7 @@ const textIn = (content: string | object): number => (typeof content === "string
 /** What is no text may say how large it is. */
 function bytesIn(content: string | object): number {
   if (typeof content === "string") return content.length;
-  return "size" in content && typeof content.size === "number" ? content.size : 0;
+  return statedSize(content) ?? 0;
 }
 
 /** Copies a file, or a folder with all that is in it. */
