@@ -1,3 +1,4 @@
+import { closingBrace, closingBracket, DOCUMENT } from "./brackets";
 import { unescaped } from "./escapes";
 import { INCOMPLETE, ScriptFault, TOO_DEEP, unexpected } from "./fault";
 import { readParameter } from "./parameter";
@@ -43,7 +44,7 @@ export type Token = { readonly line: number } & (
     }
   | { readonly kind: "operator"; readonly operator: Operator }
   | { readonly kind: "document"; readonly word: Word }
-  /** `((…))`, cut at its semicolons. */
+  /** `((…))`; behind `for` it is cut at its semicolons. */
   | { readonly kind: "arithmetic"; readonly words: readonly Word[] }
 );
 
@@ -61,8 +62,6 @@ const BEFORE_COMMAND = /^(?:do|then|else|elif|if|while|until|for|!|\{)$/;
 
 /** Words within `${…}` may nest so deep. */
 const DEEPEST = 10;
-/** And so deep brackets within brackets. */
-const MOST_BRACKETS = 200;
 
 /** `$(<FILE)`: what a file holds. */
 const FILE_ALONE = /^\s*<\s*(?:[^\s<>&|;()"']+|"[^"]*"|'[^']*')\s*$/;
@@ -75,6 +74,9 @@ interface Pending {
   readonly strip: boolean;
 }
 
+/** Reads a script that begins in some line of another. */
+type Parse = (text: string, line: number) => Script;
+
 class Lexer {
   readonly #text: string;
   readonly #depth: number;
@@ -83,18 +85,19 @@ class Lexer {
   #parts: Part[] | undefined;
   #list: readonly Word[] | undefined;
   #pending: Pending[] = [];
-  #line = 1;
+  #line: number;
   /** What the next `<(…)` is read by: bash counts down, too. */
   #descriptor = 63;
   #counted = 0;
   /** Within `[[ … ]]`; `expression`: the word that comes is a regular expression. */
   #test: "no" | "yes" | "expression" = "no";
-  readonly #parse: (text: string) => Script;
+  readonly #parse: Parse;
 
-  constructor(text: string, parse: (text: string) => Script, depth = 0) {
+  constructor(text: string, parse: Parse, line: number, depth = 0) {
     if (depth > DEEPEST) throw new ScriptFault(TOO_DEEP);
     this.#text = text;
     this.#parse = parse;
+    this.#line = line;
     this.#depth = depth;
   }
 
@@ -158,8 +161,8 @@ class Lexer {
       return;
     }
     if (c === "<" && this.#text[this.#at + 1] === "(") {
-      const end = this.#bracket(this.#at + 1);
-      const body = this.#parse(this.#text.slice(this.#at + 2, end));
+      const end = closingBracket(this.#text, this.#at + 1);
+      const body = this.#script(this.#text.slice(this.#at + 2, end));
       this.#add({ kind: "command", body, quoted: true, file: `/dev/fd/${this.#descriptor--}` });
       this.#at = end + 1;
       return;
@@ -195,8 +198,8 @@ class Lexer {
     const [first] = this.#parts ?? [];
     if (this.#parts?.length !== 1 || first?.kind !== "text" || first.quoted) return false;
     if (!/^[A-Za-z_]\w*\+?=$/.test(first.text)) return false;
-    const end = this.#bracket(this.#at);
-    const inner = new Lexer(this.#text.slice(this.#at + 1, end), this.#parse, this.#depth + 1);
+    const end = closingBracket(this.#text, this.#at);
+    const inner = this.#inner(`${this.#text.slice(this.#at + 1, end)}\n`);
     this.#list = inner.run().flatMap((token) => (token.kind === "word" ? [token.word] : []));
     this.#at = end + 1;
     return true;
@@ -208,9 +211,10 @@ class Lexer {
     const last = this.tokens.at(-1);
     const begins = last?.kind === "word" ? BEFORE_COMMAND.test(plain(last.word) ?? "") : true;
     if (!begins) return false;
-    const end = this.#bracket(this.#at);
-    if (this.#bracket(this.#at + 1) !== end - 1) return false;
-    const words = this.#text.slice(this.#at + 2, end - 1).split(";");
+    const end = closingBracket(this.#text, this.#at);
+    if (closingBracket(this.#text, this.#at + 1) !== end - 1) return false;
+    const inner = this.#text.slice(this.#at + 2, end - 1);
+    const words = last?.kind === "word" && plain(last.word) === "for" ? inner.split(";") : [inner];
     this.tokens.push({
       kind: "arithmetic",
       words: words.map((w) => this.#inner(w).template()),
@@ -221,7 +225,11 @@ class Lexer {
   }
 
   #inner(text: string): Lexer {
-    return new Lexer(text, this.#parse, this.#depth + 1);
+    return new Lexer(text, this.#parse, this.#here(), this.#depth + 1);
+  }
+
+  #script(text: string): Script {
+    return this.#parse(text, this.#here());
   }
 
   #character(c: string): void {
@@ -237,7 +245,7 @@ class Lexer {
         this.#backslash();
         break;
       case "$":
-        if (this.#text[this.#at + 1] === "'") this.#addText(unescaped(this.#single(this.#at + 2)), true);
+        if (this.#text[this.#at + 1] === "'") this.#escaped();
         else this.#dollar(false);
         break;
       case "`":
@@ -255,6 +263,15 @@ class Lexer {
     if (end < 0) throw new ScriptFault(INCOMPLETE);
     this.#at = end + 1;
     return this.#text.slice(from, end);
+  }
+
+  /** `$'…'`, in which a backslash keeps a quote from ending it. */
+  #escaped(): void {
+    let end = this.#at + 2;
+    while (end < this.#text.length && this.#text[end] !== "'") end += this.#text[end] === "\\" ? 2 : 1;
+    if (end >= this.#text.length) throw new ScriptFault(INCOMPLETE);
+    this.#addText(unescaped(this.#text.slice(this.#at + 2, end)), true);
+    this.#at = end + 1;
   }
 
   #backslash(): void {
@@ -296,14 +313,14 @@ class Lexer {
   #dollar(quoted: boolean): void {
     const next = this.#text[this.#at + 1];
     if (next === "(") {
-      const end = this.#bracket(this.#at + 1);
+      const end = closingBracket(this.#text, this.#at + 1);
       const inner = this.#text.slice(this.#at + 2, end);
-      if (inner.startsWith("(") && inner.endsWith(")"))
+      if (inner.startsWith("(") && closingBracket(this.#text, this.#at + 2) === end - 1)
         this.#add({ kind: "arithmetic", expression: this.#inner(inner.slice(1, -1)).template(), quoted });
-      else this.#add({ kind: "command", body: this.#parse(inner.replace(FILE_ALONE, "cat $&")), quoted });
+      else this.#add({ kind: "command", body: this.#script(inner.replace(FILE_ALONE, "cat $&")), quoted });
       this.#at = end + 1;
     } else if (next === "{") {
-      const end = this.#brace(this.#at + 2, quoted);
+      const end = closingBrace(this.#text, this.#at + 2, quoted);
       const inner = this.#text.slice(this.#at + 2, end);
       this.#add(readParameter(inner, quoted, (text, inQuotes) => this.#inner(text).operand(inQuotes)));
       this.#at = end + 1;
@@ -327,52 +344,13 @@ class Lexer {
       if (c === undefined) throw new ScriptFault(INCOMPLETE);
       inner += c;
     }
-    this.#add({ kind: "command", body: this.#parse(inner), quoted });
-  }
-
-  /** The bracket that closes the one at `open`; quotes inside may hold others. */
-  #bracket(open: number): number {
-    let depth = 0;
-    let quote = "";
-    for (let i = open; i < this.#text.length; i++) {
-      const c = this.#text[i] as string;
-      if (c === "\\" && quote !== "'") i++;
-      else if (quote !== "") {
-        if (c === quote) quote = "";
-      } else if (c === "'" || c === '"') quote = c;
-      else if (c === "(") {
-        if (++depth > MOST_BRACKETS) throw new ScriptFault(TOO_DEEP);
-      } else if (c === ")" && --depth === 0) return i;
-    }
-    throw new ScriptFault(INCOMPLETE);
-  }
-
-  /** The brace that closes a `${`; `from` is behind it. */
-  #brace(from: number, quoted: boolean): number {
-    let depth = 0;
-    let double = quoted;
-    for (let i = from; i < this.#text.length; i++) {
-      const c = this.#text[i] as string;
-      const next = this.#text[i + 1];
-      if (c === "\\") i++;
-      else if (c === '"') double = !double;
-      else if (c === "'" && !double) {
-        i = this.#text.indexOf("'", i + 1);
-        if (i < 0) break;
-      } else if (c === "$" && next === "(") i = this.#bracket(i + 1);
-      else if (c === "$" && next === "{") {
-        depth++;
-        i++;
-      } else if (c === "}" && depth-- === 0) return i;
-    }
-    throw new ScriptFault(INCOMPLETE);
+    this.#add({ kind: "command", body: this.#script(inner), quoted });
   }
 
   #document(): void {
     this.#endWord();
-    const found = /^<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([^\s'"<>|;&()]+))/.exec(
-      this.#text.slice(this.#at),
-    );
+    DOCUMENT.lastIndex = this.#at;
+    const found = DOCUMENT.exec(this.#text);
     if (found === null) throw new ScriptFault(unexpected("newline"));
     const literal = found[4] === undefined || found[0].includes("\\");
     const end = found[2] ?? found[3] ?? found[4] ?? "";
@@ -439,6 +417,6 @@ export function plain(word: Word): string | undefined {
  * Cuts a script into words and operators; `parse` is asked for what stands in `$(…)`.
  * @throws ScriptFault
  */
-export function tokenize(text: string, parse: (text: string) => Script): readonly Token[] {
-  return new Lexer(text, parse).run();
+export function tokenize(text: string, parse: Parse, line: number): readonly Token[] {
+  return new Lexer(text, parse, line).run();
 }

@@ -12,7 +12,8 @@ const FORM = /^([A-Za-z_]\w*|\d+|[?#@*$!-])(?:\[((?:[^[\]]|\[[^\]]*\])+)\])?(.*)
  */
 export function readParameter(text: string, quoted: boolean, read: ReadWord): Variable {
   const length = /^#./s.test(text);
-  const found = FORM.exec(length ? text.slice(1) : text);
+  const indirect = /^![\w#]/.test(text);
+  const found = FORM.exec(length || indirect ? text.slice(1) : text);
   const [, name = "", index, rest = ""] = found ?? [];
   const change = length && rest === "" ? { kind: "length" as const } : changeOf(rest, quoted, read);
   if (found === null || (length && rest !== "") || (rest !== "" && change === undefined))
@@ -21,7 +22,8 @@ export function readParameter(text: string, quoted: boolean, read: ReadWord): Va
     kind: "variable",
     name,
     quoted,
-    ...(index === undefined ? {} : { index: read(index, true) }),
+    ...(index === undefined ? {} : { index: read(index, false) }),
+    ...(indirect ? { indirect } : {}),
     ...(change === undefined ? {} : { change }),
   };
 }

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from "../../shared/result";
+import { assignmentsOf } from "./assignment";
 import { INCOMPLETE, ScriptFault, TOO_DEEP, unexpected } from "./fault";
 import { plain, tokenize, type Operator, type Token } from "./lexer";
 import type {
@@ -16,6 +17,7 @@ import type {
   Test,
   Word,
 } from "./script";
+import { alone } from "./walk";
 
 /** Loops and groups may nest so deep, and so deep `$(…)` with all of that in each: more is told no. */
 const MOST_NESTED = 12;
@@ -61,7 +63,7 @@ const UNKNOWN: ReadonlySet<string> = new Set(["select", "coproc"]);
 /** Reads a script. */
 export function parseScript(text: string): Result<Script, ScriptError> {
   try {
-    return ok(parseAt(text, 0));
+    return ok(parseAt(text, 0, 1));
   } catch (error) {
     if (error instanceof ScriptFault) return err(error.error);
     throw error;
@@ -69,10 +71,10 @@ export function parseScript(text: string): Result<Script, ScriptError> {
 }
 
 /** @param depth how many `$(…)` the text stands in */
-function parseAt(text: string, depth: number): Script {
+function parseAt(text: string, depth: number, line: number): Script {
   if (depth > MOST_SUBSTITUTIONS) throw new ScriptFault(TOO_DEEP);
-  const inner = (part: string): Script => parseAt(part, depth + 1);
-  return new Parser(tokenize(text, inner)).whole();
+  const inner = (part: string, from: number): Script => parseAt(part, depth + 1, from);
+  return new Parser(tokenize(text, inner, line)).whole();
 }
 
 class Parser {
@@ -296,6 +298,7 @@ class Parser {
       if (words.length === 0) this.#expect();
       test = { kind: "words", words };
     }
+    this.#skipLines();
     return negated ? { kind: "not", test } : test;
   }
 
@@ -359,6 +362,7 @@ class Parser {
 
   #simple(): Command {
     const assignments: Assignment[] = [];
+    const declared: Assignment[] = [];
     const words: Word[] = [];
     const redirects: Redirect[] = [];
     const line = this.#token?.line ?? 1;
@@ -367,13 +371,20 @@ class Parser {
       const token = this.#token;
       if (token?.kind !== "word") break;
       this.#at++;
-      const assignment = words.length === 0 ? assignmentOf(token.word, token.list) : undefined;
-      if (assignment === undefined) words.push(token.word);
-      else assignments.push(assignment);
+      const found =
+        words.length === 0 || token.list !== undefined ? assignmentsOf(token.word, token.list) : [];
+      const [first] = found;
+      if (first === undefined) words.push(token.word);
+      else if (words.length > 0) words.push([{ kind: "text", text: first.name, quoted: false }]);
+      for (const one of found) (words.length === 0 ? assignments : declared).push(one);
     }
     if (assignments.length + words.length + redirects.length === 0)
       throw new ScriptFault(this.#token === undefined ? INCOMPLETE : unexpected(shown(this.#token)));
-    return { kind: "simple", line, assignments, words, redirects };
+    const command: Command = { kind: "simple", line, assignments, words, redirects };
+    if (declared.length === 0) return command;
+    // `local a=(x y)` is `local a; a=(x y)`.
+    const filling: Command = { kind: "simple", line, assignments: declared, words: [], redirects: [] };
+    return { kind: "group", subshell: false, body: [alone(command), alone(filling)], redirects: [] };
   }
 
   #redirects(): Redirect[] {
@@ -441,32 +452,6 @@ function shown(token: Token): string {
   return token.word.map((part) => (part.kind === "text" ? part.text : "$")).join("");
 }
 
-/** `NAME=value`, `NAME+=value` or `NAME[…]=value`, where the name and the sign are as they stand. */
-function assignmentOf(word: Word, list: readonly Word[] | undefined): Assignment | undefined {
-  const [first, ...rest] = word;
-  if (first?.kind !== "text" || first.quoted) return undefined;
-  const whole = /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(\+?)=/.exec(first.text);
-  // Of what stands in the brackets a part may have to be expanded.
-  const open = whole === null ? /^([A-Za-z_]\w*)\[([^\]]*)$/.exec(first.text) : null;
-  const close = open === null ? -1 : rest.findIndex((p) => p.kind === "text" && /^[^\]]*\]\+?=/.test(p.text));
-  if (whole === null && close < 0) return undefined;
-  const text = (t: string): Word => (t === "" ? [] : [{ kind: "text", text: t, quoted: false }]);
-  if (whole !== null) {
-    const [head, name = "", index, plus] = whole;
-    const value = [...text(first.text.slice(head.length)), ...rest];
-    const of = index === undefined ? {} : { index: text(index) };
-    return { name, append: plus === "+", value, ...of, ...(list === undefined ? {} : { list }) };
-  }
-  const last = rest[close] as Extract<Word[number], { kind: "text" }>;
-  const [head = "", before = "", plus] = /^([^\]]*)\](\+?)=/.exec(last.text) ?? [];
-  return {
-    name: open?.[1] ?? "",
-    index: [...text(open?.[2] ?? ""), ...rest.slice(0, close), ...text(before)],
-    append: plus === "+",
-    value: [...text(last.text.slice(head.length)), ...rest.slice(close + 1)],
-  };
-}
-
 /** What was before `&`, up to the last `;`, runs behind whatever follows. */
 function putBehind(script: Pipeline[]): void {
   const from = script.findLastIndex((pipeline) => pipeline.joint === "always");
@@ -475,6 +460,6 @@ function putBehind(script: Pipeline[]): void {
   if (only !== undefined && list.length === 1) script.push({ ...only, background: true });
   else {
     const group: Command = { kind: "group", subshell: true, body: list, redirects: [] };
-    script.push({ joint: "always", negated: false, timed: false, commands: [group], background: true });
+    script.push({ ...alone(group), background: true });
   }
 }

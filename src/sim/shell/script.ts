@@ -17,8 +17,10 @@ export type Part =
 export interface Variable {
   readonly kind: "variable";
   readonly name: string;
-  /** Which one of an array: `@` and `*` for all, or what has a number for its value. */
+  /** Which one of an array: `@` and `*` for all, a name, or what has a number for its value. */
   readonly index?: Word;
+  /** `${!NAME}`: the variable that its value names; `${!NAME[@]}`: the indexes. */
+  readonly indirect?: true;
   /** What is made of the value: `${NAME:-…}`. */
   readonly change?: Change;
   readonly quoted: boolean;
@@ -55,7 +57,7 @@ export type Redirect =
 
 export interface Assignment {
   readonly name: string;
-  /** Of an array, one value: arithmetic. */
+  /** Of an array, one value: a name, or arithmetic. */
   readonly index?: Word;
   /** `+=` */
   readonly append: boolean;

@@ -1,5 +1,14 @@
 import { assertNever } from "../../shared/assert";
-import type { Assignment, Change, Command, Part, Redirect, Script, Test, Word } from "./script";
+import type { Assignment, Change, Command, Part, Pipeline, Redirect, Script, Test, Word } from "./script";
+
+/** A command that stands by itself. */
+export const alone = (command: Command): Pipeline => ({
+  joint: "always",
+  negated: false,
+  timed: false,
+  commands: [command],
+  background: false,
+});
 
 /** All commands of a script, those within loops, groups, functions and `$(…)` too. */
 export function* commandsOf(script: Script): Generator<Command> {
@@ -76,9 +85,7 @@ function scriptsOf(command: Command): readonly Script[] {
     case "group":
       return [command.body];
     case "function":
-      return [
-        [{ joint: "always", negated: false, timed: false, commands: [command.body], background: false }],
-      ];
+      return [[alone(command.body)]];
     case "loop":
       return [command.condition, command.body];
     case "if":

@@ -1,14 +1,14 @@
-/** What the shell does itself, because it changes the shell: cd, export, alias, set, trap, wait, … */
+/** What the shell does itself, because it changes the shell: cd, alias, set, trap, wait, … */
 import { compareText } from "../../shared/compare";
 import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import { evaluate } from "../shell/arithmetic";
+import { valuesIn } from "./arrays";
+import { declaring } from "./declare";
 import { flow } from "./flow";
 import { printing } from "./printing";
 import { getopts, mapfile, read } from "./reading";
 import type { ShellIo, ShellProgram } from "./shell-io";
-
-export const NAME = /^[A-Za-z_]\w*$/;
 
 function* cd(io: ShellIo): Task<number> {
   const { state } = io;
@@ -27,43 +27,27 @@ function* cd(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `export`, `readonly`, `declare` and `local`: names, with or without a value. */
-const declare = (program: string): ShellProgram =>
+/** `pushd FOLDER` goes there, and `popd` back again. */
+const stacked = (program: "pushd" | "popd"): ShellProgram =>
   function* run(io): Task<number> {
-    const { variables, exported } = io.state;
-    const flags = io.args.filter((arg) => /^-\w/.test(arg)).join("");
-    const names = io.args.filter((arg) => !/^-\w/.test(arg));
-    // Lists by name are not there: better none than a wrong one.
-    if (flags.includes("A")) return io.complain(`${program}: -A: invalid option`, 2);
-    const isExport = program === "export" || flags.includes("x");
-    if (names.length === 0 && isExport)
-      for (const name of [...exported].sort(compareText))
-        io.out(`declare -x ${name}="${variables.get(name) ?? ""}"\n`);
-    let code = 0;
-    for (const arg of names) {
-      const [name = "", ...value] = arg.split("=");
-      if (!NAME.test(name)) {
-        code = io.complain(`${program}: \`${arg}': not a valid identifier`);
-        continue;
-      }
-      const isLocal = program !== "export" && program !== "readonly" && io.keepLocal(name);
-      if (program === "local" && !isLocal) return io.complain("local: can only be used in a function");
-      if (arg.includes("=")) variables.set(name, value.join("="));
-      else if (isLocal) variables.delete(name);
-      if (isExport && flags.includes("n")) exported.delete(name);
-      else if (isExport) exported.add(name);
-    }
-    return code;
+    const { state } = io;
+    const [, ...below] = valuesIn(state.arrays.get("DIRSTACK") ?? []);
+    const from = state.cwd;
+    const wanted = (program === "pushd" ? io.args[0] : undefined) ?? below.shift();
+    if (wanted === undefined)
+      return io.complain(
+        `${program}: ${program === "popd" ? "directory stack empty" : "no other directory"}`,
+      );
+    const code = yield* cd({ ...io, args: [wanted] });
+    if (code !== 0) return code;
+    const stack = [state.cwd, ...(program === "pushd" ? [from] : []), ...below];
+    state.arrays.set("DIRSTACK", stack);
+    const home = state.variables.get("HOME") ?? "/root";
+    io.out(
+      `${stack.map((path) => (`${path}/`.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path)).join(" ")}\n`,
+    );
+    return 0;
   };
-
-function* unset(io: ShellIo): Task<number> {
-  const { variables, arrays, exported, functions } = io.state;
-  for (const name of io.args.filter((arg) => !arg.startsWith("-"))) {
-    if (!io.args.includes("-f") && (variables.delete(name) || arrays.delete(name))) exported.delete(name);
-    else functions.delete(name);
-  }
-  return 0;
-}
 
 function* alias(io: ShellIo): Task<number> {
   const { aliases } = io.state;
@@ -103,6 +87,13 @@ function* type(io: ShellIo): Task<number> {
     else code = io.complain(`type: ${name}: not found`);
   }
   return code;
+}
+
+/** Scripts ask by it whether there is a program. */
+function* hash(io: ShellIo): Task<number> {
+  const missing = io.args.filter((name) => !name.startsWith("-") && io.known(name) === undefined);
+  for (const name of missing) io.complain(`hash: ${name}: not found`);
+  return Number(missing.length > 0);
 }
 
 /** `command -v NAME` says what a name is; else it is run, whatever functions there are. */
@@ -176,17 +167,15 @@ function* nothing(): Task<number> {
 export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ...printing,
   ...flow,
+  ...declaring,
   ["cd", cd],
-  ["export", declare("export")],
-  ["readonly", declare("readonly")],
-  ["declare", declare("declare")],
-  ["typeset", declare("typeset")],
-  ["local", declare("local")],
-  ["unset", unset],
+  ["pushd", stacked("pushd")],
+  ["popd", stacked("popd")],
   ["alias", alias],
   ["unalias", unalias],
   ["history", history],
   ["type", type],
+  ["hash", hash],
   ["command", command],
   ["set", set],
   ["shift", shift],

@@ -3,19 +3,21 @@ import { baseName, resolvePath } from "../../shared/path";
 import { FAULT, type Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Assignment, CompoundCommand, SimpleCommand, Word } from "../shell/script";
+import { isByName, itemOf, valuesIn, withItem } from "./arrays";
 import { builtins } from "./builtins";
 import { download } from "./download";
 import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
-import { expandNumber, expandText, type Surroundings } from "./values";
+import { expandText, placesIn, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
-import type { Interpreter } from "./interpreter";
+import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
+import { putBack } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
 import { filled, redirect } from "./streams";
-import { LONGEST_VALUE, setItem, STEP } from "./surroundings";
+import { LONGEST_VALUE, STEP } from "./surroundings";
 
 /** Functions may call functions so deep. */
 const DEEPEST_CALL = 100;
@@ -71,14 +73,21 @@ function* assign(
   const { variables, arrays } = shell.state;
   const at = shell.surroundings(given);
   if (list !== undefined) {
-    const before = append ? (arrays.get(name) ?? []) : [];
-    arrays.set(name, [...before, ...(yield* expandWords(list, at))]);
+    const values = yield* expandWords(list, at);
+    const before = at.array(name);
+    arrays.set(
+      name,
+      isByName(before) ? new Map(append ? before : []) : [...(append ? before : []), ...values],
+    );
     return true;
   }
   const text = yield* expandText(value, at);
-  if (index !== undefined) {
-    const place = Number(yield* expandNumber(index, at));
-    return setItem(arrays, name, place, append ? (arrays.get(name)?.[place] ?? "") + text : text);
+  if (index !== undefined || (given === undefined && arrays.has(name))) {
+    const key = index === undefined ? "0" : yield* expandText(index, at);
+    const before = append ? (itemOf(at.array(name), key, placesIn(at)) ?? "") : "";
+    const changed = withItem(at.array(name), key, before + text, placesIn(at));
+    if (changed !== undefined) arrays.set(name, changed);
+    return changed !== undefined && before.length + text.length <= LONGEST_VALUE;
   }
   const whole = append ? (at.variable(name) ?? "") + text : text;
   if (whole.length > LONGEST_VALUE) return false;
@@ -118,7 +127,7 @@ export function* execute(
   const { system, group } = place;
   const [name = ""] = words;
   const called = state.functions.get(name);
-  if (called !== undefined) return yield* call(shell, called, words.slice(1), given);
+  if (called !== undefined) return yield* call(shell, called, words, given);
   const env = new Map(bare ? [] : environment(shell));
   for (const [key, value] of given) env.set(key, value);
   const builtin = state.name === "" ? undefined : builtins.get(name);
@@ -218,7 +227,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
 function* call(
   shell: Interpreter,
   body: CompoundCommand,
-  args: readonly string[],
+  [called = "", ...args]: readonly string[],
   given: ReadonlyMap<string, string>,
 ): Task<number> {
   const { state, frame } = shell;
@@ -226,12 +235,14 @@ function* call(
     return shell.complain("other", `maximum function nesting level exceeded (${DEEPEST_CALL})`);
   yield STEP;
   const outer = { args: state.args, loops: frame.loops };
-  const before = new Map<string, string | undefined>();
+  const before: Shadowed = new Map();
   frame.locals.push(before);
   for (const [name, value] of given) {
-    before.set(name, state.variables.get(name));
+    keepLocal(shell, name);
     state.variables.set(name, value);
   }
+  keepLocal(shell, "FUNCNAME");
+  if (state.isBash) state.arrays.set("FUNCNAME", [called, ...valuesIn(state.arrays.get("FUNCNAME") ?? [])]);
   state.args = args;
   frame.loops = 0;
   let status = yield* shell.compound(body);
@@ -242,10 +253,19 @@ function* call(
   frame.loops = outer.loops;
   state.args = outer.args;
   frame.locals.pop();
-  for (const [name, value] of before)
-    if (value === undefined) state.variables.delete(name);
-    else state.variables.set(name, value);
+  for (const [name, { value, array }] of before) {
+    putBack(state.variables, name, value);
+    putBack(state.arrays, name, array);
+  }
   return status;
+}
+
+/** What a name means now comes back when the function that runs has ended. @returns false when none does */
+function keepLocal({ state, frame }: Interpreter, name: string): boolean {
+  const locals = frame.locals.at(-1);
+  if (locals?.has(name) === false)
+    locals.set(name, { value: state.variables.get(name), array: state.arrays.get(name) });
+  return locals !== undefined;
 }
 
 function environment({ state }: Interpreter): Iterable<readonly [string, string]> {
@@ -319,11 +339,7 @@ function makeIo(
       frame.leaving = { ...departure, levels };
       return true;
     },
-    keepLocal(name) {
-      const locals = frame.locals.at(-1);
-      if (locals?.has(name) === false) locals.set(name, state.variables.get(name));
-      return locals !== undefined;
-    },
+    keepLocal: (name) => keepLocal(shell, name),
     *run(command, options = {}) {
       const { stdin } = options;
       const input = stdin === undefined ? streams.input : filled(process.kernel, stdin);

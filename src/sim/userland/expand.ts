@@ -38,7 +38,7 @@ function* expandWord(word: Word, at: Surroundings): Task<string[]> {
 }
 
 /** Cuts at separators: of blanks any number is one, others count each. */
-function splitText(text: string, separators: string): readonly string[] {
+export function splitText(text: string, separators: string): readonly string[] {
   if (separators === "") return [text];
   const pieces: string[] = [];
   let [from, cut] = [0, false];

@@ -2,7 +2,9 @@
 import { resolvePath } from "../../shared/path";
 import type { Future } from "../kernel/future";
 import { race, type Task } from "../kernel/task";
+import { valuesIn } from "./arrays";
 import type { Departure, Job, ShellIo, ShellProgram } from "./shell-io";
+import { putBack } from "./shell-state";
 import { INTERRUPTED, signalName } from "./signals";
 import { absence } from "./streams";
 
@@ -21,8 +23,12 @@ function* source(io: ShellIo): Task<number> {
   }
   const outer = io.state.args;
   if (args.length > 0) io.state.args = args;
+  const { arrays, isBash } = io.state;
+  const sources = arrays.get("BASH_SOURCE");
+  if (isBash) arrays.set("BASH_SOURCE", [name, ...valuesIn(sources ?? [])]);
   const code = yield* io.runHere(text, true);
-  io.state.args = outer;
+  putBack(arrays, "BASH_SOURCE", sources);
+  if (args.length > 0) io.state.args = outer;
   return code;
 }
 

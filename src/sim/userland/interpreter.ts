@@ -1,12 +1,9 @@
 import { assertNever } from "../../shared/assert";
-import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
 import { parseScript } from "../shell/parser";
 import type { Command, CompoundCommand, Conditional, Script, Test } from "../shell/script";
 import type { Choice, CountingLoop, ForLoop, Loop, Pipeline } from "../shell/script";
-import { readPattern } from "./pattern";
-import { holds } from "../shell/condition";
 import { lineAlias, runAlias } from "./aliases";
 import { execute, runSimple } from "./command";
 import type { Trouble } from "./dialect";
@@ -16,6 +13,8 @@ import { expandNumber, expandPattern, expandText, ExpansionError, type Surroundi
 import { matches } from "./glob";
 import { Pipe } from "./pipe";
 import type { Departure, Place, ShellState } from "./shell-io";
+import type { ShellArray } from "./arrays";
+import { comparison } from "./comparison";
 import { forkState } from "./shell-state";
 import { Child, Group, INTERRUPTED } from "./signals";
 import { filled, redirect, type Streams, type Write } from "./streams";
@@ -27,8 +26,16 @@ const COMMAND = 64;
 const DEEPEST = 8;
 /** Jobs in the background at a time. */
 const MOST_JOBS = 100;
+/** To start one takes so long: a loop that does nothing else starts about as many as on a real machine. */
+const FORK = MS;
 /** Threads of a process, and processes of a machine: a script that starts itself twice would freeze the page. */
 const MOST_AT_A_TIME = 1000;
+
+/** The names that a function keeps to itself, with what they were before. */
+export type Shadowed = Map<
+  string,
+  { readonly value: string | undefined; readonly array: ShellArray | undefined }
+>;
 
 /** How far a shell, or a subshell, has come into its script. */
 export interface Frame {
@@ -38,8 +45,8 @@ export interface Frame {
   leaving: Departure | undefined;
   /** Conditions round the command that runs: what fails there is no failure (`set -e`). */
   tested: number;
-  /** The variables that each function round it keeps to itself, with what they were before. */
-  readonly locals: Map<string, string | undefined>[];
+  /** Of each function round it. */
+  readonly locals: Shadowed[];
   /** The line of the script that runs. */
   line: number;
 }
@@ -160,9 +167,11 @@ export class Interpreter {
     const { commands, negated, timed } = pipeline;
     const { kernel } = this.place.process;
     const begun = kernel.now;
-    const status = yield* commands.length === 1
-      ? this.#command(commands[0] as Command)
-      : this.#pipe(commands);
+    const codes =
+      commands.length === 1 ? [yield* this.#command(commands[0] as Command)] : yield* this.#pipe(commands);
+    const { arrays, options, isBash } = this.state;
+    if (isBash) arrays.set("PIPESTATUS", codes.map(String));
+    const status = codes.findLast((code) => code !== 0 || !options.has("pipefail")) ?? 0;
     if (timed) {
       const seconds = (kernel.now - begun) / SECOND;
       const real = `${Math.floor(seconds / 60)}m${(seconds % 60).toFixed(3)}s`;
@@ -181,6 +190,8 @@ export class Interpreter {
     const group = new Group(kernel);
     const input = screen.tty ? this.streams.input : filled(kernel, "");
     const own = this.#subshell({ ...this.streams, input }, { ...place, group });
+    // With them each job would hold on to those before it, and none would ever be forgotten.
+    own.state.jobs = [];
     const thread = process.spawn("job", own.#whole(own.#pipeline({ ...pipeline, background: false })));
     // A job of one program is that program.
     const [only] =
@@ -193,6 +204,7 @@ export class Interpreter {
     state.jobs = [...state.jobs, { number, text: command, child }];
     state.lastJob = child.pid;
     if (typed) this.streams.err(`[${number}] ${child.pid}\n`);
+    yield FORK;
     return 0;
   }
 
@@ -208,9 +220,9 @@ export class Interpreter {
     return this.complain("other", "fork: Resource temporarily unavailable", "", 254);
   }
 
-  /** Each command in a subshell of its own, all at once. */
-  *#pipe(commands: readonly Command[]): Task<number> {
-    if (this.isCrowded) return yield* this.crowded();
+  /** Each command in a subshell of its own, all at once; gives their exit codes. */
+  *#pipe(commands: readonly Command[]): Task<readonly number[]> {
+    if (this.isCrowded) return [yield* this.crowded()];
     const { process } = this.place;
     let { input } = this.streams;
     const threads = commands.map((command, i) => {
@@ -223,13 +235,9 @@ export class Interpreter {
       if (next !== undefined) input = next;
       return thread;
     });
-    let status = 0;
-    let failed = 0;
-    for (const thread of threads) {
-      status = yield* thread.done;
-      if (status !== 0) failed = status;
-    }
-    return this.state.options.has("pipefail") ? failed : status;
+    const codes: number[] = [];
+    for (const thread of threads) codes.push(yield* thread.done);
+    return codes;
   }
 
   *#stage(command: Command, piped: boolean, next: Pipe | undefined): Task<number> {
@@ -241,7 +249,7 @@ export class Interpreter {
 
   #subshell(streams: Streams, place = this.place): Interpreter {
     const signals = { ...place.signals, pending: [] };
-    const locals = this.frame.locals.map(() => new Map<string, string | undefined>());
+    const locals = this.frame.locals.map((): Shadowed => new Map());
     const frame = { ...this.frame, leaving: undefined, loops: 0, locals };
     return new Interpreter({ ...place, signals }, forkState(this.state), streams, frame);
   }
@@ -434,38 +442,12 @@ export class Interpreter {
   /** `[[ … ]]`: 0 when it holds. */
   *#test(test: Test): Task<number> {
     if (test.kind === "not") return Number((yield* this.#test(test.test)) === 0);
-    if (test.kind === "words") return yield* this.#comparison(test.words);
+    if (test.kind === "words") return yield* comparison(this, test.words);
     for (const one of test.tests) {
       const fulfilled = (yield* this.#test(one)) === 0;
       if (fulfilled === (test.kind === "either")) return Number(!fulfilled);
     }
     return Number(test.kind === "either");
-  }
-
-  *#comparison(words: Extract<Test, { kind: "words" }>["words"]): Task<number> {
-    const at = this.surroundings();
-    const right = words[2];
-    const texts: string[] = [];
-    for (const word of words) texts.push(yield* expandText(word, at));
-    const [text = "", operator = ""] = texts;
-    yield* at.work(text.length);
-    if (right !== undefined && words.length === 3) {
-      if (operator === "=~") return this.#matched(text, texts[2] ?? "");
-      if (["=", "==", "!="].includes(operator))
-        return Number(matches(text, yield* expandPattern(right, at)) === (operator === "!="));
-    }
-    const stat = (name: string) => this.place.system.files.stat(resolvePath(this.state.cwd, name));
-    const result = holds(texts, stat);
-    return typeof result === "string" ? this.complain("other", result, "", 2) : Number(!result);
-  }
-
-  #matched(text: string, pattern: string): number {
-    const expression = readPattern(pattern, { extended: true });
-    if (!expression.ok) return 2;
-    const found = expression.value.first(text);
-    const groups = found?.map(([from, to]) => (from < 0 ? "" : text.slice(from, to))) ?? [];
-    this.state.arrays.set("BASH_REMATCH", groups);
-    return Number(found === undefined);
   }
 }
 

@@ -2,11 +2,12 @@
 import { race, type Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { Future } from "../kernel/future";
+import { NAME } from "./declare";
+import { splitText } from "./expand";
 import type { ShellIo } from "./shell-io";
 import { INTERRUPTED } from "./signals";
 import { options } from "./tools/options";
 
-const NAME = /^[A-Za-z_]\w*$/;
 /** Exit code of a `read` that has waited long enough. */
 const TOO_LATE = 142;
 
@@ -24,12 +25,10 @@ export function* read(io: ShellIo): Task<number> {
   const { variables, arrays } = io.state;
   const separators = io.env.get("IFS") ?? variables.get("IFS") ?? " \t\n";
   const array = given.value("a");
-  if (array !== undefined)
-    arrays.set(
-      array,
-      line.split(/\s+/).filter((word) => word !== ""),
-    );
-  else
+  if (array !== undefined) {
+    const words = splitText(/^\s*$/.test(separators) ? line.trim() : line, separators);
+    arrays.set(array, words.at(-1) === "" ? words.slice(0, -1) : words);
+  } else
     for (const [i, value] of cut(line, separators, names.length).entries())
       variables.set(names[i] ?? "", value);
   return typed.ended ? 1 : 0;

@@ -16,6 +16,8 @@ interface Asked {
   readonly options: Set<string>;
   /** undefined: what it reads. */
   readonly script: string | undefined;
+  /** The script is the file of its name. */
+  readonly isFile?: true;
   readonly login: boolean;
 }
 
@@ -29,6 +31,7 @@ export function* sh(io: ShellIo): Task<number> {
   const aliases = new Map(login ? outer.system.aliases : []);
   const given = { args, options, login, aliases, cwd: io.cwd, isBash: io.name === "bash" };
   const state = newState(name, io.env, given);
+  if (state.isBash && asked.isFile === true) state.arrays.set("BASH_SOURCE", [name]);
   const place: Place = {
     ...outer,
     process,
@@ -79,7 +82,7 @@ function askedOf(io: ShellIo): Asked | number {
   const path = resolvePath(io.cwd, first);
   const script = io.files.read(path);
   if (script === undefined) return io.complain(`${io.name}: ${first}: ${absence(io.files, path)}`, 127);
-  return { name: first, args: args.slice(at + 1), options, login, script };
+  return { name: first, args: args.slice(at + 1), options, login, script, isFile: true };
 }
 
 /** A signal to a script: it does what its trap says, once what runs has ended. */

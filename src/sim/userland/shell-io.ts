@@ -1,6 +1,7 @@
 import type { Signal, Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import type { CompoundCommand } from "../shell/script";
+import type { ShellArray } from "./arrays";
 import type { Trouble } from "./dialect";
 import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
@@ -18,7 +19,7 @@ export interface Job {
 /** What a shell remembers between its lines. Programs of the shell itself (`cd`, `export`, …) change it. */
 export interface ShellState {
   readonly variables: Map<string, string>;
-  readonly arrays: Map<string, readonly string[]>;
+  readonly arrays: Map<string, ShellArray>;
   readonly exported: Set<string>;
   readonly aliases: Map<string, string>;
   readonly functions: Map<string, CompoundCommand>;

@@ -41,3 +41,9 @@ export function forkState(state: ShellState): ShellState {
     traps: new Map(),
   };
 }
+
+/** Gives a name what it had before; undefined: it had nothing. */
+export function putBack<T>(names: Map<string, T>, name: string, before: T | undefined): void {
+  if (before === undefined) names.delete(name);
+  else names.set(name, before);
+}

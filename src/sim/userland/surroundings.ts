@@ -1,8 +1,8 @@
 import { SECOND, type Micros } from "../kernel/time";
 import { evaluate, type Variables } from "../shell/arithmetic";
+import { itemOf, withItem, type ShellArray } from "./arrays";
 import type { Surroundings } from "./values";
 import type { Interpreter } from "./interpreter";
-import type { ShellState } from "./shell-io";
 
 /** One turn of a loop or one call of a function takes so long, so that none of them stops the clock. */
 export const STEP: Micros = 100;
@@ -12,14 +12,20 @@ export const LONGEST_VALUE = 1_000_000;
 /** What the words of a shell refer to; `given` is seen before its own variables. */
 export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, string>): Surroundings {
   const { state, place } = shell;
-  const variable = (name: string): string | undefined =>
-    special(shell, name) ?? given?.get(name) ?? state.variables.get(name) ?? computed(shell, name);
+  const variable = (name: string): string | undefined => {
+    const own = special(shell, name) ?? given?.get(name);
+    const all = state.arrays.get(name);
+    if (own === undefined && all !== undefined) return itemOf(all, "0", Number);
+    return own ?? state.variables.get(name) ?? computed(shell, name);
+  };
+  const array = (name: string): ShellArray =>
+    name === "@" ? state.args : (state.arrays.get(name) ?? [variable(name) ?? []].flat());
   const set = (name: string, value: string): void => void state.variables.set(name, value);
   const numbers: Variables = {
-    get: (name, index) => (index === undefined ? variable(name) : state.arrays.get(name)?.at(placeOf(index))),
+    get: (name, index) => (index === undefined ? variable(name) : itemOf(array(name), index, placeOf)),
     set(name, value, index) {
       if (index === undefined) set(name, value);
-      else setItem(state.arrays, name, placeOf(index), value);
+      else state.arrays.set(name, withItem(array(name), index, value, placeOf) ?? array(name));
     },
   };
   const placeOf = (index: string): number => Number(evaluate(index, numbers));
@@ -31,25 +37,12 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
     braces: state.isBash,
     variable,
     set,
-    list: (name) => (name === "@" ? state.args : state.arrays.get(name)),
+    array,
     unset: (name) => place.system.dialect.trouble(state.isBash, "unset", name, ""),
     value: (expression) => evaluate(expression, numbers),
     output: (script) => shell.output(script, LONGEST_VALUE),
     work: (steps) => place.group.effort.spend(steps),
   };
-}
-
-/** Most places of an array. */
-const MOST_ITEMS = 10_000;
-
-/** Gives an item of an array a value. @returns false: there is no such place */
-export function setItem(arrays: ShellState["arrays"], name: string, place: number, value: string): boolean {
-  if (!(place >= 0 && place <= MOST_ITEMS)) return false;
-  const values = [...(arrays.get(name) ?? [])];
-  while (values.length < place) values.push("");
-  values[place] = value;
-  arrays.set(name, values);
-  return true;
 }
 
 /** What only the shell itself can set. */
@@ -88,6 +81,10 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
       return String(system.user.uid);
     case "HOSTNAME":
       return system.hostname;
+    case "BASH_VERSION":
+      return state.isBash ? "5.2.37(1)-release" : undefined;
+    case "OSTYPE":
+      return state.isBash ? "linux-gnu" : undefined;
     default:
       return undefined;
   }

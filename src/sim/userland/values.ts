@@ -3,6 +3,7 @@ import { compileExpression, ExpressionError } from "../../shared/expression";
 import { trimEnd } from "../../shared/trim";
 import type { Task } from "../kernel/task";
 import type { Change, Part, Script, Variable, Word } from "../shell/script";
+import { itemOf, itemsOf, valuesIn, type PlaceOf, type ShellArray } from "./arrays";
 import type { Folders } from "./files";
 import { literalIn, literalPattern, patternSource } from "./glob";
 import { Search } from "./pattern";
@@ -13,8 +14,8 @@ export interface Surroundings {
   readonly files: Folders;
   /** Value of a variable, `?` and the like too; undefined when it is not set. */
   variable(name: string): string | undefined;
-  /** Values of an array, or of `@`; undefined when there is none of this name. */
-  list(name: string): readonly string[] | undefined;
+  /** An array, or `@`; a plain variable counts as an array of one, or of none. */
+  array(name: string): ShellArray;
   set(name: string, value: string): void;
   /** What has no value where it should: the words of this shell for it. */
   unset(name: string): string;
@@ -100,12 +101,12 @@ function* valuesOf(part: Part, position: number, at: Surroundings): Task<readonl
   }
 }
 
-function* variableValues(part: Variable, at: Surroundings): Task<readonly Value[]> {
-  const { change, quoted } = part;
-  const index = part.index === undefined ? undefined : yield* expandText(part.index, at);
+function* variableValues(written: Variable, at: Surroundings): Task<readonly Value[]> {
+  const { change, quoted } = written;
+  const [part, index] = meant(written, written.index && (yield* expandText(written.index, at)), at);
   const of = index === "@" || index === "*" ? index : part.name;
   const isList = index === undefined ? of === "@" || of === "*" : of === index;
-  const found = yield* valuesFound(part, index, isList, at);
+  const found = valuesFound(part, index, isList, at);
   if (change?.kind === "length") {
     const [only = ""] = found;
     return [one(String(isList ? found.length : only.length), quoted)];
@@ -127,21 +128,37 @@ function* variableValues(part: Variable, at: Surroundings): Task<readonly Value[
 
 const one = (text: string, quoted: boolean): Value => ({ text, quoted, split: !quoted, next: false });
 
+/** The variable that is meant, and its index: of `${!NAME}` those that the value names. */
+function meant(part: Variable, index: string | undefined, at: Surroundings): [Variable, string | undefined] {
+  if (part.indirect !== true || index === "@" || index === "*") return [part, index];
+  const { indirect: _, ...direct } = part;
+  const [value] = valuesFound(direct, index, false, at);
+  if (value === undefined) throw new ExpansionError(`${part.name}: invalid indirect expansion`);
+  const [, name, inner] = /^(\w+|[?#@*$!-])(?:\[(.+)\])?$/s.exec(value) ?? [];
+  if (name === undefined) throw new ExpansionError(`${value}: invalid variable name`);
+  return [{ ...direct, name }, inner];
+}
+
 /** Its value, or its values; none when it is not set. */
-function* valuesFound(
-  { name }: Variable,
+function valuesFound(
+  { name, indirect }: Variable,
   index: string | undefined,
   isList: boolean,
   at: Surroundings,
-): Task<readonly string[]> {
-  const list = at.list(name === "*" ? "@" : name);
-  if (isList) return list ?? [at.variable(name) ?? []].flat();
-  if (index === undefined) return [list?.[0] ?? at.variable(name) ?? []].flat();
-  const place = at.value(index);
-  if (typeof place === "string") throw new ExpansionError(place);
-  const values = list ?? [at.variable(name) ?? []].flat();
-  return [values.at(Number(place)) ?? []].flat();
+): readonly string[] {
+  if (!isList && index === undefined) return [at.variable(name) ?? []].flat();
+  const array = at.array(name === "*" ? "@" : name);
+  if (!isList) return [itemOf(array, index ?? "", placesIn(at)) ?? []].flat();
+  return indirect === true ? itemsOf(array).map(([key]) => key) : valuesIn(array);
 }
+
+export const placesIn =
+  (at: Surroundings): PlaceOf =>
+  (index) => {
+    const place = at.value(index);
+    if (typeof place === "string") throw new ExpansionError(place);
+    return Number(place);
+  };
 
 function* instead(
   { name, quoted }: Variable,

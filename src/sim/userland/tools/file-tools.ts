@@ -227,12 +227,20 @@ function* rmdir(io: ShellIo): Task<number> {
 /** `install -m 0755 kubectl /usr/local/bin/kubectl`: copies, and sets rights and owners at once. */
 function* install(io: ShellIo): Task<number> {
   const given = options(io.args, {
-    flags: "Dv",
+    flags: "Ddv",
     values: "mogt",
-    long: { mode: "m", owner: "o", group: "g" },
+    long: { directory: "d", mode: "m", owner: "o", group: "g" },
   });
   if (given.problem !== undefined) return misused(io, given.problem);
   const names = [...given.rest];
+  const mode = parseInt(given.value("m") ?? "755", 8);
+  if (given.has("d") && names.length > 0) {
+    for (const path of names.map((name) => resolvePath(io.cwd, name))) {
+      if (!io.files.isFolder(path)) io.files.mkdir(path);
+      io.files.chmod?.(path, mode);
+    }
+    return 0;
+  }
   const target = given.value("t") ?? names.pop();
   if (target === undefined || names.length === 0) return misused(io, "missing file operand");
   const to = resolvePath(io.cwd, target);
@@ -245,7 +253,7 @@ function* install(io: ShellIo): Task<number> {
     }
     const path = io.files.isFolder(to) ? `${to}/${baseName(from)}` : to;
     io.files.copy(from, path);
-    io.files.chmod?.(path, parseInt(given.value("m") ?? "755", 8));
+    io.files.chmod?.(path, mode);
   }
   return code;
 }

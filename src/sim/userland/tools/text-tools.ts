@@ -1,5 +1,6 @@
 /** Programs that count, cut and change what stands in lines: wc, cut, tr, paste, rev, nl, fold, column, base64. */
-import { decodeBase64, encodeBase64, utf8 } from "../../api/notation/base64";
+import { textOfBytes } from "../../../shared/bytes-text";
+import { decodeBytes, encodeBase64, utf8 } from "../../api/notation/base64";
 import { unescaped } from "../../shell/escapes";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
@@ -137,17 +138,26 @@ function* tr(io: ShellIo): Task<number> {
 }
 
 function* base64(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "dDi", values: "w", long: { decode: "d", wrap: "w" } });
+  const given = options(io.args, {
+    flags: "dDi",
+    values: "w",
+    long: { decode: "d", wrap: "w", "ignore-garbage": "i" },
+  });
   if (given.problem !== undefined) return misused(io, given.problem);
   const input = opened(io, given.rest[0] ?? "-");
   if (input === undefined) return 1;
   const text = yield* input.rest();
   yield* io.work(text.length);
   if (given.has("d") || given.has("D")) {
-    const [, good = ""] =
-      /^((?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?)/.exec(text.replace(/\s/g, "")) ?? [];
-    io.out(decodeBase64(good) ?? "");
-    return good === text.replace(/\s/g, "") ? 0 : misused(io, "invalid input");
+    const digits = text.replace(given.has("i") ? /[^A-Za-z0-9+/=]/g : /\s/g, "");
+    // As far as it goes: tokens have no padding, and people read what comes before the complaint.
+    const [begun = ""] = /^[A-Za-z0-9+/=]*/.exec(digits) ?? [];
+    const bytes = (begun.match(/[^=]+/g) ?? []).flatMap((run) => {
+      const whole = run.length % 4 === 1 ? run.slice(0, -1) : run;
+      return decodeBytes(whole.padEnd(Math.ceil(whole.length / 4) * 4, "=")) ?? [];
+    });
+    io.out(textOfBytes(Uint8Array.from(bytes)));
+    return begun === digits && digits.length % 4 === 0 ? 0 : misused(io, "invalid input");
   }
   const wrap = Number(given.value("w") ?? "76");
   const encoded = encodeBase64(text);

@@ -174,9 +174,9 @@ export const simulated: Words["simulated"] = {
       "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: " +
         "nicht alle Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur " +
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
-      "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, keine Listen mit " +
-        "Namen, keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
-        "ihren Schreiber, statt ihn aufzuhalten; awk kennt keine eigenen Funktionen; " +
+      "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, " +
+        "keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
+        "ihren Schreiber, statt ihn aufzuhalten; python3 auf Maschinen formatiert nur JSON; " +
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",

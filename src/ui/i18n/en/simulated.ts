@@ -162,9 +162,9 @@ export const simulated = {
       "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +
         "not all of sprig’s functions, pushing only to a local registry, and of others’ plugins only " +
         "diff. Your own Helm works with this cluster, too.",
-      "One shell runs in the terminal and in containers. It knows no select, no lists by name, no " +
+      "One shell runs in the terminal and in containers. It knows no select, no " +
         "file descriptors beyond 2 and no halted jobs; a full pipe ends its writer instead of holding it " +
-        "up; its awk knows no functions of one’s own; kustomize knows no plugins " +
+        "up; python3 on machines only formats JSON; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "apt-get and apk in containers install curl, wget, jq, openssl and the tools for networks and processes, " +

@@ -185,6 +185,7 @@ describe("scripts", () => {
     ["if true", 2, "", "sh: syntax error: unexpected end of file\n"],
     ["echo 'open", 2, "", "sh: syntax error: unexpected end of file\n"],
     ["(".repeat(100_000), 2, "", "sh: nested too deep\n"],
+    ["echo $(cat <<EOF\nit's here\nEOF)", 0, "it's here\n", ""],
     ["sleep x", 1, "", "sleep: invalid number 'x'\n"],
     ["[ -f /x", 2, "", "sh: missing ]\n"],
     ["[ abc -eq 3 ]", 2, "", "sh: abc: bad number\n"],
@@ -219,6 +220,15 @@ describe("scripts", () => {
       expect(sh(script).err).toContain("fork: Resource temporarily unavailable");
     },
   );
+
+  it("start a thousand jobs a second at most, and none holds on to those before it", () => {
+    const { out } = sh(
+      "(sleep 0.1; echo >> /stop) & until [ -f /stop ]; do n=$((n + 1)); true & done; echo $n",
+    );
+    expect(Number(out)).toBeGreaterThan(50);
+    expect(Number(out)).toBeLessThan(110);
+    expect(sh("sleep 1 & { jobs; echo alone; } & wait").out).toBe("alone\n");
+  });
 
   it.each([
     ["set -- $(yes | head -n 400000); echo $#", "400000\n"],

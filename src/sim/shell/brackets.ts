@@ -1,0 +1,80 @@
+/** Where `$(` and `${` end, before anybody knows what stands in them. */
+import { INCOMPLETE, ScriptFault, TOO_DEEP } from "./fault";
+
+/** Brackets may lie so deep within brackets. */
+const MOST_BRACKETS = 200;
+
+/** `<<END`, with the end in one of three groups by how it is quoted. */
+export const DOCUMENT = /<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([^\s'"<>|;&()]+))/y;
+
+/**
+ * The bracket that closes the one at `open`. Quotes, comments and here-documents inside may hold others.
+ * @throws ScriptFault
+ */
+export function closingBracket(text: string, open: number): number {
+  /** What is open, the innermost last: `(`, `"`, or `1` for a bracket of arithmetic. */
+  const within: string[] = [];
+  const documents: string[] = [];
+  for (let i = open; i >= 0 && i < text.length; i++) {
+    const c = text.charAt(i);
+    const inner = within.at(-1);
+    if (c === "\\") i++;
+    else if (c === "(" && (inner !== '"' || text[i - 1] === "$")) {
+      const counts = text[i + 1] === "(" || (inner === "1" && text[i - 1] !== "$");
+      if (within.push(counts ? "1" : c) > MOST_BRACKETS) throw new ScriptFault(TOO_DEEP);
+    } else if (c === (inner === '"' ? '"' : ")")) {
+      within.pop();
+      if (within.length === 0) return i;
+    } else if (inner === '"') continue;
+    else if (c === '"') within.push(c);
+    else if (c === "'") i = endOf(text, "'", i + 1);
+    else if (inner === "1") continue;
+    else if (c === "#" && /[\s(]/.test(text.charAt(i - 1))) i = endOf(text, "\n", i) - 1;
+    else if (c === "\n") for (const end of documents.splice(0)) i = documentEnd(text, end, i);
+    else if (c === "<" && text[i - 1] !== "<") {
+      DOCUMENT.lastIndex = i;
+      const found = DOCUMENT.exec(text);
+      if (found !== null) documents.push(found[2] ?? found[3] ?? found[4] ?? "");
+    }
+  }
+  throw new ScriptFault(INCOMPLETE);
+}
+
+function endOf(text: string, sign: string, from: number): number {
+  const end = text.indexOf(sign, from);
+  if (end < 0) throw new ScriptFault(INCOMPLETE);
+  return end;
+}
+
+/** Where the line ends that ends a here-document; `from` is the end of the line before its first. */
+function documentEnd(text: string, end: string, from: number): number {
+  for (let at = from; ;) {
+    // The bracket may stand in that very line.
+    if (text.startsWith(`\n${end})`, at)) return at + end.length;
+    const next = endOf(text, "\n", at + 1);
+    if (text.slice(at, next).trim() === end) return next;
+    at = next;
+  }
+}
+
+/**
+ * The brace that closes a `${`; `from` is behind it.
+ * @throws ScriptFault
+ */
+export function closingBrace(text: string, from: number, quoted: boolean): number {
+  let depth = 0;
+  let double = quoted;
+  for (let i = from; i < text.length; i++) {
+    const c = text.charAt(i);
+    const next = text[i + 1];
+    if (c === "\\") i++;
+    else if (c === '"') double = !double;
+    else if (c === "'" && !double) i = endOf(text, "'", i + 1);
+    else if (c === "$" && next === "(") i = closingBracket(text, i + 1);
+    else if (c === "$" && next === "{") {
+      depth++;
+      i++;
+    } else if (c === "}" && depth-- === 0) return i;
+  }
+  throw new ScriptFault(INCOMPLETE);
+}
