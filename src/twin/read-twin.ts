@@ -28,7 +28,6 @@ import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volu
 /** Each sees what those before it left. What containers did is asked between the two lists. */
 const BEFORE: readonly Repair[] = [makeNodes, renewTokens];
 const AFTER: readonly Repair[] = [
-  forgetContainers,
   rebuildOwners,
   rebuildDeployments,
   forgetOwners,
@@ -40,6 +39,7 @@ const AFTER: readonly Repair[] = [
   rentDisks,
   renewClasses,
   makeNamed,
+  forgetContainers,
   grantAccess,
   restoreRevisions,
   cleanNodes,

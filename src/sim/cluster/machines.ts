@@ -162,7 +162,7 @@ export class Machines {
     });
     this.#writeManifests(host, manifests);
     const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
-    if (cloud && this.restored !== undefined)
+    if (cloud && this.restored?.lacksCloudManager(host.name) === true)
       this.#installPart(
         host,
         "cloud-controller-manager",

@@ -1,11 +1,13 @@
 /** What pods and templates name and the dump does not have: without it, pods would not start again. */
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { namespaces } from "../../sim/api/kinds/namespace";
+import { pods } from "../../sim/api/kinds/pod";
 import { priorityClasses } from "../../sim/api/kinds/priority-class";
 import { runtimeClasses } from "../../sim/api/kinds/runtime-class";
 import { secrets } from "../../sim/api/kinds/secret";
 import { serviceAccounts } from "../../sim/api/kinds/service-account";
 import { encodeBase64 } from "../../sim/api/notation/base64";
+import { isPodReady } from "../../sim/api/objects/meta";
 import type { ResourceDefinition } from "../../sim/api/resource";
 import type { PodSpec, Volume } from "../../sim/api/types";
 import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
@@ -43,6 +45,7 @@ export const makeNamed: Repair = (cluster) => {
       );
     return one?.keys ?? new Set();
   };
+  const missed = missedIn(cluster);
   for (const object of cluster.all) {
     const { namespace } = object.metadata;
     if (namespace === undefined) continue;
@@ -54,14 +57,37 @@ export const makeNamed: Repair = (cluster) => {
     if (spec.priorityClassName?.startsWith("system-") !== true)
       want(priorityClasses, undefined, spec.priorityClassName, spec.priority ?? 0);
     wantContents(spec, (def, name, keys) => {
-      if (name === ROOT_CA) return;
+      if (name === ROOT_CA || missed.has(complaintOf(def, namespace, name))) return;
       const known = want(def, namespace, name);
-      for (const key of keys) known.add(key);
+      for (const key of keys) if (!missed.has(complaintOf(def, namespace, name, key))) known.add(key);
     });
   }
   const made = [...wanted.values()].flatMap((one) => madeOf(cluster, one));
   return { put: made, guesses: { made: made.map(titleOf) } };
 };
+
+/** What a kubelet says of a text that is not there, or of a key of it; after the namespace of its pod. */
+const complaintOf = ({ kind }: ResourceDefinition, namespace: string, name = "", key?: string): string =>
+  key === undefined
+    ? `${namespace}: ${kind.toLowerCase()} "${name}" not found`
+    : `${namespace}: couldn't find key ${key} in ${kind} ${namespace}/${name}`;
+
+/** What the cluster itself lacked, as complaints; but for what pods that work have read while it was there. */
+function missedIn(cluster: Cluster): ReadonlySet<string> {
+  const all = cluster.of(pods);
+  const missed = new Set(
+    all.flatMap(({ metadata, status: { initContainerStatuses = [], containerStatuses = [] } }) =>
+      [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) =>
+        state?.waiting?.message === undefined ? [] : `${metadata.namespace}: ${state.waiting.message}`,
+      ),
+    ),
+  );
+  for (const { metadata, spec } of all.filter(isPodReady))
+    wantContents(spec, (def, name, keys) => {
+      for (const key of [undefined, ...keys]) missed.delete(complaintOf(def, metadata.namespace, name, key));
+    });
+  return missed;
+}
 
 /** Texts that pods read: each by name, with the keys that they look for. */
 function wantContents(

@@ -1,6 +1,6 @@
 /** Who plays which container of a twin. */
 import type { Twin, TwinDeed } from "../../../shared/twin";
-import { objectKey } from "../../api/objects/meta";
+import { controllerOf, objectKey } from "../../api/objects/meta";
 import type { Pod } from "../../api/types";
 import type { Cast } from "../../node/runtime/cast";
 import type { ImageProgram } from "../../node/runtime/container-context";
@@ -9,13 +9,20 @@ import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/type
 import { parseImageReference } from "../../node/runtime/image-reference";
 import { acting, STARTUP } from "./acting";
 
-/** Of several pods with one container, a new one does as the first of these. */
-const BEST: readonly TwinDeed["does"][] = ["runs", "unready", "ends", "no-image"];
-
 const inPod = (namespace: string, pod: string, container: string): string =>
   `${namespace}/${pod}/${container}`;
 const inAny = (namespace: string, container: string, image: string): string =>
   `${namespace}//${container}/${image}`;
+
+interface Named {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+interface Played {
+  readonly name: string;
+  readonly image?: string;
+}
 
 export class Casting implements Cast {
   readonly startup = STARTUP;
@@ -26,7 +33,10 @@ export class Casting implements Cast {
   /** As their pods' specs name them, by machine. */
   readonly #onMachines = new Map<string, Set<string>>();
 
-  readonly #there = new Set<string>();
+  /** Images that a pod did not get, though others may: by its uid and their whole reference. */
+  readonly #denied = new Set<string>();
+
+  readonly #there = new Map<string, Pod>();
 
   /** @param partOf what runs in place of a container that was a part of the system */
   constructor(
@@ -36,11 +46,8 @@ export class Casting implements Cast {
   ) {
     for (const deed of deeds) {
       const { namespace, pod, container, image } = deed;
-      if (pod !== undefined) this.#deeds.set(inPod(namespace, pod, container), deed);
-      const key = inAny(namespace, container, image);
-      const known = this.#deeds.get(key);
-      if (known === undefined || BEST.indexOf(deed.does) < BEST.indexOf(known.does))
-        this.#deeds.set(key, deed);
+      const key = pod === undefined ? inAny(namespace, container, image) : inPod(namespace, pod, container);
+      if (!this.#deeds.has(key)) this.#deeds.set(key, deed);
     }
     for (const pod of pods) this.#note(pod, partOf);
     // What is said of pods that are still to come needs their images, too.
@@ -53,17 +60,24 @@ export class Casting implements Cast {
   #note(pod: Pod, partOf: (pod: Pod, container: string) => ImageProgram | undefined): void {
     const { metadata, spec } = pod;
     const { nodeName = "", containers, initContainers = [] } = spec;
-    this.#there.add(objectKey(pod));
+    this.#there.set(objectKey(pod), pod);
     const images = this.#onMachines.get(nodeName) ?? new Set();
     this.#onMachines.set(nodeName, images);
     for (const { name, image = "" } of [...initContainers, ...containers]) {
       const part = partOf(pod, name);
       if (part !== undefined) this.#parts.set(inAny(metadata.namespace, name, image), part);
-      const has = this.#deeds.get(inPod(metadata.namespace, metadata.name, name))?.does !== "no-image";
+      const has = this.deedOf(metadata, { name, image })?.does !== "no-image";
       const full = parseImageReference(image)?.full ?? image;
       this.#images.set(full, has || this.#images.get(full) === true);
       if (has) images.add(image);
+      else this.#denied.add(`${metadata.uid} ${full}`);
     }
+  }
+
+  /** What the dump says of a container of a pod; undefined: it does what its image does. */
+  deedOf(pod: Named, { name, image = "" }: Played): TwinDeed | undefined {
+    const own = this.#deeds.get(inPod(pod.namespace, pod.name, name));
+    return own?.image === image ? own : this.#deeds.get(inAny(pod.namespace, name, image));
   }
 
   /** The images that a machine had when the dump was taken. */
@@ -75,14 +89,19 @@ export class Casting implements Cast {
     return this.#images.get(reference);
   }
 
+  isDenied(reference: string, podUid: string): boolean {
+    return this.#denied.has(`${podUid} ${reference}`);
+  }
+
   entrypointOf(container: ContainerConfig, pod: SandboxConfig): Entrypoint | undefined {
-    const own = this.#deeds.get(inPod(pod.namespace, pod.name, container.name));
-    const key = inAny(pod.namespace, container.name, container.image);
-    const deed = own?.image === container.image ? own : this.#deeds.get(key);
-    const part = this.#parts.get(key);
+    const deed = this.deedOf(pod, container);
+    const part = this.#parts.get(inAny(pod.namespace, container.name, container.image));
     if (part !== undefined && (deed === undefined || deed.does === "runs"))
       return { program: part, stop: { kind: "ends", after: 0, code: 0 } };
-    return deed && { program: acting(deed, deed === own), stop: { kind: "handled" } };
+    const seen = this.#there.get(`${pod.namespace}/${pod.name}`);
+    // Of what was seen at work only Jobs are known to come to an end.
+    const stays = seen !== undefined && (deed?.pod === pod.name || controllerOf(seen)?.kind !== "Job");
+    return deed && { program: acting(deed, stays), stop: { kind: "handled" } };
   }
 
   wasThere(pod: Pod): boolean {
@@ -90,11 +109,9 @@ export class Casting implements Cast {
   }
 
   /** What probes of a container find; undefined: they have to ask. */
-  isReady({ metadata }: Pod, { name, image = "" }: { readonly name: string; readonly image?: string }) {
-    const { namespace } = metadata;
-    const key = inAny(namespace, name, image);
-    const own = this.#deeds.get(inPod(namespace, metadata.name, name));
-    const deed = own?.image === image ? own : this.#deeds.get(key);
-    return deed === undefined ? (this.#parts.has(key) ? true : undefined) : deed.does === "runs";
+  isReady({ metadata }: Pod, container: Played): boolean | undefined {
+    const deed = this.deedOf(metadata, container);
+    if (deed !== undefined) return deed.does === "runs";
+    return this.#parts.has(inAny(metadata.namespace, container.name, container.image ?? "")) || undefined;
   }
 }

@@ -16,6 +16,7 @@ import type { Host } from "../../kernel/host";
 import type { KubeletOptions } from "../../node/kubelet/options";
 import { isMirror } from "../../node/kubelet/pods/pod-kind";
 import { CNI_CONFIG } from "../../node/runtime/cni";
+import { originOf, parseImageReference } from "../../node/runtime/image-reference";
 import { policyAgentAccess, workloadRequests } from "../addons";
 import type { ClusterConfig } from "../commands";
 import { DATA_DIRECTORY, initialCluster, MANIFEST_DIRECTORY, type Manifests } from "../manifests";
@@ -29,6 +30,7 @@ import { dnsService, systemPart } from "./system-parts";
 import { twinNamed } from "./twins";
 
 const GIB = 1024 * 1024 * 1024;
+const CLOUD_MANAGER = "registry.k8s.io/cloud-controller-manager";
 /** What kubelets find out anew. */
 const FOUND_OUT: ReadonlySet<string> = new Set(["Ready", "ContainersReady"]);
 
@@ -117,6 +119,18 @@ export class Restored {
         spec.nodeName === machine ||
         (isNode && metadata.ownerReferences?.some(({ kind }) => kind === "DaemonSet")),
     );
+  }
+
+  /** Does no pod of a machine run the cloud-controller-manager that is ours here? */
+  lacksCloudManager(machine: string): boolean {
+    const runsIt = ({ metadata, spec }: Pod): boolean =>
+      spec.nodeName === machine &&
+      spec.containers.some(
+        (container) =>
+          originOf(parseImageReference(container.image ?? "")?.repository ?? "") === CLOUD_MANAGER &&
+          this.casting.deedOf(metadata, container) === undefined,
+      );
+    return !this.#mirrors.some(runsIt) && !this.#pods.some(runsIt);
   }
 
   /** What a machine's kubelet has of its own. */

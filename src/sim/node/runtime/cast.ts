@@ -7,4 +7,6 @@ export interface Cast {
   entrypointOf(container: ContainerConfig, pod: SandboxConfig): Entrypoint | undefined;
   /** Has some registry this image for everybody? By its whole reference; undefined: as registries say. */
   hasImage(reference: string): boolean | undefined;
+  /** Did this pod not get it, whatever others do? */
+  isDenied(reference: string, podUid: string): boolean;
 }

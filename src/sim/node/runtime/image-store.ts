@@ -97,7 +97,7 @@ export class ImageStore {
     const found = this.#ask(reference);
     if (
       typeof found !== "string" &&
-      found.isPrivate === true &&
+      (found.isPrivate === true || this.#cast?.isDenied(reference.full, podUid) === true) &&
       !logins.some((login) => opens(login, reference))
     ) {
       yield this.#process.kernel.rng(`containerd/${this.#host.name}`).between(...TIMES.resolveImage);
