@@ -1,6 +1,8 @@
 /** What really runs on the hosts, as the shims of their containers have it. */
+import { isRecord } from "../shared/record";
 import type { Host } from "../sim/kernel/host";
 import type { Process } from "../sim/kernel/process";
+import type { ProgramView } from "../sim/node/runtime/programs/interpreter";
 import { shimsOf, type ContainerShim } from "../sim/node/runtime/shims";
 
 export interface ActualContainer {
@@ -15,6 +17,8 @@ export interface ActualContainer {
   readonly hangs: boolean;
   /** Is its program there for one that the simulation does not know? */
   readonly standsIn: boolean;
+  /** Is its program a server that is known to take nothing but TCP? */
+  readonly onlyTcp: boolean;
 }
 
 export interface ActualPodState {
@@ -32,8 +36,9 @@ export interface ActualPodState {
 export type ActualPods = ReadonlyMap<string, ActualPodState>;
 
 /** What a program shows of itself is its own: only those of containers have this. */
-export const standsIn = ({ view }: Process): boolean =>
-  typeof view === "object" && view !== null && "standsIn" in view && view.standsIn === true;
+const shows = ({ view }: Process, what: keyof ProgramView): boolean => isRecord(view) && view[what] === true;
+
+export const standsIn = (process: Process): boolean => shows(process, "standsIn");
 
 interface Memo {
   readonly signature: number;
@@ -78,6 +83,7 @@ function build(host: Host): ActualPods {
       listening: (c.process?.listening ?? 0) > 0,
       hangs: c.process?.hangs === true,
       standsIn: c.process !== undefined && standsIn(c.process),
+      onlyTcp: c.process !== undefined && shows(c.process, "onlyTcp"),
     });
   }
   return pods;

@@ -47,6 +47,7 @@ function actual(...containers: Partial<ActualContainer>[]): ActualPodState {
       alive: true,
       exited: false,
       standsIn: false,
+      onlyTcp: false,
       listening: true,
       hangs: false,
       ...c,

@@ -1,4 +1,6 @@
 /** Does anybody hear the requests that a Service sends on? */
+import { actualPods } from "../../scene/actual";
+import { hostUid } from "../../scene/pod-timers";
 import { workloadOf } from "../../scene/workload-views";
 import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 import { selectsPod } from "../../sim/api/objects/policy-selection";
@@ -13,12 +15,12 @@ export function isHeard(cluster: Cluster, service: Service, unknown: (pod: Pod) 
   const isAnswered = all.some(({ pod, ports }) => {
     // Without ports it sends to any; a name that no port of the pods has leads to none.
     if (ports.length === 0) return (service.spec.ports ?? []).length === 0;
-    return ports.some(
-      ({ port, protocol = "TCP" }) =>
-        protocol !== "TCP" ||
-        (port !== undefined &&
+    return ports.some(({ port, protocol = "TCP" }) =>
+      protocol !== "TCP"
+        ? !takesOnlyTcp(cluster, pod)
+        : port !== undefined &&
           (unknown(pod) || listens(cluster, pod, port)) &&
-          sealedBy(cluster, pod, port).length === 0),
+          sealedBy(cluster, pod, port).length === 0,
     );
   });
   return isAnswered && deafEnds(cluster, service, unknown).length === 0;
@@ -51,7 +53,11 @@ export function whyUnheard(cluster: Cluster, service: Service, unknown: (pod: Po
   const names = [...new Set(deaf)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
     return `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`;
-  const policies = ends(cluster, service).flatMap(({ pod, ports }) =>
+  const all = ends(cluster, service);
+  const spoken = new Set(all.flatMap(({ ports }) => ports.map(({ protocol = "TCP" }) => protocol)));
+  if (spoken.size > 0 && !spoken.has("TCP"))
+    return `It sends requests over ${[...spoken].join(" and ")}, and its pods listen for TCP alone.`;
+  const policies = all.flatMap(({ pod, ports }) =>
     ports.flatMap(({ port }) => (port === undefined ? [] : sealedBy(cluster, pod, port))),
   );
   if (policies.length === 0) return "Its pods do not listen where it sends requests.";
@@ -90,6 +96,17 @@ function ends({ recorded }: Cluster, { metadata }: Service): readonly End[] {
 
 const listens = ({ kernel }: Cluster, { spec, status }: Pod, port: number): boolean =>
   kernel.network.hosts.get(spec.nodeName ?? "")?.isTaken(status.podIP ?? "", port) === true;
+
+/** The network here tells no protocols apart: only what runs in a pod can say that it takes no other. */
+function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {
+  const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
+  const running =
+    host &&
+    actualPods(host)
+      .get(hostUid(pod))
+      ?.containers.filter(({ alive }) => alive);
+  return running?.every(({ onlyTcp }) => onlyTcp) === true;
+}
 
 /** Their pods and networks may be where these manifests are not. */
 const namesOthers = ({ spec }: NetworkPolicy): boolean =>

@@ -149,6 +149,30 @@ describe("claims", () => {
 });
 
 describe("what never works", () => {
+  it("is a Service of UDP before servers that take only TCP, and none where nobody knows that", async () => {
+    const udp = (port: number, protocol = "UDP"): Parts => ({ service: { ports: [{ port, protocol }] } });
+    const stream = "echo 'events {} stream { server { listen 53 udp; return a; } }' > /etc/nginx/nginx.conf";
+    const { report } = await tryThem(
+      "",
+      ...site("web", 1, nginx, udp(80)),
+      ...site("store", 1, { image: "redis:7" }, udp(6379, "SCTP")),
+      ...site("own", 1, { image: "registry.example/shop/game:7", ports: [{ containerPort: 80 }] }, udp(80)),
+      ...site("cache", 1, { image: "memcached:1.6" }, udp(11_211)),
+      ...site("relay", 1, shell("relay", `${stream}; exec nginx -g 'daemon off;'`, "nginx"), udp(53)),
+      ...site("pair", 1, nginx, {
+        ...udp(8125),
+        containers: [
+          { name: "web", ...nginx },
+          { name: "counts", image: "registry.example/shop/counts:7" },
+        ],
+      }),
+    );
+    expect(report.troubles).toEqual([
+      { id: "Service/default/web", reasons: [expect.stringContaining("over UDP")] },
+      { id: "Service/default/store", reasons: [expect.stringContaining("over SCTP")] },
+    ]);
+  });
+
   it("is found, each with its reason, and all that is named and not there is made up", async () => {
     const { report, kept } = await tryThem(
       "",

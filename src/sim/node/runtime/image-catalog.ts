@@ -74,7 +74,7 @@ export interface Image {
 const alpine: Layer = { id: "alpine:3.22", size: 3686 * KIB };
 const distroless: Layer = { id: "distroless:static", size: 820 * KIB };
 
-const app: Serving = { ports: [8080], latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS };
+const app: Serving = { ports: [8080], onlyTcp: true, latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS };
 
 /** Most programs: quiet, small, and gone as soon as they are asked to. */
 export const ORDINARY: Behaviour = {

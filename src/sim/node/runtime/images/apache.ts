@@ -62,6 +62,7 @@ const httpd = (port: number, folder: string): Behaviour =>
     startup: 200 * MS,
     serving: {
       ports: [port],
+      onlyTcp: true,
       latency: [300, 2 * MS],
       cpuPerRequest: 400,
       answer(asked, call) {

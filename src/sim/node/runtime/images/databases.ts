@@ -72,6 +72,7 @@ function database(given: Database): Entry {
   const { names, tags, size, memory, ports, program, startup, voice, sql, clients, answer } = given;
   const serving = {
     ports,
+    onlyTcp: sql !== undefined,
     latency: [300, 1000],
     cpuPerRequest: 300,
     answer: answer ?? (sql === undefined ? () => NO_HTTP : answerSql(sql)),

@@ -19,7 +19,13 @@ interface Front {
 export function front(names: string, { port, portVariable = "", answer }: Front): Entry {
   const server: Executable = (call) => {
     const ports = [Number(call.variables.get(portVariable)) || port];
-    const serving = { ports, latency: [2 * MS, 8 * MS], cpuPerRequest: 2 * MS, answer } as const;
+    const serving = {
+      ports,
+      onlyTcp: true,
+      latency: [2 * MS, 8 * MS],
+      cpuPerRequest: 2 * MS,
+      answer,
+    } as const;
     return behave(ordinary({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
   };
   const tools = "debian with curl";

@@ -47,7 +47,13 @@ function answer(asked: Asked, { files }: Call): Answer {
 
 function registry(call: Call): Task<number> {
   const port = Number(/:(\d+)$/.exec(call.variables.get("REGISTRY_HTTP_ADDR") ?? "")?.[1] ?? 5000);
-  const serving = { ports: [port], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer,
+  } as const;
   return behave(ordinary({ memoryBytes: 14 * MIB, serving }), call);
 }
 

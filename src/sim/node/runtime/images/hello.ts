@@ -31,7 +31,7 @@ export function hello(names: string, tags: string, given: Hello): Entry {
   const { port, answer, size = 10, tools = "alpine", more, image, portVariable = "" } = given;
   const server: Executable = (call) => {
     const ports = [Number(flagOf(call.words, "port") ?? call.variables.get(portVariable)) || port];
-    const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+    const serving = { ports, onlyTcp: true, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
     return behave(ordinary({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
   const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
@@ -127,7 +127,13 @@ const httpEcho: Executable = (call) => {
     })();
   }
   const answer = (): Answer => plain(`${text}\n`);
-  const serving = { ports: [port], latency: [200, 1 * MS], cpuPerRequest: 200, answer } as const;
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [200, 1 * MS],
+    cpuPerRequest: 200,
+    answer,
+  } as const;
   const voice = {
     start: () => [`${slashed(call.process.now)} [INFO] server is listening on :${port}`],
   };

@@ -147,7 +147,13 @@ const kiada: Executable = function* (call) {
         stamp(`Received request for ${url} from ::ffff:${ip}`),
   };
   const answer = (asked: Asked, itself: Call): Answer => page(asked, itself, startedAt);
-  const serving = { ports: [port], latency: [300, 2 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 1 * MS,
+    answer,
+  } as const;
   if (since(call, 2)) process.spawn("input", listen());
   // Before its third version it had no handler for the signal to end.
   const onTerm = since(call, 3) ? ({ kind: "drain", code: 0 } as const) : ({ kind: "ignore" } as const);
@@ -208,7 +214,13 @@ const quiz: Executable = function* (call) {
       say("Starting HTTP server..."),
     ],
   };
-  const serving = { ports: [8080], latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+  const serving = {
+    ports: [8080],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer,
+  } as const;
   return yield* behave(ordinary({ startup: 100 * MS, memoryBytes: 10 * MIB, serving, voice }), call);
 };
 

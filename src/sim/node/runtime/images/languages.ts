@@ -51,7 +51,13 @@ function* pythonServer(call: Call): Task<number> {
     );
     return html(`<h1>Directory listing for ${path}</h1>\n<hr>\n<ul>\n${items.join("")}</ul>\n<hr>\n`);
   };
-  const serving = { ports: [port], latency: [1 * MS, 3 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [1 * MS, 3 * MS],
+    cpuPerRequest: 1 * MS,
+    answer,
+  } as const;
   const voice = { start: () => [`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...`] };
   // As the first process of a container it has no handler for the signal to end.
   const onTerm = { kind: "ignore" } as const;

@@ -98,7 +98,7 @@ function* server(call: Call): Task<number> {
     return said(reply);
   };
   const ports = [Number(settings.get("port")) || PORT];
-  const serving = { ports, latency: [100, 300], cpuPerRequest: 50, answer } as const;
+  const serving = { ports, onlyTcp: true, latency: [100, 300], cpuPerRequest: 50, answer } as const;
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
   const behaviour = ordinary({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });

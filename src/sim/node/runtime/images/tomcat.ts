@@ -46,7 +46,13 @@ const catalina: Executable = (call) => {
   ];
   const start = ({ process }: Call): readonly string[] =>
     said.map((line) => `${dateText(unixTime(process.now), "%d-%b-%Y %T")}.000 INFO [main] ${line}`);
-  const serving = { ports: [port], latency: [1000, 4000], cpuPerRequest: 1000, answer } as const;
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [1000, 4000],
+    cpuPerRequest: 1000,
+    answer,
+  } as const;
   const onTerm = { kind: "drain", code: 143 } as const;
   return behave(
     ordinary({ startup: 1.5 * SECOND, memoryBytes: 80 * MIB, serving, onTerm, voice: { start } }),

@@ -62,6 +62,8 @@ export interface Passed {
 /** How a program answers requests. */
 export interface Serving {
   readonly ports: readonly number[];
+  /** Is it known that the real program takes nothing but TCP? Of most, nobody has looked. */
+  readonly onlyTcp?: boolean;
   /** Time from a request's arrival to its answer, CPU aside: at least and at most. */
   readonly latency: readonly [Micros, Micros];
   /** CPU time that a request takes. */

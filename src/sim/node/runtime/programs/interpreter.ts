@@ -53,6 +53,8 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
 export interface ProgramView {
   /** It is there for a program that the simulation does not know. */
   readonly standsIn: boolean;
+  /** It serves, and is known to take nothing but TCP. */
+  readonly onlyTcp?: boolean;
 }
 
 function* onTerm(call: Call, behaviour: Behaviour, server: RequestServer | undefined): Task<number> {

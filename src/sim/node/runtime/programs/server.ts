@@ -59,6 +59,10 @@ export class RequestServer {
     this.standsIn = behaviour.standsIn === true;
   }
 
+  get onlyTcp(): boolean {
+    return this.#serving.onlyTcp === true;
+  }
+
   /** Opens its ports. @returns the first that somebody else has, if there is one */
   open(): number | undefined {
     const { host, ip } = this.#process;

@@ -58,7 +58,9 @@ function* load(call: Call, path: string): Task<Site> {
   const errorLog = top.find(({ name }) => name === "error_log")?.args[0] ?? ERROR_LOG;
   const pidFile = top.find(({ name }) => name === "pid")?.args[0] ?? PID_FILE;
   const stays = top.some(({ name, args }) => name === "daemon" && args[0] === "off");
-  const site = { servers, http, upstreams, version, errorLog, pidFile, stays, turn: 0 };
+  const hasQuic = servers.some(({ block = [] }) => block.some(({ args }) => args.includes("quic")));
+  const onlyTcp = !hasQuic && !top.some(({ name }) => name === "stream");
+  const site = { servers, http, upstreams, version, errorLog, pidFile, stays, onlyTcp, turn: 0 };
   for (const port of servers.flatMap(portsOf)) {
     const file = certificateFile(site, port);
     if (file !== undefined && !call.files.isFile(resolvePath("/etc/nginx", file)))
@@ -148,6 +150,7 @@ export const nginx: Executable = function* (call) {
         startup: 150 * MS,
         serving: {
           ports,
+          onlyTcp: site.onlyTcp,
           latency: [300, 2 * MS],
           cpuPerRequest: 400,
           opens: (open) => void (state.open = open),

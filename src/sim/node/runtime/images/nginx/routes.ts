@@ -18,6 +18,8 @@ export interface Site {
   readonly pidFile: string;
   /** Does it stay in the foreground? */
   readonly stays: boolean;
+  /** Has it neither `stream` nor QUIC, which may take UDP? */
+  readonly onlyTcp: boolean;
   /** Counts what is passed on, to take turns. */
   turn: number;
 }

@@ -105,6 +105,7 @@ export function* runOwn(call: Call, { text, path, language, served }: Source): T
   const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
   const serving = {
     ports: server === undefined ? [] : [server.port],
+    onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
     answer,
