@@ -152,6 +152,29 @@ describe("templates of charts", () => {
     expect(() => attempt(template)).toThrow(fail(message + DEBUG));
   });
 
+  it.each([
+    ..."toYaml toJson mustToPrettyJson toToml deepCopy toString quote print"
+      .split(" ")
+      .map((one) => `${one} $m`),
+    "$m",
+    'printf "%#v" $m',
+    "deepEqual $m $n",
+    "has $m (list $n)",
+    "uniq (list $m $n)",
+    "without (list $m) $n",
+    "merge $m $n",
+  ])("refuses to go through a map that holds itself: %s", (use) => {
+    const made = (name: string): string => `{{ ${name} := dict }}{{ $_ := set ${name} "self" ${name} }}`;
+    expect(() => attempt(`${made("$m")}${made("$n")}a: {{ ${use} }}`)).toThrow("holds itself");
+  });
+
+  it("lets charts keep such a map, and refuses one that only doubles", () => {
+    const kept = '{{ $_ := set . "root" . }}a: {{ (merge (dict "b" 1) .).root.root.Values.s }}';
+    expect(rendered(chartOf(kept))).toBe("a: x");
+    const doubled = "{{ $l := list }}{{ range until 40 }}{{ $l = list $l $l }}{{ end }}a: {{ toJson $l }}";
+    expect(() => attempt(doubled)).toThrow("too large");
+  });
+
   it("ends what would never end", () => {
     expect(() => attempt('{{ define "y" }}{{ include "y" . }}{{ end }}{{ include "y" . }}')).toThrow(
       "nested reference name: y",

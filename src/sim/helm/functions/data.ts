@@ -6,6 +6,7 @@ import { GoFloat, isGoMap, withFloats, withoutFloats } from "../../api/notation/
 import { readYaml } from "../../api/text/yaml";
 import { goType } from "../../kubectl/print/go-value";
 import { compactJson, indentedJson, sortedKeys } from "../../kubectl/print/json";
+import { finite, whyEndless } from "../../kubectl/print/template/finite";
 import { isTrue, type Fn } from "../../kubectl/print/template/functions";
 import { TemplateError } from "../../kubectl/print/template/parse";
 import { toYaml } from "../../kubectl/print/yaml";
@@ -20,6 +21,8 @@ const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []
 const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const entriesOf = (map: unknown, keep: (key: string) => boolean): Values =>
   Object.fromEntries(Object.entries(mapOf(map)).filter(([key]) => keep(key)));
+
+const isSame = (a: unknown, b: unknown): boolean => deepEqual(finite(a), b);
 
 /** A function of numbers; what is no number counts as 0. */
 const numbers =
@@ -74,8 +77,11 @@ function merged(args: readonly unknown[], overwrites: boolean): unknown {
   const [first, ...others] = args.map(mapOf);
   if (first === undefined) return {};
   // The first one is changed, and charts count on it.
-  for (const other of others)
+  for (const other of others) {
+    // It goes as deep as both do.
+    if (whyEndless(first) !== undefined) finite(other);
     Object.assign(first, overwrites ? overlay(first, other) : overlay(other, first));
+  }
   return first;
 }
 
@@ -91,9 +97,9 @@ function sorted(list: unknown): string[] {
 const yaml: Fn = ([value]) => {
   // A text of several lines stands further right than what it is the value of.
   if (typeof value === "string") return toYaml({ a: value }).slice("a: ".length).replace(/\n$/, "");
-  return toYaml(withoutFloats(value ?? null)).replace(/\n$/, "");
+  return toYaml(withoutFloats(finite(value ?? null))).replace(/\n$/, "");
 };
-const json: Fn = ([value]) => compactJson(withoutFloats(value));
+const json: Fn = ([value]) => compactJson(withoutFloats(finite(value)));
 
 function versionFits([range, version]: readonly unknown[]): boolean {
   const fits = inRange(textOf(range), textOf(version));
@@ -125,8 +131,8 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   coalesce: (args) => args.find(isTrue),
   compact: ([list]) => listOf(list).filter(isTrue),
   concat: (args) => args.flatMap(listOf),
-  deepCopy: ([value]) => structuredCopy(value),
-  deepEqual: ([a, b]) => deepEqual(a, b),
+  deepCopy: ([value]) => structuredCopy(finite(value)),
+  deepEqual: ([a, b]) => isSame(a, b),
   default: ([otherwise, value]) => (isTrue(value) ? value : otherwise),
   dict,
   dig,
@@ -143,7 +149,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   fromYaml: ([text]) => read(text) ?? {},
   fromYamlArray: ([text]) => read(text) ?? [],
   get: ([map, key]) => own(mapOf(map), textOf(key)) ?? "",
-  has: ([item, list]) => listOf(list).some((one) => deepEqual(one, item)),
+  has: ([item, list]) => listOf(list).some((one) => isSame(one, item)),
   hasKey: ([map, key]) => Object.hasOwn(mapOf(map), textOf(key)),
   initial: ([list]) => listOf(list).slice(0, -1),
   int: whole,
@@ -190,13 +196,13 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   sub: numbers((a = 0, b = 0) => Math.trunc(a) - Math.trunc(b)),
   ternary: ([yes, no, condition]) => (condition === true ? yes : no),
   toJson: json,
-  toPrettyJson: ([value]) => indentedJson(withoutFloats(value), "  "),
+  toPrettyJson: ([value]) => indentedJson(withoutFloats(finite(value)), "  "),
   toStrings: ([list]) => listOf(list).map(textOf),
   toYaml: yaml,
   toYamlPretty: yaml,
   typeIs: ([name, value]) => goType(value) === name,
   typeOf: ([value]) => goType(value),
-  uniq: ([list]) => listOf(list).filter((item, i, all) => all.findIndex((one) => deepEqual(one, item)) === i),
+  uniq: ([list]) => listOf(list).filter((item, i, all) => all.findIndex((one) => isSame(one, item)) === i),
   unset: ([map, key]) => {
     if (isGoMap(map)) delete map[textOf(key)];
     return map;
@@ -204,7 +210,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   until: numbersTo,
   untilStep: ([from, to, step]) => counted(numberOf(from), numberOf(to), numberOf(step)),
   values: (args) => args.flatMap((map) => sortedKeys(mapOf(map)).map((key) => mapOf(map)[key])),
-  without: ([list, ...items]) => listOf(list).filter((one) => !items.some((item) => deepEqual(one, item))),
+  without: ([list, ...items]) => listOf(list).filter((one) => !items.some((item) => isSame(one, item))),
 };
 
 function chunks(size: number, list: readonly unknown[]): unknown[][] {

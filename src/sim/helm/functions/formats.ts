@@ -2,6 +2,7 @@
 import { baseName, resolvePath } from "../../../shared/path";
 import { isGoMap, withoutFloats } from "../../api/notation/go-float";
 import { compactJson, sortedKeys } from "../../kubectl/print/json";
+import { finite } from "../../kubectl/print/template/finite";
 import type { Fn } from "../../kubectl/print/template/functions";
 import type { Values } from "../values";
 import { textOf, texts } from "./text";
@@ -65,7 +66,7 @@ export const FORMAT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   dir: texts((path = "") => clean(path.slice(0, path.lastIndexOf("/") + 1))),
   ext: texts((path = "") => /\.[^./]*$/.exec(path)?.[0] ?? ""),
   isAbs: texts((path = "") => path.startsWith("/")),
-  toToml: ([value]) => (isGoMap(value) ? toml(value) : tomlValue(value)),
+  toToml: ([value]) => (isGoMap(value) ? toml(finite(value)) : tomlValue(finite(value))),
   urlJoin,
   urlParse: texts(urlParse),
 };

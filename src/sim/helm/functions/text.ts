@@ -6,17 +6,17 @@ import { sha256 } from "../../../shared/sha256";
 import { sha512 } from "../../../shared/sha512";
 import { decodeBase64, encodeBase64, utf8 } from "../../api/notation/base64";
 import { GoFloat } from "../../api/notation/go-float";
-import { goText } from "../../api/notation/go-text";
 import { goQuote } from "../../kubectl/cli/quote";
 import type { Fn } from "../../kubectl/print/template/functions";
 import { TemplateError } from "../../kubectl/print/template/parse";
+import { finiteText } from "../../kubectl/print/template/finite";
 
 /** No text that a template makes gets longer. */
 const LONGEST = 1_000_000;
 
 export function textOf(value: unknown): string {
   if (typeof value === "string") return value;
-  return value === null || value === undefined ? "" : goText(value);
+  return value === null || value === undefined ? "" : finiteText(value);
 }
 
 export function numberOf(value: unknown): number {

@@ -1,7 +1,6 @@
 /** Carries out Go templates on objects (Go `text/template/exec.go`). */
 import { assertNever } from "../../../../shared/assert";
 import { isGoMap } from "../../../api/notation/go-float";
-import { goText } from "../../../api/notation/go-text";
 import { goQuote } from "../../cli/quote";
 import { sortedKeys } from "../json";
 import { FUNCTIONS, isTrue, type Fn } from "./functions";
@@ -14,6 +13,7 @@ import {
   type Template,
   type TemplateNode,
 } from "./parse";
+import { finiteText } from "./finite";
 
 /** What a field that is not there is; printed as `<no value>`. */
 const MISSING = Symbol("missing");
@@ -141,7 +141,7 @@ class Execution {
     const entries = entriesOf(value);
     if (entries === undefined) {
       throw this.#error(
-        `range can't iterate over ${goText(value)}`,
+        `range can't iterate over ${finiteText(value)}`,
         this.#template.source.indexOf(node.pipeline.text),
         node.pipeline.text,
       );
@@ -267,7 +267,7 @@ class Execution {
 const isFunction = (value: unknown): value is Fn => typeof value === "function";
 
 function printed(value: unknown): string {
-  return value === MISSING || value === undefined || value === null ? "<no value>" : goText(value);
+  return value === MISSING || value === undefined || value === null ? "<no value>" : finiteText(value);
 }
 
 /** Keys and values in Go's order; undefined: not to be iterated over. */
@@ -285,7 +285,7 @@ function textOf(expression: Expression): string {
     case "dot":
       return ".";
     case "literal":
-      return typeof expression.value === "string" ? goQuote(expression.value) : goText(expression.value);
+      return typeof expression.value === "string" ? goQuote(expression.value) : finiteText(expression.value);
     case "field":
       return expression.names.map((n) => `.${n}`).join("");
     case "variable":

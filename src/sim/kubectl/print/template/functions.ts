@@ -2,10 +2,10 @@
 import { own } from "../../../../shared/own";
 import { decodeBase64 } from "../../../api/notation/base64";
 import { GoFloat, isGoMap } from "../../../api/notation/go-float";
-import { goText } from "../../../api/notation/go-text";
 import { goType } from "../go-value";
 import { printf } from "./printf";
 import { TemplateError } from "./parse";
+import { finiteText } from "./finite";
 
 export type Fn = (args: readonly unknown[]) => unknown;
 
@@ -94,7 +94,7 @@ function sprint(args: readonly unknown[]): string {
   return args
     .map(
       (arg, i) =>
-        (i > 0 && typeof arg !== "string" && typeof args[i - 1] !== "string" ? " " : "") + goText(arg),
+        (i > 0 && typeof arg !== "string" && typeof args[i - 1] !== "string" ? " " : "") + finiteText(arg),
     )
     .join("");
 }
@@ -128,7 +128,7 @@ export const FUNCTIONS: Readonly<Record<string, Fn>> = {
   gt: ([a, b]) => !less("gt", a, b) && !equal("gt", a, b),
   ge: ([a, b]) => !less("ge", a, b),
   print: sprint,
-  println: (args) => `${args.map(goText).join(" ")}\n`,
+  println: (args) => `${args.map(finiteText).join(" ")}\n`,
   printf: ([format, ...args]) => printf(format as string, args),
   html: (args) => sprint(args).replace(/[<>&"']/g, (c) => HTML[c] ?? c),
   urlquery: (args) => encodeURIComponent(sprint(args)).replaceAll("%20", "+"),

@@ -1,8 +1,8 @@
 /** Go's Sprintf for what templates hand it: texts, numbers, booleans, lists and maps. */
 import { goQuote } from "../../cli/quote";
 import { GoFloat } from "../../../api/notation/go-float";
-import { goText } from "../../../api/notation/go-text";
 import { goSyntax, goType } from "../go-value";
+import { finite, finiteText } from "./finite";
 
 export function printf(format: string, args: readonly unknown[]): string {
   let next = 0;
@@ -21,20 +21,20 @@ export function printf(format: string, args: readonly unknown[]): string {
     },
   );
   if (next >= args.length) return text;
-  const extra = args.slice(next).map((a) => `${goType(a)}=${goText(a)}`);
+  const extra = args.slice(next).map((a) => `${goType(a)}=${finiteText(a)}`);
   return `${text}%!(EXTRA ${extra.join(", ")})`;
 }
 
 function formatOne(verb: string, value: unknown, flags: string, precision: number | undefined): string {
-  const bad = `%!${verb}(${goType(value)}=${goText(value)})`;
+  const bad = `%!${verb}(${goType(value)}=${finiteText(value)})`;
   switch (verb) {
     case "v":
-      return flags.includes("#") ? goSyntax(value) : goText(value);
+      return flags.includes("#") ? goSyntax(finite(value)) : finiteText(value);
     case "T":
       return goType(value);
     case "s": {
       if (typeof value === "number" || typeof value === "boolean" || value instanceof GoFloat) return bad;
-      const text = goText(value);
+      const text = finiteText(value);
       return precision === undefined ? text : Array.from(text).slice(0, precision).join("");
     }
     case "q":

@@ -1,0 +1,36 @@
+/** With `set` a template can make a map that holds itself. Charts keep such maps; only going through one has no end. */
+import { isGoMap } from "../../../api/notation/go-float";
+import { goText } from "../../../api/notation/go-text";
+import { TemplateError } from "./parse";
+
+const DEEPEST = 200;
+const MOST_PARTS = 1_000_000;
+
+/** Why a value cannot be gone through to its end; undefined: it can. */
+export function whyEndless(value: unknown): string | undefined {
+  const above = new Set<unknown>();
+  let left = MOST_PARTS;
+  const visit = (one: unknown): string | undefined => {
+    if (--left < 0 || above.size > DEEPEST) return "the value is too large";
+    if (!Array.isArray(one) && !isGoMap(one)) return undefined;
+    if (above.has(one)) return "encountered a cycle: a map holds itself";
+    above.add(one);
+    for (const part of Object.values(one)) {
+      const why = visit(part);
+      if (why !== undefined) return why;
+    }
+    above.delete(one);
+    return undefined;
+  };
+  return typeof value === "object" ? visit(value) : undefined;
+}
+
+/** @throws TemplateError where going through it has no end */
+export function finite<T>(value: T): T {
+  const why = whyEndless(value);
+  if (why !== undefined) throw new TemplateError(why);
+  return value;
+}
+
+/** Go's `%v`. @throws TemplateError where that has no end */
+export const finiteText = (value: unknown): string => goText(finite(value));
