@@ -12,7 +12,6 @@ import { flagOf } from "./agnhost";
 import { HTML, html } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { runOwn } from "./own/program";
-import { liveScript } from "./script";
 import { findPage } from "./site";
 import { standIn } from "./stand-in";
 import { versionOf } from "../image-version";
@@ -64,16 +63,6 @@ function* pythonServer(call: Call): Task<number> {
   return yield* behave(ordinary({ startup: 100 * MS, memoryBytes: 15 * MIB, serving, voice, onTerm }), call);
 }
 
-function* linesOf({ input }: Call): Task<readonly string[]> {
-  const lines: string[] = [];
-  while (input.piped) {
-    const line = yield* input.line();
-    if (line === undefined) break;
-    lines.push(line);
-  }
-  return lines;
-}
-
 /** `flask run` and `gunicorn app:app`: servers that load a file, and run the application in it. */
 const application: Executable = (call) => {
   const { words, variables } = call;
@@ -104,21 +93,10 @@ const python: Executable = function* (call) {
   if (queue !== undefined) return yield* workThrough(call, queue);
   const at = call.words.indexOf("-c");
   const script = at < 0 ? text : (call.words[at + 1] ?? "");
-  const input = /\bsys\.stdin\b/.test(script) ? yield* linesOf(call) : [];
-  // Of a file that says nothing, an application may be all that somebody wants to see.
-  const isLived = at >= 0 || /^\s*print\(/m.test(text);
-  const lived = isLived ? liveScript(script, call.variables, input) : undefined;
-  if (lived === undefined) {
-    if (script === "") return yield* runner("Python ", "3.14.2")(call);
-    return yield* runOwn(call, {
-      text: script,
-      path: resolvePath(call.cwd, file ?? "."),
-      language: "Python",
-    });
-  }
-  const ends = { after: 100 * MS + lived.took, code: lived.code };
-  call.out(lived.out);
-  return yield* behave(ordinary({ memoryBytes: 10 * MIB, ends, onTerm: { kind: "ignore" } }), call);
+  if (at < 0 && script === "") return yield* runner("Python ", "3.14.2")(call);
+  const path = resolvePath(call.cwd, file ?? ".");
+  const isWhole = at >= 0 || /^\s*print\(/m.test(text);
+  return yield* runOwn(call, { text: script, path, language: "Python", isWhole });
 };
 
 /** Digits of π, by Machin's formula in whole numbers. */
@@ -180,7 +158,12 @@ const node: Executable = (call) => {
     .find((one) => first !== "" && call.files.isFile(one));
   const text = /^(?:-e|--eval)$/.test(first) ? second : path && call.files.read(path);
   if (text === undefined) return runner("v", "24.12.0")(call);
-  return runOwn(call, { text, path: path ?? `${call.cwd}/-`, language: "JavaScript" });
+  return runOwn(call, {
+    text,
+    path: path ?? `${call.cwd}/-`,
+    language: "JavaScript",
+    isWhole: path === undefined,
+  });
 };
 
 /** `npm start` and `npm run NAME` do what `package.json` says; what is to be installed is taken as there. */

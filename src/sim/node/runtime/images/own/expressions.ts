@@ -3,14 +3,17 @@ import { own } from "../../../../../shared/own";
 import { Tokens } from "./tokens";
 import {
   action,
+  bare,
   BEYOND,
   bounded,
   data,
   fieldOf,
   filled,
+  Float,
   invoke,
   isList,
   isTrue,
+  Raised,
   Scope,
   textOf,
   Thing,
@@ -63,7 +66,7 @@ export const inOrder =
   };
 
 /** Operators by how fast they bind. */
-const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / %"].map((one) =>
+const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / // %"].map((one) =>
   one.split(" "),
 );
 const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
@@ -77,22 +80,41 @@ const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
   "<=": (a, b) => a <= b,
   ">=": (a, b) => a >= b,
 };
+/** Python divides towards the lower number, not towards zero. */
+const ROUNDED_DOWN: typeof NUMERIC = {
+  "//": (a, b) => Math.floor(a / b),
+  "%": (a, b) => (a % b) + (a % b !== 0 && a < 0 !== b < 0 ? b : 0),
+};
 
 function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
   if (/^(?:[=!]==?|is)$/.test(sign)) {
     if (!isPython && sign.length === 3) return (a === b) === (sign === "===");
     const isLoose = !isPython && sign.length === 2 && [a, b].some((one) => typeof one === "number");
     return (
-      (isLoose ? Number(textOf(a)) === Number(textOf(b)) : (a ?? null) === (b ?? null)) !==
+      (isLoose ? Number(textOf(a)) === Number(textOf(b)) : (bare(a) ?? null) === (bare(b) ?? null)) !==
       sign.startsWith("!")
     );
   }
   const texts = [a, b].filter((one) => typeof one === "string").length;
   if (sign === "+" && texts > Number(isPython)) return bounded(textOf(a) + textOf(b));
   if (sign === "%" && typeof a === "string") return filled(a, isList(b) ? [...b] : [b], true);
-  const reckon = own(NUMERIC, sign);
-  if (reckon === undefined || typeof a !== "number" || typeof b !== "number") throw BEYOND;
-  return reckon(a, b);
+  const reckon = (isPython ? own(ROUNDED_DOWN, sign) : undefined) ?? own(NUMERIC, sign);
+  const [x, y] = [bare(a), bare(b)];
+  if (reckon === undefined || typeof x !== "number" || typeof y !== "number") throw BEYOND;
+  if (isPython && y === 0 && /[/%]/.test(sign)) throw new Raised("ZeroDivisionError: division by zero");
+  const made = reckon(x, y);
+  if (!isPython || typeof made !== "number") return made;
+  if (sign === "/" || a instanceof Float || b instanceof Float) return new Float(made);
+  // Python's integers have no end.
+  if (!Number.isSafeInteger(made)) throw BEYOND;
+  return made;
+}
+
+/** `all[key]` of Python. */
+function itemOf(all: Value, key: string): Value {
+  if (all instanceof Thing && all.isData && !all.fields.has(key)) throw new Raised(`KeyError: '${key}'`);
+  if (isList(all) && Number(key) >= all.length) throw new Raised("IndexError: list index out of range");
+  return fieldOf(all, key, true);
 }
 
 export class Expressions {
@@ -160,8 +182,8 @@ export class Expressions {
     const rest: (readonly [string, Code])[] = [];
     while (signs.some((sign) => tokens.sees(sign))) {
       const sign = tokens.take();
-      // Python and Go tell whole numbers from others, and nothing here does.
-      if (sign === "/" && (tokens.isPython || this.#foreign !== undefined)) throw BEYOND;
+      // Go divides by the types of its numbers, which nothing here knows.
+      if (sign === "/" && this.#foreign !== undefined) throw BEYOND;
       rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);
     }
     if (rest.length === 0) return first;
@@ -185,7 +207,9 @@ export class Expressions {
       const isStep = tokens.take() === "++";
       const inner = tokens.nested(() => this.#postfix());
       return (scope) => {
-        const value = combined(isStep ? "+" : "*", inner(scope), isStep ? 1 : -1, true);
+        const old = inner(scope);
+        if (typeof old === "string") throw BEYOND;
+        const value = combined(isStep ? "+" : "*", old, isStep ? 1 : -1, tokens.isPython);
         if (isStep) inner.set?.(scope, value);
         return value;
       };
@@ -206,10 +230,13 @@ export class Expressions {
     if (!tokens.takes("[")) return code;
     const key = this.read();
     tokens.needs("]");
-    return on(this.#field(code, key));
+    const field = this.#field(code, key);
+    if (!tokens.isPython) return on(field);
+    const item = (scope: Scope): Value => itemOf(code(scope), textOf(key(scope)));
+    return on(Object.assign(item, { set: field.set }));
   }
 
-  #field(of: Code, key: Code): Code {
+  #field(of: Code, key: Code): Required<Code> & Code {
     const set = (scope: Scope, value: Value): void => {
       const holder = of(scope);
       if (!(holder instanceof Thing)) throw BEYOND;
@@ -241,7 +268,8 @@ export class Expressions {
     if (made !== undefined) return made;
     const { kind } = tokens.ahead();
     const text = tokens.take();
-    if (kind === "number") return () => Number(text);
+    if (kind === "number")
+      return () => (tokens.isPython && text.includes(".") ? new Float(Number(text)) : Number(text));
     if (kind === "text" || kind === "template") return this.#text(text, kind === "template");
     if (kind === "name") return this.#name(text);
     if (text === "{") return this.#object();

@@ -128,6 +128,59 @@ except KeyboardInterrupt:
   });
 });
 
+describe("a short script of Python", () => {
+  it.each([
+    ["print(6/2, 7/2, 7//2, 1.5 + 1.5, 2 * 3, -2.0, 7.0 // 2)", "3.0 3.5 3 3.0 6 -2.0 3.0\n", 0],
+    [
+      "print(-7 % 3, -7 // 2, 6/2 == 3, int(7/2), float('4'), 0.1 + 0.2)",
+      "2 -4 True 3 4.0 0.30000000000000004\n",
+      0,
+    ],
+    [
+      "print(1/100000, 100000000.0 * 100000000, f'{4/2}', '%d %s' % (7/2, 4/2))",
+      "1e-05 1e+16 2.0 3 2.0\n",
+      0,
+    ],
+    ["import json; print(json.dumps([4/2]))", "[2.0]\n", 0],
+    ["print(1/0)", "ZeroDivisionError: division by zero\n", 1],
+    ["try:\n  int('x')\nexcept ValueError:\n  print('no number')", "no number\n", 0],
+    ["raise Exception('no')", "Exception: no\n", 1],
+    ["raise SystemExit(4)", "", 4],
+    ["import os; os.environ['NO']", "KeyError: 'NO'\n", 1],
+    ["exit(not (1 == 1) or 3)", "", 3],
+    ["import os, random\nfrom math import pi\nif os.environ['WHO'] == 'x': os._exit(2)", "", 0],
+    [
+      "if 1 > 2: pass\nelif 0.0: pass\nelse:\n  print('no; not', 1 + 2 * 3, True)\n  quit(42)",
+      "no; not 7 True\n",
+      42,
+    ],
+  ])("%s", (text, log, code) => {
+    const ran = python(text);
+    expect([ran.log.replace(/^Traceback.*\n/, ""), ran.exitCode]).toEqual([log, code]);
+  });
+
+  it("says each thing at its time", () => {
+    const slow = python("import time; print('begun'); time.sleep(14.5); print('done')");
+    expect([slow.log, slow.exitCode]).toEqual(["begun\n", undefined]);
+    machine.wait(5);
+    expect([slow.log, slow.exitCode]).toEqual(["begun\ndone\n", 0]);
+  });
+
+  it("reads what is piped into it", () => {
+    const line = `printf 'a\\nb' | python -c 'import sys; print(sys.stdin.readlines()[0] + "!")'`;
+    expect(project("python:3.13", { none: "" }, line).log).toBe("a\n!\n");
+  });
+
+  it.each([
+    "import requests; requests.get('http://web')",
+    "import time; time.sleep(5); open('/tmp/ready', 'w')",
+    'print("open',
+    "if True:\n  x = 1\n    y = 2",
+  ])("is not taken for one that is understood: %s", (text) => {
+    expect(python(text).log).toBe("listening\n");
+  });
+});
+
 it("fails where a program says that it does", () => {
   const python3 = python('import socket, sys\nprint("a", 1, sep="-", end="!\\n")\nsys.exit("no DB")');
   expect([python3.log, python3.exitCode]).toEqual(["a-1!\nno DB\n", 1]);
@@ -139,7 +192,7 @@ it("keeps what a block declares to that block, and tells null from undefined", (
 });
 
 it("gives no answer where the languages differ", () => {
-  for (const line of ['if []: print("full")', "print(6 / 2)", 'print("\\u00e9")'])
+  for (const line of ['if []: print("full")', "print(9007199254740991 * 3)", 'print("\\u00e9")'])
     expect(python(`import socket\nh = socket.gethostname()\n${line}`).log).toBe("listening\n");
 });
 

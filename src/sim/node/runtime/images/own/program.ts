@@ -1,14 +1,15 @@
 /** Runs a small program that somebody has written, in JavaScript, Python or Go, if all of it is understood. */
 import { LOADER, sourceIn } from "../../../../../shared/compiled";
 import { baseName, resolvePath } from "../../../../../shared/path";
-import type { Task } from "../../../../kernel/task";
-import { MS, SECOND } from "../../../../kernel/time";
+import { TIMED_OUT, within, type Task } from "../../../../kernel/task";
+import { MS, SECOND, type Micros } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
 import { MIB } from "../../image-catalog";
 import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
 import { PATH } from "../../programs/shell/environment";
+import { takeMemory } from "../../programs/usage";
 import { NO_HTTP, plain } from "../answers";
 import { ordinary } from "../entry";
 import { standIn } from "../stand-in";
@@ -16,13 +17,15 @@ import { goNames, readGo } from "./go";
 import { nodeNames } from "./node";
 import { pythonNames } from "./python";
 import { readProgram } from "./statements";
-import { BEYOND, bounded, fieldOf, invoke, Scope } from "./values";
+import { BEYOND, bounded, fieldOf, invoke, Raised, Scope } from "./values";
 import { Exit, SERVES, World } from "./world";
 
 export interface Source {
   readonly text: string;
   readonly path: string;
   readonly language: "JavaScript" | "Python" | "Go";
+  /** Is it all that somebody wants to run, even if it says nothing? */
+  readonly isWhole?: boolean;
   /** A server loads it, and runs the application that it has under this name. */
   readonly served?: { readonly name: string; readonly host: string; readonly port: number };
 }
@@ -30,20 +33,45 @@ export interface Source {
 /** Calls of its own functions that a program may make at one instant. */
 const MOST_CALLS = 200;
 
+const isFault = (e: unknown): e is FileError | Raised => e instanceof FileError || e instanceof Raised;
+
 /** Does something of a program. @returns what came of it, or what was thrown that is the program's own doing */
 function attempt<T>({ effort }: Scope, act: () => T): T | Error {
   Object.assign(effort, { left: MOST_CALLS, depth: 0 });
   try {
     return act();
   } catch (e) {
-    if (e instanceof Exit || e instanceof FileError) return e;
+    if (e instanceof Exit || isFault(e)) return e;
     if (e === BEYOND) return BEYOND;
     if (e === SERVES) return SERVES;
     throw e;
   }
 }
 
-const complaint = ({ path, message }: FileError): string => `Error: ${message}: '${path}'\n`;
+const complaint = (e: FileError | Raised): string =>
+  e instanceof FileError
+    ? `Error: ${e.message}: '${e.path}'\n`
+    : `Traceback (most recent call last):\n${e.message}\n`;
+
+function* linesOf({ input }: Call): Task<readonly string[]> {
+  const lines: string[] = [];
+  while (input.piped) {
+    const line = yield* input.line();
+    if (line === undefined) break;
+    lines.push(`${line}\n`);
+  }
+  return lines;
+}
+
+/** @returns whether it was told to stop meanwhile, which the first process of a container does not hear */
+function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
+  if (!context.isMain) return (yield* within(context.term, length)) !== TIMED_OUT;
+  yield length;
+  return false;
+}
+
+/** Until Python has come to its first line. */
+const PYTHON_BEGINS: Micros = 100 * MS;
 
 /** No turn follows another sooner, in seconds. */
 const SHORTEST_PAUSE = 0.1;
@@ -53,19 +81,26 @@ function* repeat({ process, err }: Call, scope: Scope, { first, turn }: World["t
   for (; typeof pause === "number"; pause = attempt(scope, turn))
     yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
   if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
-  if (pause instanceof FileError) err(complaint(pause));
+  if (isFault(pause)) err(complaint(pause));
   const code = pause instanceof Exit ? pause.code : 1;
   process.exit(code, code === 0 ? "Completed" : "Error");
 }
 
 /** Something stands in for what is not understood. */
-export function* runOwn(call: Call, { text, path, language, served }: Source): Task<number> {
+export function* runOwn(call: Call, { text, path, language, isWhole = false, served }: Source): Task<number> {
   const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
   const world = new World(call, (more) => (said = bounded(said + more)));
+  const pauses = isPython ? [{ said, length: PYTHON_BEGINS }] : [];
+  world.pause = (length) => {
+    pauses.push({ said, length });
+    said = "";
+    world.ahead += length;
+  };
+  const input = isPython && /\bstdin\b/.test(text) ? yield* linesOf(call) : [];
   const scope = new Scope();
   const names = isPython
-    ? pythonNames(world, served ? "app" : "__main__")
+    ? pythonNames(world, served ? "app" : "__main__", input)
     : isGo
       ? goNames(world)
       : nodeNames(world, resolvePath(path, ".."));
@@ -78,19 +113,27 @@ export function* runOwn(call: Call, { text, path, language, served }: Source): T
   const { server, turns } = world;
   const stays = server !== undefined || turns.length > 0;
   // Of a file that says and does nothing, an application may be all that somebody wants to see.
-  if (outcome === BEYOND || (outcome === undefined && !stays && said === "")) return yield* standIn(call);
+  const isIdle = outcome === undefined && !stays && said === "" && world.ahead === 0;
+  if (outcome === BEYOND || (isIdle && !isWhole)) return yield* standIn(call);
+  world.pause = undefined;
+  world.ahead = 0;
+  if (isPython) takeMemory(call.process, call.context, 10 * MIB);
+  for (const pause of pauses) {
+    if (pause.said !== "") call.out(pause.said);
+    if (yield* isStoppedIn(call, pause.length)) return 143;
+  }
   call.out(said);
   world.out = call.out;
-  if (outcome instanceof FileError) call.err(complaint(outcome));
+  if (isFault(outcome)) call.err(complaint(outcome));
   if (outcome instanceof Exit) return outcome.code;
-  if (outcome instanceof FileError || !stays) return Number(outcome !== undefined);
+  if (isFault(outcome) || !stays) return Number(outcome !== undefined);
   for (const one of turns) call.process.spawn("timer", repeat(call, scope, one));
   const answer = (asked: Asked): Answer => {
     if (server === undefined) return NO_HTTP;
     if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
     const made = attempt(scope, () => server.answer(asked));
     if (!(made instanceof Error)) return made;
-    if (made instanceof FileError) call.err(complaint(made));
+    if (isFault(made)) call.err(complaint(made));
     else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
     else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
     return plain("Internal Server Error\n", 500);

@@ -1,18 +1,22 @@
 /** What Python gives a small program: some of its own modules, and Flask. */
 import { own } from "../../../../../shared/own";
+import { SECOND } from "../../../../kernel/time";
 import { dateText, unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html } from "../answers";
 import { FOREVER, LOAD } from "./statements";
 import {
   action,
+  bare,
   BEYOND,
   bounded,
   data,
+  Float,
   invoke,
   isList,
   joined,
   jsonOf,
+  Raised,
   replaced,
   textOf,
   thing,
@@ -23,6 +27,9 @@ import {
 import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
 const LONGEST_RANGE = 200;
+const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
+/** In seconds. */
+const LONGEST_SLEEP = 1e8;
 const text = (value: Value): string => textOf(value, true);
 
 /** The line that both kinds of server log for a request. */
@@ -33,8 +40,7 @@ function logged(world: World, { ip, method, text: path }: Asked, answer: Answer)
   return answer;
 }
 
-const clock = (world: World, format: Value): string =>
-  dateText(unixTime(world.call.process.now), text(format));
+const clock = (world: World, format: Value): string => dateText(unixTime(world.now), text(format));
 
 /** What a function of Flask has returned: a text or data, and perhaps a status. */
 function answerOf(returned: Value): Answer {
@@ -111,7 +117,24 @@ function handle(handler: Value, asked: Asked): Answer {
   return { ...made, headers };
 }
 
-function moduleOf(world: World, name: string, sleep: Act): Thing {
+const exit =
+  (world: World): Act =>
+  ([code]) => {
+    if (typeof code === "string") world.say(code);
+    throw new Exit(typeof code === "string" || code === true ? 1 : code);
+  };
+
+/** `int(…)` and `float(…)`: a number, or a text of this form. */
+function numberIn(value: Value, form: RegExp, complaint: string): number {
+  if (typeof value === "string" && !form.test(value.trim()))
+    throw new Raised(`ValueError: ${complaint}: '${value}'`);
+  if (value === null)
+    throw new Raised("TypeError: argument must be a string or a real number, not 'NoneType'");
+  if (typeof bare(value) === "object" || value === undefined) throw BEYOND;
+  return Number(bare(value));
+}
+
+function moduleOf(world: World, name: string, sleep: Act, input: readonly string[]): Thing {
   const { variables, words } = world.call;
   const server: Act = ([address, handler]) => {
     if (!isList(address)) throw BEYOND;
@@ -131,6 +154,7 @@ function moduleOf(world: World, name: string, sleep: Act): Thing {
       thing({
         environ: data(variables),
         getenv: ([key, usual = null]) => variables.get(text(key)) ?? usual,
+        _exit: exit(world),
         uname: () => ["Linux", world.hostname],
         path: thing({ exists: ([path]) => world.call.files.stat(world.path(path)) !== undefined }),
       }),
@@ -142,10 +166,8 @@ function moduleOf(world: World, name: string, sleep: Act): Thing {
     sys: () =>
       thing({
         argv: words.slice(1),
-        exit([code]) {
-          if (typeof code === "string") world.say(code);
-          throw new Exit(typeof code === "string" || code === true ? 1 : code);
-        },
+        exit: exit(world),
+        stdin: thing({ read: () => joined(input, ""), readlines: () => input }),
       }),
     http: () =>
       thing({
@@ -154,19 +176,26 @@ function moduleOf(world: World, name: string, sleep: Act): Thing {
     socketserver: () => thing({ TCPServer: server }),
     flask: () => flask(world),
   };
-  const make = own(modules, name);
-  if (make === undefined) throw BEYOND;
-  return make();
+  return own(modules, name)?.() ?? thing({});
 }
 
-/** The names that a program begins with. @param name `__main__`, or that of a module which a server loads */
-export function pythonNames(world: World, name: string): Thing {
+/**
+ * The names that a program begins with.
+ * @param name `__main__`, or that of a module which a server loads
+ * @param input the lines that are piped into it
+ */
+export function pythonNames(world: World, name: string, input: readonly string[]): Thing {
   const loaded = new Map<string, Thing>();
-  /** How long it has slept in this turn of its loop; outside of one it cannot. */
+  /** How long it has slept in this turn of its loop; undefined: it is in none. */
   let slept: number | undefined;
-  const sleep: Act = ([seconds]) => {
-    if (slept === undefined || typeof seconds !== "number") throw BEYOND;
-    return void (slept += seconds);
+  const sleep: Act = ([given]) => {
+    const seconds = bare(given);
+    if (typeof seconds !== "number" || seconds > LONGEST_SLEEP) throw BEYOND;
+    if (seconds < 0) throw new Raised("ValueError: sleep length must be non-negative");
+    if (slept !== undefined) slept += seconds;
+    else if (world.pause === undefined) throw BEYOND;
+    else world.pause(Math.round(seconds * SECOND));
+    return null;
   };
   const forever: Act = ([body]) => {
     if (slept !== undefined) throw BEYOND;
@@ -180,7 +209,7 @@ export function pythonNames(world: World, name: string): Thing {
     throw SERVES;
   };
   const load = (module: string): Thing => {
-    const made = loaded.get(module) ?? moduleOf(world, module, sleep);
+    const made = loaded.get(module) ?? moduleOf(world, module, sleep, input);
     loaded.set(module, made);
     return made;
   };
@@ -204,10 +233,10 @@ export function pythonNames(world: World, name: string): Thing {
     },
     bytes: ([value]) => text(value),
     map: ([act, list]) => (isList(list) ? list.map((one) => invoke(act, [one])) : undefined),
-    int([value]) {
-      if (!/^\s*-?\d+(?:\.\d+)?\s*$/.test(text(value))) throw BEYOND;
-      return Math.trunc(Number(text(value)));
-    },
+    int: ([value]) => Math.trunc(numberIn(value, /^[+-]?\d+$/, "invalid literal for int() with base 10")),
+    float: ([value]) => new Float(numberIn(value, DECIMAL, "could not convert string to float")),
+    exit: exit(world),
+    quit: exit(world),
     open([path, mode = "r"]) {
       const known = text(mode).startsWith("r")
         ? world.read(path)

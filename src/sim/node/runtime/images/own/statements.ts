@@ -2,7 +2,20 @@
 import { FileError } from "../../../../userland/files";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { Tokens } from "./tokens";
-import { action, BEYOND, fieldOf, invoke, isList, isTrue, Scope, Thing, type Value } from "./values";
+import {
+  action,
+  BEYOND,
+  fieldOf,
+  invoke,
+  isList,
+  isTrue,
+  Raised,
+  Scope,
+  textOf,
+  thing,
+  Thing,
+  type Value,
+} from "./values";
 
 /** The name under which a program finds what loads modules. */
 export const LOAD = "require";
@@ -25,14 +38,14 @@ export const branching =
   (scope) =>
     (isTrue(test(scope)) ? yes : no)(scope);
 
-/** Of all that can go wrong, a file that is missing is what small programs catch. */
+/** Of all that can go wrong, small programs catch a file that is missing and what Python raises. */
 const trying =
   (body: Statement, instead: Statement): Statement =>
   (scope) => {
     try {
       return body(scope);
     } catch (e) {
-      if (!(e instanceof FileError)) throw e;
+      if (!(e instanceof FileError || e instanceof Raised)) throw e;
       return instead(scope);
     }
   };
@@ -110,6 +123,11 @@ class JavaScript {
   }
 }
 
+/** What nobody models can be imported; only its use is more than is understood. */
+function partOf(module: Value, name: string): Value {
+  return module instanceof Thing && module.fields.has(name) ? module.fields.get(name) : thing({});
+}
+
 class Python {
   readonly #tokens: Tokens;
   readonly #expressions: Expressions;
@@ -184,6 +202,7 @@ class Python {
       };
       return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
     }
+    if (tokens.takes("raise")) return this.#raise();
     if (tokens.takes("global")) {
       const names = this.#several(() => tokens.take("name"));
       return doing((scope) => names.map((name) => scope.shared.add(name)));
@@ -202,6 +221,17 @@ class Python {
     if (!tokens.takes("return")) return doing(this.#expressions.read());
     const all = /line|end/.test(tokens.ahead().kind) ? [] : this.#several(() => this.#expressions.read());
     return (scope) => ({ value: all.length > 1 ? all.map((one) => one(scope)) : all[0]?.(scope) });
+  }
+
+  #raise(): Statement {
+    const tokens = this.#tokens;
+    const name = tokens.take("name");
+    const [said] = tokens.takes("(") ? tokens.list(")", () => this.#expressions.read()) : [];
+    if (name === "SystemExit")
+      return doing((scope) => invoke(fieldOf(loading("sys")(scope), "exit", true), [said?.(scope)]));
+    return (scope) => {
+      throw new Raised(said === undefined ? name : `${name}: ${textOf(said(scope), true)}`);
+    };
   }
 
   #for(indentation: string): Statement {
@@ -265,6 +295,7 @@ class Python {
     };
     const from = tokens.takes("from") ? dotted() : undefined;
     tokens.needs("import");
+    if (tokens.takes("*")) return NOTHING;
     const one = (): Statement => {
       const name = dotted();
       const isRenamed = tokens.takes("as");
@@ -273,7 +304,7 @@ class Python {
         ".",
       );
       return naming(isRenamed ? tokens.take("name") : top, (scope) =>
-        path.reduce((module, part) => fieldOf(module, part, true), loading(head)(scope)),
+        path.reduce(partOf, loading(head)(scope)),
       );
     };
     return inOrder(this.#several(one));

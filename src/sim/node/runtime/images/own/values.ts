@@ -21,6 +21,32 @@ export class Thing {
   }
 }
 
+/** A number of Python that is no integer, whatever its value: 3.0 is one. */
+export class Float extends Thing {
+  readonly number: number;
+
+  constructor(number: number) {
+    super([], false);
+    if (!Number.isFinite(number)) throw BEYOND;
+    this.number = number;
+  }
+
+  get text(): string {
+    const size = Math.abs(this.number);
+    if (size >= 1e16 || (size > 0 && size < 1e-4))
+      return this.number.toExponential().replace(/(?<=e[+-])\d$/, "0$&");
+    return Number.isInteger(this.number) ? this.number.toFixed(1) : String(this.number);
+  }
+}
+
+/** A float as a number like any other; all else as it is. */
+export const bare = (value: Value): Value => (value instanceof Float ? value.number : value);
+
+/** An exception of Python; its message begins with its class. */
+export class Raised extends Error {
+  override readonly name = "Raised";
+}
+
 export const data = (fields: Iterable<readonly [string, Value]>): Thing => new Thing(fields, true);
 export const action = (act: Act): Thing => new Thing([], false, act);
 
@@ -69,7 +95,7 @@ export const replaced = (text: string, places: RegExp, by: (found: string) => st
 export function isTrue(value: Value): boolean {
   if (isList(value) ? value.length === 0 : value instanceof Thing && value.isData && value.fields.size === 0)
     throw BEYOND;
-  return Boolean(value);
+  return Boolean(bare(value));
 }
 
 export function jsonOf(value: Value, depth = 0): string {
@@ -80,6 +106,7 @@ export function jsonOf(value: Value, depth = 0): string {
     if ((length += text.length + 1) > LONGEST) throw BEYOND;
     return text;
   };
+  if (value instanceof Float) return value.text;
   if (isList(value)) return `[${value.map(inner).join(",")}]`;
   if (!(value instanceof Thing)) return JSON.stringify(value ?? null);
   if (!value.isData) throw BEYOND;
@@ -89,6 +116,7 @@ export function jsonOf(value: Value, depth = 0): string {
 
 /** A value as it is printed. Python has `null` for its None, and JavaScript's `undefined` is its own. */
 export function textOf(value: Value, isPython = false): string {
+  if (value instanceof Float) return value.text;
   const said = value instanceof Thing && invoke(value.fields.get("toString"), []);
   if (typeof said === "string") return said;
   if (typeof value === "object" && value !== null) throw BEYOND;
@@ -98,7 +126,11 @@ export function textOf(value: Value, isPython = false): string {
 
 /** Fills in `%s` and `%d`, and leaves in the list what was not used. */
 export const filled = (text: string, rest: Value[], isPython: boolean): string =>
-  replaced(text, /(%[sd])/, (place) => (rest.length > 0 ? textOf(rest.shift(), isPython) : place));
+  replaced(text, /(%[sd])/, (place) => {
+    if (rest.length === 0) return place;
+    const next = rest.shift();
+    return textOf(place === "%d" && next instanceof Float ? Math.trunc(next.number) : next, isPython);
+  });
 
 function ofText(text: string, name: string): Value {
   const gives = (make: (other: string) => Value): Thing => action(([other = ""]) => make(textOf(other)));

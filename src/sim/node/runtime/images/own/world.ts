@@ -1,6 +1,7 @@
 /** What a small program has round it, in any language: files, a clock, a port with routes. */
 import { resolvePath } from "../../../../../shared/path";
 import { formatTime } from "../../../../api/notation/time";
+import type { Micros } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
 import { hostnameOf } from "../../files/container-root";
 import type { Answer, Asked } from "../../programs/behaviour";
@@ -34,6 +35,10 @@ export class World {
   readonly turns: { readonly first: number; readonly turn: () => number }[] = [];
   /** What it does when it is told to stop. */
   onTerm: Value;
+  /** Makes a pause on the way to its last line; undefined: that is done. */
+  pause: ((length: Micros) => void) | undefined;
+  /** Its lines are all done at one instant: so long are the pauses between those that were. */
+  ahead: Micros = 0;
 
   constructor(call: Call, out: (text: string) => void) {
     this.call = call;
@@ -44,9 +49,13 @@ export class World {
     return hostnameOf(this.call.context);
   }
 
+  get now(): Micros {
+    return this.call.process.now + this.ahead;
+  }
+
   /** `2026-01-01T00:00:00Z` */
   get time(): string {
-    return formatTime(this.call.process.now);
+    return formatTime(this.now);
   }
 
   /** Prints a line. */
@@ -56,6 +65,8 @@ export class World {
   }
 
   path(name: Value): string {
+    // Files would be read and written before their time.
+    if (this.ahead > 0) throw BEYOND;
     return resolvePath(this.call.cwd, textOf(name));
   }
 
