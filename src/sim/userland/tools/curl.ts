@@ -70,7 +70,8 @@ const LONG = {
 const REDIRECTS = 50;
 
 /** As servers write it: `Content-Type`. */
-const headerName = (name: string): string => name.replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());
+export const headerName = (name: string): string =>
+  name.replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());
 
 /** `2`, `0.5`: a limit in seconds, as an option gives it; 0: none. */
 export const limitOf = (text: string | undefined): Micros =>

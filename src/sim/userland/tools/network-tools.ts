@@ -13,7 +13,8 @@ import { wgetFailure } from "../http-words";
 import { RAW_TEXT, rawTextOf } from "../raw-text";
 import { resolve } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { curl, headOf, limitOf } from "./curl";
+import { curl, limitOf } from "./curl";
+import { requestIn, requestText, responseIn, responseText } from "./http-text";
 import { misused } from "./inputs";
 import { options } from "./options";
 
@@ -173,28 +174,6 @@ function* exchanged(
   return written === undefined ? "" : responseText(outcome.status, outcome.headers, outcome.body);
 }
 
-interface Request {
-  readonly method: string;
-  readonly path: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body?: string;
-}
-
-/** A request of HTTP that somebody has written by hand; undefined: the text is none. */
-function requestIn(text: string): Request | undefined {
-  const [head = "", ...rest] = text.split(/\r?\n\r?\n/);
-  const [, method, path] = /^([A-Z]+) (\/\S*) HTTP\/1\.[01]\r?$/m.exec(head.split("\n")[0] ?? "") ?? [];
-  if (method === undefined || path === undefined) return undefined;
-  const headers: Record<string, string> = {};
-  for (const [, name = "", value = ""] of head.matchAll(/^([\w-]+): *(.*)$/gm))
-    headers[name.toLowerCase()] = value;
-  const body = rest.join("\n\n");
-  return { method, path, headers, ...(body !== "" && { body }) };
-}
-
-const responseText = (status: number, headers: Request["headers"], body: string): string =>
-  `${headOf(status, headers).join("\r\n")}\r\n\r\n${body}`;
-
 /** `telnet HOST PORT`: says whether somebody is there, and hands over what it reads up to an empty line. */
 function* telnet(io: ShellIo): Task<number> {
   const [name, port = "23"] = io.args;
@@ -246,8 +225,11 @@ function* served(io: ShellIo, port: number, again: boolean): Task<number> {
   const done = new Future<void>(process.kernel);
   ports.set(port, (exchange) => {
     const said = rawTextOf(exchange.request);
-    if (said !== undefined) io.out(said);
-    exchange.respond({ status: said === undefined ? 200 : 0, headers: {}, body: text });
+    io.out(said ?? requestText(exchange.request));
+    const answer = said === undefined ? responseIn(text) : { status: 0, headers: {}, body: text };
+    // Who has asked in HTTP takes nothing else for an answer.
+    if (answer === undefined) exchange.connection.abort();
+    else exchange.respond(answer);
     if (!again) done.resolve();
   });
   if (!mine)

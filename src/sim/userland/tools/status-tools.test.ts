@@ -32,6 +32,18 @@ it("knows its addresses and ports", () => {
   expect(run("netstat -anp").match(/ESTABLISHED +\d+\/nc$/gm)).toHaveLength(2);
 });
 
+it("answers with what nc is given, and shows what it is asked", () => {
+  const answer = String.raw`HTTP/1.1 503 Busy\r\nX-Who: me\r\nContent-Length: 5\r\n\r\nlater, and more`;
+  terminal.type(`printf '${answer}' | nc -l -p 8081 > asked &`);
+  terminal.type(String.raw`printf 'HTTP/1.0 200 OK\n\none\n\ntwo\n' | nc -l -p 8082 > /dev/null &`);
+  terminal.type("echo hello | nc -l -p 8083 > /dev/null &");
+  terminal.wait(1);
+  expect(run("curl -si -d a=1 10.0.0.1:8081/here")).toMatch(/^HTTP\/1.1 503 [^]*x-who: me[^]*\n\r?\nlater$/i);
+  expect(run("cat asked")).toMatch(/^POST \/here HTTP\/1.1\r\n[^]*User-Agent: curl[^]*\r\n\r\na=1$/);
+  expect(run("wget -qO- 10.0.0.1:8082")).toBe("one\n\ntwo\n");
+  expect(run("curl -s 10.0.0.1:8083 || echo no HTTP")).toBe("no HTTP\n");
+});
+
 it("shows processes in the columns that are asked for", () => {
   expect(run("ps aux")).toMatch(
     /^USER +PID %CPU %MEM +VSZ +RSS TTY +STAT START +TIME COMMAND\n[^]*\nroot +\d+ .* pts\/0 +R\+ .* ps aux\n$/,
