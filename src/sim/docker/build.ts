@@ -7,7 +7,7 @@ import { parseImageReference } from "../node/runtime/image-reference";
 import { loadImage } from "../node/runtime/image-store";
 import { PATH } from "../node/runtime/programs/shell/environment";
 import type { ShellIo } from "../userland/shell-io";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 import {
   argumentsIn,
   commandIn,
@@ -45,7 +45,7 @@ const LONG = {
 };
 
 export function* build(io: ShellIo, args: readonly string[]): Task<number> {
-  const given = options(args, { flags: "qP", values: "tfbTop", long: LONG });
+  const given = goOptions(args, { flags: "qP", values: "tfbTop", long: LONG });
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [place] = given.rest;
   if (place === undefined) {

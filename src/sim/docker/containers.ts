@@ -10,7 +10,7 @@ import { shimsOf } from "../node/runtime/shims";
 import { conversed } from "../kubectl/commands/conversed";
 import type { Folders } from "../userland/files";
 import type { ShellIo } from "../userland/shell-io";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 import { keepKnown, knownOn, portProblem, refreshPorts, removed, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
 import { imageNamed, isMadeOf, shortName } from "./images";
@@ -59,7 +59,7 @@ export function* shown(io: ShellIo, cri: CriClient, known: Known): Task<number> 
 }
 
 export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = options(args, SESSION);
+  const given = goOptions(args, SESSION);
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [name = "", ...command] = given.rest;
   const known = knownNamed(io, name);
@@ -74,7 +74,7 @@ export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
 }
 
 export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = options(args, {
+  const given = goOptions(args, {
     flags: "aql",
     values: "fFn",
     long: { all: "a", quiet: "q", latest: "l", last: "n", filter: "f", format: "F", "no-trunc": "T" },
@@ -142,7 +142,7 @@ function since(time: number): string {
 }
 
 export function* logs(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = options(args, {
+  const given = goOptions(args, {
     flags: "ft",
     values: "n",
     long: { follow: "f", tail: "n", timestamps: "t" },
@@ -157,7 +157,7 @@ export function* logs(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
 
 /** `stop`, `start`, `restart`, `kill`: each container that is named. */
 export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly string[]): Task<number> {
-  const given = options(args, { flags: "", values: "ts", long: { time: "t", timeout: "t", signal: "s" } });
+  const given = goOptions(args, { flags: "", values: "ts", long: { time: "t", timeout: "t", signal: "s" } });
   let code = 0;
   for (const name of given.rest) {
     const known = knownNamed(io, name);
@@ -205,7 +205,7 @@ function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefi
 }
 
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = options(args, { flags: "afv", long: { all: "a", force: "f", volumes: "v" } });
+  const given = goOptions(args, { flags: "afv", long: { all: "a", force: "f", volumes: "v" } });
   let code = 0;
   for (const name of given.has("a") ? knownOn(io.process.host).map((one) => one.name) : given.rest) {
     const known = knownNamed(io, name);
@@ -261,7 +261,7 @@ function entriesIn(files: Folders, folder: string): TarEntry[] {
 
 /** `docker export`: the files of a container, as an archive. */
 export function exported(io: ShellIo, args: readonly string[]): number {
-  const given = options(args, { flags: "", values: "o", long: { output: "o" } });
+  const given = goOptions(args, { flags: "", values: "o", long: { output: "o" } });
   const known = knownNamed(io, given.rest[0] ?? "");
   if (known === undefined) return 1;
   const { host } = io.process;

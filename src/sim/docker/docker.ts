@@ -3,7 +3,7 @@ import { at } from "../../shared/record";
 import type { Task } from "../kernel/task";
 import type { CriClient } from "../node/runtime/cri/client";
 import type { ShellIo } from "../userland/shell-io";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 import { build } from "./build";
 import * as containers from "./containers";
 import { knownOn, runtimeOf, swept } from "./engine";
@@ -66,7 +66,7 @@ function shownAt(value: unknown, path: string): string {
 
 function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
   const found: object[] = [];
-  const given = options(args, { flags: "", values: "f", long: { format: "f", type: "f" } });
+  const given = goOptions(args, { flags: "", values: "f", long: { format: "f", type: "f" } });
   for (const name of given.rest) {
     const known = knownOn(io.process.host).find((one) => one.name === name || one.id.startsWith(name));
     const image = images.imageNamed(io.process.host, name);

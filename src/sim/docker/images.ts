@@ -13,7 +13,7 @@ import { parseImageReference } from "../node/runtime/image-reference";
 import { imagesOn, loadImage, pushImage } from "../node/runtime/image-store";
 import { credentials } from "../userland/http";
 import type { ShellIo } from "../userland/shell-io";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 import { knownOn, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
 import { askLocal, isLocal } from "./local-registry";
@@ -92,7 +92,7 @@ const unknown = (io: ShellIo, name: string): number => {
 };
 
 export function list(io: ShellIo, args: readonly string[]): number {
-  const given = options(args, {
+  const given = goOptions(args, {
     flags: "aq",
     values: "fF",
     long: { all: "a", quiet: "q", filter: "f", format: "F" },
@@ -255,7 +255,7 @@ const isLoggedIn = (io: ShellIo, registry: string): boolean =>
   [loginsOf(io), DOCKERS_LOGINS].some((path) => io.files.read(path)?.includes(`"${loginName(registry)}"`));
 
 export function* login(io: ShellIo, args: readonly string[]): Task<number> {
-  const given = options(args, {
+  const given = goOptions(args, {
     flags: "s",
     values: "up",
     long: { username: "u", password: "p", "password-stdin": "s" },
@@ -284,7 +284,7 @@ export function* login(io: ShellIo, args: readonly string[]): Task<number> {
 }
 
 export function save(io: ShellIo, args: readonly string[]): number {
-  const given = options(args, { flags: "q", values: "of", long: { output: "o", format: "f", quiet: "q" } });
+  const given = goOptions(args, { flags: "q", values: "of", long: { output: "o", format: "f", quiet: "q" } });
   const images = given.rest.map((name) => imageNamed(io.process.host, name));
   const missing = images.indexOf(undefined);
   if (missing >= 0) return unknown(io, given.rest[missing] ?? "");
@@ -298,7 +298,7 @@ export function save(io: ShellIo, args: readonly string[]): number {
 }
 
 export function load(io: ShellIo, args: readonly string[]): number {
-  const given = options(args, { flags: "q", values: "i", long: { input: "i", quiet: "q" } });
+  const given = goOptions(args, { flags: "q", values: "i", long: { input: "i", quiet: "q" } });
   const path = given.value("i") ?? "";
   const archive = io.files.read(resolvePath(io.cwd, path));
   const images = imagesIn(archive ?? "");

@@ -5,7 +5,7 @@ import type { Host } from "../kernel/host";
 import type { Task } from "../kernel/task";
 import { quotedForShell } from "../userland/printing";
 import type { ShellIo } from "../userland/shell-io";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 
 const KEPT = "docker/kind";
 export const NODE_IMAGE = "kindest/node";
@@ -46,7 +46,7 @@ export function* copyTo(io: ShellIo, from: string, machine: string, to: string):
 /** `docker exec` and `docker cp` for a node; undefined: none is meant. */
 export function* atNode(io: ShellIo, verb: string, args: readonly string[]): Task<number | undefined> {
   const long = { interactive: "i", tty: "t", privileged: "i" };
-  const [first = "", ...rest] = options(args, { flags: "it", long, strict: true }).rest;
+  const [first = "", ...rest] = goOptions(args, { flags: "it", long, strict: true }).rest;
   if (verb === "exec") {
     const machine = machineOf(io, first);
     const isShell = rest.length === 1 && /^(?:\/bin\/)?(?:ba)?sh$/.test(rest[0] ?? "");

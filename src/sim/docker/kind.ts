@@ -7,7 +7,7 @@ import { quotedForShell } from "../userland/printing";
 import { readJson } from "../../shared/read-json";
 import { programs } from "../userland/programs";
 import { misused, readNamed } from "../userland/tools/inputs";
-import { options } from "../userland/tools/options";
+import { goOptions } from "../userland/tools/options";
 import { keepNodePorts, refreshPorts, runtimeOf, type NodePort } from "./engine";
 import { loadOnNodes } from "./images";
 import { copyTo, keepKindNodes, kindNodesOf } from "./kind-nodes";
@@ -168,7 +168,7 @@ function* exportLogs(io: ShellIo, cluster: string, folder: string): Task<number>
 
 export function* kind(io: ShellIo): Task<number> {
   const long = { name: "n", config: "c", image: "i", wait: "w", kubeconfig: "k", retain: "r", all: "A" };
-  const { rest, value, has } = options(io.args, { flags: "rqA", values: "nciwkv", long });
+  const { rest, value, has } = goOptions(io.args, { flags: "rqA", values: "nciwkv", long });
   const [verb, what, ...names] = rest;
   const name = value("n") ?? "kind";
   if (verb === "load" && what === "docker-image") return loadOnNodes(io, names);

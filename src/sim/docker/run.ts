@@ -6,7 +6,7 @@ import type { ContainerConfig } from "../node/runtime/cri/types";
 import { imageOf } from "../node/runtime/image-catalog";
 import { argvOf } from "../node/runtime/programs/shell/environment";
 import type { ShellIo } from "../userland/shell-io";
-import { options, type Options } from "../userland/tools/options";
+import { goOptions, type Options } from "../userland/tools/options";
 import { knownOn, PLAIN, portProblem, refreshPorts, removed, started, statusOf, type Port } from "./engine";
 import { conversed } from "../kubectl/commands/conversed";
 import { shown } from "./containers";
@@ -65,7 +65,7 @@ const NAMES =
 
 /** @param starts false: `docker create` */
 export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
-  const given = options(args, RUN);
+  const given = goOptions(args, RUN);
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [image = "", ...words] = given.rest;
   const { host } = io.process;

@@ -13,6 +13,7 @@ import { isProgramText } from "../../shared/program-text";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
 import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
+import { UnknownFlag } from "./tools/options";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
@@ -217,6 +218,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       return io.complain(`${name}: ${typed}: ${e.message}`);
     }
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
+    if (e instanceof UnknownFlag) return io.complain(`${name}: ${e.message}`);
     // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
     shell.streams.err(`panic: ${FAULT}\n`);

@@ -12,7 +12,7 @@ import { machineFile } from "../../terminal/files";
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
-import { options, type Options } from "../../userland/tools/options";
+import { goOptions, type Options } from "../../userland/tools/options";
 import { dns, markControlPlane, policyAgentAccess } from "../addons";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "../certificates";
 import type { HttpRequestSpec } from "../commands";
@@ -224,7 +224,7 @@ ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 
 /** `kubeadm config validate --config FILE`: as far as init reads it. */
 export function* validate(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
+  const given = goOptions(io.args, RULES);
   if (!given.has("c")) return fail(io, given.problem ?? "the --config flag is mandatory");
   const plan = yield* planOf(io, given);
   if (!plan.ok) return fail(io, plan.error);
@@ -273,7 +273,7 @@ function* initPhase(io: ShellIo, plan: Plan, words: readonly string[]): Task<num
 }
 
 export function* init(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
+  const given = goOptions(io.args, RULES);
   const plan = given.problem === undefined ? yield* planOf(io, given) : err(given.problem);
   if (!plan.ok) return fail(io, plan.error);
   if (given.rest.length > 0) return yield* initPhase(io, plan.value, given.rest);

@@ -15,7 +15,7 @@ import { MINUTE } from "../../kernel/time";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
-import { options, type Options } from "../../userland/tools/options";
+import { goOptions, type Options } from "../../userland/tools/options";
 import { PKI } from "../certificates";
 import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, startKubelet, until } from "./phases";
 
@@ -87,7 +87,7 @@ function* discover(
 }
 
 export function* join(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
+  const given = goOptions(io.args, RULES);
   const problem = given.problem ?? problemOf(io, given);
   if (problem !== undefined) return fail(io, problem);
   const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, AUTHORITY], folders: [] };

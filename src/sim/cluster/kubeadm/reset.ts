@@ -2,7 +2,7 @@
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";
 import type { ShellIo } from "../../userland/shell-io";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 import { PKI } from "../certificates";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../manifests";
 import { COMMON, fail, say } from "./phases";
@@ -22,7 +22,7 @@ function* removePods(io: ShellIo): Task {
 }
 
 export function* reset(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "ft",
     values: COMMON.values,
     long: { ...COMMON.long, force: "f", "cleanup-tmp-dir": "t" },

@@ -6,7 +6,7 @@ import { toYaml } from "../../kubectl/print/yaml";
 import { flattened, readObjects, type LoadedObject } from "../../kubectl/resource/documents";
 import { readFiles } from "../../kubectl/resource/files";
 import type { ShellIo } from "../../userland/shell-io";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -23,7 +23,7 @@ const LONG = {
 
 /** Each kind is written in the one version that it has here, whichever is asked for. */
 export function* convert(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "lhR", values: "fkvow", long: LONG });
+  const given = goOptions(io.args, { flags: "lhR", values: "fkvow", long: LONG });
   const [filenames, kustomize = ""] = [given.all("f"), given.value("k")];
   try {
     if (given.problem !== undefined) throw fail(given.problem);

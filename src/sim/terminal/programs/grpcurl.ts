@@ -5,7 +5,7 @@ import { SECOND } from "../../kernel/time";
 import { fetchUrl, parseUrl } from "../../userland/http";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 
 const LONG = { plaintext: "p", insecure: "k", authority: "a", d: "d", H: "H", "rpc-header": "H" };
 /** What a server is asked for its services. */
@@ -20,7 +20,7 @@ const CODES: Readonly<Record<number, string>> = {
 export function* grpcurl(io: ShellIo): Task<number> {
   // Go's flags have one dash, however long they are.
   const words = io.args.map((arg) => arg.replace(/^-(?=\w)/, "--"));
-  const given = options(words, { flags: "pk", values: "adH", long: LONG });
+  const given = goOptions(words, { flags: "pk", values: "adH", long: LONG });
   const [address = "", verb = ""] = given.rest;
   const method = verb === "list" ? REFLECTION : verb.replace(/^([^/]+)\.(?=\w+$)/, "$1/");
   const url = parseUrl(`${given.has("p") ? "http" : "https"}://${address}/${method}`);

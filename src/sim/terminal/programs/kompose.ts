@@ -5,7 +5,7 @@ import { at, isRecord, listIn, textIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 
 const FILES = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 const TYPES = ["ClusterIP", "NodePort", "LoadBalancer"];
@@ -113,7 +113,7 @@ function manifestsOf(name: string, service: unknown): readonly Manifest[] {
 
 export function* kompose(io: ShellIo): Task<number> {
   yield* [];
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "js",
     values: "fo",
     long: { file: "f", out: "o", json: "j", stdout: "s" },

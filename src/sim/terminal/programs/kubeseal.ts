@@ -8,7 +8,7 @@ import { quotedForShell } from "../../userland/printing";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
 import { readNamed } from "../../userland/tools/inputs";
-import { options, type Options } from "../../userland/tools/options";
+import { goOptions, type Options } from "../../userland/tools/options";
 
 const LONG = {
   format: "o",
@@ -49,7 +49,7 @@ function* certificateOf(io: ShellIo, given: Options): Task<string | undefined> {
 }
 
 export function* kubeseal(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "FV", values: "ofwncsCN", long: LONG });
+  const given = goOptions(io.args, { flags: "FV", values: "ofwncsCN", long: LONG });
   if (given.problem !== undefined) return failed(io, given.problem);
   if (given.has("V")) {
     io.out("kubeseal version: 0.33.1\n");

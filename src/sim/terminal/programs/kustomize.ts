@@ -4,7 +4,7 @@ import { at, isRecord, listIn, recordsIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
-import { options, type Options } from "../../userland/tools/options";
+import { goOptions, type Options } from "../../userland/tools/options";
 
 const NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as const;
 const HEAD = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
@@ -168,7 +168,7 @@ export function* kustomize(io: ShellIo): Task<number> {
     return 1;
   };
   const { yaml } = programs.get();
-  const given = options(rest, { flags: "AFWI", values: "rnplfePTGVKNLs", long: LONG });
+  const given = goOptions(rest, { flags: "AFWI", values: "rnplfePTGVKNLs", long: LONG });
   if (given.problem !== undefined) return failed(given.problem);
   const read = (name: string): string | undefined => io.files.read(resolvePath(io.cwd, name));
   const file = NAMES.find((name) => read(name) !== undefined);

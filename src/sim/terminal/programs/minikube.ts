@@ -6,7 +6,7 @@ import type { Task } from "../../kernel/task";
 import { quoted } from "../completion";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./minikube-life";
 
 const THERE =
@@ -115,7 +115,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   },
   image,
   *ssh(io) {
-    const given = options(io.args, { flags: "", values: "n", long: { node: "n" }, strict: true });
+    const given = goOptions(io.args, { flags: "", values: "n", long: { node: "n" }, strict: true });
     return yield* io.run(["ssh", given.value("n") ?? (yield* io.output(ADDRESS)), ...given.rest]);
   },
 };
@@ -160,7 +160,7 @@ function* start(io: ShellIo): Task<number> {
   io.out(THERE);
   yield* resume(io);
   yield* io.output(contextLine(io));
-  const given = options(io.args, { flags: "", values: "ac", long: { addons: "a", cni: "c" } });
+  const given = goOptions(io.args, { flags: "", values: "ac", long: { addons: "a", cni: "c" } });
   const network = own(NETWORKS, given.value("c") ?? "");
   if (network !== undefined) yield* io.output(network);
   for (const name of given.all("a").flatMap((list) => list.split(",")))
@@ -180,7 +180,7 @@ function framed(rows: readonly (readonly string[])[]): string {
 /** Images are built and pulled on the workstation, and then brought to all machines. */
 function* image(io: ShellIo): Task<number> {
   const [verb = "", ...args] = io.args;
-  const { value, rest } = options(args, { flags: "", values: "tf", long: { tag: "t", file: "f" } });
+  const { value, rest } = goOptions(args, { flags: "", values: "tf", long: { tag: "t", file: "f" } });
   const load = (names: readonly string[]): Task<number> => io.run(["kind", "load", "docker-image", ...names]);
   if (verb === "load") return yield* load(rest);
   if (verb === "build")
@@ -204,7 +204,7 @@ function* image(io: ShellIo): Task<number> {
 
 /** `minikube service list` */
 function* services(io: ShellIo): Task<number> {
-  const namespace = options(io.args, { flags: "", values: "n", long: { namespace: "n" } }).value("n");
+  const namespace = goOptions(io.args, { flags: "", values: "n", long: { namespace: "n" } }).value("n");
   const where = namespace === undefined ? "-A" : `-n ${quoted(namespace)}`;
   const all = recordsIn(at(readJson(yield* io.output(`kubectl get services ${where} -o json`)), "items"));
   const address = yield* io.output(ADDRESS);
@@ -221,7 +221,7 @@ function* services(io: ShellIo): Task<number> {
 /** `minikube service web --url`: where a Service is reached from outside. */
 function* service(io: ShellIo): Task<number> {
   const long = { url: "u", https: "s", all: "A", namespace: "n", format: "f", wait: "w", interval: "w" };
-  const { rest, has, value } = options(io.args, { flags: "usA", values: "nfw", long });
+  const { rest, has, value } = goOptions(io.args, { flags: "usA", values: "nfw", long });
   if (rest[0] === "list" || has("A")) return yield* services(io);
   if (rest.length === 0) return misused(io, "You must specify a service name");
   const words = [...rest.slice(0, 1), ...(has("n") ? ["-n", value("n") ?? ""] : [])];

@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { quoted } from "../completion";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 
 const LONG = {
   namespace: "n",
@@ -17,7 +17,7 @@ const LONG = {
 };
 
 export function* stern(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "AF", values: "nclstx", long: LONG });
+  const given = goOptions(io.args, { flags: "AF", values: "nclstx", long: LONG });
   const [query = "."] = given.rest;
   if (given.problem !== undefined || (given.rest.length === 0 && !given.has("l")))
     return misused(

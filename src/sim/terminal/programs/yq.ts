@@ -8,7 +8,7 @@ import type { ShellIo } from "../../userland/shell-io";
 import { filled } from "../../userland/streams";
 import { misused, readNamed } from "../../userland/tools/inputs";
 import { jq } from "../../userland/tools/jq/jq";
-import { options } from "../../userland/tools/options";
+import { goOptions } from "../../userland/tools/options";
 
 const LONG = {
   inplace: "i",
@@ -21,7 +21,7 @@ const LONG = {
 };
 
 export function* yq(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "inrPMC", values: "op", long: LONG });
+  const given = goOptions(io.args, { flags: "inrPMC", values: "op", long: LONG });
   const words = given.rest[0] === "e" || given.rest[0] === "eval" ? given.rest.slice(1) : given.rest;
   // A file alone is printed as it is.
   const isFile =

@@ -13,7 +13,7 @@ import { conversed } from "../../../kubectl/commands/conversed";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
-import { options, type Options } from "../../../userland/tools/options";
+import { goOptions, type Options } from "../../../userland/tools/options";
 import {
   containerDetails,
   containerLabels,
@@ -121,7 +121,7 @@ export function* crictl(io: ShellIo): Task<number> {
   const long = Object.fromEntries(
     Object.entries(LONG).filter(([, letter]) => (flags + values).includes(letter)),
   );
-  const given = options(io.args.slice(first + 1), { flags, values, long, strict: verb === "exec" });
+  const given = goOptions(io.args.slice(first + 1), { flags, values, long, strict: verb === "exec" });
   const cri = new CriClient(io.process);
   const ask: Call["ask"] = function* ask(method, params) {
     const answer = yield* cri.call(method, params);

@@ -4,14 +4,14 @@ import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { inColumns } from "../../../userland/columns";
 import type { ShellIo } from "../../../userland/shell-io";
 import { misused } from "../../../userland/tools/inputs";
-import { options } from "../../../userland/tools/options";
+import { goOptions } from "../../../userland/tools/options";
 import { RUNTIME } from "./records";
 
 const NAMESPACE = "k8s.io";
 const KNOWN = "namespaces ls, containers ls, tasks ls, images ls, and images pull with -n k8s.io";
 
 export function* ctr(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "qv",
     values: "na",
     long: { namespace: "n", quiet: "q", address: "a" },

@@ -9,7 +9,7 @@ import { programs } from "../../../userland/programs";
 import type { ShellIo } from "../../../userland/shell-io";
 import { table } from "../../../userland/tools/columns";
 import { readNamed } from "../../../userland/tools/inputs";
-import { options, type Options } from "../../../userland/tools/options";
+import { goOptions, type Options } from "../../../userland/tools/options";
 import { FLAGS, KINDS, type Kind } from "./kinds";
 
 const VERSION = "2.7.5";
@@ -251,7 +251,7 @@ export function* flux(io: ShellIo): Task<number> {
       "nobody can write to the simulated GitHub: `flux install` brings the same controllers, and\n" +
         "`flux create …` without --export gives them their objects",
     );
-  const given = options(io.args, FLAGS);
+  const given = goOptions(io.args, FLAGS);
   if (given.problem !== undefined) return failed(io, `${given.problem}\n${HERE}`);
   const [verb = "", ...rest] = given.rest;
   if (given.has("V") || verb === "version") {

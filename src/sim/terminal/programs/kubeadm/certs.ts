@@ -11,7 +11,7 @@ import { readCertificate } from "../../../api/pki/read-certificate";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
-import { options } from "../../../userland/tools/options";
+import { goOptions } from "../../../userland/tools/options";
 
 export const PKI = "/etc/kubernetes/pki";
 const CONFIGS = "/etc/kubernetes";
@@ -136,7 +136,7 @@ export function* renew(io: ShellIo): Task<number> {
 /** `kubeadm certs generate-csr`: keys, and requests that another authority may sign. */
 export function* generateRequests(io: ShellIo): Task<number> {
   yield* [];
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "",
     values: "kc",
     long: { "kubeconfig-dir": "k", "cert-dir": "c" },
@@ -159,7 +159,7 @@ export function* generateRequests(io: ShellIo): Task<number> {
 
 /** `kubeadm kubeconfig user`: a way in for somebody, by a certificate of the cluster's own authority. */
 export function* userConfig(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "",
     values: "nocvt",
     long: { "client-name": "n", org: "o", config: "c", "validity-period": "v", token: "t" },

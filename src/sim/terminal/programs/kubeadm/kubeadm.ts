@@ -9,7 +9,7 @@ import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
 import { sha256 } from "../../../../shared/sha256";
 import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
-import { options } from "../../../userland/tools/options";
+import { goOptions } from "../../../userland/tools/options";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
@@ -115,7 +115,7 @@ function newToken({ process }: ShellIo): string {
 
 /** The token is a Secret, as upstream's; `--print-join-command` says what to type on a new machine. */
 function* createToken(io: ShellIo): Task<number> {
-  const given = options(io.args, {
+  const given = goOptions(io.args, {
     flags: "p",
     values: "td",
     long: { "print-join-command": "p", ttl: "t", description: "d" },

@@ -4,7 +4,7 @@ import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
 import { compareVersions, releasesOf } from "../../../userland/tools/kube-packages";
-import { options, type OptionRules, type Options } from "../../../userland/tools/options";
+import { goOptions, type OptionRules, type Options } from "../../../userland/tools/options";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
 /** Longest that a pod may take to come back. */
@@ -94,7 +94,7 @@ const RULES: OptionRules = {
 const isDryRun = (given: Options): boolean => given.has("d") && given.value("d") !== "false";
 
 export function* applyUpgrade(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
+  const given = goOptions(io.args, RULES);
   const [wanted = ""] = given.rest;
   if (given.problem !== undefined || wanted === "") return io.complain(given.problem ?? "missing version");
   const target = `v${wanted.replace(/^v/, "")}`;
@@ -146,7 +146,7 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
 
 /** What an upgrade would change in the manifests. */
 export function* diffUpgrade(io: ShellIo): Task<number> {
-  const target = (options(io.args, RULES).rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
+  const target = (goOptions(io.args, RULES).rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
   for (const { name, version } of partsOf(io)) {
     const path = `${MANIFESTS}/${name}.yaml`;
     const stdin = (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`);
@@ -169,7 +169,7 @@ function* fetchConfiguration(io: ShellIo): Task {
 
 /** Other masters and workers follow. */
 export function* upgradeNode(io: ShellIo): Task<number> {
-  const given = options(io.args, RULES);
+  const given = goOptions(io.args, RULES);
   if (given.problem !== undefined) return io.complain(given.problem);
   const isDry = isDryRun(given);
   const phase = given.rest[1];
