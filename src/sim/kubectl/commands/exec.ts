@@ -1,4 +1,5 @@
 /** `kubectl exec` (kubectl `pkg/cmd/exec/exec.go`), and what it has in common with `attach`. */
+import { editorMark, textsOfMark } from "../../../shared/editor-mark";
 import { CHANNEL, type StreamOutput } from "../../api/requests/http";
 import type { Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
@@ -103,8 +104,16 @@ export function* talk(
       typing = listen();
       return true;
     };
+  function* print(data: string): Task {
+    const [name, text = ""] = (tty && stdin && textsOfMark(data)) || [];
+    if (name === undefined) return context.out(echo.without(data));
+    typing?.cancel();
+    const saved = yield* context.io.edit(name, text);
+    stream.exchange.send({ channel: CHANNEL.stdin, data: editorMark(saved === undefined ? [] : [saved]) });
+    typing = listen();
+  }
   try {
-    return yield* passOutput(context, stream, echo);
+    return yield* passOutput(context, stream, print);
   } finally {
     if (child !== undefined) child.onKey = undefined;
     // What is typed from now on is for whoever comes next.
@@ -196,14 +205,14 @@ function* passInput(context: Speaker, stream: Stream, echo: Echo | undefined): T
 }
 
 /** Prints what comes, and gives the exit code that comes last. */
-function* passOutput(context: Speaker, stream: Stream, echo: Echo): Task<number> {
+function* passOutput(context: Speaker, stream: Stream, print: (data: string) => Task): Task<number> {
   for (;;) {
     const item = (yield* stream.next()) as StreamOutput | undefined;
     if (item === undefined) {
       if (stream.error === undefined || stream.error === "closed") return 0;
       throw fail("unexpected EOF");
     }
-    if (item.channel === CHANNEL.stdout) context.out(echo.without(item.data));
+    if (item.channel === CHANNEL.stdout) yield* print(item.data);
     else if (item.channel === CHANNEL.stderr) context.err(item.data);
     else return outcome(JSON.parse(item.data) as Status);
   }

@@ -1,11 +1,11 @@
 import type { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { Program } from "../../kernel/process";
-import type { Signal } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import type { Folders } from "../../userland/files";
 import type { Pipe } from "../../userland/pipe";
 import type { ContainerConfig, RunAs, SandboxConfig } from "./cri/types";
+import type { Terminal } from "./programs/shell/terminal";
 
 /** What a program inside a container knows of the world it was put in. */
 export interface ContainerContext {
@@ -26,8 +26,8 @@ export interface ContainerContext {
   readonly term: Future<void>;
   /** The standard input of its main program. */
   readonly input: Pipe;
-  /** Ctrl+C at its terminal; undefined: it has none. */
-  readonly interrupts: Signal | undefined;
+  /** undefined: it has none. */
+  readonly terminal: Terminal | undefined;
   /** Writes text to its standard output: what has a whole line goes into the log. */
   readonly write: (text: string) => void;
   /** Writes to the container's log: lines, or how one reads when somebody looks at it. */

@@ -60,8 +60,8 @@ function mainProgram(argv: readonly string[], context: ContainerContext): Progra
     process.cpuMilli = 1;
     process.isGo = false;
     takeMemory(process, context, 1024 * 1024);
-    const { input, write, interrupts } = context;
-    const streams = { input, out: write, err: write, interrupts };
+    const { input, write, terminal } = context;
+    const streams = { input, out: write, err: write, terminal };
     const code = yield* runCommand(process, context, argv, streams);
     process.exit(code, code === 0 ? "Completed" : "Error");
   };

@@ -338,7 +338,7 @@ function contextOf(
       return userOf(shim.config);
     },
     input: shim.input,
-    interrupts: shim.interrupts,
+    terminal: shim.terminal,
     write: (text) => shim.write(text),
     term: shim.term,
     log: (text) => shim.log(text),

@@ -98,8 +98,8 @@ function wire(exchange: Exchange, { kernel }: Process, { stdin, tty }: SessionOp
   if (tty) {
     const terminal = new Terminal(kernel, say(CHANNEL.stdout));
     const write: Output = (text) => terminal.write(text);
-    const { input, interrupts } = terminal;
-    const streams: Streams = { input: stdin ? input : emptyPipe(kernel), out: write, err: write, interrupts };
+    const { input } = terminal;
+    const streams: Streams = { input: stdin ? input : emptyPipe(kernel), out: write, err: write, terminal };
     return { streams, type: (data) => terminal.type(data), closeInput: () => input.end() };
   }
   const input = new Pipe(kernel, true);

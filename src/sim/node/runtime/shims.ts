@@ -6,7 +6,6 @@
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { ExitStatus, Process, Program } from "../../kernel/process";
-import type { Signal } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import type { Folders } from "../../userland/files";
 import { emptyPipe, Pipe } from "../../userland/pipe";
@@ -52,7 +51,7 @@ export class ContainerShim {
   readonly logFile: LogFile;
   /** Who has attached to its output. */
   readonly viewers = new Set<Output>();
-  readonly #terminal: Terminal | undefined;
+  readonly terminal: Terminal | undefined;
   readonly #live: Pipe;
   readonly #output = byLines((line) => this.log(line));
   readonly #shims: Shims;
@@ -64,8 +63,8 @@ export class ContainerShim {
   constructor(shims: Shims, id: string, sandbox: SandboxShim, config: ContainerConfig, stop: StopAction) {
     const { kernel, disk } = shims.host;
     this.logFile = new LogFile();
-    if (config.tty) this.#terminal = new Terminal(kernel, (text) => this.#show(text));
-    this.#live = this.#terminal?.input ?? new Pipe(kernel, true);
+    if (config.tty) this.terminal = new Terminal(kernel, (text) => this.#show(text));
+    this.#live = this.terminal?.input ?? new Pipe(kernel, true);
     disk.write(logPath(sandbox.config, config.name, config.attempt), this.logFile);
     disk.write(logLink(sandbox.config, config.name, id), this.logFile);
     this.id = id;
@@ -117,16 +116,11 @@ export class ContainerShim {
     return this.config.stdin ? this.#live : emptyPipe(this.#shims.host.kernel);
   }
 
-  /** Ctrl+C at its terminal, if it has one. */
-  get interrupts(): Signal | undefined {
-    return this.#terminal?.interrupts;
-  }
-
   /** What somebody who has attached types. */
   type(data: string): void {
     if (!this.config.stdin) return;
-    if (this.#terminal === undefined) this.#live.write(data);
-    else this.#terminal.type(data);
+    if (this.terminal === undefined) this.#live.write(data);
+    else this.terminal.type(data);
   }
 
   /** Somebody who has attached will type no more. */
@@ -136,8 +130,8 @@ export class ContainerShim {
 
   /** Standard output and error of the main program. */
   write(text: string): void {
-    if (this.#terminal === undefined) this.#show(text);
-    else this.#terminal.write(text);
+    if (this.terminal === undefined) this.#show(text);
+    else this.terminal.write(text);
     this.#output.write(text);
   }
 
@@ -243,7 +237,8 @@ export function containersOn(host: Host): readonly ContainerShim[] {
 function processName(host: Host, shim: ContainerShim): string {
   const { hostNetwork, namespace, name } = shim.sandbox.config;
   const plain = hostNetwork ? shim.config.name : `${name}/${shim.config.name}`;
-  if (!host.processes.has(plain)) return plain;
+  // The end of a process with the name of a service would start that service.
+  if (!host.processes.has(plain) && !host.units.includes(plain)) return plain;
   const full = `${namespace}/${name}/${shim.config.name}`;
   return host.processes.has(full) ? `${full}/${shim.id.slice(0, 8)}` : full;
 }

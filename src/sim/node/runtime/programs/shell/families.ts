@@ -20,7 +20,7 @@ const BUSYBOX = [
   ...COMMON,
   ...words(
     "arp ash clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
-      "pidof ping pkill ps rev route sysctl telnet top watch wget hexdump httpd strings uptime xxd",
+      "pidof ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime xxd",
   ),
 ];
 const ALPINE = [...BUSYBOX.filter((name) => name !== "httpd"), "apk", "getent"];

@@ -13,14 +13,15 @@ import { containerSystem, FORK } from "./container-system";
 import { environmentOf, folderOf } from "./environment";
 import type { Output } from "./io";
 import { portableAt, refusal, scriptAt } from "./launch";
+import type { Terminal } from "./terminal";
 
 /** Standard input, output and error. */
 export interface Streams {
   readonly input: Pipe;
   readonly out: Output;
   readonly err: Output;
-  /** Ctrl+C; undefined: there is no terminal. */
-  readonly interrupts?: Signal | undefined;
+  /** undefined: it runs at none. */
+  readonly terminal?: Terminal | undefined;
 }
 
 /** runc's exit code when the system refuses to run what it was given. */
@@ -58,7 +59,7 @@ export function* runCommand(
     },
     cwd: folderOf(context),
     variables: environmentOf(context),
-    isTerminal: streams.interrupts !== undefined,
+    isTerminal: streams.terminal !== undefined,
     input: streams.input,
     out: streams.out,
     err: streams.err,
@@ -69,7 +70,7 @@ export function* runCommand(
       return code;
     },
   };
-  const { interrupts } = streams;
+  const interrupts = streams.terminal?.interrupts;
   if (interrupts === undefined) return yield* runProgram(program, call);
   const running = process.spawn(name, runProgram(program, call));
   try {
@@ -98,18 +99,23 @@ function* runTool(
   process: Process,
   context: ContainerContext,
   words: readonly string[],
-  { input, out, err, interrupts }: Streams,
+  { input, out, err, terminal }: Streams,
 ): Task<number> {
   const { kernel } = process;
   const group = new Group(kernel);
-  const tty = interrupts !== undefined;
+  const tty = terminal !== undefined;
+  function* edit(name: string, text: string): Task<string | undefined> {
+    if (terminal !== undefined) return yield* terminal.edit(name, text);
+    err("An editor needs a terminal: kubectl exec -it gives one.\n");
+    return undefined;
+  }
   const place = {
     system: containerSystem(process, context, tty),
     process,
     pid: 0,
     begun: process.now,
     group,
-    screen: { width: WIDTH, tty, keyboard: input, out, err, edit: nothing },
+    screen: { width: WIDTH, tty, keyboard: input, out, err, edit },
     signals: { pending: [], arrived: new Signal(kernel) },
     typed: false,
   };
@@ -125,7 +131,7 @@ function* runTool(
     newState("", environmentOf(context), { cwd: folderOf(context) }),
     streams,
   );
-  const listener = interrupts && process.spawn("interrupts", listen(interrupts, group));
+  const listener = terminal && process.spawn("interrupts", listen(terminal.interrupts, group));
   try {
     return yield* shell.words(words);
   } finally {
@@ -140,9 +146,4 @@ function* listen(interrupts: Signal, group: Group): Task {
     yield* interrupts.wait();
     group.interrupt();
   }
-}
-
-/** There is no editor in a container. */
-function* nothing(): Task<undefined> {
-  return undefined;
 }

@@ -47,7 +47,7 @@ function machine(image = "busybox:1.37") {
     user: { uid: 0, gid: 0, groups: [] },
     term: new Future(kernel),
     input: emptyPipe(kernel),
-    interrupts: undefined,
+    terminal: undefined,
     write: () => {},
     log: () => {},
   };
@@ -284,7 +284,7 @@ describe("a terminal", () => {
     let screen = "";
     const terminal = new Terminal(kernel, (text) => (screen += text));
     const write = (text: string): void => terminal.write(text);
-    const streams = { input: terminal.input, out: write, err: write, interrupts: terminal.interrupts };
+    const streams = { input: terminal.input, out: write, err: write, terminal };
     const thread = process.spawn("sh", runCommand(process, context, ["sh"], streams));
     kernel.runUntil(SECOND);
     return {

@@ -1,5 +1,7 @@
+import { editorMark, textsOfMark } from "../../../../../shared/editor-mark";
+import { Future } from "../../../../kernel/future";
 import type { Kernel } from "../../../../kernel/kernel";
-import { Signal } from "../../../../kernel/task";
+import { Signal, type Task } from "../../../../kernel/task";
 import { Pipe } from "../../../../userland/pipe";
 import type { Output } from "./io";
 
@@ -12,12 +14,16 @@ export class Terminal {
   /** Notified by Ctrl+C. */
   readonly interrupts: Signal;
   readonly #emit: Output;
+  readonly #kernel: Kernel;
   #line = "";
+  /** Of an editor that is open: what is saved. */
+  #saved: Future<string | undefined> | undefined;
 
   constructor(kernel: Kernel, emit: Output) {
     this.input = new Pipe(kernel, false);
     this.interrupts = new Signal(kernel);
     this.#emit = emit;
+    this.#kernel = kernel;
   }
 
   /** What a program writes to it. */
@@ -25,9 +31,24 @@ export class Terminal {
     this.#emit(text.replace(/\r?\n/g, "\r\n"));
   }
 
+  /** Opens the editor of whoever sits at the other end. @returns the text as saved; undefined: it was not */
+  *edit(name: string, text: string): Task<string | undefined> {
+    const saved = (this.#saved = new Future<string | undefined>(this.#kernel));
+    this.#emit(
+      `${editorMark([name, text])}Only the terminal of Kubarium's page has an editor. Press a key.\r\n`,
+    );
+    try {
+      return yield* saved;
+    } finally {
+      this.#saved = undefined;
+    }
+  }
+
   /** What somebody types. */
   type(keys: string): void {
-    for (const key of keys) this.#key(key);
+    const marked = textsOfMark(keys);
+    if (this.#saved !== undefined) this.#saved.resolve(marked?.[0]);
+    else if (marked === undefined) for (const key of keys) this.#key(key);
   }
 
   #key(key: string): void {
