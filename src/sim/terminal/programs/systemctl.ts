@@ -8,7 +8,8 @@ import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 import { unitNamed } from "./journalctl";
-import { filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
+import { awaited, findUnits, whyNoService } from "./own-units";
+import { endsOn, filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
 
 /** What `systemctl is-active` exits with when it is not, and `status` too. */
 const INACTIVE = 3;
@@ -102,6 +103,10 @@ const switched = (isOn: boolean) =>
   };
 
 function mask({ io, given, name, unit }: Call): number {
+  if (unit.LoadState === "loaded" && unit.FragmentPath.startsWith(OWN_UNITS)) {
+    io.err(`Failed to mask unit: File '${unit.FragmentPath}' already exists\n`);
+    return 1;
+  }
   io.files.write(`${OWN_UNITS}/${unit.Id}`, "");
   io.err(`Created symlink '${OWN_UNITS}/${unit.Id}' → '/dev/null'.\n`);
   io.process.host.disabledUnits.add(name);
@@ -118,8 +123,7 @@ function unmask({ io, unit }: Call): number {
 /** Questions that have an answer for a service that is not there, too. */
 const QUESTIONS: Readonly<Record<string, (call: Call) => number>> = {
   "is-active": (call) => answer(call, call.unit.ActiveState, call.unit.MainPID === 0 ? INACTIVE : 0),
-  // What ends is started again: none stays failed.
-  "is-failed": (call) => answer(call, call.unit.ActiveState, 1),
+  "is-failed": (call) => answer(call, call.unit.ActiveState, Number(call.unit.ActiveState !== "failed")),
   show,
 };
 
@@ -154,7 +158,7 @@ const VERBS: typeof QUESTIONS = {
 };
 
 /** Why nothing is done to a service. @returns the exit code; undefined: nothing stands against it */
-function refused(verb: string, { io, unit: { Id, LoadState } }: Call): number | undefined {
+function refused(verb: string, { io, name, unit: { Id, LoadState } }: Call): number | undefined {
   if (LoadState === "masked" && /start$|^enable$/.test(verb)) {
     io.err(`Failed to ${verb} ${Id}: Unit ${Id} is masked.\n`);
     return 1;
@@ -163,8 +167,8 @@ function refused(verb: string, { io, unit: { Id, LoadState } }: Call): number | 
   if (verb === "status") io.err(`Unit ${Id} could not be found.\n`);
   else if (verb === "cat") io.err(`No files found for ${Id}.\n`);
   else io.err(`Failed to ${verb} ${Id}: Unit ${Id} not ${verb === "stop" ? "loaded" : "found"}.\n`);
-  if (io.files.isFile(`${OWN_UNITS}/${Id}`))
-    io.err("Kubarium's machines run the services of their packages, and none of one's own.\n");
+  const why = io.files.isFile(`${OWN_UNITS}/${Id}`) ? whyNoService(io, name) : undefined;
+  if (why !== undefined) io.err(`${why}\n`);
   return verb === "status" ? NOT_FOUND : NOT_LOADED;
 }
 
@@ -177,6 +181,11 @@ export function* systemctl(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
   if (given.problem !== undefined) return misused(io, given.problem);
   const [verb = "list-units", ...names] = given.rest;
+  findUnits(io);
+  const ends = endsOn(io.process.host);
+  if (verb === "reset-failed")
+    for (const [name, { code }] of ends)
+      if (code !== 0 && (names.length === 0 || names.map(unitNamed).includes(name))) ends.delete(name);
   if (/^(?:daemon-reload|daemon-reexec|reset-failed)$/.test(verb)) return 0;
   if (verb === "reboot" || verb === "poweroff") return yield* io.run([verb]);
   if (verb === "list-unit-files" || verb === "list-units") {
@@ -197,6 +206,8 @@ export function* systemctl(io: ShellIo): Task<number> {
   for (const name of names.map(unitNamed)) {
     const call = { io, given, name, unit: unitOf(io, name) };
     code = (refused(verb, call) ?? run?.(call) ?? (yield* edit(call))) || code;
+    if (verb.endsWith("start") || (verb === "enable" && given.has("N")))
+      code = (yield* awaited(io, name)) || code;
   }
   return code;
 }

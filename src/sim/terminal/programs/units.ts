@@ -2,6 +2,7 @@
 import { dateText, unixTime } from "../../userland/dates";
 import type { ShellIo } from "../../userland/shell-io";
 import { isRemoved, UNITS } from "../../userland/tools/servers";
+import type { Host } from "../../kernel/host";
 import { SECOND, type Micros } from "../../kernel/time";
 import { lineOf } from "./journalctl";
 
@@ -18,8 +19,8 @@ export interface Unit {
   readonly Id: string;
   readonly Description: string;
   readonly LoadState: "loaded" | "masked" | "not-found";
-  readonly ActiveState: "active" | "activating" | "inactive";
-  readonly SubState: "running" | "auto-restart" | "dead";
+  readonly ActiveState: "active" | "activating" | "inactive" | "failed";
+  readonly SubState: "running" | "auto-restart" | "dead" | "exited" | "failed";
   readonly UnitFileState: "enabled" | "disabled" | "masked";
   readonly MainPID: number;
   readonly FragmentPath: string;
@@ -29,33 +30,73 @@ export interface Unit {
 }
 
 /** The files that make a service what it is. */
-export function filesOf({ files }: ShellIo, name: string): readonly string[] {
+export function filesOf({ files }: Pick<ShellIo, "files">, name: string): readonly string[] {
   const dropIns = [UNITS, OWN_UNITS].flatMap((top) => {
     const folder = `${top}/${name}.service.d`;
     return (files.list(folder) ?? []).map((file) => `${folder}/${file}`);
   });
-  return [`${UNITS}/${name}.service`, ...dropIns];
+  const [given, own] = [`${UNITS}/${name}.service`, `${OWN_UNITS}/${name}.service`];
+  return [!files.isFile(given) && files.isFile(own) ? own : given, ...dropIns];
+}
+
+/** The values of a key in the files of a service. */
+export type Settings = (key: string) => readonly string[];
+
+export function settingsOf(place: Pick<ShellIo, "files">, name: string): Settings {
+  const texts = filesOf(place, name).map((file) => place.files.read(file) ?? "");
+  const text = texts.join("\n").replaceAll(/\\\r?\n/g, " ");
+  return (key) => {
+    const all = Array.from(text.matchAll(new RegExp(`^ *${key} *=(.*)$`, "gm")), ([, value = ""]) =>
+      value.trim(),
+    );
+    // An empty one takes back those before it.
+    return all.slice(all.lastIndexOf("") + 1);
+  };
+}
+
+const written = new WeakMap<Host, Set<string>>();
+
+/** The services of a machine whose units people have written. */
+export function writtenOn(host: Host): Set<string> {
+  const names = written.get(host) ?? new Set<string>();
+  written.set(host, names);
+  return names;
+}
+
+/** How the commands of a service have ended that is not started again, and in which life of its machine. */
+type Ends = Map<string, { readonly code: number; readonly boot: number }>;
+const ends = new WeakMap<Host, Ends>();
+
+export function endsOn(host: Host): Ends {
+  const known: Ends = ends.get(host) ?? new Map();
+  ends.set(host, known);
+  for (const [name, { boot }] of known) if (boot !== host.boots) known.delete(name);
+  return known;
 }
 
 export function unitOf(io: ShellIo, name: string): Unit {
   const { host } = io.process;
   const process = host.processes.get(name);
   const [path = "", ...dropIns] = filesOf(io, name);
-  const text = [path, ...dropIns].map((file) => io.files.read(file) ?? "").join("\n");
+  const settings = settingsOf(io, name);
   const said = (key: string): readonly string[] =>
-    Array.from(text.matchAll(new RegExp(`^${key}="?(.+?)"?$`, "gm")), ([, value = ""]) => value);
-  const isKnown = host.units.includes(name) && !isRemoved(io, name);
+    settings(key).map((value) => value.replace(/^"(.*)"$/, "$1"));
+  const isDeleted = writtenOn(host).has(name) && process === undefined && !io.files.isFile(path);
+  const isKnown = host.units.includes(name) && !isRemoved(io, name) && !isDeleted;
   // An empty file in the place of a unit masks it.
   const isMasked = io.files.read(`${OWN_UNITS}/${name}.service`) === "";
   const last = host.journal.entries(name).at(-1);
   const hasEnded = isKnown && !host.isStopped(name) && last !== undefined && last.at >= host.bootedAt;
   const isRunning = isKnown && process !== undefined;
+  const code = endsOn(host).get(name)?.code;
+  const hasFailed = code !== undefined && code !== 0;
+  const idle = hasFailed ? "failed" : hasEnded ? "auto-restart" : "dead";
   return {
     Id: `${name}.service`,
     Description: said("Description").at(-1) ?? ABOUT.get(name) ?? name,
     LoadState: isKnown ? (isMasked ? "masked" : "loaded") : "not-found",
-    ActiveState: isRunning ? "active" : hasEnded ? "activating" : "inactive",
-    SubState: isRunning ? "running" : hasEnded ? "auto-restart" : "dead",
+    ActiveState: isRunning ? "active" : hasFailed ? "failed" : hasEnded ? "activating" : "inactive",
+    SubState: isRunning ? (code === undefined ? "running" : "exited") : idle,
     UnitFileState: isMasked ? "masked" : host.disabledUnits.has(name) ? "disabled" : "enabled",
     MainPID: isRunning ? process.pid : 0,
     FragmentPath: path,
@@ -80,7 +121,9 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
   const process = host.processes.get(name);
   const entries = host.journal.entries(name);
   const row = (title: string, text: string): void => io.out(`${title.padStart(12)} ${text}\n`);
-  io.out(`${unit.SubState === "dead" ? "○" : "●"} ${unit.Id} - ${unit.Description}\n`);
+  io.out(
+    `${unit.SubState === "dead" ? "○" : unit.SubState === "failed" ? "×" : "●"} ${unit.Id} - ${unit.Description}\n`,
+  );
   if (unit.LoadState === "masked") row("Loaded:", `masked (Reason: Unit ${unit.Id} is masked.)`);
   else row("Loaded:", `loaded (${unit.FragmentPath}; ${unit.UnitFileState}; preset: enabled)`);
   for (const [i, path] of filesOf(io, name).slice(1).entries()) {
@@ -90,7 +133,10 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
   }
   const hasFailed = unit.SubState === "auto-restart";
   const changed = process?.startedAt ?? entries.at(-1)?.at;
-  const state = `${unit.ActiveState} (${unit.SubState})${hasFailed ? " (Result: exit-code)" : ""}`;
+  const state =
+    unit.SubState === "failed"
+      ? "failed (Result: exit-code)"
+      : `${unit.ActiveState} (${unit.SubState})${hasFailed ? " (Result: exit-code)" : ""}`;
   row("Active:", changed === undefined ? state : `${state} ${since(changed, now)}`);
   if (hasFailed) {
     const end = entries.slice(-2).map((entry) => lineOf("", entry, true));
@@ -101,7 +147,7 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
     if (pid !== undefined && unit.ExecStart !== "")
       row("Process:", `${pid} ExecStart=${unit.ExecStart} (${how})`);
   }
-  if (process !== undefined) {
+  if (process !== undefined && unit.SubState === "running") {
     row("Main PID:", `${process.pid} (${name})`);
     row("Memory:", `${(process.memoryBytes / 1_048_576).toFixed(1)}M`);
     row("CGroup:", `/system.slice/${unit.Id}`);

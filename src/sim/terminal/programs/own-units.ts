@@ -1,0 +1,164 @@
+/** Services whose units somebody has written: their commands run on the machine, and write to its journal. */
+import { Future } from "../../kernel/future";
+import type { Process, Program } from "../../kernel/process";
+import { Signal, type Task } from "../../kernel/task";
+import { MS, SECOND, type Micros } from "../../kernel/time";
+import { emptyPipe } from "../../userland/pipe";
+import { programs } from "../../userland/programs";
+import type { ShellIo } from "../../userland/shell-io";
+import { newState } from "../../userland/shell-state";
+import { Group } from "../../userland/signals";
+import type { Screen, System } from "../../userland/system";
+import { streamsOf } from "../shell";
+import { endsOn, OWN_UNITS, settingsOf, writtenOn, type Settings } from "./units";
+
+/** What systemd says of a program that cannot be run. */
+const NO_PROGRAM = 203;
+const WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'])+/g;
+const QUOTED = /"((?:[^"\\]|\\.)*)"|'([^']*)'/g;
+
+const wordsOf = (text: string): readonly string[] =>
+  (text.match(WORD) ?? []).map((word) =>
+    word.replaceAll(
+      QUOTED,
+      (_, double?: string, single?: string) => single ?? double?.replaceAll(/\\(["\\])/g, "$1") ?? "",
+    ),
+  );
+
+/** No shell reads it: `$NAME` counts as a word of its own, `${NAME}` anywhere, and `>` is a word like others. */
+const commandOf = (line: string, variables: ReadonlyMap<string, string>): readonly string[] =>
+  wordsOf(line.replace(/^[-+!]+/, "")).flatMap((word) =>
+    /^\$\w+$/.test(word)
+      ? wordsOf(variables.get(word.slice(1)) ?? "")
+      : word.replaceAll(/\$\$|%%|\$\{(\w+)\}/g, (all, name?: string) =>
+          name === undefined ? all.charAt(0) : (variables.get(name) ?? ""),
+        ),
+  );
+
+function variablesOf({ files }: System, said: Settings): Map<string, string> {
+  const inFiles = said("EnvironmentFile").flatMap(
+    (path) => files.read(path.replace(/^-/, ""))?.split("\n") ?? [],
+  );
+  const pairs = [...said("Environment"), ...inFiles.filter((line) => !line.startsWith("#"))].flatMap(wordsOf);
+  const variables = new Map([["PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"]]);
+  for (const pair of pairs) {
+    const [, name, value = ""] = /^(\w+)=(.*)$/.exec(pair) ?? [];
+    if (name !== undefined) variables.set(name, value);
+  }
+  return variables;
+}
+
+/** Runs its commands one after the other, up to the first that fails. @returns the exit code of that */
+function* runCommands(process: Process, system: System, said: Settings): Task<number> {
+  const { kernel } = process;
+  let begun = "";
+  const out = (text: string): void => {
+    const lines = (begun + text).split("\n");
+    begun = lines.pop() ?? "";
+    for (const line of lines) process.output?.(line);
+  };
+  function* edit(): Task<undefined> {
+    return undefined;
+  }
+  const screen: Screen = { width: 80, tty: false, keyboard: emptyPipe(kernel), out, err: out, edit };
+  const group = new Group(kernel);
+  process.exited.addWaiter({ settled: () => group.end() });
+  const signals = { pending: [], arrived: new Signal(kernel) };
+  const place = {
+    system,
+    process,
+    pid: process.pid,
+    begun: process.now,
+    group,
+    screen,
+    signals,
+    typed: false,
+  };
+  const variables = variablesOf(system, said);
+  const cwd = said("WorkingDirectory").at(-1) ?? "/";
+  for (const line of [...said("ExecStartPre"), ...said("ExecStart")]) {
+    const words = commandOf(line, variables);
+    process.commandLine = () => words.join(" ");
+    const { Interpreter } = programs.get();
+    const code = yield* new Interpreter(place, newState("", variables, { cwd }), streamsOf(screen)).words(
+      words,
+    );
+    if (begun !== "") out("\n");
+    if (code !== 0 && !line.startsWith("-")) return code === 126 || code === 127 ? NO_PROGRAM : code;
+  }
+  return 0;
+}
+
+const programOf = (system: System, name: string): Program =>
+  function* service(process) {
+    const { host } = process;
+    const said = settingsOf(system, name);
+    const ends = endsOn(host);
+    ends.delete(name);
+    const restart = said("Restart").at(-1) ?? "no";
+    // The machine starts again whatever was killed, unless it is told not to.
+    const settled = (): void => void (host.processes.has(name) || host.stopUnit(name));
+    if (restart === "no") process.exited.addWaiter({ settled });
+    const code = yield* runCommands(process, system, said);
+    if (restart === "always" || restart === (code === 0 ? "on-success" : "on-failure"))
+      process.exit(code, code === 0 ? "Completed" : "Error");
+    const remains = code === 0 && /^(?:yes|true|on|1)$/.test(said("RemainAfterExit").at(-1) ?? "");
+    ends.set(name, { code, boot: host.boots });
+    const note = (text: string): void => host.journal.add({ at: process.now, unit: name, pid: 1, text });
+    if (code !== 0) note(`${name}.service: Main process exited, code=exited, status=${code}`);
+    if (code !== 0) note(`${name}.service: Failed with result 'exit-code'.`);
+    if (!remains) host.stopUnit(name);
+    yield* new Future<void>(process.kernel);
+  };
+
+/** No service is started again sooner: systemd would give it up instead. */
+const SOONEST: Micros = SECOND;
+
+function delayOf(said: Settings): Micros {
+  const [, count = "0", unit] = /^(\d+)\s*(ms|m)?/.exec(said("RestartSec").at(-1) ?? "") ?? [];
+  return Math.max(
+    SOONEST,
+    Math.min(Number(count), 1e6) * (unit === "ms" ? MS : unit === "m" ? 60 * SECOND : SECOND),
+  );
+}
+
+/** @returns why a unit that somebody has written makes no service; undefined: it does */
+export function whyNoService(place: Pick<System, "files">, name: string): string | undefined {
+  if (/^(?:etcd|kube-(?:apiserver|scheduler|proxy)|(?:kube|cloud)-controller-manager)$/.test(name))
+    return `Kubarium's machines run ${name} in a pod, and not as a service.`;
+  return settingsOf(place, name)("ExecStart").length === 0 ? "Its unit has no line ExecStart=." : undefined;
+}
+
+/** Makes a service of each unit that is new. None starts by that, nor with the machine. */
+export function findUnits({ process: { host }, place: { system } }: ShellIo): void {
+  for (const file of system.files.list(OWN_UNITS) ?? []) {
+    const name = /^([\w.-]+)\.service$/.exec(file)?.[1];
+    if (name === undefined || host.units.includes(name) || host.processes.has(name)) continue;
+    if (whyNoService(system, name) !== undefined) continue;
+    writtenOn(host).add(name);
+    host.addUnit({
+      name,
+      program: programOf(system, name),
+      get restartDelay() {
+        return delayOf(settingsOf(system, name));
+      },
+    });
+    host.disabledUnits.add(name);
+  }
+}
+
+/** Who starts a service of the type `oneshot` waits for its end. @returns the exit code of systemctl */
+export function* awaited(io: ShellIo, name: string): Task<number> {
+  const { host } = io.process;
+  if (settingsOf(io, name)("Type").at(-1) !== "oneshot") return 0;
+  const process = host.processes.get(name);
+  // Until it has begun, the end that is known is that of the time before.
+  do yield 100 * MS;
+  while (process?.alive === true && !endsOn(host).has(name));
+  if ((endsOn(host).get(name)?.code ?? 0) === 0) return 0;
+  io.err(
+    `Job for ${name}.service failed because the control process exited with error code.\n` +
+      `See "systemctl status ${name}.service" and "journalctl -xeu ${name}.service" for details.\n`,
+  );
+  return 1;
+}
