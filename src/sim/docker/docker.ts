@@ -1,4 +1,5 @@
 /** docker and podman on the workstation: images are built there, run there, and pushed to where clusters find them. */
+import { own } from "../../shared/own";
 import { at } from "../../shared/record";
 import type { Task } from "../kernel/task";
 import type { CriClient } from "../node/runtime/cri/client";
@@ -9,6 +10,7 @@ import * as containers from "./containers";
 import { knownOn, runtimeOf, swept } from "./engine";
 import * as images from "./images";
 import { atNode } from "./kind-nodes";
+import { canPrune, prune } from "./prune";
 import { run } from "./run";
 
 type Verb = (io: ShellIo, cri: CriClient, args: readonly string[]) => Task<number>;
@@ -92,7 +94,8 @@ export function* docker(io: ShellIo): Task<number> {
   const group = Object.hasOwn(GROUPS, first) ? GROUPS[first] : undefined;
   const [second = "", ...others] = rest;
   const name = group === undefined ? first : (group[second] ?? second);
-  const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined;
+  const pruning: Verb = (_, cri) => prune(io, cri, first, others);
+  const verb = second === "prune" && canPrune(first) ? pruning : own(VERBS, name);
   if (first === "--version" || first === "-v") return yield* docker({ ...io, args: ["version"] });
   const done = yield* atNode(io, name, group === undefined ? rest : others);
   if (done !== undefined) return done;
@@ -102,7 +105,7 @@ export function* docker(io: ShellIo): Task<number> {
     return yield* verb(io, cri, group === undefined ? rest : others);
   }
   const text =
-    `Here: ${io.name} ${Object.keys(VERBS).join(", ")}. ` +
+    `Here: ${io.name} ${Object.keys(VERBS).join(", ")}, system prune. ` +
     "Networks, volumes and compose files are not simulated.\n";
   if (first === "" || first === "--help") {
     io.out(text);

@@ -21,6 +21,7 @@ import { printTable } from "./table";
 
 /** What an image is called that was built without a name. */
 export const UNNAMED = "untagged";
+export const isDangling = ({ reference }: ImageRecord): boolean => reference.endsWith(`/${UNNAMED}:latest`);
 /** Where each of the two keeps its logins. */
 const loginsOf = ({ name, env }: ShellIo): string =>
   name === "podman" ? `${env.get("XDG_RUNTIME_DIR") ?? "/run"}/containers/auth.json` : DOCKERS_LOGINS;
@@ -101,7 +102,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
   const [wanted] = given.rest;
   const nameOf = ({ reference }: ImageRecord): string => shortName(reference).replace(/^localhost\//, "");
   const isShown = filterOf<ImageRecord>(given.all("f"), {
-    dangling: ({ reference }, value) => String(reference.endsWith(`/${UNNAMED}:latest`)) === value,
+    dangling: (image, value) => String(isDangling(image)) === value,
     reference: (image, value) =>
       [nameOf(image), nameOf(image).replace(/:[^:]*$/, "")].some((name) =>
         fits(name, wildcards(value, "*?")),
@@ -127,7 +128,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
   return 0;
 }
 
-const sizeText = (bytes: number): string =>
+export const sizeText = (bytes: number): string =>
   bytes >= 1e9 ? `${(bytes / 1e9).toPrecision(3)}GB` : `${Number((bytes / 1e6).toPrecision(3))}MB`;
 
 /** `podman image tree`: its layers, the lowest first. */
@@ -159,7 +160,12 @@ export function tag(io: ShellIo, [name = "", other = ""]: readonly string[]): nu
 }
 
 /** A container that needs an image under this name; `running`: only those count that run. */
-function* userOf(host: Host, cri: CriClient, image: ImageRecord, running: boolean): Task<Known | undefined> {
+export function* userOf(
+  host: Host,
+  cri: CriClient,
+  image: ImageRecord,
+  running: boolean,
+): Task<Known | undefined> {
   for (const known of knownOn(host)) {
     const status = yield* statusOf(cri, known);
     if (status?.image === image.reference && (!running || status.state === "RUNNING")) return known;
