@@ -32,6 +32,7 @@ import { dumpTools } from "../../sim/userland/tools/dumps";
 import { fortune } from "../../sim/userland/tools/fortune";
 import { httpd } from "../../sim/userland/tools/httpd";
 import { loadTools } from "../../sim/userland/tools/hey";
+import { socat } from "../../sim/userland/tools/socat";
 import { workshopPrograms } from "../../sim/userland/programs";
 
 falcoProgram.provide(falcoService);
@@ -72,6 +73,7 @@ workshopPrograms.provide(
     ["linkerd", linkerd],
     ["lsof", lsof],
     ["make", make],
+    ["socat", socat],
     ["sysdig", sysdig],
     ["tkn", tkn],
     ["trivy", trivy],

@@ -119,7 +119,7 @@ function* getent(io: ShellIo): Task<number> {
 }
 
 /** `nc HOST PORT` says what it reads and shows what comes back; `-z`: is anybody there? `-l`: answers one. */
-function* nc(io: ShellIo): Task<number> {
+export function* nc(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "zvnlkuNq", values: "wpe" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const [first = "", second] = given.rest;
@@ -210,6 +210,15 @@ function siteSays(name: string, text: string): string {
   return responseText(status, headers, body);
 }
 
+/** Answers with a text, as it would go over the wire. */
+export function answerWith(exchange: Exchange, text: string): void {
+  const isRaw = rawTextOf(exchange.request) !== undefined;
+  const answer = isRaw ? { status: 0, headers: {}, body: text } : responseIn(text);
+  // Who has asked in HTTP takes nothing else for an answer.
+  if (answer === undefined) exchange.connection.abort();
+  else exchange.respond(answer);
+}
+
 type Answering = (exchange: Exchange) => void;
 /** Who answers on a port that some `nc -l` has opened; a process keeps its ports. */
 const answering = new WeakMap<Process, Map<number, Answering | undefined>>();
@@ -224,12 +233,8 @@ function* served(io: ShellIo, port: number, again: boolean): Task<number> {
   const text = io.input.piped ? yield* io.input.rest() : "";
   const done = new Future<void>(process.kernel);
   ports.set(port, (exchange) => {
-    const said = rawTextOf(exchange.request);
-    io.out(said ?? requestText(exchange.request));
-    const answer = said === undefined ? responseIn(text) : { status: 0, headers: {}, body: text };
-    // Who has asked in HTTP takes nothing else for an answer.
-    if (answer === undefined) exchange.connection.abort();
-    else exchange.respond(answer);
+    io.out(rawTextOf(exchange.request) ?? requestText(exchange.request));
+    answerWith(exchange, text);
     if (!again) done.resolve();
   });
   if (!mine)

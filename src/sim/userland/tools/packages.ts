@@ -41,6 +41,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   telnet: "telnet",
   tree: "tree",
   siege: "siege",
+  socat: "socat",
   wget: "wget",
   wrk: "wrk",
   // There is more in these than anybody models.
@@ -53,7 +54,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
       "figlet file g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
       "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
       "py3-pip python3 " +
-      "python3-pip redis-tools rsync socat software-properties-common strace stress stress-ng sudo tar " +
+      "python3-pip redis-tools rsync software-properties-common strace stress stress-ng sudo tar " +
       "traceroute tzdata unzip xz-utils zip"
     )
       .split(" ")
