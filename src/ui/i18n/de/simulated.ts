@@ -138,7 +138,8 @@ export const simulated: Words["simulated"] = {
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
       "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: nur " +
         "mit den einfachsten Schleifen, ohne andere Pakete. Für alles andere läuft ein Ersatz.",
-      "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl.",
+      "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl. vi in einem Pod öffnet " +
+        "den Editor der Seite; das eigene kubectl hat keinen.",
       "Dateien in Containern sind Texte, zusammen 16 Millionen Zeichen je Volume und je Container. Hinter denen von " +
         "ConfigMaps und Ähnlichem liegen keine Links, und das Token eines Pods wird geholt, wenn etwas im Pod danach " +
         "sehen könnte.",
@@ -180,13 +181,15 @@ export const simulated: Words["simulated"] = {
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
-      "apt-get und apk installieren in Containern curl, wget, jq, openssl und die Werkzeuge für Netz und Prozesse " +
-        "und kennen keine anderen Pakete; tar -z packt, ohne zu komprimieren.",
+      "apt-get und apk installieren in Containern curl, wget, jq, openssl, vim und die Werkzeuge für Netz und " +
+        "Prozesse und kennen keine anderen Pakete; tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
+        "arbeitet immer wie mit fork.",
       "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +
         "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration. " +
-        "Geänderte Units gelten auch ohne daemon-reload.",
+        "Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und " +
+        "starten neu, sooft sie auch scheitern; Timer gibt es nicht. Maschinen haben keine Firewall (ufw).",
       "ssh erreicht die Maschinen des Clusters als root, ohne Schlüssel oder Passwörter. Es gibt Dateien der " +
-        "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete, aber keine eigenen; eine " +
+        "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete; eine " +
         "Shell dort hat weder Tab noch Verlauf. Falco hat fünf seiner Regeln und sieht, welche Programme Container " +
         "starten und welche Dateien sie öffnen; sysdig sieht dasselbe.",
       "Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von " +

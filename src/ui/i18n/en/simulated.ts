@@ -127,7 +127,8 @@ export const simulated = {
         "understands the parts of its configuration that tutorials use.",
       "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
         "with the simplest loops alone, and no other packages. For all else a stand-in runs.",
-      "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl.",
+      "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl. vi in a pod opens the " +
+        "page’s editor; your own kubectl has none.",
       "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
         "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +
         "could look for it.",
@@ -167,13 +168,14 @@ export const simulated = {
         "up; python3 on machines only formats JSON; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
-      "apt-get and apk in containers install curl, wget, jq, openssl and the tools for networks and processes, " +
-        "and know no other packages; tar -z packs without compressing.",
+      "apt-get and apk in containers install curl, wget, jq, openssl, vim and the tools for networks and processes, " +
+        "and know no other packages; tar -z packs without compressing. socat knows TCP alone, and always forks.",
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
         "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +
-        "A changed unit counts even without daemon-reload.",
+        "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +
+        "start again however often they fail; there are no timers. Machines have no firewall (ufw).",
       "ssh reaches the cluster’s machines as root, without keys or passwords to keep. There are files of the " +
-        "control plane, logs and etcd’s data, and the services of packages, but none of your own; a shell there has " +
+        "control plane, logs and etcd’s data, and the services of packages; a shell there has " +
         "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +
         "files they open; sysdig sees the same.",
       "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +
