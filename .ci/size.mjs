@@ -22,7 +22,7 @@ const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
   ["programs", 308],
-  ["machines", 44],
+  ["machines", 46],
   ["guards", 18],
   ["docker", 18],
   ["expressions", 48],
