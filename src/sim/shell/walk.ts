@@ -1,5 +1,16 @@
 import { assertNever } from "../../shared/assert";
-import type { Assignment, Change, Command, Part, Pipeline, Redirect, Script, Test, Word } from "./script";
+import type {
+  Assignment,
+  Change,
+  Command,
+  Loop,
+  Part,
+  Pipeline,
+  Redirect,
+  Script,
+  Test,
+  Word,
+} from "./script";
 
 /** A command that stands by itself. */
 export const alone = (command: Command): Pipeline => ({
@@ -14,6 +25,25 @@ export const alone = (command: Command): Pipeline => ({
 export function* commandsOf(script: Script): Generator<Command> {
   for (const { commands } of script) for (const command of commands) yield* within(command);
 }
+
+/** The text of a word in which nothing is expanded. */
+export const literal = (word: Word): string | undefined =>
+  word.every((part) => part.kind === "text") ? word.map((part) => part.text).join("") : undefined;
+
+/** `while true`, `until false`. */
+export function isAlways({ condition: [pipeline, ...more], until }: Loop): boolean {
+  const [command] = pipeline?.commands ?? [];
+  if (command?.kind !== "simple" || more.length > 0) return false;
+  return (until ? /^false$/ : /^(?:true|:|\[ (?:1|true) \])$/).test(command.words.map(literal).join(" "));
+}
+
+/** Such a loop that nothing in it leaves, as far as its text tells. */
+export const neverEnds = (loop: Loop): boolean =>
+  isAlways(loop) &&
+  ![...commandsOf(loop.body)].some(
+    (command) =>
+      command.kind === "simple" && /^(?:break|exit|return)$/.test(literal(command.words[0] ?? []) ?? ""),
+  );
 
 function* within(command: Command): Generator<Command> {
   yield command;

@@ -1,7 +1,7 @@
 /** Does a line only look? Then to have typed it is nothing that could be undone. */
 import { parseScript } from "../shell/parser";
-import type { Command, Redirect, Script, Word } from "../shell/script";
-import { commandsOf } from "../shell/walk";
+import type { Command, Redirect } from "../shell/script";
+import { commandsOf, isAlways, literal } from "../shell/walk";
 
 /** Verbs of kubectl that change nothing, whatever follows. */
 const KUBECTL_READS: ReadonlySet<string> = new Set(
@@ -56,10 +56,6 @@ const VALUED =
   /^(?:-n|-s|--namespace|--context|--kubeconfig|--server|--user|--cluster|--as|--as-group|--token)$/;
 
 /** A word as typed; undefined when it depends on a variable or on output. */
-function literal(word: Word): string | undefined {
-  return word.every((part) => part.kind === "text") ? word.map((part) => part.text).join("") : undefined;
-}
-
 function plainWords(words: readonly string[]): string[] {
   const found: string[] = [];
   for (let i = 0; i < words.length; i++) {
@@ -156,7 +152,7 @@ export function goesOn(line: string): boolean {
 }
 
 function endless(command: Command): boolean {
-  if (command.kind === "loop") return isAlways(command.condition, command.until ? /^false$/ : /^(?:true|:)$/);
+  if (command.kind === "loop") return isAlways(command);
   if (command.kind !== "simple") return false;
   const [program = "", ...rest] = command.words.map((w) => literal(w) ?? "?");
   if (program === "watch") return true;
@@ -168,11 +164,4 @@ function endless(command: Command): boolean {
   if (verb === "get" || verb === "events") return flag("-w", "--watch", "--watch-only", "--watch=true");
   if (verb === "port-forward" || verb === "proxy" || verb === "attach") return true;
   return verb === "logs" && flag("-f", "--follow", "--follow=true");
-}
-
-/** `while true`, `until false`. */
-function isAlways([pipeline, ...more]: Script, word: RegExp): boolean {
-  const [command] = pipeline?.commands ?? [];
-  if (command?.kind !== "simple" || more.length > 0) return false;
-  return word.test(command.words.map(literal).join(" "));
 }

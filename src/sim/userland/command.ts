@@ -5,6 +5,7 @@ import type { Task } from "../kernel/task";
 import type { Assignment, CompoundCommand, SimpleCommand, Word } from "../shell/script";
 import { isByName, itemOf, valuesIn, withItem } from "./arrays";
 import { builtins } from "./builtins";
+import { labourOf } from "./busy";
 import { download } from "./download";
 import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
@@ -297,6 +298,7 @@ function makeIo(
 ): ShellIo {
   const { state, place, streams, frame } = shell;
   const { system, screen } = place;
+  const labour = labourOf(process, system);
   const emit = (text: string, ref?: ObjectRef): void => {
     if (streams.out(text, ref)) return;
     if (process === place.process) throw new BrokenPipe();
@@ -331,7 +333,8 @@ function makeIo(
       return builtins.has(name) ? "builtin" : system.find(name) === undefined ? undefined : "program";
     },
     names: () => [...builtins.keys(), ...system.known()],
-    work: (steps) => place.group.effort.spend(steps),
+    labour,
+    work: (steps) => labour(place.group.effort.note(steps)),
     onInterrupt(tell) {
       if (child !== undefined) child.onSignal = (signal) => signal === "INT" && (tell(), true);
     },

@@ -1,5 +1,4 @@
 import type { Kernel } from "../kernel/kernel";
-import type { Task } from "../kernel/task";
 import { MS, type Micros } from "../kernel/time";
 
 /** What would take too long, or more than there is room for: whoever does it ends by it, with these words. */
@@ -7,6 +6,11 @@ export class TooMuch extends Error {}
 
 /** So many steps take a millisecond: a step looks at a character, say. */
 const STINT = 50_000;
+/** After so many stints without a rest each takes twice as long, up to 256 ms: what never ends must cost little. */
+const TIRING = 100;
+const SLOWEST = 8;
+/** A rest is so long at least, beside twice the time of a stint. */
+const REST = 10 * MS;
 
 /**
  * What is done at one instant. Once it is much, time passes: so long work is parted, and in between the clock goes on
@@ -16,18 +20,15 @@ export class Effort {
   readonly #kernel: Kernel;
   #at: Micros = 0;
   #done = 0;
+  /** Stints since the last rest, and from when on a pause would be one. */
+  #stints = 0;
+  #rested: Micros = 0;
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel;
   }
 
-  /** Notes steps that have been done, or are about to be. */
-  *spend(steps: number): Task {
-    const time = this.note(steps);
-    if (time > 0) yield time;
-  }
-
-  /** The same for who does it often: gives the time to be slept now, mostly 0. */
+  /** Notes steps that have been done, or are about to be. @returns the time to be slept now, mostly 0 */
   note(steps: number): Micros {
     const { now } = this.#kernel;
     if (now !== this.#at) {
@@ -38,6 +39,10 @@ export class Effort {
     if (this.#done < STINT) return 0;
     const stints = Math.floor(this.#done / STINT);
     this.#done = 0;
-    return stints * MS;
+    if (now > this.#rested) this.#stints = 0;
+    const pace = MS << Math.min(SLOWEST, Math.floor(this.#stints / TIRING));
+    this.#stints += stints;
+    this.#rested = now + (stints + 2) * pace + REST;
+    return stints * pace;
   }
 }

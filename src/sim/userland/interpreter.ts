@@ -14,6 +14,8 @@ import { matches } from "./glob";
 import { Pipe } from "./pipe";
 import type { Departure, Place, ShellState } from "./shell-io";
 import type { ShellArray } from "./arrays";
+import { labourOf, type Labour } from "./busy";
+import { neverEnds } from "../shell/walk";
 import { comparison } from "./comparison";
 import { forkState } from "./shell-state";
 import { Child, Group, INTERRUPTED } from "./signals";
@@ -28,6 +30,9 @@ const DEEPEST = 8;
 const MOST_JOBS = 100;
 /** To start one takes so long: a loop that does nothing else starts about as many as on a real machine. */
 const FORK = MS;
+/** A loop without an end that waits for nothing turns slowly after so many turns: it only keeps a processor busy. */
+const FAST_SPINS = 1000;
+const SLOW_SPIN = 100 * MS;
 /** Threads of a process, and processes of a machine: a script that starts itself twice would freeze the page. */
 const MOST_AT_A_TIME = 1000;
 
@@ -103,6 +108,15 @@ export class Interpreter {
     }
   }
 
+  /** Notes steps of the shell's own work. */
+  work(steps: number): Task {
+    return this.#labour(this.place.group.effort.note(steps));
+  }
+
+  get #labour(): Labour {
+    return labourOf(this.place.process, this.place.system);
+  }
+
   /** Nothing more of this shell runs, or of the loop or function that it is in. */
   get over(): boolean {
     return this.place.group.interrupted || this.frame.leaving !== undefined;
@@ -111,7 +125,7 @@ export class Interpreter {
   *#script(script: Script): Task<number> {
     const { state, frame } = this;
     for (const [i, pipeline] of script.entries()) {
-      yield* this.place.group.effort.spend(COMMAND);
+      yield* this.work(COMMAND);
       const { status } = state;
       if (pipeline.joint === "and" ? status !== 0 : pipeline.joint === "or" && status === 0) continue;
       const tested = pipeline.negated || (script[i + 1]?.joint ?? "always") !== "always";
@@ -232,7 +246,7 @@ export class Interpreter {
       const room = next === undefined ? this.streams.room : () => next.room();
       const streams = { ...this.streams, input, out, room, terminal: this.streams.terminal && last };
       const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
-      if (next !== undefined) input = next;
+      if (next !== undefined) [input, next.labour] = [next, this.#labour];
       return thread;
     });
     const codes: number[] = [];
@@ -378,10 +392,13 @@ export class Interpreter {
     return status;
   }
 
-  *#loop({ until, condition, body }: Loop): Task<number> {
-    let status = 0;
+  *#loop(loop: Loop): Task<number> {
+    const { until, condition, body } = loop;
+    const { process } = this.place;
+    let [status, spins, pause] = [0, 0, STEP];
     this.frame.loops++;
     for (;;) {
+      const begun = process.now;
       const fulfilled = (yield* this.#condition(condition)) === 0;
       if (this.over) {
         if (yield* this.#turned()) break;
@@ -389,7 +406,8 @@ export class Interpreter {
       }
       if (fulfilled === until) break;
       status = yield* this.#script(body);
-      if (yield* this.#turned()) break;
+      if (process.now === begun && ++spins === FAST_SPINS && neverEnds(loop)) pause = SLOW_SPIN;
+      if (yield* this.#turned(process.now === begun ? pause : STEP)) break;
     }
     this.frame.loops--;
     return status;
@@ -407,8 +425,8 @@ export class Interpreter {
    * One turn of a loop is over.
    * @returns whether the loop is to be left
    */
-  *#turned(): Task<boolean> {
-    yield STEP;
+  *#turned(pause = STEP): Task<boolean> {
+    yield* this.#labour(pause);
     const { leaving } = this.frame;
     if (this.place.group.interrupted || leaving?.kind === "exit" || leaving?.kind === "return") return true;
     if (leaving === undefined) return false;

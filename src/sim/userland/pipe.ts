@@ -1,5 +1,7 @@
 import type { Kernel } from "../kernel/kernel";
 import { Signal, type Task } from "../kernel/task";
+import type { Micros } from "../kernel/time";
+import type { Labour } from "./busy";
 import { Effort, TooMuch } from "./effort";
 import type { Input, ObjectRef } from "./io";
 
@@ -61,6 +63,8 @@ export class Pipe implements RowInput {
   #broken = false;
   /** A reader waits for more. */
   waiting = false;
+  /** Who works while much is read; undefined: the time just passes. */
+  labour: Labour | undefined;
 
   readonly #wanted: (() => void) | undefined;
 
@@ -133,6 +137,11 @@ export class Pipe implements RowInput {
     }
   }
 
+  *#work(time: Micros): Task {
+    if (this.labour === undefined) yield time;
+    else yield* this.labour(time);
+  }
+
   /** Lets go of the first piece. */
   #drop(): void {
     this.#pieces[this.#head++] = undefined;
@@ -146,7 +155,7 @@ export class Pipe implements RowInput {
   *row(): Task<Row | undefined> {
     const time = this.#effort.note(this.#last);
     this.#last = 0;
-    if (time > 0) yield time;
+    if (time > 0) yield* this.#work(time);
     if (this.#head === this.#pieces.length) yield* this.#wait();
     const piece = this.#pieces[this.#head];
     if (piece === undefined) {
@@ -166,7 +175,8 @@ export class Pipe implements RowInput {
 
   /** What comes next, as it was written: some lines, or part of one. */
   *some(): Task<Piece | undefined> {
-    yield* this.#effort.spend(this.#last);
+    const time = this.#effort.note(this.#last);
+    if (time > 0) yield* this.#work(time);
     yield* this.#wait(true);
     const piece = this.#pieces[this.#head];
     const found = piece ?? { text: this.#partial, ref: this.#partialRef };

@@ -2,6 +2,7 @@ import type { Signal, Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import type { CompoundCommand } from "../shell/script";
 import type { ShellArray } from "./arrays";
+import type { Labour } from "./busy";
 import type { Trouble } from "./dialect";
 import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
@@ -108,6 +109,8 @@ export interface ShellIo extends ProgramIo {
   runHere(text: string, isFile?: boolean): Task<number>;
   /** To be told of what may be long work, a step for each character that is looked at: then Ctrl+C comes through. */
   work(steps: number): Task;
+  /** Lets time pass in which it keeps a processor busy. */
+  readonly labour: Labour;
   /** From now on Ctrl+C does not end this program: it is told. */
   onInterrupt(tell: () => void): void;
   /** Writes a line with what it is about. */

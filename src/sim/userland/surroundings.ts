@@ -41,7 +41,7 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
     unset: (name) => place.system.dialect.trouble(state.isBash, "unset", name, ""),
     value: (expression) => evaluate(expression, numbers),
     output: (script) => shell.output(script, LONGEST_VALUE),
-    work: (steps) => place.group.effort.spend(steps),
+    work: (steps) => shell.work(steps),
   };
 }
 

@@ -2,7 +2,6 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
-import { keepBusy } from "../busy";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
 import { modeText, owner } from "./file-tools";
@@ -170,10 +169,6 @@ function fill(io: ShellIo, name: string, size: number): void {
   else io.files.write(path, "\0".repeat(size));
 }
 
-function* forever(): Task<number> {
-  for (;;) yield 60 * MINUTE;
-}
-
 function* dd(io: ShellIo): Task<number> {
   const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
   const block = bytesOf(given.get("bs") ?? "512");
@@ -191,11 +186,10 @@ function* dd(io: ShellIo): Task<number> {
   const most = count === undefined ? Number.POSITIVE_INFINITY : Number(count) * block;
   const size = Math.min(text?.length ?? Number.POSITIVE_INFINITY, most);
   const target = given.get("of");
-  if (size === Number.POSITIVE_INFINITY && target === undefined)
-    return misused(io, "an endless copy goes nowhere here");
-  if (size === Number.POSITIVE_INFINITY && target === "/dev/null") return yield* keepBusy(io, forever());
+  if (size === Number.POSITIVE_INFINITY && target === undefined) return yield* io.run(["cat", source ?? "-"]);
+  if (size === Number.POSITIVE_INFINITY && target === "/dev/null") for (;;) yield* io.labour(60 * MINUTE);
   // A disk writes so many bytes in a microsecond.
-  yield Math.round(Math.min(size, LONGEST_FILE * 1000) / 500);
+  yield* io.labour(Math.round(Math.min(size, LONGEST_FILE * 1000) / 500));
   if (target === undefined) io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));
   else if (text === undefined) fill(io, target, size);
   else io.files.write(resolvePath(io.cwd, target), text.slice(0, size));

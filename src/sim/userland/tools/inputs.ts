@@ -31,9 +31,19 @@ export function opened(io: ShellIo, name: string): Pipe | undefined {
   if (name === "-" || path === "/dev/stdin") return io.input;
   const { process } = io;
   const device = endless(process.kernel, path, process.host.name);
-  if (device !== undefined) return device;
+  if (device !== undefined) return Object.assign(device, { labour: io.labour });
   const text = readNamed(io, name);
   return text === undefined ? undefined : filled(process.kernel, text);
+}
+
+/** All of an input, for a program whose real one keeps none of it: too much is no reason to end while more comes. */
+export function* streamed(input: Pipe): Task<string> {
+  try {
+    return yield* input.rest();
+  } catch (e) {
+    if (e instanceof TooMuch) while ((yield* input.some()) !== undefined);
+    throw e;
+  }
 }
 
 /** The lines of some files, one after the other; of standard input when none is named. */

@@ -6,7 +6,7 @@ import { sha256 } from "../../../shared/sha256";
 import { sha512 } from "../../../shared/sha512";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, readNamed } from "./inputs";
+import { misused, opened, streamed } from "./inputs";
 import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
@@ -15,7 +15,8 @@ type Sum = (bytes: Uint8Array) => string;
 export const SUMS: Readonly<Record<string, Sum>> = { 1: sha1, 5: md5, 256: sha256, 512: sha512 };
 
 function* textOf(io: ShellIo, name: string): Task<string | undefined> {
-  const text = name === "-" ? yield* io.input.rest() : readNamed(io, name);
+  const input = opened(io, name);
+  const text = input && (yield* streamed(input));
   yield* io.work(text?.length ?? 0);
   return text;
 }

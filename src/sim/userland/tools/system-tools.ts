@@ -1,5 +1,4 @@
 /** Small programs about the machine and the terminal itself. */
-import { keepBusy } from "../busy";
 import { isCapableOf } from "../capabilities";
 import { dateText, readDate, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
@@ -317,12 +316,10 @@ function* xargs(io: ShellIo): Task<number> {
 /** So many lines at a time: whoever reads them may have had enough. */
 const YES_LINES = 100;
 
-function* affirm(io: ShellIo): Task<number> {
+function* yes(io: ShellIo): Task<number> {
   const line = `${io.args.length === 0 ? "y" : io.args.join(" ")}\n`;
-  for (; ; yield MS) io.out(line.repeat(YES_LINES));
+  for (; ; yield* io.labour(MS)) io.out(line.repeat(YES_LINES));
 }
-
-const yes: ShellProgram = (io) => keepBusy(io, affirm(io));
 
 /** Exit code of what had no more time. */
 const TOO_LATE = 124;

@@ -213,7 +213,8 @@ it("does things again and again", () => {
   machine.wait(5);
   expect([ticks.log, ticks.exitCode]).toEqual(["0\n1\n2\n", 4]);
   expect(sums.log).toMatch(/^3\n6\n9\n/);
-  expect(python("while True: pass").log).toBe("listening\n");
+  const spinning = python("while True: pass");
+  expect([spinning.log, spinning.exitCode]).toEqual(["", undefined]);
 });
 
 it.each([

@@ -3,13 +3,14 @@ import { LOADER, sourceIn } from "../../../../../shared/compiled";
 import { baseName, resolvePath } from "../../../../../shared/path";
 import { TIMED_OUT, within, type Task } from "../../../../kernel/task";
 import { MS, SECOND, type Micros } from "../../../../kernel/time";
+import { labourOf } from "../../../../userland/busy";
 import { FileError } from "../../../../userland/files";
 import { MIB } from "../../image-catalog";
 import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
 import { PATH } from "../../programs/shell/environment";
-import { takeMemory } from "../../programs/usage";
+import { shareOf, takeMemory } from "../../programs/usage";
 import { NO_HTTP, plain } from "../answers";
 import { ordinary } from "../entry";
 import { standIn } from "../stand-in";
@@ -76,10 +77,17 @@ const PYTHON_BEGINS: Micros = 100 * MS;
 /** No turn follows another sooner, in seconds. */
 const SHORTEST_PAUSE = 0.1;
 
-function* repeat({ process, err }: Call, scope: Scope, { first, turn }: World["turns"][number]): Task {
+function* repeat(
+  { process, context, err }: Call,
+  scope: Scope,
+  { first, turn }: World["turns"][number],
+): Task {
+  const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
   let pause: number | Error = first;
   for (; typeof pause === "number"; pause = attempt(scope, turn))
-    yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
+    // Who never waits keeps a processor busy.
+    if (pause === 0) yield* labour(SHORTEST_PAUSE * SECOND);
+    else yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
   if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
   if (isFault(pause)) err(complaint(pause));
   const code = pause instanceof Exit ? pause.code : 1;

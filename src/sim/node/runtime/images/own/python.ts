@@ -202,7 +202,6 @@ export function pythonNames(world: World, name: string, input: readonly string[]
     const turn = (): number => {
       slept = 0;
       invoke(body, []);
-      if (slept <= 0) throw BEYOND;
       return slept;
     };
     world.turns.push({ first: turn(), turn });

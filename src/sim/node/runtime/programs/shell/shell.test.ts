@@ -89,6 +89,39 @@ it.each([
   expect([found.code, found.out + found.err]).toEqual([code, expect.stringMatching(text)]);
 });
 
+it.each([
+  "while :; do :; done",
+  "i=0; while [ true ]; do i=$((i + 1)); echo $i > /dev/null; done",
+  "yes > /dev/null",
+  "md5sum /dev/zero",
+  "cat /dev/zero > /dev/null",
+  "cat /dev/zero | sha1sum",
+  "dd if=/dev/zero of=/dev/null",
+  "dd if=/dev/zero | md5sum",
+  "while true; do dd if=/dev/zero of=/dev/null bs=1M count=100 2> /dev/null; done",
+  "awk 'BEGIN { while (1) n++ }'",
+])("keeps a processor busy, and that costs little: %s", (script) => {
+  const { kernel, process, context } = machine();
+  const streams = { input: emptyPipe(kernel), out: () => {}, err: () => {} };
+  const thread = process.spawn("sh", runCommand(process, context, ["sh", "-c", script], streams));
+  kernel.runUntil(60 * SECOND);
+  const [used, events] = [process.cpuTime, kernel.executed];
+  kernel.runUntil(70 * SECOND);
+  expect(thread.alive).toBe(true);
+  expect((process.cpuTime - used) / (10 * SECOND)).toBeGreaterThan(0.9);
+  expect((process.cpuTime - used) / (10 * SECOND)).toBeLessThan(2.1);
+  expect(kernel.executed - events).toBeLessThan(script.startsWith("yes") ? 11_000 : 500);
+});
+
+it("keeps no processor busy while it sleeps, and leaves a loop in time", () => {
+  const { kernel, process, context } = machine();
+  const streams = { input: emptyPipe(kernel), out: () => {}, err: () => {} };
+  process.spawn("sh", runCommand(process, context, ["sh", "-c", "while :; do sleep 1; done"], streams));
+  kernel.runUntil(60 * SECOND);
+  expect(process.cpuTime).toBeLessThan(SECOND / 100);
+  expect(sh("while :; do [ $((n += 1)) = 5000 ] && break; done; echo $n").out).toBe("5000\n");
+});
+
 it("knows its whole name", () => {
   const files = { "/etc/hosts": "10.244.1.5\tweb-1.web.shop.svc.cluster.local\tweb-1\n" };
   expect(sh("hostname; hostname -f; hostname -d", { files }).out).toBe(
