@@ -334,6 +334,7 @@ function makeIo(
     },
     names: () => [...builtins.keys(), ...system.known()],
     labour,
+    hold: system.hold,
     work: (steps) => labour(place.group.effort.note(steps)),
     onInterrupt(tell) {
       if (child !== undefined) child.onSignal = (signal) => signal === "INT" && (tell(), true);

@@ -14,7 +14,7 @@ import { matches } from "./glob";
 import { Pipe } from "./pipe";
 import type { Departure, Place, ShellState } from "./shell-io";
 import type { ShellArray } from "./arrays";
-import { labourOf, type Labour } from "./busy";
+import { labourOf, meansOf, type Labour } from "./busy";
 import { neverEnds } from "../shell/walk";
 import { comparison } from "./comparison";
 import { forkState } from "./shell-state";
@@ -246,7 +246,7 @@ export class Interpreter {
       const room = next === undefined ? this.streams.room : () => next.room();
       const streams = { ...this.streams, input, out, room, terminal: this.streams.terminal && last };
       const thread = process.spawn("pipe", this.#subshell(streams).#stage(command, i > 0, next));
-      if (next !== undefined) [input, next.labour] = [next, this.#labour];
+      if (next !== undefined) [input, next.means] = [next, meansOf(process, this.place.system)];
       return thread;
     });
     const codes: number[] = [];

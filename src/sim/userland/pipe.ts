@@ -1,7 +1,7 @@
 import type { Kernel } from "../kernel/kernel";
 import { Signal, type Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
-import type { Labour } from "./busy";
+import type { Means } from "./busy";
 import { Effort, TooMuch } from "./effort";
 import type { Input, ObjectRef } from "./io";
 
@@ -63,8 +63,8 @@ export class Pipe implements RowInput {
   #broken = false;
   /** A reader waits for more. */
   waiting = false;
-  /** Who works while much is read; undefined: the time just passes. */
-  labour: Labour | undefined;
+  /** Those of who reads it; undefined: to read much only takes time. */
+  means: Means | undefined;
 
   readonly #wanted: (() => void) | undefined;
 
@@ -124,22 +124,23 @@ export class Pipe implements RowInput {
     this.#changed.notify();
   }
 
-  /** @param part whether part of a line will do */
-  *#wait(part = false): Task {
+  /** @param least so much of a line will do */
+  *#wait(least: number): Task {
     const isEmpty = (): boolean =>
-      this.#head === this.#pieces.length && !this.#ended && !(part && this.#partial !== "");
+      this.#head === this.#pieces.length && !this.#ended && this.#partial.length < least;
     while (isEmpty()) {
+      const had = this.#partial.length;
       this.waiting = true;
       this.#wanted?.();
       // Whoever is asked may answer at once.
-      if (isEmpty()) yield* this.#changed.wait();
+      if (isEmpty() && this.#partial.length === had) yield* this.#changed.wait();
       this.waiting = false;
     }
   }
 
   *#work(time: Micros): Task {
-    if (this.labour === undefined) yield time;
-    else yield* this.labour(time);
+    if (this.means === undefined) yield time;
+    else yield* this.means.labour(time);
   }
 
   /** Lets go of the first piece. */
@@ -156,7 +157,8 @@ export class Pipe implements RowInput {
     const time = this.#effort.note(this.#last);
     this.#last = 0;
     if (time > 0) yield* this.#work(time);
-    if (this.#head === this.#pieces.length) yield* this.#wait();
+    if (this.#head === this.#pieces.length) yield* this.#wait(FULL);
+    if (this.#head === this.#pieces.length && this.#partial !== "") return yield* this.#longRow();
     const piece = this.#pieces[this.#head];
     if (piece === undefined) {
       if (this.#head < this.#pieces.length) this.#drop();
@@ -173,11 +175,47 @@ export class Pipe implements RowInput {
     return { text: piece.text.slice(from, end), ref: piece.ref, whole: found >= 0 };
   }
 
+  /** A line that fills the pipe is taken as it comes: else its writer would wait for ever. */
+  *#longRow(): Task<Row> {
+    let text = "";
+    while (this.#head === this.#pieces.length && !this.#ended) {
+      text += (yield* this.some())?.text ?? "";
+      if (text.length > MOST) yield* this.overflow(text.length);
+      yield* this.#wait(1);
+    }
+    const end = yield* this.row();
+    return { text: text + (end?.text ?? ""), ref: end?.ref, whole: end?.whole ?? false };
+  }
+
+  /**
+   * More has come than there is room for here, which is far less than a real machine has. So the reader goes on as if
+   * it kept it all, until the kernel ends it, or the input ends.
+   * @param kept how much that is by now; undefined: the real program keeps nothing
+   * @throws TooMuch
+   */
+  *overflow(kept: number | undefined): Task {
+    const hold = kept === undefined ? () => {} : this.means?.hold;
+    let held = 0;
+    try {
+      for (
+        let more = kept ?? 1;
+        hold !== undefined && more > 0;
+        more = (yield* this.some())?.text.length ?? 0
+      ) {
+        held += more;
+        hold(more);
+      }
+    } finally {
+      hold?.(-held);
+    }
+    throw new TooMuch("memory exhausted");
+  }
+
   /** What comes next, as it was written: some lines, or part of one. */
   *some(): Task<Piece | undefined> {
     const time = this.#effort.note(this.#last);
     if (time > 0) yield* this.#work(time);
-    yield* this.#wait(true);
+    yield* this.#wait(1);
     const piece = this.#pieces[this.#head];
     const found = piece ?? { text: this.#partial, ref: this.#partialRef };
     const end = this.#at + MOST_AT_A_TIME;
@@ -208,13 +246,14 @@ export class Pipe implements RowInput {
     return (yield* this.row())?.text;
   }
 
-  *rest(): Task<string> {
+  /** @param keeps whether the real program keeps what it reads */
+  *rest(keeps = true): Task<string> {
     let text = "";
     for (;;) {
       const piece = yield* this.some();
       if (piece === undefined) return text;
       text += piece.text;
-      if (text.length > MOST) throw new TooMuch("memory exhausted");
+      if (text.length > MOST) yield* this.overflow(keeps ? text.length : undefined);
     }
   }
 }

@@ -2,7 +2,7 @@ import type { Signal, Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import type { CompoundCommand } from "../shell/script";
 import type { ShellArray } from "./arrays";
-import type { Labour } from "./busy";
+import type { Means } from "./busy";
 import type { Trouble } from "./dialect";
 import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
@@ -77,7 +77,7 @@ export interface RunOptions {
 }
 
 /** What programs of a Unix system are given: more than a foreign one (kubectl) gets. */
-export interface ShellIo extends ProgramIo {
+export interface ShellIo extends ProgramIo, Means {
   /** The name that it was called by. */
   readonly name: string;
   readonly files: Folders;
@@ -109,8 +109,6 @@ export interface ShellIo extends ProgramIo {
   runHere(text: string, isFile?: boolean): Task<number>;
   /** To be told of what may be long work, a step for each character that is looked at: then Ctrl+C comes through. */
   work(steps: number): Task;
-  /** Lets time pass in which it keeps a processor busy. */
-  readonly labour: Labour;
   /** From now on Ctrl+C does not end this program: it is told. */
   onInterrupt(tell: () => void): void;
   /** Writes a line with what it is about. */

@@ -20,6 +20,8 @@ export interface System {
   readonly isPrivileged?: boolean;
   /** Of a container: the millicores that it can have. */
   readonly mostCpu?: () => number;
+  /** Its programs take more memory, or give some back. Absent: nobody counts. */
+  readonly hold?: (bytes: number) => void;
   readonly user: {
     readonly name: string;
     readonly uid: number;

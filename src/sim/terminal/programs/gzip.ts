@@ -5,7 +5,7 @@ import { gzip as packed } from "../../../shared/gzip";
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused, streamed } from "../../userland/tools/inputs";
+import { misused } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";
 
 /** Most bytes that come out of one file. */
@@ -22,7 +22,7 @@ export function* gzip(io: ShellIo): Task<number> {
   const names = given.rest.length === 0 ? ["-"] : given.rest;
   let code = 0;
   for (const name of names) {
-    const text = name === "-" ? yield* streamed(io.input) : readFile(io, name);
+    const text = name === "-" ? yield* io.input.rest(false) : readFile(io, name);
     const one = text === undefined ? 1 : yield* convert(io, given, name, text, unpacks);
     code = Math.max(code, one);
   }

@@ -172,10 +172,23 @@ function fill(io: ShellIo, name: string, size: number): void {
 function* dd(io: ShellIo): Task<number> {
   const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
   const block = bytesOf(given.get("bs") ?? "512");
-  const count = given.get("count");
   if (block === undefined) return misused(io, `invalid number: '${given.get("bs")}'`);
+  // A block lies in memory, as far as the source fills it.
+  const buffer = ENDLESS.test(given.get("if") ?? "") ? block : 0;
+  try {
+    io.hold?.(buffer);
+    return yield* copyBlocks(io, given, block);
+  } finally {
+    io.hold?.(-buffer);
+  }
+}
+
+const ENDLESS = /^\/dev\/(?:zero|u?random)$/;
+
+function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: number): Task<number> {
+  const count = given.get("count");
   const source = given.get("if");
-  const endless = source !== undefined && /^\/dev\/(?:zero|u?random)$/.test(source);
+  const endless = ENDLESS.test(source ?? "");
   const text = endless
     ? undefined
     : source === undefined

@@ -1,6 +1,5 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
-import { TooMuch } from "../effort";
 import { endless } from "../endless";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
@@ -31,19 +30,9 @@ export function opened(io: ShellIo, name: string): Pipe | undefined {
   if (name === "-" || path === "/dev/stdin") return io.input;
   const { process } = io;
   const device = endless(process.kernel, path, process.host.name);
-  if (device !== undefined) return Object.assign(device, { labour: io.labour });
+  if (device !== undefined) return Object.assign(device, { means: io });
   const text = readNamed(io, name);
   return text === undefined ? undefined : filled(process.kernel, text);
-}
-
-/** All of an input, for a program whose real one keeps none of it: too much is no reason to end while more comes. */
-export function* streamed(input: Pipe): Task<string> {
-  try {
-    return yield* input.rest();
-  } catch (e) {
-    if (e instanceof TooMuch) while ((yield* input.some()) !== undefined);
-    throw e;
-  }
 }
 
 /** The lines of some files, one after the other; of standard input when none is named. */
@@ -100,7 +89,7 @@ export class Lines {
       if (row === undefined) return rows;
       rows.push(row);
       size += row.text.length + 1;
-      if (size > MOST) throw new TooMuch("memory exhausted");
+      if (size > MOST) yield* (this.#input ?? this.#io.input).overflow(size);
     }
   }
 }

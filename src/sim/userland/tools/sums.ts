@@ -6,7 +6,7 @@ import { sha256 } from "../../../shared/sha256";
 import { sha512 } from "../../../shared/sha512";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, opened, streamed } from "./inputs";
+import { misused, opened } from "./inputs";
 import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
@@ -16,7 +16,7 @@ export const SUMS: Readonly<Record<string, Sum>> = { 1: sha1, 5: md5, 256: sha25
 
 function* textOf(io: ShellIo, name: string): Task<string | undefined> {
   const input = opened(io, name);
-  const text = input && (yield* streamed(input));
+  const text = input && (yield* input.rest(false));
   yield* io.work(text?.length ?? 0);
   return text;
 }

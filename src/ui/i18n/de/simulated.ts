@@ -181,6 +181,9 @@ export const simulated: Words["simulated"] = {
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
+      "Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und " +
+        "für Eingaben über 16 MB, die sie behalten, wie tail /dev/zero. Kleine Programme brauchen ihn für ihre " +
+        "großen Texte und Puffer.",
       "apt-get und apk installieren in Containern curl, wget, jq, openssl, vim und die Werkzeuge für Netz und " +
         "Prozesse und kennen keine anderen Pakete; tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
         "arbeitet immer wie mit fork.",

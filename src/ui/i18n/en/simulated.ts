@@ -168,6 +168,8 @@ export const simulated = {
         "up; python3 on machines only formats JSON; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
+      "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
+        "than 16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.",
       "apt-get and apk in containers install curl, wget, jq, openssl, vim and the tools for networks and processes, " +
         "and know no other packages; tar -z packs without compressing. socat knows TCP alone, and always forks.",
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +

@@ -27,6 +27,11 @@ export function takeMemory(process: Process, context: ContainerContext, bytes: n
   }
 }
 
+/** Takes more memory, or gives some back. */
+export function takeMore(process: Process, context: ContainerContext, bytes: number): void {
+  if (process.alive) takeMemory(process, context, Math.max(0, process.memoryBytes + bytes));
+}
+
 function podIsFull({ sandbox, host }: ContainerContext): boolean {
   const limit = sandbox.resources?.memoryLimit ?? 0;
   if (limit === 0) return false;

@@ -1,5 +1,6 @@
 /** Expressions of JavaScript, Python and Go, which are much alike: each is read into what works it out. */
 import { own } from "../../../../../shared/own";
+import { Bulk, repeated } from "./bulk";
 import { Tokens } from "./tokens";
 import {
   action,
@@ -44,7 +45,10 @@ export const functionOf =
       if (--effort.left < 0 || ++effort.depth > DEEPEST_CALL) throw BEYOND;
       for (const [i, { name, usual }] of parameters.entries())
         scope.names.set(name, i < args.length ? args[i] : (named.get(name) ?? usual?.(scope)));
+      const caller = effort.here;
+      effort.here = scope;
       const value = body(scope)?.value;
+      effort.here = caller;
       effort.depth--;
       return value;
     });
@@ -66,14 +70,21 @@ export const inOrder =
   };
 
 /** Operators by how fast they bind. */
-const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / // %"].map((one) =>
+const LEVELS = ["|| ?? or", "&& and", "== != === !== < > <= >= is", "+ -", "* / // %", "**"].map((one) =>
   one.split(" "),
 );
+/** By multiplying, so that all engines agree. */
+function power(base: number, exponent: number): number {
+  if (!Number.isInteger(exponent) || exponent < 0 || exponent > 64) throw BEYOND;
+  return Array.from({ length: exponent }).reduce<number>((made) => made * base, 1);
+}
+
 const NUMERIC: Readonly<Record<string, (a: number, b: number) => Value>> = {
   "+": (a, b) => a + b,
   "-": (a, b) => a - b,
   "*": (a, b) => a * b,
   "/": (a, b) => a / b,
+  "**": power,
   "%": (a, b) => a % b,
   "<": (a, b) => a < b,
   ">": (a, b) => a > b,
@@ -95,6 +106,10 @@ function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
       sign.startsWith("!")
     );
   }
+  if (isPython && sign === "*" && (typeof a === "string" || isList(a) || a instanceof Bulk))
+    return repeated(a, b);
+  if (sign === "+" && b instanceof Bulk && (a instanceof Bulk || typeof a === "string"))
+    return new Bulk((a instanceof Bulk ? a.size : a.length) + b.size);
   const texts = [a, b].filter((one) => typeof one === "string").length;
   if (sign === "+" && texts > Number(isPython)) return bounded(textOf(a) + textOf(b));
   if (sign === "%" && typeof a === "string") return filled(a, isList(b) ? [...b] : [b], true);
@@ -178,10 +193,13 @@ export class Expressions {
     const signs = LEVELS[level];
     if (signs === undefined) return this.#postfix();
     if (level === 2 && tokens.takes("not")) return this.#negated(() => this.#binary(level));
+    const isSigned = tokens.sees("-");
     const first = this.#binary(level + 1);
     const rest: (readonly [string, Code])[] = [];
     while (signs.some((sign) => tokens.sees(sign))) {
       const sign = tokens.take();
+      // Powers bind from the right, and more than a minus before them.
+      if (sign === "**" && (rest.length > 0 || isSigned)) throw BEYOND;
       // Go divides by the types of its numbers, which nothing here knows.
       if (sign === "/" && this.#foreign !== undefined) throw BEYOND;
       rest.push([sign === "is" && tokens.takes("not") ? "!==" : sign, this.#binary(level + 1)]);

@@ -4,6 +4,7 @@ import { resolvePath } from "../../../../../shared/path";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html, JSON_TYPE } from "../answers";
 import { findPage } from "../site";
+import { Bulk } from "./bulk";
 import { LOAD } from "./statements";
 import {
   action,
@@ -199,6 +200,7 @@ export function nodeNames(world: World, folder: string): Thing {
     Date: date,
     Number: ([value]) => Number(textOf(value)),
     parseInt: ([value]) => Number.parseInt(textOf(value), 10),
+    Buffer: thing({ alloc: ([size]) => new Bulk(size) }),
     setInterval([act, every]) {
       const first = Number(textOf(every)) / 1000;
       return void world.turns.push({ first, turn: () => (invoke(act, []), first) });

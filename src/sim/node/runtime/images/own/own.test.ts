@@ -192,8 +192,18 @@ it("keeps what a block declares to that block, and tells null from undefined", (
 });
 
 it("gives no answer where the languages differ", () => {
-  for (const line of ['if []: print("full")', "print(9007199254740991 * 3)", 'print("\\u00e9")'])
+  for (const line of [
+    'if []: print("full")',
+    "print(9007199254740991 * 3)",
+    'print("\\u00e9")',
+    "print(-2 ** 2)",
+  ])
     expect(python(`import socket\nh = socket.gethostname()\n${line}`).log).toBe("listening\n");
+});
+
+it("repeats texts, raises to powers and lets lists grow", () => {
+  const done = python('a = [1]\na.append("ab" * 2)\nprint(len(a), a[1], 2 * 3 ** 2, len("x" * 10 ** 6))');
+  expect([done.log, done.exitCode]).toEqual(["2 abab 18 1000000\n", 0]);
 });
 
 it("survives a response that is its own text", () => {

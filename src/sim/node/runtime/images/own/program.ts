@@ -14,6 +14,7 @@ import { shareOf, takeMemory } from "../../programs/usage";
 import { NO_HTTP, plain } from "../answers";
 import { ordinary } from "../entry";
 import { standIn } from "../stand-in";
+import { weightIn } from "./bulk";
 import { goNames, readGo } from "./go";
 import { nodeNames } from "./node";
 import { pythonNames } from "./python";
@@ -71,27 +72,55 @@ function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
   return false;
 }
 
+/** The memory of a language itself. */
+const OWN = 10 * MIB;
+
 /** Until Python has come to its first line. */
 const PYTHON_BEGINS: Micros = 100 * MS;
 
 /** No turn follows another sooner, in seconds. */
 const SHORTEST_PAUSE = 0.1;
 
-function* repeat(
-  { process, context, err }: Call,
-  scope: Scope,
-  { first, turn }: World["turns"][number],
-): Task {
+/** While one that never waits turns once here, a real one turns so often at least. */
+const SPINS = 1000;
+
+/** Takes the memory of the language itself, and of all that the program holds. */
+const weighIn = ({ process, context }: Call, bytes: number): void =>
+  takeMemory(process, context, OWN + bytes);
+
+function* repeat(call: Call, scope: Scope, { first, turn }: World["turns"][number]): Task {
+  const { process, context, err } = call;
   const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
+  const atFirst = weightIn(scope.effort.here);
   let pause: number | Error = first;
-  for (; typeof pause === "number"; pause = attempt(scope, turn))
+  for (; typeof pause === "number"; pause = attempt(scope, turn)) {
+    const weight = weightIn(scope.effort.here);
+    weighIn(call, pause === 0 ? weight + Math.max(0, weight - atFirst) * SPINS : weight);
     // Who never waits keeps a processor busy.
     if (pause === 0) yield* labour(SHORTEST_PAUSE * SECOND);
     else yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
+  }
   if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
   if (isFault(pause)) err(complaint(pause));
   const code = pause instanceof Exit ? pause.code : 1;
   process.exit(code, code === 0 ? "Completed" : "Error");
+}
+
+/** @param weight what the program held when it began to serve */
+function answering(call: Call, scope: Scope, world: World, weight: number): (asked: Asked) => Answer {
+  const { server } = world;
+  return (asked) => {
+    if (server === undefined) return NO_HTTP;
+    if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
+    const made = attempt(scope, () => server.answer(asked));
+    const now = weightIn(scope.effort.here);
+    if (Math.abs(now - weight) > MIB) weighIn(call, now);
+    if (!(made instanceof Error)) return made;
+    if (isFault(made)) call.err(complaint(made));
+    else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
+    else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
+    return plain("Internal Server Error\n", 500);
+  };
 }
 
 /** Something stands in for what is not understood. */
@@ -99,14 +128,14 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
   const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
   const world = new World(call, (more) => (said = bounded(said + more)));
-  const pauses = isPython ? [{ said, length: PYTHON_BEGINS }] : [];
+  const scope = new Scope();
+  const pauses = isPython ? [{ said, length: PYTHON_BEGINS, weight: 0 }] : [];
   world.pause = (length) => {
-    pauses.push({ said, length });
+    pauses.push({ said, length, weight: weightIn(scope.effort.here) });
     said = "";
     world.ahead += length;
   };
   const input = isPython && /\bstdin\b/.test(text) ? yield* linesOf(call) : [];
-  const scope = new Scope();
   const names = isPython
     ? pythonNames(world, served ? "app" : "__main__", input)
     : isGo
@@ -125,27 +154,19 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
   if (outcome === BEYOND || (isIdle && !isWhole)) return yield* standIn(call);
   world.pause = undefined;
   world.ahead = 0;
-  if (isPython) takeMemory(call.process, call.context, 10 * MIB);
   for (const pause of pauses) {
+    weighIn(call, pause.weight);
     if (pause.said !== "") call.out(pause.said);
     if (yield* isStoppedIn(call, pause.length)) return 143;
   }
+  const weight = weightIn(scope.effort.here);
+  if (weight > MIB) weighIn(call, weight);
   call.out(said);
   world.out = call.out;
   if (isFault(outcome)) call.err(complaint(outcome));
   if (outcome instanceof Exit) return outcome.code;
   if (isFault(outcome) || !stays) return Number(outcome !== undefined);
   for (const one of turns) call.process.spawn("timer", repeat(call, scope, one));
-  const answer = (asked: Asked): Answer => {
-    if (server === undefined) return NO_HTTP;
-    if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
-    const made = attempt(scope, () => server.answer(asked));
-    if (!(made instanceof Error)) return made;
-    if (isFault(made)) call.err(complaint(made));
-    else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
-    else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
-    return plain("Internal Server Error\n", 500);
-  };
   // The first process of a container hears the stop signal only if it listens for it.
   const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
   const onTerm: OnTerm = isGo
@@ -159,10 +180,10 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
     onlyTcp: true,
     latency: [300, 2 * MS],
     cpuPerRequest: 500,
-    answer,
+    answer: answering(call, scope, world, weight),
   } as const;
   return yield* behave(
-    ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB, serving, onTerm, voice: { stop } }),
+    ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB + weight, serving, onTerm, voice: { stop } }),
     call,
   );
 }

@@ -4,6 +4,7 @@ import { SECOND } from "../../../../kernel/time";
 import { dateText, unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html } from "../answers";
+import { Bulk } from "./bulk";
 import { FOREVER, LOAD } from "./statements";
 import {
   action,
@@ -179,6 +180,14 @@ function moduleOf(world: World, name: string, sleep: Act, input: readonly string
   return own(modules, name)?.() ?? thing({});
 }
 
+function lengthOf(value: Value): number {
+  if (value instanceof Bulk) return value.size;
+  if (typeof value === "string") return Array.from(value).length;
+  if (isList(value)) return value.length;
+  if (value instanceof Thing && value.isData) return value.fields.size;
+  throw BEYOND;
+}
+
 /**
  * The names that a program begins with.
  * @param name `__main__`, or that of a module which a server loads
@@ -230,7 +239,9 @@ export function pythonNames(world: World, name: string, input: readonly string[]
         throw BEYOND;
       return Array.from({ length: to - from }, (_, i) => from + i);
     },
-    bytes: ([value]) => text(value),
+    bytes: ([value]) => (typeof value === "number" ? new Bulk(value) : text(value)),
+    bytearray: ([value]) => new Bulk(value),
+    len: ([value]) => lengthOf(value),
     map: ([act, list]) => (isList(list) ? list.map((one) => invoke(act, [one])) : undefined),
     int: ([value]) => Math.trunc(numberIn(value, /^[+-]?\d+$/, "invalid literal for int() with base 10")),
     float: ([value]) => new Float(numberIn(value, DECIMAL, "could not convert string to float")),

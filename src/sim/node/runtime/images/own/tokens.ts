@@ -10,7 +10,7 @@ export interface Token {
 
 const QUOTED = String.raw`"(?:[^"\\\n]|\\[^])*"|'(?:[^'\\\n]|\\[^])*'`;
 const LONG = `"""[^]*?"""|'''[^]*?'''`;
-const SIGN = String.raw`[=!]==?|[<>+-]=|=>|->|\+\+|&&|\|\||\?\?|//|\S`;
+const SIGN = String.raw`[=!]==?|[<>+-]=|=>|->|\+\+|\*\*|&&|\|\||\?\?|//|\S`;
 const REST = String.raw`|(?<name>[A-Za-z_$][\w$]*)|(?<number>\d+(?:\.\d+)?)|(?<sign>${SIGN})`;
 const JAVASCRIPT = String.raw`\s+|//.*|^#!.*|/\*[^]*?\*/|(?<text>${QUOTED}|\x60(?:[^\x60\\]|\\[^])*\x60)${REST}`;
 const PYTHON = String.raw`\n(?<line>[ \t]*)|[ \t\r]+|#.*|\\\n|(?<mark>[bf]?)(?<text>${LONG}|${QUOTED})${REST}`;

@@ -71,6 +71,7 @@ export function invoke(
 
 /** Longer texts, and data that lies deeper, no small program makes. */
 const LONGEST = 1_000_000;
+const LONGEST_LIST = 10_000;
 const DEEPEST = 8;
 
 export function bounded(text: string): string {
@@ -161,6 +162,13 @@ export function fieldOf(value: Value, name: string, isPython: boolean): Value {
   if (typeof value === "string") return ofText(value, name);
   if (isList(value) && /^(?:\d+|length)$/.test(name))
     return name === "length" ? value.length : value[Number(name)];
+  if (isList(value) && name === (isPython ? "append" : "push"))
+    return action((more) => {
+      if (value.length >= LONGEST_LIST) throw BEYOND;
+      // Lists are read-only for those who model a module; a program's own are its to change.
+      (value as Value[]).push(...more);
+      return isPython ? null : value.length;
+    });
   if (!(value instanceof Thing)) throw BEYOND;
   const { fields, isData } = value;
   if (fields.has(name) || (isData && !isPython)) return fields.get(name);
@@ -174,12 +182,12 @@ export class Scope {
   /** Those that Python's `global` has named. */
   readonly shared = new Set<string>();
   readonly outer: Scope | undefined;
-  /** How many calls may still be made at this instant, and how deep they stand. */
-  readonly effort: { left: number; depth: number };
+  /** How many calls may still be made at this instant, how deep they stand, and the names of the innermost. */
+  readonly effort: { left: number; depth: number; here: Scope };
 
   constructor(outer?: Scope) {
     this.outer = outer;
-    this.effort = outer?.effort ?? { left: 0, depth: 0 };
+    this.effort = outer?.effort ?? { left: 0, depth: 0, here: this };
   }
 
   /** The scope that has a name. */

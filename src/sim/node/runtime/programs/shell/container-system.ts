@@ -9,7 +9,7 @@ import { tellOf } from "../../cri/deeds";
 import { hostnameOf } from "../../files/container-root";
 import { controlGroup } from "../../files/control-group";
 import { containersOn } from "../../shims";
-import { shareOf } from "../usage";
+import { shareOf, takeMore } from "../usage";
 import { hasTool, programOf } from "./commands";
 import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
@@ -137,6 +137,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     isSandboxed: sandbox.runtimeHandler === "runsc",
     isPrivileged: context.container.privileged === true,
     mostCpu: () => shareOf(context, Infinity),
+    hold: (bytes) => takeMore(process, context, bytes),
     user: { ...user, name: nameOf(files, user.uid) },
     files,
     names: { hosts: () => files.read("/etc/hosts"), dns: sandbox.dns },

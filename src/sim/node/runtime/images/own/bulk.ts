@@ -1,0 +1,44 @@
+/** What small programs make to fill the memory. Of it only the size is known. */
+import { BEYOND, isList, Thing, type Scope, type Value } from "./values";
+
+/** From so many bytes on a text is not made. */
+const LARGE = 100_000;
+/** So deep is looked into lists and objects. */
+const DEEPEST = 4;
+/** An item of a list takes so many bytes. */
+const POINTER = 8;
+
+/** A large text, list or buffer. */
+export class Bulk extends Thing {
+  readonly size: number;
+
+  constructor(size: Value) {
+    super([], false);
+    if (typeof size !== "number" || !(size >= 0 && size <= Number.MAX_SAFE_INTEGER)) throw BEYOND;
+    this.size = Math.floor(size);
+    this.fields.set("length", this.size);
+  }
+}
+
+/** Python's `"x" * 9` and `[0] * 9`. */
+export function repeated(what: Value, times: Value): Value {
+  if (typeof times !== "number" || !Number.isInteger(times) || times < 0) throw BEYOND;
+  if (what instanceof Bulk) return new Bulk(what.size * times);
+  if (isList(what)) return new Bulk(what.length * POINTER * times);
+  if (typeof what !== "string") throw BEYOND;
+  return what.length * times < LARGE ? what.repeat(times) : new Bulk(what.length * times);
+}
+
+/** How many bytes all takes that has a name where a program stands. What two names mean counts once. */
+export function weightIn(scope: Scope | undefined, seen = new Set<Value>()): number {
+  if (scope === undefined) return 0;
+  const weigh = (value: Value, depth: number): number => {
+    if (typeof value === "string") return value.length;
+    if (typeof value !== "object" || value === null || depth > DEEPEST || seen.has(value)) return 0;
+    seen.add(value);
+    if (value instanceof Bulk) return value.size;
+    const inner = isList(value) ? value : value.isData ? [...value.fields.values()] : [];
+    return inner.reduce<number>((sum, one) => sum + POINTER + weigh(one, depth + 1), 0);
+  };
+  return weigh([...scope.names.values()], 0) + weightIn(scope.outer, seen);
+}
