@@ -104,7 +104,9 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
   const charts = chartsOf(io, repository);
   if (charts === undefined) throw fail(`repo ${repository} not found`);
   const found = charts.filter((one) => one["name"] === name);
-  const chart = found.find((one) => ["", one["version"]].includes(version)) ?? inVersion(found[0], version);
+  const chart =
+    found.find((one) => version === "" || inRange(version, textOf(one["version"])) === true) ??
+    inVersion(found, version);
   if (chart === undefined)
     throw fail(
       `chart "${name}" matching ${version} not found in ${repository} index. ` +
@@ -132,11 +134,16 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
   return folder;
 }
 
-/** One manifest stands for all versions of its chart, as it does at GitHub's addresses. */
-const inVersion = (chart: Values | undefined, version: string): Values | undefined =>
-  chart === undefined || isRecord(chart["values"]) || !/^v?\d+\.\d+\.\d+$/.test(version)
-    ? undefined
-    : { ...chart, version };
+/**
+ * One manifest stands for all versions of its chart, as it does at GitHub's addresses. A chart with values also stands
+ * for the versions before it, which tutorials name.
+ */
+function inVersion(charts: readonly Values[], version: string): Values | undefined {
+  const chart = charts.findLast(
+    (one) => !isRecord(one["values"]) || inRange(`>${version}`, textOf(one["version"])) === true,
+  );
+  return chart === undefined || !/^v?\d+\.\d+\.\d+$/.test(version) ? undefined : { ...chart, version };
+}
 
 /** Kinds whose objects lie in no namespace, of those that charts have. */
 const CLUSTER_WIDE = /^kind: (?:Cluster|CustomResourceDefinition|IngressClass|\w+WebhookConfiguration)/m;
