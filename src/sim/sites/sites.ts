@@ -27,7 +27,14 @@ export function outsideAddress(name: string): string | undefined {
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }
 
-/** Name servers of the world, which people ping to see whether that is there. */
-const KNOWN = new Set(["1.1.1.1", "8.8.8.8", "8.8.4.4"]);
+/** Name servers of the world. People also ping them, to see whether that is there. */
+export const NAME_SERVERS: ReadonlySet<string> = new Set([
+  "1.1.1.1",
+  "1.0.0.1",
+  "8.8.8.8",
+  "8.8.4.4",
+  "9.9.9.9",
+]);
 
-export const isOutside = (address: string): boolean => address.startsWith(NETWORK) || KNOWN.has(address);
+export const isOutside = (address: string): boolean =>
+  address.startsWith(NETWORK) || NAME_SERVERS.has(address);

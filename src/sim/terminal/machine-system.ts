@@ -15,6 +15,10 @@ import type { System } from "../userland/system";
 import { diskFiles } from "../userland/disk-files";
 import { liveFiles } from "./files";
 
+/** Scripts ask whether there is one, and do without it: so there is none that could do less than they expect. */
+const NO_LANGUAGES =
+  "Small programs run in containers: docker run --rm python:3 python -c …; jq . formats JSON";
+
 /** What a machine provides to all of its shells. */
 export interface Machine {
   readonly host: Host;
@@ -81,7 +85,9 @@ export function machineSystem({ host, has }: Machine): System {
         ? host.kind === "workstation"
           ? `The machines of the cluster have it: ssh ${masterOf(host)}`
           : "The workstation has it: exit"
-        : undefined,
+        : /^(?:python3?|node)$/.test(name)
+          ? NO_LANGUAGES
+          : undefined,
     newPid: () => kernel.newPid(),
     get processes() {
       return [...host.processes.values()].map((process) => childOf(process));

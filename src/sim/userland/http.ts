@@ -16,7 +16,7 @@ import type { Process } from "../kernel/process";
 import { TIMED_OUT, within, type Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
 import { sites } from "../sites/sites";
-import { reachOutside } from "./far";
+import { reachOutside } from "../sites/far";
 import { resolve, type NameFailure, type Names } from "./resolver";
 
 /** `USER:PASSWORD` as it goes over the wire, and into files that keep logins. */

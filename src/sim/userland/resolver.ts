@@ -1,9 +1,9 @@
 /** From names to addresses, as the C library finds them: /etc/hosts, then the name servers of /etc/resolv.conf. */
 import { err, ok, type Result } from "../../shared/result";
-import { PORTS } from "../api/ports";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
+import { askServer } from "../sites/far";
 import { outsideAddress } from "../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 
@@ -103,10 +103,7 @@ export function* question(
     for (const server of servers) {
       const timeout = Math.min(DNS_TIMEOUT, end - process.now);
       if (timeout <= 0) return undefined;
-      const connection = process.connect(server, PORTS.dns.port, { protocol: "UDP" });
-      const result = yield* connection.call(query, { timeout });
-      connection.close();
-      const answer = result.ok ? (result.value as DnsAnswer) : undefined;
+      const answer = yield* askServer(process, server, query, timeout);
       if (answer !== undefined && answer.code !== "SERVFAIL") return answer;
     }
   }

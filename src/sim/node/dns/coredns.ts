@@ -12,6 +12,7 @@ import type { Exchange } from "../../kernel/exchange";
 import type { Process, Program } from "../../kernel/process";
 import { within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
+import { askServer } from "../../sites/far";
 import type { DnsAnswer, DnsQuery } from "../../wire/dns";
 import { COREFILE, parseCorefile, type ServerBlock } from "./corefile";
 import { metricsText } from "./metrics";
@@ -216,12 +217,8 @@ function* forward(
 ): Task {
   // Upstream a server that finds itself asked ends at once (`plugin/loop`); here the question ends.
   for (const server of hops < MAX_HOPS ? servers : []) {
-    const connection = process.connect(server, PORTS.dns.port, { protocol: "UDP" });
-    const query: DnsQuery = { name, type, hops: hops + 1 };
-    const result = yield* connection.call(query, { timeout: FORWARD_TIMEOUT });
-    connection.close();
-    if (result.ok) {
-      const found = result.value as DnsAnswer;
+    const found = yield* askServer(process, server, { name, type, hops: hops + 1 }, FORWARD_TIMEOUT);
+    if (found !== undefined) {
       answer(before === undefined ? found : withBefore(found, before, name));
       return;
     }

@@ -29,19 +29,6 @@ function* service(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** Of Python a machine has what people put behind kubectl. */
-function* python(io: ShellIo): Task<number> {
-  const [first = "", module, ...rest] = io.args;
-  if (/^(?:-V|--version)$/.test(first)) return yield* io.run(["echo", "Python 3.13.5"]);
-  if (first !== "-m" || module !== "json.tool")
-    return misused(
-      io,
-      "Kubarium runs small programs in Python in containers: docker run --rm python:3 python -c …",
-    );
-  const words = rest.map((arg) => (arg === "--sort-keys" ? "-S" : arg));
-  return Number((yield* io.run(["jq", "--indent", "4", ".", ...words])) !== 0);
-}
-
 const releaseOf = ({ files }: ShellIo, key: string): string =>
   new RegExp(`^${key}="?([^"\n]*)`, "m").exec(files.read("/etc/os-release") ?? "")?.[1] ?? "";
 
@@ -129,7 +116,6 @@ export const systemFacts: ReadonlyMap<string, ShellProgram> = new Map<string, Sh
   ["lscpu", lscpu],
   ["sync", sync],
   ["poweroff", reboot],
-  ["python3", python],
   ["reboot", reboot],
   ["shutdown", reboot],
   ["whereis", whereis],

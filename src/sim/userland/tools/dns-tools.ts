@@ -66,7 +66,7 @@ function typeIn(args: readonly string[]): DnsType | undefined {
 function* nslookup(io: ShellIo): Task<number> {
   const { names, dialect } = io.place.system;
   const [name = "", server] = io.args.filter((arg) => !arg.startsWith("-"));
-  if (dialect.looksUpAsAll === true) return yield* oldNslookup(io, name);
+  if (dialect.looksUpAsAll === true) return yield* oldNslookup(io, name, server);
   const asked = yield* ask(io, { name, server, type: typeIn(io.args), searches: true });
   const { answer } = asked;
   if (answer === undefined) {
@@ -104,15 +104,18 @@ function said({ name, type, data }: DnsRecord, dot: string): string {
 }
 
 /** Asks as all programs do, and shows what that finds. */
-function* oldNslookup(io: ShellIo, name: string): Task<number> {
-  const { names } = io.place.system;
+function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Task<number> {
+  const own = io.place.system.names;
+  const other = asked === undefined ? undefined : yield* resolve(io.process, asked, own);
+  if (other?.ok === false) return misused(io, `bad address '${asked}'`);
+  const names = other === undefined ? own : { ...own, dns: { ...own.dns, servers: [other.value.address] } };
   const found = yield* resolve(io.process, name, { ...names, hosts: () => undefined });
   if (!found.ok && found.error === "no-dns") {
     io.out(`${NO_SERVERS}\n`);
     return 1;
   }
   const server = names.dns.servers[0] ?? "";
-  const dns = yield* resolve(io.process, DNS_SERVICE, names);
+  const dns = yield* resolve(io.process, DNS_SERVICE, own);
   const called = dns.ok && dns.value.address === server ? ` ${DNS_SERVICE}` : "";
   io.out(`Server:    ${server}\nAddress 1: ${server}${called}\n\n`);
   if (!found.ok) return misused(io, `can't resolve '${name}'`);

@@ -177,7 +177,7 @@ export const simulated: Words["simulated"] = {
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, " +
         "keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
-        "ihren Schreiber, statt ihn aufzuhalten; python3 auf Maschinen formatiert nur JSON; " +
+        "ihren Schreiber, statt ihn aufzuhalten; Maschinen haben kein Python; " +
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",

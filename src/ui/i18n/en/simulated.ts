@@ -165,7 +165,7 @@ export const simulated = {
         "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no " +
         "file descriptors beyond 2 and no halted jobs; a full pipe ends its writer instead of holding it " +
-        "up; python3 on machines only formats JSON; kustomize knows no plugins " +
+        "up; machines have no Python; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
