@@ -1,6 +1,9 @@
 /** What a back row sees of three stories and four lessons: each sentence with its picture, none of it cut off. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
+import type { CaptionView } from "../src/worker/protocol/protocol";
+import { fakeWorker } from "./fixtures/fake-worker";
+import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { test } from "./fixtures/tab";
 import { unseen } from "./fixtures/unseen";
 
@@ -100,5 +103,44 @@ for (const [lesson, thing, button] of ASKED) {
     for (const goal of await panel.locator("[data-check]").all())
       await expect(goal).toBeInViewport({ ratio: 1 });
     expect(await unseen(page)).toEqual([]);
+  });
+}
+
+const LEADERS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];
+/** The greeting, two lines with a smaller one, and a sentence without an end. */
+const SENTENCES: Readonly<Record<string, CaptionView | null>> = {
+  greeting: null,
+  long: { ...BEAT, key: "leases-taken", values: { hosts: ["master-2", "master-1"], processes: LEADERS } },
+  endless: { ...BEAT, key: "you-typed", values: { line: `echo ${"word ".repeat(60)}${"W".repeat(200)}` } },
+};
+const SCREENS = [
+  { width: 1280, height: 720 },
+  { width: 1920, height: 1080 },
+  { width: 1024, height: 768 },
+  { width: 768, height: 1024 },
+] as const;
+
+for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"]) {
+  test(`no sentence lies over a machine with ?${address}`, async ({ page }) => {
+    const lies = async (): Promise<readonly string[]> =>
+      (await unseen(page)).filter((what) => !what.endsWith("is small"));
+    const worker = page.locator("section[data-host=worker-3]");
+    for (const [name, beat] of Object.entries(SENTENCES)) {
+      const clock = { ...CLOCK, playing: false, canUndo: false };
+      await fakeWorker(page, { scene: { ...makeScene(), beat }, clock, messages: [] });
+      for (const screen of SCREENS) {
+        await page.setViewportSize(screen);
+        await page.goto(`/?${address}`);
+        await page.evaluate(() => Promise.all([window.kubarium.ready, document.fonts.ready]));
+        const said = page.locator("#stage .caption .said");
+        await expect(said).toBeInViewport({ ratio: 1 });
+        await expect(worker).toBeVisible();
+        expect(await lies(), `${name} at ${screen.width}`).toEqual([]);
+        if (name === "endless") continue;
+        // What would be cut off is a line.
+        const [all, seen] = await said.evaluate((p) => [p.scrollHeight, p.clientHeight] as const);
+        expect(all / seen, `${name} at ${screen.width} is whole`).toBeLessThan(1.25);
+      }
+    }
   });
 }

@@ -13,7 +13,7 @@ export const isUpright = ([width = 0, height = 0]: readonly number[]): boolean =
 /** Above and below the stage. */
 export const BARS_HEIGHT = 96;
 
-/** A sentence and a smaller line, which grow with the screen (see `.caption`). */
+/** A sentence and a smaller line, which grow with the screen (`.caption` in `beats.css`), and a gap. */
 export const captionHeight = (width: number, present = false): number =>
-  12 +
-  2.08 * (present ? Math.min(52, Math.max(28, 0.024 * width)) : Math.min(38, Math.max(20, 0.0172 * width)));
+  14 +
+  2.3 * (present ? Math.min(52, Math.max(28, 0.024 * width)) : Math.min(38, Math.max(20, 0.0172 * width)));
