@@ -14,8 +14,8 @@ const RETRY_MS = 1000;
 const MAX_AGE_MS = 24 * 3600 * 1000;
 /** An entry that comes twice, as nobody heard that it was added, is known for so long. */
 const KNOWN_MS = 120_000;
-/** Whoever leads a class answers within this. */
-const ANSWER_MS = 1000;
+/** A page that leads may be busy for seconds. One that is connected and silent for so long is asleep. */
+export const SILENT_MS = 20_000;
 /** So often JetStream may not be there before its stream is taken to be gone. */
 const MAX_MISSED = 10;
 /** JetStream's code for an entry that does not come right after the one that it names. */
@@ -178,12 +178,25 @@ export class NatsClient {
     }
   }
 
+  /** Where nobody listens, NATS says so at once. It is asked again and again, as who leads may leave without an answer. */
+  async #isAnswered(subject: string): Promise<boolean> {
+    let again: ReturnType<typeof setInterval> | undefined;
+    return new Promise<boolean>((resolve) => {
+      const ask = (): void =>
+        void this.#connection.request(subject, "", { timeout: SILENT_MS }).then(
+          () => resolve(true),
+          () => resolve(false),
+        );
+      again = setInterval(ask, RETRY_MS);
+      ask();
+    }).finally(() => clearInterval(again));
+  }
+
   /** Rejects when somebody else leads. */
   async #takeLead(): Promise<void> {
     if (this.#leads) return;
     const subject = `${this.#subject}.lead`;
-    const other = await this.#connection.request(subject, "", { timeout: ANSWER_MS }).catch(() => undefined);
-    if (other) throw new Refused("somebody else leads this class");
+    if (await this.#isAnswered(subject)) throw new Refused("somebody else leads this class");
     await (
       await this.#manager()
     ).streams.add({

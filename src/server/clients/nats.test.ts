@@ -2,12 +2,14 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
 import { NATS_USERS, natsServerPath, startNats } from "../../../.ci/nats.mjs";
 import type { ClassEntry } from "../../class/entry";
 import { Refused } from "../../class/kept-log";
 import type { Log } from "../../class/log";
+import { SILENT_MS } from "../../class/nats-client";
 import { NatsLogs } from "../../class/nats-logs";
 import { natsProblem, type NatsUser } from "../class/nats-check";
 import { serveClass, type RunningClass } from "../class/serve";
@@ -21,12 +23,14 @@ let folder: string;
 let nats: Awaited<ReturnType<typeof startNats>>;
 let room: RunningClass;
 const open: { close(): void }[] = [];
+const sockets: WebSocket[] = [];
 
 class PageSocket extends WebSocket {
   constructor(url: string, protocols?: string[]) {
     super(url, protocols ?? [], { origin: new URL(url).origin.replace("ws", "http") });
     // Browsers need no listener.
     this.on("error", () => {});
+    sockets.push(this);
   }
 }
 
@@ -92,6 +96,30 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     first.close();
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);
+  });
+
+  it("leaves the class to a teacher whose page is busy, but not to one who goes meanwhile", async () => {
+    const first = logsOf(TEACHER, "busy");
+    const last = await first.class.append(BEGIN);
+    const socket = sockets.at(-1);
+    const second = logsOf(TEACHER, "busy");
+    const askWhileBusy = async (then: () => void): Promise<unknown> => {
+      socket?.pause();
+      const asked = second.class.append(BEGIN).catch((error: unknown) => error);
+      await sleep(2500);
+      then();
+      return asked;
+    };
+    expect(await askWhileBusy(() => socket?.resume())).toBeInstanceOf(Refused);
+    expect(await first.class.append(history(0), last)).toBe(last + 1);
+    const began = performance.now();
+    const leave = (): void => {
+      socket?.terminate();
+      first.close();
+    };
+    expect(await askWhileBusy(leave)).toBe(last + 2);
+    // It does not wait until its question to the one who went is given up.
+    expect(performance.now() - began).toBeLessThan(SILENT_MS);
   });
 
   it("takes answers to the teacher, and lets students do nothing else", async () => {
