@@ -1,7 +1,7 @@
 /** Parts of the simulation that come after the stage: without one nobody gets a wrong answer, but is told. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect, test, type Locator } from "@playwright/test";
 
 const PARTS = readdirSync("src/late/parts").map((file) => path.basename(file, ".ts"));
 
@@ -28,4 +28,29 @@ test("parts that cannot be loaded are named to whoever may need them", async ({ 
     expect(faults).toEqual([]);
     await page.unroute(blocked);
   }
+});
+
+test("a terminal opens before the parts are there, and its first line waits for them", async ({ page }) => {
+  let letThrough = (): void => {};
+  const held = new Promise<void>((resolve) => (letThrough = resolve));
+  const asked = page.waitForRequest(new RegExp(`/assets/${PARTS[0]}-`));
+  await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), async (route) => {
+    await held;
+    await route.continue();
+  });
+  const row = (text: RegExp): Locator => page.locator(".xterm-rows > div").filter({ hasText: text });
+  await page.goto("/");
+  await page.evaluate(() => window.kubarium.ready);
+  await page.keyboard.press("`");
+  await expect(row(/^~ \$\s*$/)).toHaveCount(1);
+  // The cluster lives on.
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await expect(page.locator("section[data-host=worker-1]")).toHaveAttribute("data-actual", "off");
+
+  await page.keyboard.type("kubectl get nodes");
+  await page.keyboard.press("Enter");
+  await asked;
+  await expect(row(/^worker-2/)).toHaveCount(0);
+  letThrough();
+  await expect(row(/^worker-2\s+Ready/)).toHaveCount(1);
 });
