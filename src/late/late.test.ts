@@ -6,7 +6,8 @@ import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { SECOND } from "../sim/kernel/time";
 import { loadParts } from "./load";
 
-type Said = "http" | "http-input" | "http-cancel" | "shell" | "shell-input";
+/** As `mayNeedParts` tells them from the others. */
+type Said = `${"http" | "shell"}${string}`;
 
 /** What is done to a cluster without a request or a line of a shell: one of each kind, and what mends it. */
 const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[]>> = {

@@ -2,7 +2,7 @@
  * The parts of the simulation that no stage needs to open (`src/late`). Nothing that a cluster does depends on when
  * they come, as whatever may need one waits for all; and where one cannot be had, that is said instead of done.
  */
-import type { PageRequest } from "../protocol/protocol";
+import type { Command, PageRequest } from "../protocol/protocol";
 
 export class LateParts {
   readonly #load: () => Promise<readonly string[]>;
@@ -44,24 +44,54 @@ export class LateParts {
   }
 }
 
-/** Can it come to anything that its cluster has not met yet, but in the most ordinary life? */
+/**
+ * Can it come to anything that its cluster has not met yet, but in the most ordinary life? Each kind is named, so that
+ * a new one does not compile before somebody has decided. `late/requests.test.ts` tries all that are said to need none.
+ */
 export function mayNeedParts(request: PageRequest): boolean {
   switch (request.t) {
     case "request":
     case "shell":
+    case "shell-input":
     case "complete":
     case "unfinished":
     case "recover":
     case "open":
     case "follow":
+    case "led":
     case "future":
     case "inspect":
       return true;
     case "init":
       return request.config.twin !== undefined;
     case "command":
-      return request.command.type === "http" || request.command.type === "shell";
-    default:
+      return isSaid(request.command);
+    case "go":
+      return request.at?.more?.some(({ command }) => isSaid(command)) ?? false;
+    case "play":
+    case "pause":
+    case "pace":
+    case "linger":
+    case "step":
+    case "run-until":
+    case "shell-state":
+    case "stand":
+    case "alone":
+    case "history":
+    case "save":
+    case "name-branch":
+    case "drop-branch":
+    // These live again what has been lived here.
+    case "undo":
+    case "restart":
+    case "film":
+    case "foresee":
+    // What clients outside ask waits by itself.
+    case "bridge":
+    case "focus":
       return false;
   }
 }
+
+/** Is it said to the API or to a shell? `late/late.test.ts` tries each of the other commands without a part. */
+const isSaid = ({ type }: Command): boolean => type.startsWith("http") || type.startsWith("shell");

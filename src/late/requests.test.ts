@@ -1,0 +1,88 @@
+import { afterAll, expect, it, vi } from "vitest";
+import type { Command } from "../sim/cluster/commands";
+import { DEFAULT_CONFIG as config } from "../sim/cluster/config";
+import { ENGINE } from "../sim/cluster/engine";
+import { SECOND } from "../sim/kernel/time";
+import { mayNeedParts } from "../worker/host/late";
+import { Session } from "../worker/host/session";
+import type { HistoryEntry, PageRequest, Stand } from "../worker/protocol/protocol";
+
+type Asked = Parameters<Session["handle"]>[0];
+type Examples = { readonly [T in Asked["t"]]: readonly Extract<PageRequest, { t: T }>[] };
+
+const GET = { method: "GET", path: "/version" } as const;
+const LINE: Command = { type: "shell", id: "line-1", session: "1", line: "ls", width: 80 };
+const PLUG: Command = { type: "power-off", host: "worker-1" };
+
+/** The one on which the first cluster of a session begins. */
+const branch = 2;
+
+/** Requests of each kind, in an order in which a session takes them. `late.test.ts` has the other commands. */
+function examples(now: number): Examples {
+  const time = now + 5 * SECOND;
+  const stand: Stand = { time, hash: "", playing: false, speed: 0, beat: null };
+  const done = (command: Command): HistoryEntry[] => [{ at: now, command }];
+  return {
+    init: [{ t: "init", config: { ...config, twin: "a" } }],
+    pace: [{ t: "pace", pace: { mode: "director" } }],
+    foresee: [true, false].map((on) => ({ t: "foresee", on })),
+    play: [{ t: "play" }],
+    linger: [{ t: "linger", beat: 1, ms: 1 }],
+    pause: [{ t: "pause" }],
+    "shell-state": [{ t: "shell-state", session: "1" }],
+    command: [PLUG, LINE, { type: "http", id: "a", request: GET } as const].map((command) => ({
+      t: "command",
+      command,
+    })),
+    step: [{ t: "step", kind: "decision" }],
+    "run-until": [{ t: "run-until", time: now + 60 * SECOND }],
+    stand: [{ t: "stand" }],
+    history: [{ t: "history" }],
+    save: [{ t: "save" }, { t: "save", brief: true }],
+    undo: [{ t: "undo" }],
+    go: [
+      { t: "go", branch, film: true },
+      { t: "go", branch, at: { done: 1, time } },
+      { t: "go", branch, at: { done: 0, time, more: done(LINE) } },
+    ],
+    restart: [{ t: "restart" }],
+    film: [{ t: "film", branch }],
+    "name-branch": [{ t: "name-branch", branch, name: "first" }],
+    "drop-branch": [{ t: "drop-branch", branch }],
+    follow: [{ t: "follow", lead: { config, engine: ENGINE, entries: done(LINE), stand } }],
+    led: [{ t: "led", kept: 0, entries: done(LINE), stand }],
+    alone: [{ t: "alone" }],
+    request: [{ t: "request", request: GET }],
+    shell: [{ t: "shell", session: "1", line: "ls", width: 80 }],
+    "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],
+    complete: [{ t: "complete", session: "1", text: "l", width: 80 }],
+    unfinished: [{ t: "unfinished", line: "ls |" }],
+    inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],
+    open: [{ t: "open", text: "{}" }],
+    recover: [{ t: "recover", config, branch, branches: [], withoutLast: false, twin: "{}" }],
+    future: [
+      { t: "future", text: "{}", variation: { id: "a", what: { key: "told", text: "a" }, steps: [] } },
+    ],
+  };
+}
+
+const faults = vi.spyOn(console, "error");
+afterAll(() => faults.mockRestore());
+
+it("answers without a late part whatever does not wait for them", () => {
+  let wall = 0;
+  const session = new Session(() => wall++);
+  const ask = (request: Asked): void => {
+    const reply = vi.fn<(value: unknown) => void>();
+    session.handle(request, reply);
+    for (let frame = 0; frame < 5 || (reply.mock.calls.length === 0 && session.busy); frame++) {
+      session.tick(16);
+      session.frame(frame);
+    }
+    expect(reply, request.t).toHaveBeenCalledOnce();
+  };
+  ask({ t: "init", config, spare: true });
+  for (const request of Object.values(examples(session.now ?? 0)).flat())
+    if (!mayNeedParts(request)) ask(request);
+  expect(faults).not.toHaveBeenCalled();
+});
