@@ -1,5 +1,5 @@
 /** Somebody's own cluster, from the file in which kubectl wrote it. */
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 
 const WORKERS = ["ip-10-0-1-17.eu-west-1.compute.internal", "ip-10-0-2-8.eu-west-1.compute.internal"];
@@ -19,6 +19,16 @@ const pod = (name: string, nodeName: string | undefined) => ({
   metadata: { name, namespace: "shop", uid: `uid-of-${name}` },
   spec: { nodeName, containers: [{ name: "app", image: "registry.example.org/shop/cart:7" }] },
   status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] },
+});
+const deployment = (name: string) => ({
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name, namespace: "shop" },
+  spec: {
+    replicas: 1,
+    selector: { matchLabels: { name } },
+    template: { metadata: { labels: { name } }, spec: pod(name, undefined).spec },
+  },
 });
 /** What else people have: the rules of some kinds are fetched only when they are needed. */
 const metadata = { name: "cart", namespace: "shop" };
@@ -54,9 +64,7 @@ const items = [
   pod("search-0", WORKERS[0]),
 ];
 
-test("a cluster that kubectl wrote into a file stands on the stage, each pod where it was", async ({
-  page,
-}) => {
+async function openDump(page: Page, items: readonly object[]): Promise<void> {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: "Keep and share" }).click();
@@ -65,9 +73,15 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
     mimeType: "application/json",
     buffer: Buffer.from(JSON.stringify({ apiVersion: "v1", kind: "List", items })),
   });
-  const mark = page.locator("[data-twin]");
-  await expect(mark).toContainText("prod");
+  await expect(page.locator("[data-twin]")).toContainText("prod");
   await page.keyboard.press("Escape");
+}
+
+test("a cluster that kubectl wrote into a file stands on the stage, each pod where it was", async ({
+  page,
+}) => {
+  await openDump(page, items);
+  const mark = page.locator("[data-twin]");
   const places = () =>
     page.evaluate(() => Object.values(window.kubarium.scene().pods).map((one) => [one.name, one.node]));
   const placed = await places();
@@ -109,4 +123,33 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
     await page.getByRole("button", { name: new RegExp(`^Undo .*${deed}`) }).click();
   await expect(page.getByRole("button", { name: /^Undo the last action/ })).toBeDisabled();
   expect(await places()).toEqual(placed);
+});
+
+test("the keyboard alone finds the worst moment of a twin, and gives its machine power", async ({ page }) => {
+  const more = Array.from({ length: 12 }, (_, at) => `more-${at}`);
+  await openDump(page, [...items, ...more.map(deployment), ...more.map((name) => pod(name, WORKERS[1]))]);
+  // However long the ledger is.
+  await expect(page.getByText("Programs in pods are stand-ins.")).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press("q");
+  await expect(page.locator(".futures:not([data-busy])")).toBeFocused();
+  await page.locator(".future-strip").first().press("Enter");
+  const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
+  await expect(machine).toHaveAttribute("data-actual", "off");
+  await expect(page.locator(".doings").getByRole("button", { name: "Power on" })).toBeVisible();
+  await page.keyboard.press("k");
+  await expect(machine).toHaveAttribute("data-actual", "on");
+});
+
+test("a phone says what was guessed of a twin, and asks what if", async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await openDump(page, items);
+  await page.locator("[data-twin]").click();
+  await expect(page.getByText("Nothing leaves this tab.")).toBeInViewport({ ratio: 1 });
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "What if…" }).click();
+  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 futures, lived in");
+  await page.locator(".future-strip").first().click();
+  await expect(page.locator("section[data-actual=off]")).toBeInViewport({ ratio: 0.9 });
+  await page.locator(".thumb .selection").getByRole("button", { name: "Power on" }).click();
+  await expect(page.locator("section[data-actual=off]")).toHaveCount(0);
 });

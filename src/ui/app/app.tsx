@@ -47,6 +47,7 @@ const Legend = lazy(() => import("../help/legend").then((m) => ({ default: m.Leg
 const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ default: m.HelpOverlay })));
 const Compare = lazy(() => import("../stage/compare").then((m) => ({ default: m.Compare })));
 const WhatIf = lazy(() => import("../futures/what-if").then((m) => ({ default: m.WhatIf })));
+const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
 /** The stage begins to lead when it is there. */
 const ClassButtons = lazy(async () => {
@@ -124,6 +125,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   const present = useUi((state) => state.present);
   const stated = useStateAbove();
   const running = useCluster((state) => state.status === "running");
+  const isTwin = useCluster((state) => state.twin !== null);
   const comparing = useUi((state) => state.comparing);
   const wondering = useUi((state) => state.wondering);
   const known = useCluster(
@@ -162,7 +164,11 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
       <Health />
     </>
   );
-  return <Pocket told={told}>{running && <Offers />}</Pocket>;
+  return (
+    <Pocket told={told} first={isTwin && !embedded && part(<TwinRow />)}>
+      {running && <Offers />}
+    </Pocket>
+  );
 }
 
 /** What stands there while the cluster is in this state. The rest of the page is not drawn anew when it changes. */

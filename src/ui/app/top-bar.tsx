@@ -118,7 +118,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       </h1>
       <div className="h-5 w-px bg-line max-sm:hidden" />
       <ScenarioMenu />
-      {isTwin && (
+      {isTwin && !small && (
         <Part failed={partMissing}>
           <TwinMark />
         </Part>

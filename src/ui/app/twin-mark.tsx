@@ -2,8 +2,11 @@
 import { ChevronDown } from "lucide-react";
 import { Popover } from "radix-ui";
 import type { ReactNode } from "react";
+import { perform } from "../actions/registry";
+import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
 import { InTurn } from "../components/in-turn";
+import { text } from "../i18n/text";
 import { twinWords } from "../i18n/twin";
 import { momentText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
@@ -19,7 +22,7 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
   return (
     <Popover.Root>
       <Popover.Trigger asChild>
-        <Button className="max-sm:hidden" data-twin title={words.stays}>
+        <Button data-twin title={words.stays}>
           <b className="max-w-[12em] truncate">{name}</b>
           {takenAt !== undefined && <span className="max-[1700px]:hidden">{momentText(takenAt)}</span>}
           {count > 0 && <span className="text-gold max-[1500px]:hidden">{words.guessCount(count)}</span>}
@@ -62,5 +65,15 @@ export function TwinMark(): ReactNode {
         <Mark twin={twin} />
       </InTurn>
     )
+  );
+}
+
+/** The bar of a phone has no room for the mark, nor for what a twin is there for: they stand above its machines. */
+export function TwinRow(): ReactNode {
+  return (
+    <div className="flex gap-2">
+      <Button onClick={() => perform(whatIfAction)}>{text.top.whatIf}</Button>
+      <TwinMark />
+    </div>
   );
 }

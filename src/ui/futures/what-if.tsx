@@ -1,11 +1,12 @@
 /** All futures of one question, in the place of the stage: what happens to people if a machine is lost? */
 import { X } from "lucide-react";
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { LENGTH, type Future } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
+import { useFocusBack } from "../hooks/focus";
 import { chanceText, findingText, futureWords, groundText, lostText } from "../i18n/futures";
 import { clockText, exactSpanText, spanText } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
@@ -95,6 +96,10 @@ function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
 export function WhatIf(): ReactNode {
   const { breaking, subject, workload, guess, futures, variations, past, busy, error } = useFutures();
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
+  const section = useRef<HTMLElement>(null);
+  useFocusBack();
+  // It has taken the place of the stage: the keyboard goes on here, not at the top of the page.
+  useEffect(() => section.current?.focus({ preventScroll: true }), []);
   const words = futureWords();
   const places = new Map(variations.map(({ id }, at) => [id, at]));
   const byPlace = (a: Future, b: Future): number => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0);
@@ -106,7 +111,13 @@ export function WhatIf(): ReactNode {
   const show = (what: "table" | "ci"): void => setShown(shown === what ? "strips" : what);
   if (breaking !== null) return <Survived />;
   return (
-    <section className="futures" aria-label={words.title} data-busy={busy || undefined}>
+    <section
+      ref={section}
+      tabIndex={-1}
+      className="futures"
+      aria-label={words.title}
+      data-busy={busy || undefined}
+    >
       <header>
         <Asked />
         {!isAsked && <Progress />}

@@ -341,8 +341,8 @@ export function Ledger({ brief = false }: Brief): ReactNode {
   return (
     <section className="ledger" aria-labelledby="ledger-title">
       <h2 id="ledger-title">{text.ledger.title}</h2>
-      {isTwin && !brief ? <ByNamespace ids={ids} /> : <Rows ids={ids} brief={brief} />}
       {mostStandIn && <p className="stand-ins">{text.pod.mostStandIn}</p>}
+      {isTwin && !brief ? <ByNamespace ids={ids} /> : <Rows ids={ids} brief={brief} />}
     </section>
   );
 }

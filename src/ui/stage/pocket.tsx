@@ -3,7 +3,8 @@ import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
 import { Crown } from "../components/glyphs";
-import { InTurn } from "../components/in-turn";
+import { InTurn, useAllThere } from "../components/in-turn";
+import { intoView } from "../hooks/into-view";
 import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
@@ -196,11 +197,13 @@ export function PocketMachines(): ReactNode {
 interface PocketProps {
   /** What is told, above the cluster. */
   readonly told: ReactNode;
+  /** Before its machines, and scrolled away with them. */
+  readonly first: ReactNode;
   /** Below it. */
   readonly children: ReactNode;
 }
 
-export function Pocket({ told, children }: PocketProps): ReactNode {
+export function Pocket({ told, first, children }: PocketProps): ReactNode {
   const around = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
   usePointed();
@@ -208,6 +211,12 @@ export function Pocket({ told, children }: PocketProps): ReactNode {
   useEffect(() => {
     if (lit && cluster.current) showLit(cluster.current);
   }, [lit]);
+  // A machine may be selected without a tap: the one that a future has lost.
+  const host = useSelectedOf("host");
+  const areAllThere = useAllThere();
+  useEffect(() => {
+    if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
+  }, [host, areAllThere]);
   const actor = lit?.first === undefined ? lit?.captions[0]?.path?.[0] : undefined;
   // From the top down: what comes bit by bit must not move what stands below.
   const there = useCluster((state) => listsOf(state).masters.length > 0);
@@ -224,6 +233,7 @@ export function Pocket({ told, children }: PocketProps): ReactNode {
       <div ref={cluster} className="cluster">
         {there && (
           <>
+            {first}
             <Masters actor={actor ?? ""} />
             <InTurn>
               <Workers />

@@ -1,6 +1,6 @@
 /** What may happen next: asked of the cluster as it stands, and lived beside it. */
 import { create } from "zustand";
-import { KNOBS, type Future, type Knob, type Variation } from "../../futures/experiment";
+import { KNOBS, type Future, type Knob, type Variation, type What } from "../../futures/experiment";
 import { turning, workloadsWith } from "../../futures/knobs";
 import { variationsFor, type Question } from "../../futures/questions";
 import { liveFutures, type Life, type Living } from "../../worker/client/futures";
@@ -8,7 +8,7 @@ import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
 import { send } from "./session";
 import { enterFuture } from "./time-travel";
-import { useUi } from "./ui-store";
+import { select, useUi } from "./ui-store";
 
 /** So many are lived unless somebody asks for all. */
 const FIRST = 24;
@@ -254,10 +254,17 @@ useUi.subscribe(({ wondering }, before) => {
   useFutures.setState(NOTHING);
 });
 
+/** The machine that it happens to, if that is one. */
+function hostIn(what: What | undefined): string | undefined {
+  if (what?.key === "drain") return what.host;
+  return what?.key === "lose" && what.hosts.length === 1 ? what.hosts[0] : undefined;
+}
+
 /** Goes to a moment of a future, so long after it began (µs): a branch of its own. */
 export async function enter(future: Future, after: number): Promise<void> {
-  const { past, breaking } = useFutures.getState();
+  const { past, breaking, variations } = useFutures.getState();
   if (past === null) return;
+  const host = hostIn(variations.find(({ id }) => id === future.id)?.what);
   plays = false;
   endWondering();
   const { done, time } = past;
@@ -265,4 +272,6 @@ export async function enter(future: Future, after: number): Promise<void> {
   await enterFuture({ done, time }, moment, future.entries);
   // It is to be seen happening.
   if (breaking !== null) await send({ t: "play" });
+  // What can be done to it is at hand, for a thumb and for keys.
+  else if (host !== undefined) select({ kind: "host", id: host });
 }
