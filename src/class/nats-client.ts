@@ -178,7 +178,7 @@ export class NatsClient {
     }
   }
 
-  /** Where nobody listens, NATS says so at once. It is asked again and again, as who leads may leave without an answer. */
+  /** Where nobody listens, NATS says so at once. It asks again, as who leads may leave without an answer. */
   async #isAnswered(subject: string): Promise<boolean> {
     let again: ReturnType<typeof setInterval> | undefined;
     return new Promise<boolean>((resolve) => {
