@@ -32,7 +32,7 @@ function template(app: string, image: string): Template {
   const container = {
     name: app,
     image,
-    env: [{ name: "PASSWORD", value: "hunter2" }],
+    env: [{ name: image.startsWith("postgres") ? "POSTGRES_PASSWORD" : "PASSWORD", value: "hunter2" }],
     resources: { requests: { cpu: "50m", memory: "64Mi" } },
   };
   return { metadata: { labels: { app } }, spec: { containers: [container] } };

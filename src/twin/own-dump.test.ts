@@ -42,6 +42,21 @@ const LINES = [
   pod("unset", only({ envFrom: [{ configMapRef: { name: "missing" } }] })),
   "kubectl create secret generic login --from-literal=user=me",
   pod("keyless", only({ env: [{ name: "A", valueFrom: { secretKeyRef: { name: "login", key: "word" } } }] })),
+  `kubectl create configmap site --from-literal=nginx.conf='events {} http { server { listen 8080; return 200; } }'`,
+  pod("configured", {
+    ...only({
+      readinessProbe: { httpGet: { port: 8080 } },
+      volumeMounts: [{ name: "site", mountPath: "/etc/nginx/nginx.conf", subPath: "nginx.conf" }],
+    }),
+    volumes: [{ name: "site", configMap: { name: "site" } }],
+  }),
+  "kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=secret",
+  pod("db", only({ image: "postgres:17", envFrom: [{ secretRef: { name: "db" } }] })),
+  `ssh worker-1 'mkdir -p /var/lib/kubelet/seccomp; echo {\\"defaultAction\\":\\"SCMP_ACT_LOG\\"} > /var/lib/kubelet/seccomp/log'`,
+  pod("confined", {
+    nodeName: "worker-1",
+    securityContext: { seccompProfile: { type: "Localhost", localhostProfile: "log" } },
+  }),
   "kubectl run visitor --image=alpine:3.22 --restart=Never --command -- sh -c 'sleep 100000'",
 ];
 

@@ -17,7 +17,7 @@ import {
   trackPods,
   waitForNextTime,
 } from "./repair/owners";
-import { forgetContainers, forgetDevices, renewTokens } from "./repair/pods";
+import { forgetContainers, forgetDevices, forgetProfiles, renewTokens } from "./repair/pods";
 import { leaveOutValues } from "./repair/privacy";
 import { restoreRevisions } from "./repair/revisions";
 import { served } from "./repair/served";
@@ -35,6 +35,7 @@ const AFTER: readonly Repair[] = [
   trackPods,
   emptyVolumes,
   forgetDevices,
+  forgetProfiles,
   makeClaims,
   rentDisks,
   renewClasses,

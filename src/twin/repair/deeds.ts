@@ -7,6 +7,7 @@ import { controllerOf, isPodReady } from "../../sim/api/objects/meta";
 import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
 import type { Cluster } from "./cluster";
 import { isModelled } from "./models";
+import { readsUnknown } from "./named";
 
 const NO_IMAGE = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
 
@@ -31,7 +32,7 @@ export function deedsOf(cluster: Cluster): readonly TwinDeed[] {
     for (const container of pod.spec.initContainers ?? []) note(container, firstDeed(pod, container));
     for (const container of pod.spec.containers) note(container, mainDeed(pod, container));
   }
-  return [...alike.values()].flatMap((group) => deedsOfGroup(group, shares));
+  return [...alike.values()].flatMap((group) => deedsOfGroup(cluster, group, shares));
 }
 
 interface Done {
@@ -40,18 +41,37 @@ interface Done {
   readonly deed: Deed;
 }
 
-function deedsOfGroup(group: readonly Done[], shares: ReadonlyMap<string, number>): readonly TwinDeed[] {
+function deedsOfGroup(
+  cluster: Cluster,
+  group: readonly Done[],
+  shares: ReadonlyMap<string, number>,
+): readonly TwinDeed[] {
   const well = group.find(({ deed }) => deed.does === "runs" || deed.exitCode === 0);
   const usual = well ?? group[0];
   if (usual === undefined) return [];
   const isAsUsual = ({ deed }: Done): boolean =>
     deed.does === usual.deed.does && deed.exitCode === usual.deed.exitCode;
-  const needsNone = usual.deed.does === "runs" && isModelled(usual.container, usual.pod.spec);
+  const needsNone =
+    usual.deed.does === "runs" && group.every((one) => !isAsUsual(one) || canRun(cluster, one));
   const others = group.filter((one) => !isAsUsual(one));
   return [
     ...(needsNone ? [] : [deedOf(usual, shares)]),
     ...others.map((one) => ({ ...deedOf(one, shares), pod: one.pod.metadata.name })),
   ];
+}
+
+/** A twin has no Gateways, whose proxies have such a label. */
+const OF_GATEWAY = /^gateway\..*gateway-name$/;
+
+/** Has a modelled program all that it had? Without its settings or its data it might fail where it did not. */
+function canRun(cluster: Cluster, { pod, container }: Done): boolean {
+  const hasData = pod.spec.volumes?.some(
+    ({ name, persistentVolumeClaim: claim }) =>
+      claim !== undefined && container.volumeMounts?.some((mount) => mount.name === name),
+  );
+  if (hasData === true || Object.keys(pod.metadata.labels ?? {}).some((key) => OF_GATEWAY.test(key)))
+    return false;
+  return isModelled(container, pod.spec) && !readsUnknown(cluster, pod, container);
 }
 
 function deedOf({ pod, container, deed }: Done, shares: ReadonlyMap<string, number>): TwinDeed {

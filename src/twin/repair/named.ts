@@ -9,7 +9,7 @@ import { serviceAccounts } from "../../sim/api/kinds/service-account";
 import { encodeBase64 } from "../../sim/api/notation/base64";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ResourceDefinition } from "../../sim/api/resource";
-import type { PodSpec, Volume } from "../../sim/api/types";
+import type { Container, Pod, PodSpec, Volume } from "../../sim/api/types";
 import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
 import { stored } from "./served";
 import { containersOf, templateOf } from "./templates";
@@ -87,6 +87,18 @@ function missedIn(cluster: Cluster): ReadonlySet<string> {
       for (const key of [undefined, ...keys]) missed.delete(complaintOf(def, metadata.namespace, name, key));
     });
   return missed;
+}
+
+/** Does a container read a ConfigMap or a Secret that the dump does not have? */
+export function readsUnknown(cluster: Cluster, { metadata, spec }: Pod, container: Container): boolean {
+  const volumes = (spec.volumes ?? []).filter((one) =>
+    container.volumeMounts?.some(({ name }) => name === one.name),
+  );
+  let isUnknown = false;
+  wantContents({ containers: [container], volumes }, (def, name = "") => {
+    isUnknown ||= name !== ROOT_CA && !cluster.has(def, metadata.namespace, name);
+  });
+  return isUnknown;
 }
 
 /** Texts that pods read: each by name, with the keys that they look for. */

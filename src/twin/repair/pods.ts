@@ -3,8 +3,8 @@ import { isPodTerminal } from "../../sim/api/objects/meta";
 import { TOKEN_PATH, tokenVolume } from "../../sim/api/objects/token-volume";
 import { qosClass } from "../../sim/api/objects/qos";
 import { pods } from "../../sim/api/kinds/pod";
-import type { Container, Pod, Volume } from "../../sim/api/types";
-import { templateOf, withTemplate } from "./templates";
+import type { Container, Pod, PodSpec, Volume } from "../../sim/api/types";
+import { containersOf, templateOf, withTemplate } from "./templates";
 import type { Repair } from "./cluster";
 
 /**
@@ -63,3 +63,31 @@ export const forgetDevices: Repair = (cluster) => ({
     return [withTemplate(object, { ...template, spec })];
   }),
 });
+
+/** Profiles of seccomp and AppArmor that lay on the machines are not there: the runtime's own take their place. */
+export const forgetProfiles: Repair = (cluster) => ({
+  put: cluster.all.flatMap((object) => {
+    const template = templateOf(object);
+    if (template?.spec === undefined) return [];
+    const { containers, initContainers } = template.spec;
+    if (![template.spec, ...containersOf(template.spec)].some(hasProfile)) return [];
+    const spec = {
+      ...withoutProfile(template.spec),
+      containers: containers.map(withoutProfile),
+      ...(initContainers && { initContainers: initContainers.map(withoutProfile) }),
+    };
+    return [withTemplate(object, { ...template, spec })];
+  }),
+});
+
+const PROFILES = ["seccompProfile", "appArmorProfile"] as const;
+
+const profilesOf = ({ securityContext }: PodSpec | Container): readonly string[] =>
+  PROFILES.filter((field) => securityContext?.[field]?.type === "Localhost");
+
+const hasProfile = (one: PodSpec | Container): boolean => profilesOf(one).length > 0;
+
+function withoutProfile<T extends PodSpec | Container>(one: T): T {
+  const usual = Object.fromEntries(profilesOf(one).map((field) => [field, { type: "RuntimeDefault" }]));
+  return hasProfile(one) ? { ...one, securityContext: { ...one.securityContext, ...usual } } : one;
+}
