@@ -70,15 +70,28 @@ export const forgetProfiles: Repair = (cluster) => ({
     const template = templateOf(object);
     if (template?.spec === undefined) return [];
     const { containers, initContainers } = template.spec;
-    if (![template.spec, ...containersOf(template.spec)].some(hasProfile)) return [];
+    const annotations = Object.entries(template.metadata?.annotations ?? {});
+    if (!annotations.some(namesProfile) && ![template.spec, ...containersOf(template.spec)].some(hasProfile))
+      return [];
+    const noted = annotations.map((one) => (namesProfile(one) ? [one[0], "runtime/default"] : one));
+    const metadata = { ...template.metadata, annotations: Object.fromEntries(noted) };
     const spec = {
       ...withoutProfile(template.spec),
       containers: containers.map(withoutProfile),
       ...(initContainers && { initContainers: initContainers.map(withoutProfile) }),
     };
-    return [withTemplate(object, { ...template, spec })];
+    const made = withTemplate(object, { ...template, ...(noted.length > 0 && { metadata }), spec });
+    return [
+      object.kind === "Pod" && noted.length > 0
+        ? { ...made, metadata: { ...made.metadata, ...metadata } }
+        : made,
+    ];
   }),
 });
+
+/** As older manifests do. */
+const namesProfile = ([key, value]: readonly [string, string]): boolean =>
+  key.startsWith("container.apparmor.security.beta.kubernetes.io/") && value.startsWith("localhost/");
 
 const PROFILES = ["seccompProfile", "appArmorProfile"] as const;
 

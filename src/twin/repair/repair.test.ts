@@ -376,3 +376,15 @@ it("lets pods do without the devices that they had claimed", async () => {
   expect(at(made, "spec.containers.0.name")).toBe("train");
   expect(JSON.stringify(made)).not.toContain("gpu");
 });
+
+it("gives pods the runtime's own profile in place of one that an annotation names", async () => {
+  const key = "container.apparmor.security.beta.kubernetes.io/app";
+  const metadata = { name: "old", namespace: "default", annotations: { [key]: "localhost/deny-write" } };
+  const spec = { nodeName: "node-0", containers: [{ name: "app", image: "acme/app" }] };
+  const made = find(
+    await twinOf([...CLUSTER, { apiVersion: "v1", kind: "Pod", metadata, spec }]),
+    "Pod",
+    "old",
+  );
+  expect(at(made, "metadata.annotations")).toEqual({ [key]: "runtime/default" });
+});
