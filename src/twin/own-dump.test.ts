@@ -52,7 +52,8 @@ const LINES = [
   }),
   "kubectl create secret generic db --from-literal=POSTGRES_PASSWORD=secret",
   pod("db", only({ image: "postgres:17", envFrom: [{ secretRef: { name: "db" } }] })),
-  `ssh worker-1 'mkdir -p /var/lib/kubelet/seccomp; echo {\\"defaultAction\\":\\"SCMP_ACT_LOG\\"} > /var/lib/kubelet/seccomp/log'`,
+  "ssh worker-1 mkdir -p /var/lib/kubelet/seccomp",
+  `echo '{"defaultAction":"SCMP_ACT_LOG"}' > log; scp log worker-1:/var/lib/kubelet/seccomp/`,
   pod("confined", {
     nodeName: "worker-1",
     securityContext: { seccompProfile: { type: "Localhost", localhostProfile: "log" } },
