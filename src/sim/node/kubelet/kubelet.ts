@@ -7,7 +7,7 @@ import { toResources } from "../../api/objects/pod-requests";
 import { formatTime } from "../../api/notation/time";
 import type { Node, Pod, PodCondition, PodStatus } from "../../api/types";
 import { versionOf } from "../../api/version";
-import { EventRecorder, objectRef } from "../../client/event-recorder";
+import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
 import type { Process, Program } from "../../kernel/process";
@@ -183,7 +183,6 @@ class Kubelet {
     });
     this.#nodeAgent.onTick = () => {
       this.#eviction.check();
-      this.#checkVolumes();
     };
     if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run());
     this.#watchNode();
@@ -418,15 +417,6 @@ class Kubelet {
       hasEnded: (uid) => [undefined, "terminated", "finished"].includes(this.#workers.get(uid)?.state),
       pressureChanged: () => this.#nodeAgent.poke(),
     });
-  }
-
-  /** Ends a pod that has written more into a volume than it may (`eviction_manager.go` localStorageEviction). */
-  #checkVolumes(): void {
-    const found = this.#volumes.overfull();
-    if (found === undefined || this.#workers.get(found.pod.metadata.uid)?.state !== "syncing") return;
-    this.#process.kernel.setQuiet(false);
-    this.#recorder.event(objectRef(found.pod), "Warning", "Evicted", found.message);
-    this.#evict(found.pod, found.message, 1);
   }
 
   #evict(pod: Pod, message: string, graceSeconds: number): void {

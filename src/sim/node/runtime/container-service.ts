@@ -90,6 +90,7 @@ export class ContainerService {
         name: shim.config.name,
         cpuMilli,
         memoryBytes,
+        diskBytes: shim.written,
       });
     }
     return found;

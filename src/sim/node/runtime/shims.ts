@@ -17,7 +17,7 @@ import type { StopAction } from "./container-context";
 import { containerGroup } from "./cri/control-group";
 import { LogFile, logLink, logPath } from "./cri/log-file";
 import type { ContainerConfig, SandboxConfig } from "./cri/types";
-import { containerFiles } from "./files/container-files";
+import { containerFiles, type OwnFiles } from "./files/container-files";
 
 /** pkg/kubelet/container/runtime.go: MaxContainerTerminationMessageLength and its siblings for logs. */
 const MESSAGE_LENGTH = 4096;
@@ -58,7 +58,7 @@ export class ContainerShim {
   readonly #stop: StopAction;
   #process: Process | undefined;
   #exit: ContainerExit | undefined;
-  #files: Folders | undefined;
+  #files: OwnFiles | undefined;
 
   constructor(shims: Shims, id: string, sandbox: SandboxShim, config: ContainerConfig, stop: StopAction) {
     const { kernel, disk } = shims.host;
@@ -79,6 +79,11 @@ export class ContainerShim {
   /** Its files: made when somebody first looks at them. Gone with the container. */
   get files(): Folders {
     return (this.#files ??= containerFiles(this.#shims.host, this.sandbox, this.config));
+  }
+
+  /** Bytes in its writable layer. */
+  get written(): number {
+    return this.#files?.written ?? 0;
   }
 
   /** What it left in the file for its last words; else, where that is asked for and it failed, the end of its log. */

@@ -200,7 +200,7 @@ export const simulated: Words["simulated"] = {
         "weiter.",
       "Volumes der Art NFS lassen sich von Servern mounten, die im Cluster laufen. Andere gibt es nicht.",
       "Platten werden nie voll, also gibt es keinen DiskPressure. Vom Log eines Containers bleiben die neuesten " +
-        "1000 Zeilen.",
+        "1000 Zeilen, und es zählt für kein Limit. Dateien im Speicher zählen nicht zum Speicher eines Pods.",
       "Eine eigene Uhr für jede Maschine: Alle Uhren gehen gleich, was date -s auch sagt.",
     ],
   },

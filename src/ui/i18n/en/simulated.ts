@@ -183,7 +183,8 @@ export const simulated = {
       "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +
         "one restored with another name or address keeps showing that.",
       "Volumes of the kind NFS can be mounted from servers that run in the cluster. There are no others.",
-      "Disks never fill up, so nodes know no DiskPressure. A container’s log keeps its newest 1000 lines.",
+      "Disks never fill up, so nodes know no DiskPressure. A container’s log keeps its newest 1000 lines, and " +
+        "counts for no limit. Files in memory do not count as a pod’s memory.",
       "Machines have no clocks of their own: all clocks agree, whatever date -s says.",
     ],
   },

@@ -7,6 +7,7 @@ import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
 import { NOTHING_RESERVED } from "../reserved";
+import { hasStorageLimit, storageProblem } from "./local-storage";
 import type { NodeFacts } from "./node-object";
 import { EVICTION_CLEANUP, PRESSURE_TRANSITION } from "../defaults";
 import { isCritical } from "../pods/pod-kind";
@@ -30,7 +31,7 @@ interface Usage {
 
 /**
  * Ends one pod after the other while the node is short of memory (`pkg/kubelet/eviction/eviction_manager.go`).
- * Only the hard threshold on memory: disks do not fill up here.
+ * Only the hard threshold on memory: disks do not fill up here, but pods have limits on them.
  */
 export class EvictionManager {
   readonly #process: Process;
@@ -62,7 +63,7 @@ export class EvictionManager {
     return this.#pressure;
   }
 
-  /** Looks at the host's memory; called every 10 s. */
+  /** Looks at the host's memory, and at what pods have written; called every 10 s. */
   check(): void {
     const { host, now } = this.#process;
     let used = 0;
@@ -76,6 +77,22 @@ export class EvictionManager {
         this.#process.spawn("eviction", this.#reclaim(available));
       }
     } else if (this.#pressure && now - this.#lastMet >= PRESSURE_TRANSITION) this.#setPressure(false);
+    const limited: Pod[] = [];
+    for (const pod of this.#host.activePods())
+      if (hasStorageLimit(pod) && !isCritical(pod)) limited.push(pod);
+    if (limited.length > 0) this.#process.spawn("local storage", this.#checkStorage(limited));
+  }
+
+  *#checkStorage(pods: readonly Pod[]): Task {
+    const stats = yield* this.#cri.call("ContainerStats", {}, { quiet: true });
+    const active = new Set([...this.#host.activePods()].map(({ metadata }) => metadata.uid));
+    for (const pod of pods) {
+      const message = stats.ok ? storageProblem(this.#process.host, pod, stats.value) : undefined;
+      if (message === undefined || !active.has(pod.metadata.uid)) continue;
+      this.#process.kernel.setQuiet(false);
+      this.#recorder.event(objectRef(pod), "Warning", "Evicted", message);
+      this.#host.evict(pod, message, 1);
+    }
   }
 
   #setPressure(pressure: boolean): void {

@@ -12,7 +12,7 @@ import { isLasting, lastingVolumes, type LastingVolumes, type MountProblem } fro
 import { sameFiles, volumeFiles, type VolumeFiles } from "./volume-files";
 import { isContent, PODS, volumePath } from "./volume-paths";
 import type { VolumeParts } from "./volume-parts";
-import { limitProblem, makeEmptyDir, showFiles } from "./volume-trees";
+import { makeEmptyDir, showFiles } from "./volume-trees";
 
 /** pkg/kubelet/volumemanager/volume_manager.go: podAttachAndMountTimeout. */
 const MOUNT_TIMEOUT: Micros = 2 * MINUTE + 3 * SECOND;
@@ -50,8 +50,6 @@ interface Held {
 export class VolumeManager {
   readonly #parts: VolumeParts;
   readonly #pods = new Map<string, Held>();
-  /** Those whose folders may hold so much and no more. */
-  readonly #limited = new Set<Held>();
   /** Once there is a pod that has some. */
   lasting: LastingVolumes | undefined;
 
@@ -86,7 +84,6 @@ export class VolumeManager {
     const path = unseen && volumePath(pod.metadata.uid, unseen);
     if (path !== undefined && !mountsOf(host).has(path)) showFiles(host, path, pod, NO_FILES);
     this.#pods.set(pod.metadata.uid, held);
-    if (volumes.some((v) => v.emptyDir?.sizeLimit !== undefined)) this.#limited.add(held);
     return held;
   }
 
@@ -233,21 +230,10 @@ export class VolumeManager {
     if (held !== undefined) {
       if (held.timer !== undefined) this.#parts.process.kernel.cancel(held.timer);
       this.#pods.delete(uid);
-      this.#limited.delete(held);
     }
     // Also what a kubelet before this one has made.
     this.#clear((other) => other === uid);
     this.lasting?.release(uid);
-  }
-
-  /** A pod with more in one of its folders than it may have, and what is said of that; undefined: there is none. */
-  overfull(): { readonly pod: Pod; readonly message: string } | undefined {
-    const { host } = this.#parts.process;
-    for (const { pod } of this.#limited) {
-      const message = limitProblem(host, pod);
-      if (message !== undefined) return { pod, message };
-    }
-    return undefined;
   }
 
   /** Clears away what pods have left that went while no kubelet ran. */

@@ -1,7 +1,7 @@
 /** Volumes as files on a node: what they belong to, and how content gets into them. */
 import { twoHashes } from "../../../../shared/hash";
 import { formatTime } from "../../../api/notation/time";
-import { canonicalQuantity, value } from "../../../api/notation/quantity";
+import { value } from "../../../api/notation/quantity";
 import type { Pod, Volume } from "../../../api/types";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
@@ -15,7 +15,6 @@ import {
   type Ownership,
 } from "../../runtime/cri/file-tree";
 import type { VolumeFiles } from "./volume-files";
-import { volumePath } from "./volume-paths";
 
 const SET_GROUP = 0o2000;
 const GROUP_READS = 0o440;
@@ -32,19 +31,6 @@ export function makeEmptyDir(host: Host, path: string, pod: Pod, { emptyDir }: V
   }
   const limit = sizeLimit === undefined ? 0 : value(sizeLimit);
   mountsOf(host).set(path, limit > 0 ? fileTree(top, limit) : fileTree(top));
-}
-
-/** What is said of a pod with more in an emptyDir than it may hold (`pkg/kubelet/eviction/helpers.go`). */
-export function limitProblem(host: Host, { metadata, spec }: Pod): string | undefined {
-  for (const volume of spec.volumes ?? []) {
-    const limit = volume.emptyDir?.sizeLimit;
-    const path = limit === undefined ? undefined : volumePath(metadata.uid, volume);
-    if (limit === undefined || path === undefined || value(limit) === 0) continue;
-    if ((volumeAt(host, path)?.used ?? 0) > value(limit)) {
-      return `Usage of EmptyDir volume "${volume.name}" exceeds the limit "${canonicalQuantity(limit)}". `;
-    }
-  }
-  return undefined;
 }
 
 /** Shows these files in a volume, and no others. They are made when somebody looks. */

@@ -227,6 +227,8 @@ export interface ContainerStats {
   readonly name: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
+  /** In its writable layer. */
+  readonly diskBytes: number;
 }
 
 /** What a runtime tells to who asks for more than the status (`verbose`). */

@@ -18,12 +18,17 @@ import { kernelSettings, SETTINGS } from "./kernel-settings";
 import { isCapable, processFiles } from "./process-status";
 import { copyBetween, TreeFiles } from "./tree-files";
 
+export interface OwnFiles extends Folders {
+  /** How many bytes its programs have added to what it began with, beside its volumes. */
+  readonly written: number;
+}
+
 /** The files of a container that has just been made. */
 export function containerFiles(
   host: Host,
   { config: sandbox, ip }: { readonly config: SandboxConfig; readonly ip: string },
   config: ContainerConfig,
-): Folders {
+): OwnFiles {
   return new ContainerFiles({ host, sandbox, ip }, config, userOf(config));
 }
 
@@ -57,7 +62,7 @@ const WRITE = 2;
 const LONGEST_PATH = 4096;
 
 /** The files of a container as its programs see them: its own, and in front of these what is mounted. */
-class ContainerFiles implements Folders {
+class ContainerFiles implements OwnFiles {
   readonly #user: RunAs;
   readonly #host: Host;
   readonly #config: ContainerConfig;
@@ -66,6 +71,8 @@ class ContainerFiles implements Folders {
   #profile: string | undefined;
   /** Made when somebody looks: many programs read nothing but their volumes. */
   readonly #root: () => FileTree;
+  /** How much was in it then; undefined: it is not made yet. */
+  #atFirst: number | undefined;
   /** Longest path first. */
   #mounts: readonly Mounted<Folders | (() => Folders)>[];
 
@@ -81,7 +88,11 @@ class ContainerFiles implements Folders {
     const onTop = (tree: () => FileTree): (() => Folders) =>
       once(() => new TreeFiles(tree(), tree().root, user));
     const settings = onTop(once(() => kernelSettings(host, sandbox.sysctls)));
-    this.#root = once(() => ownTree(place, config, user, mounts));
+    this.#root = once(() => {
+      const tree = ownTree(place, config, user, mounts);
+      this.#atFirst = tree.used;
+      return tree;
+    });
     const files = onTop(this.#root);
     this.#mounts = [
       ...mounts,
@@ -90,6 +101,10 @@ class ContainerFiles implements Folders {
       { at: "", files, inner: "", readOnly: config.readOnlyRoot === true },
     ].sort(longestFirst);
     this.#profile = config.apparmor;
+  }
+
+  get written(): number {
+    return this.#atFirst === undefined ? 0 : Math.max(0, this.#root().used - this.#atFirst);
   }
 
   mount(at: string, files: Folders, inner: string, readOnly = false): void {
