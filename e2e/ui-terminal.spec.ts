@@ -216,6 +216,31 @@ test("vi opens the editor; saved text is in the file, unsaved changes can be bro
   await expect(row(page, /^# mine/)).toHaveCount(1);
 });
 
+for (const where of ["on the workstation", "in a pod"]) {
+  test(`${where} the editor names its keys, and opens again by the line that had opened it`, async ({
+    page,
+  }) => {
+    await open(page);
+    await page.evaluate(() => window.kubarium.resume());
+    if (where === "in a pod") {
+      await run(page, "kubectl exec -it deploy/web -- sh");
+      await expect(row(page, /#\s*$/)).toHaveCount(1);
+    }
+    await run(page, "vi /tmp/note");
+    const editor = page.getByRole("region", { name: "Editor: /tmp/note" });
+    await expect(editor.getByRole("textbox")).toBeFocused();
+    await expect.soft(editor).toContainText("Close without saving (Esc)");
+    // As fingers do that know vi.
+    await page.keyboard.type("mine");
+    await page.keyboard.press("Escape");
+    await expect(editor).toHaveCount(0);
+    await run(page, ":wq");
+    await expect(row(page, /:wq: .*not found/)).toHaveCount(1);
+    await page.getByRole("button", { name: "Open again with my changes" }).click();
+    await expect(editor.getByRole("textbox")).toHaveText("mine");
+  });
+}
+
 test("the editor finds text beyond the lines in view, and Escape closes the search first", async ({
   page,
 }) => {

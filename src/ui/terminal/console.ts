@@ -56,6 +56,9 @@ export class Console {
   #epoch = 0;
   /** The last output ended in the middle of a line. */
   #midLine = false;
+  /** The last line that was entered at the prompt, and the last one that what it began was given since. */
+  #entered = "";
+  #given = "";
   readonly #screen: Screen;
   readonly #wire: Wire;
   readonly #changed: () => void;
@@ -117,6 +120,15 @@ export class Console {
     this.#screen.write(`${DIM}$ ${printable(line)}   ${text.terminal.fromStage}${PLAIN}\r\n`);
     this.line.remember(line);
     if (this.#running === null) this.#draw();
+  }
+
+  /**
+   * @returns tells later which line does once more what is being done now. A shell in a pod or on a machine has lines of
+   * its own, as long as it runs.
+   */
+  again(): () => string {
+    const [running, entered, given] = [this.#running, this.#entered, this.#given];
+    return () => (this.#running === running && given !== "" ? given : entered);
   }
 
   /** The answer of the editor. */
@@ -243,7 +255,9 @@ export class Console {
       return;
     }
     this.#above = [];
-    this.line.remember(oneLine(whole));
+    this.#entered = oneLine(whole);
+    this.#given = "";
+    this.line.remember(this.#entered);
     this.#run(whole);
   }
 
@@ -316,6 +330,7 @@ export class Console {
     else if (event?.t === "line") {
       this.#screen.write("\r\n");
       this.#midLine = false;
+      this.#given = event.line || this.#given;
       const epoch = this.#epoch;
       await this.#wire.input(id, { kind: "text", text: event.line }).catch(() => {
         // It had ended before it heard.

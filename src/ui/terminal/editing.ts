@@ -4,6 +4,8 @@ import { create } from "zustand";
 export interface Editing {
   readonly name: string;
   readonly text: string;
+  /** The line that opens it again. */
+  readonly line: () => string;
   /** Gives the text as saved; null: closed unsaved. */
   readonly done: (saved: string | null) => void;
 }
@@ -11,7 +13,7 @@ export interface Editing {
 interface EditingState {
   readonly editing: Editing | null;
   /** Changes that were not saved, and the line that had opened the editor. */
-  readonly lost: { readonly name: string; readonly draft: string } | null;
+  readonly lost: (Pick<Editing, "name" | "line"> & { readonly draft: string }) | null;
 }
 
 export const useEditing = create<EditingState>()(() => ({ editing: null, lost: null }));
@@ -46,7 +48,7 @@ export function save(text: string): void {
 /** Closes without saving; what was changed can be brought back. */
 export function closeUnsaved(draft: string, changed: boolean): void {
   const { editing } = useEditing.getState();
-  useEditing.setState({ editing: null, lost: editing && changed ? { name: editing.name, draft } : null });
+  useEditing.setState({ editing: null, lost: editing && changed ? { ...editing, draft } : null });
   editing?.done(null);
 }
 

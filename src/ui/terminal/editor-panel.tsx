@@ -55,6 +55,10 @@ export function EditorPanel({
         </Button>
       </header>
       <div ref={place} className="editor-text" />
+      {/* It is called by the name of vi, whose keys are others. */}
+      <p className="editor-keys">
+        {text.editor.saveKeys} · {text.editor.close}
+      </p>
     </section>,
     right,
   );

@@ -25,8 +25,7 @@ function Lost(): ReactNode {
   if (!lost) return null;
   const reopen = (): void => {
     bringBack();
-    const line = terminalScreen().console.line.history.at(-1);
-    if (line !== undefined) terminalScreen().enter(line);
+    terminalScreen().enter(lost.line());
   };
   return (
     <div className="terminal-note" role="status">

@@ -195,8 +195,7 @@ function make(): TerminalScreen {
   linkRows(terminal, rows);
   onTerminalNews((news: TerminalNews) => {
     if (news.session !== SESSION) return;
-    if (news.t === "edit")
-      openEditor({ name: news.name, text: news.text, done: (saved) => console.edited(news.id, saved) });
+    if (news.t === "edit") edit(news, console);
     if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
     console.hear(news);
   });
@@ -247,6 +246,10 @@ function make(): TerminalScreen {
     },
     enter: (line) => console.type(`\u0015${line}\r`),
   };
+}
+
+function edit({ id, name, text }: Extract<TerminalNews, { t: "edit" }>, console: Console): void {
+  openEditor({ name, text, line: console.again(), done: (saved) => console.edited(id, saved) });
 }
 
 /** At once, and not when the browser notices that what has the focus is hidden: the next key is for the stage. */
