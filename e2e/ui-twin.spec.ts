@@ -115,6 +115,7 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
   await worst.locator(".future-strip").press("Enter");
   const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
   await expect(machine).toHaveAttribute("data-actual", "off");
+  await expect(page.locator(".caption")).toContainText("10-0-2-8 lost its power.");
   await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
   await expect(machine).toHaveAttribute("data-actual", "on");
 
@@ -123,6 +124,7 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
     await page.getByRole("button", { name: new RegExp(`^Undo .*${deed}`) }).click();
   await expect(page.getByRole("button", { name: /^Undo the last action/ })).toBeDisabled();
   expect(await places()).toEqual(placed);
+  await expect(page.locator(".caption")).not.toContainText("lost its power");
 });
 
 test("the keyboard alone finds the worst moment of a twin, and gives its machine power", async ({ page }) => {
@@ -136,6 +138,7 @@ test("the keyboard alone finds the worst moment of a twin, and gives its machine
   const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
   await expect(machine).toHaveAttribute("data-actual", "off");
   await expect(page.locator(".doings").getByRole("button", { name: "Power on" })).toBeVisible();
+  await expect(page.locator("#stage")).toBeFocused();
   await page.keyboard.press("k");
   await expect(machine).toHaveAttribute("data-actual", "on");
 });

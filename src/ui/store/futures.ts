@@ -270,6 +270,9 @@ export async function enter(future: Future, after: number): Promise<void> {
   const { done, time } = past;
   const moment = time + future.begins + Math.round(after);
   await enterFuture({ done, time }, moment, future.entries);
+  // The strip that had the keyboard is gone. Who has begun to type meanwhile keeps it.
+  if (document.activeElement?.matches("body, button"))
+    document.getElementById("stage")?.focus({ preventScroll: true });
   // It is to be seen happening.
   if (breaking !== null) await send({ t: "play" });
   // What can be done to it is at hand, for a thumb and for keys.

@@ -10,6 +10,7 @@ import type {
   ClusterConfig,
   Moment,
   Places,
+  Scene,
 } from "../../worker/protocol/protocol";
 import { isHeld, listsOf, useCluster } from "./cluster-store";
 import type { Looking } from "./cluster-store";
@@ -61,7 +62,9 @@ export function onSnapshot(snapshot: Snapshot): void {
   const { scene, clock, config, branch: to, parent, differsFrom = null, twin = null } = snapshot;
   const { time } = scene;
   const { done } = clock;
-  const past = recordings.get(parent?.branch ?? to);
+  // The opening has no past; a film may begin with what was done at that instant.
+  const isOpening = time <= scene.openedAt && !clock.canUndo;
+  const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
   const recording =
     past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
   recordings.set(to, recording);
@@ -129,9 +132,15 @@ export function pictureOf(recording: Recording, beat: CaptionView): Folded {
   return folded;
 }
 
+/** What was done at the very opening lies before the first picture of a film, and no beat has told of it. */
+function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
+  const deed = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
+  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (deed?.id ?? Infinity)) ?? null;
+}
+
 /** What a branch looked like that was lived through elsewhere, or before the page knew of it. */
 export function onFilm({ branch: of, scene, moments }: FilmPart): void {
-  if (scene) recordings.set(of, new Recording(scene, 0));
+  if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
   const recording = recordings.get(of);
   for (const moment of moments) recording?.add(moment);
 }
