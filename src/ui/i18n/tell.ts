@@ -1,10 +1,17 @@
 /** Finds the words for what the story tells. */
-import type { TellingKey, Tellings, Told } from "../../scene/tellings";
+import type { TellingKey, Told } from "../../scene/tellings";
 import { story as english } from "./en/story";
-import type { Story, Words } from "./en/story";
+import type { Story, Wording, Words } from "./en/story";
 import { foreign } from "./text";
 
-type Tellable = Told & { readonly insteadOf?: readonly (readonly [string, string])[] };
+type Tellable = Told & {
+  readonly insteadOf?: readonly (readonly [string, string])[];
+  readonly compared?: { readonly by: string };
+};
+
+/** What people mostly do was done by an autoscaler. */
+export const isByAutoscaler = ({ compared }: Tellable): boolean =>
+  compared?.by === "horizontal-pod-autoscaler-controller";
 
 export interface Spoken {
   /** What the sentence is about, as it occurs in it; "" when that has no name. */
@@ -29,11 +36,9 @@ function subjectOf(values: object, sentence: string, who: RegExp): string {
   return who.exec(sentence)?.[0] ?? "";
 }
 
-export function tell(
-  { key, values, insteadOf = [] }: Tellable,
-  { tellings, who, standIn }: Story = story(),
-): Spoken {
-  const words = (tellings[key] as (values: Tellings[TellingKey]) => Words)(values);
+export function tell(told: Tellable, { tellings, who, standIn }: Story = story()): Spoken {
+  const { key, values, insteadOf = [] } = told;
+  const words = (tellings[key] as Wording<TellingKey, Words>)(values, isByAutoscaler(told));
   const [sentence, more] = typeof words === "string" ? [words, ""] : words;
   return {
     subject: subjectOf(values, sentence, who),

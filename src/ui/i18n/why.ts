@@ -2,8 +2,10 @@
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
 import type { TellingKey, Tellings } from "../../scene/tellings";
 import type { CaptionView } from "../../scene/types";
+import type { Wording } from "./en/story";
 import { why as english } from "./en/why";
 import type { WhyWords } from "./en/why";
+import { isByAutoscaler } from "./tell";
 import { foreign } from "./text";
 import { spanText } from "./units";
 
@@ -16,9 +18,13 @@ export function reasonText({ key, values, pod }: Reason): string {
 }
 
 /** "Because you pulled the plug of worker-2, 6 min ago."; undefined when it is no reason. */
-export function beginningText({ key, values }: CaptionView, ago: number): string | undefined {
+export function beginningText(caption: CaptionView, ago: number): string | undefined {
+  const { key, values } = caption;
   const { beginnings, because } = whyWords();
-  const words = (beginnings[key] as ((values: Tellings[TellingKey]) => string) | undefined)?.(values);
+  const words = (beginnings[key] as Wording<TellingKey, string> | undefined)?.(
+    values,
+    isByAutoscaler(caption),
+  );
   return words && because(words, spanText(ago));
 }
 

@@ -76,8 +76,12 @@ const tellings: Story["tellings"] = {
       : "Der Cluster weiß es noch nicht. Er glaubt, dass dort noch alles läuft.",
   ],
   "power-back": ({ host }) => `${host} hat wieder Strom und startet.`,
-  "container-died": ({ pod, host, reason, code, isFault }) =>
-    blamed(`Ein Container von ${pod} auf ${host} hat sich beendet: ${reason}, Exit-Code ${code}.`, isFault),
+  "container-died": ({ pod, host, reason, code, isFault }) => {
+    const sentence = `Ein Container von ${pod} auf ${host} hat sich beendet: ${reason}, Exit-Code ${code}.`;
+    return reason === "OOMKilled"
+      ? [sentence, "Er wollte mehr Speicher, als er bekommen konnte."]
+      : blamed(sentence, isFault);
+  },
   "processes-died": ({ processes, host, code, isFault }) =>
     code === 0
       ? `${all(processes)} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
@@ -258,8 +262,8 @@ const tellings: Story["tellings"] = {
     `${by(claims, "Die Disk", "Die Disks")} von ${all(claims)} ${by(claims, "hat", "haben")} ${host} verlassen.`,
 
   "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Kopie", "Kopien")} von ${name}.`,
-  "deployment-scaled": ({ name, want, before }) =>
-    `${name}: Du möchtest jetzt ${want}, zuvor waren es ${before}.`,
+  "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
+    `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ${want}, zuvor waren es ${before}.`,
   "deployment-image": ({ name, images }) => [
     `${name} bekommt das Image ${images}.`,
     "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",

@@ -168,7 +168,10 @@ export const why: WhyWords = {
     "cut-off": ({ host }) => `${host} abgeschnitten wurde`,
     "node-silent": ({ host }) => `${host} verstummt ist`,
     "deployment-made": ({ name, want }) => `du ${plural(want, "Kopie", "Kopien")} von ${name} wolltest`,
-    "deployment-scaled": ({ name, want }) => `du ${plural(want, "Kopie", "Kopien")} von ${name} wolltest`,
+    "deployment-scaled": ({ name, want }, byAutoscaler) => {
+      const copies = `${plural(want, "Kopie", "Kopien")} von ${name}`;
+      return byAutoscaler ? `der Autoscaler ${copies} wollte` : `du ${copies} wolltest`;
+    },
     "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,
     "pods-deleted": ({ pods, byYou }) =>
       byYou ? `du ${pods.join(", ")} gelöscht hast` : `der Cluster ${pods.join(", ")} gelöscht hat`,

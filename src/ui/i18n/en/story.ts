@@ -7,8 +7,10 @@ import { views } from "./views";
 
 export type Words = string | readonly [sentence: string, more: string];
 
+export type Wording<K extends TellingKey, Said> = (values: Tellings[K], byAutoscaler?: boolean) => Said;
+
 export interface Story {
-  readonly tellings: { readonly [K in TellingKey]: (values: Tellings[K]) => Words };
+  readonly tellings: { readonly [K in TellingKey]: Wording<K, Words> };
   /** Who has no name in the values, and stands at the beginning. */
   readonly who: RegExp;
   /** When a command was meant for something that has another name in this run. */
@@ -71,8 +73,12 @@ const tellings: Story["tellings"] = {
       : "The cluster does not know it yet. It still believes that everything there runs.",
   ],
   "power-back": ({ host }) => `${host} has power again and boots.`,
-  "container-died": ({ pod, host, reason, code, isFault }) =>
-    blamed(`A container of ${pod} on ${host} ended: ${reason}, exit code ${code}.`, isFault),
+  "container-died": ({ pod, host, reason, code, isFault }) => {
+    const sentence = `A container of ${pod} on ${host} ended: ${reason}, exit code ${code}.`;
+    return reason === "OOMKilled"
+      ? [sentence, "It took more memory than it could have."]
+      : blamed(sentence, isFault);
+  },
   "processes-died": ({ processes, host, code, isFault }) =>
     code === 0
       ? `${all(processes)} on ${host} ${it(processes, "was", "were")} stopped.`
@@ -232,7 +238,8 @@ const tellings: Story["tellings"] = {
     `The ${it(claims, "disk", "disks")} of ${all(claims)} ${it(claims, "has", "have")} left ${host}.`,
 
   "deployment-made": ({ name, want }) => `You asked for ${plural(want, "copy", "copies")} of ${name}.`,
-  "deployment-scaled": ({ name, want, before }) => `You now want ${want} of ${name} instead of ${before}.`,
+  "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
+    `${byAutoscaler ? "The autoscaler now wants" : "You now want"} ${want} of ${name} instead of ${before}.`,
   "deployment-image": ({ name, images }) => [
     `${name} gets the image ${images}.`,
     "A rolling update begins: new pods replace the old ones, a few at a time.",

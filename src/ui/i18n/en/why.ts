@@ -1,15 +1,16 @@
 /** Why things are as they are, in English. */
 import type { PeerWords, Reasons } from "../../../scene/why/reasons";
-import type { TellingKey, Tellings } from "../../../scene/tellings";
+import type { TellingKey } from "../../../scene/tellings";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
+import type { Wording } from "./story";
 
 export interface WhyWords {
   readonly reasons: { readonly [K in keyof Reasons]: (values: Reasons[K]) => string };
   /** A reason that speaks of "it", said of a pod by its name. */
   readonly ofPod: (sentence: string, pod: string) => string;
   /** What began it, as `because` needs it; of the rest nobody would say that it is the reason for a pod. */
-  readonly beginnings: { readonly [K in TellingKey]?: (values: Tellings[K]) => string };
+  readonly beginnings: { readonly [K in TellingKey]?: Wording<K, string> };
   /** "Because you pulled the plug of worker-2, 6 min ago." */
   readonly because: (beginning: string, ago: string) => string;
   readonly nothing: string;
@@ -184,7 +185,8 @@ const beginnings: WhyWords["beginnings"] = {
   "cut-off": ({ host }) => `${host} was cut off`,
   "node-silent": ({ host }) => `${host} became silent`,
   "deployment-made": ({ name, want }) => `you asked for ${plural(want, "copy", "copies")} of ${name}`,
-  "deployment-scaled": ({ name, want }) => `you asked for ${plural(want, "copy", "copies")} of ${name}`,
+  "deployment-scaled": ({ name, want }, byAutoscaler) =>
+    `${byAutoscaler ? "the autoscaler" : "you"} asked for ${plural(want, "copy", "copies")} of ${name}`,
   "deployment-image": ({ name, images }) => `${name} got the image ${images}`,
   "pods-deleted": ({ pods, byYou }) => `${byYou ? "you" : "the cluster"} deleted ${pods.join(", ")}`,
 };
