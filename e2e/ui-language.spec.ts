@@ -1,6 +1,6 @@
 /** Another language: the page speaks it, and the cluster knows nothing of that. */
 import { expect } from "@playwright/test";
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { faults } from "./fixtures/faults";
 import { CLOCK, MESSAGES, makeScene } from "./fixtures/scene";
@@ -61,4 +61,23 @@ test("has no accessibility violations in German", async ({ page }) => {
   await page.keyboard.press("?");
   await page.getByRole("dialog", { name: "Hilfe" }).waitFor();
   expect(await faults(page, "[role=dialog]")).toEqual([]);
+});
+
+test("on an upright tablet, presenting, nothing covers what a dead worker says", async ({ page }) => {
+  await page.setViewportSize({ width: 768, height: 1024 });
+  await page.goto("/?present=1&lang=de");
+  await page.evaluate(async () => {
+    const { kubarium } = window;
+    await kubarium.ready;
+    await kubarium.run({ type: "power-off", host: "worker-2" });
+    await kubarium.runUntil(kubarium.scene().time + 45_000_000);
+  });
+  const card = page.locator("section[data-host=worker-2]");
+  const words = card.getByText("Lease abgelaufen");
+  await expect(words).toBeVisible();
+  const edges = (of: Locator) => of.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
+  expect.soft(await words.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+  const { right, bottom } = await edges(card);
+  expect.soft((await edges(card.locator(".aside svg"))).right).toBeLessThan(right - 4);
+  expect.soft((await edges(page.locator(".side"))).top).toBeGreaterThan(bottom + 4);
 });

@@ -2,7 +2,7 @@
 import { sideScale } from "../hooks/use-media";
 
 /** What was declared stands at the right; larger for an audience (`.side` in `ledger.css`, `projector.css`). */
-export const LEDGER = { width: 196, present: 206, row: 78 };
+export const LEDGER = { width: 196, present: 206, row: 78, presentRow: 86 };
 
 export const ledgerWidth = (width: number, present = false): number =>
   (present ? LEDGER.present : LEDGER.width) * sideScale(width);

@@ -30,7 +30,7 @@ export function useRoom(alone: boolean): Room {
   const upright = isUpright(size);
   // Beside the inspector or the editor there is room for the ledger on a wide screen only.
   const ledger = !alone && ((!inspecting && !editing) || width >= WIDE);
-  const below = ledger && upright ? LEDGER.row * sideScale(width) : 0;
+  const below = ledger && upright ? (present ? LEDGER.presentRow : LEDGER.row) * sideScale(width) : 0;
   return {
     // Before the browser has laid out the page.
     w: w || width,
