@@ -1,5 +1,5 @@
 /** ssh-keygen: makes a pair of keys. Their numbers are noise, as those of all keys of this world. */
-import { encodeBytes, utf8 } from "../../api/notation/base64";
+import { decodeBytes, encodeBytes, utf8 } from "../../api/notation/base64";
 import { pemText } from "../../api/pki/pem";
 import { resolvePath } from "../../../shared/path";
 import { sha256Bytes } from "../../../shared/sha256";
@@ -36,9 +36,28 @@ function publicKey(kind: (typeof KINDS)[number], bits: number, seed: string): By
 
 const NAMES = { ed25519: "ssh-ed25519", rsa: "ssh-rsa", ecdsa: "ecdsa-sha2-nistp256" } as const;
 
+/** What a public key of RSA has beside its large number, in bytes. */
+const RSA_FRAME = 23;
+
+const fingerprint = (key: Bytes): string => `SHA256:${encodeBytes(sha256Bytes(key)).replace(/=+$/, "")}`;
+
+/** `ssh-keygen -lf KEY`: of a private key it looks at the public one beside it. */
+function showFingerprint(io: ShellIo, name: string): number {
+  const path = resolvePath(io.cwd, name);
+  const text = io.files.read(`${path}.pub`) ?? io.files.read(path);
+  if (text === undefined) return io.complain(`${name}: No such file or directory`, 255);
+  const [type, encoded = "", ...comment] = text.trim().split(/\s+/);
+  const [kind, key] = [KINDS.find((one) => NAMES[one] === type), decodeBytes(encoded)];
+  if (kind === undefined || key === undefined) return io.complain(`${name} is not a public key file.`, 255);
+  const bits = kind === "rsa" ? (key.length - RSA_FRAME) * 8 : 256;
+  io.out(`${bits} ${fingerprint(key)} ${comment.join(" ") || "no comment"} (${kind.toUpperCase()})\n`);
+  return 0;
+}
+
 export function* sshKeygen(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "q", values: "tbfNC" });
+  const given = options(io.args, { flags: "ql", values: "tbfNC" });
   if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.has("l")) return showFingerprint(io, given.value("f") ?? "");
   const kind = KINDS.find((one) => one === (given.value("t") ?? "ed25519"));
   if (kind === undefined) return misused(io, `unknown key type ${given.value("t")}`);
   const bits = kind === "rsa" ? Number(given.value("b") ?? 3072) : 256;
@@ -79,6 +98,6 @@ export function* sshKeygen(io: ShellIo): Task<number> {
   say(`Your identification has been saved in ${said === "" ? usual : said}`);
   say(`Your public key has been saved in ${said === "" ? usual : said}.pub`);
   say(`The key fingerprint is:`);
-  say(`SHA256:${encodeBytes(sha256Bytes(key)).replace(/=+$/, "")} ${comment}`);
+  say(`${fingerprint(key)} ${comment}`);
   return 0;
 }
