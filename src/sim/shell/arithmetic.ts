@@ -44,10 +44,13 @@ function power(base: bigint, exponent: bigint): bigint {
   return result;
 }
 
+/** The place that an index means in an array by number: it is arithmetic. */
+export type PlaceOf = (index: string) => number;
+
 /** The variables that an expression speaks of; `index`: one of an array, as it stands in the brackets. */
 export interface Variables {
-  get(name: string, index?: string): string | undefined;
-  set(name: string, value: string, index?: string): void;
+  get(name: string, index: string | undefined, placeOf: PlaceOf): string | undefined;
+  set(name: string, value: string, index: string | undefined, placeOf: PlaceOf): void;
 }
 
 /** Why an expression has no value, and where. */
@@ -260,16 +263,21 @@ class Evaluation {
 
   #assign(place: string, value: bigint): bigint {
     const [, name = "", index] = NAME.exec(place) ?? [];
-    if (!this.#idle) this.#variables.set(name, String(value), index);
+    if (!this.#idle) this.#variables.set(name, String(value), index, this.#placeOf);
     return value;
   }
 
   #value(place: string): bigint {
     if (this.#idle) return 0n;
     const [, name = "", index] = NAME.exec(place) ?? [];
-    const text = this.#variables.get(name, index) ?? "";
+    return this.#within(this.#variables.get(name, index, this.#placeOf) ?? "");
+  }
+
+  readonly #placeOf: PlaceOf = (index) => Number(this.#within(index));
+
+  /** A variable may hold an expression, and an index is one. */
+  #within(text: string): bigint {
     if (/^(?:[1-9]\d*|0)$/.test(text)) return wrapped(BigInt(text));
-    // A variable may hold an expression.
     const inner = new Evaluation(text, this.#variables, this.#spent);
     return this.#deeper(() => {
       try {

@@ -12,26 +12,29 @@ export const DOCUMENT = /<<(-?)[ \t]*(?:'([^'\n]+)'|"([^"\n]+)"|\\?([^\s'"<>|;&(
  * @throws ScriptFault
  */
 export function closingBracket(text: string, open: number): number {
-  /** What is open, the innermost last: `(`, `"`, or `1` for a bracket of arithmetic. */
+  /** What is open, the innermost last: `(`, `{`, `"`, or `1` for a bracket of arithmetic. */
   const within: string[] = [];
   const documents: string[] = [];
-  for (let i = open; i >= 0 && i < text.length; i++) {
+  let escaped = -1;
+  for (let i = open; i < text.length; i++) {
     const c = text.charAt(i);
     const inner = within.at(-1);
-    if (c === "\\") i++;
-    else if (c === "(" && (inner !== '"' || text[i - 1] === "$")) {
-      const counts = text[i + 1] === "(" || (inner === "1" && text[i - 1] !== "$");
+    const before = escaped === i - 1 ? "" : text.charAt(i - 1);
+    const closes = inner === '"' ? inner : inner === "{" ? "}" : ")";
+    if (c === "\\") escaped = ++i;
+    else if (c === "(" && (closes === ")" || before === "$")) {
+      const counts = text[i + 1] === "(" || (inner === "1" && before !== "$");
       if (within.push(counts ? "1" : c) > MOST_BRACKETS) throw new ScriptFault(TOO_DEEP);
-    } else if (c === (inner === '"' ? '"' : ")")) {
+    } else if (c === closes) {
       within.pop();
       if (within.length === 0) return i;
     } else if (inner === '"') continue;
-    else if (c === '"') within.push(c);
+    else if (c === '"' || (c === "{" && before === "$")) within.push(c);
     else if (c === "'") i = endOf(text, "'", i + 1);
-    else if (inner === "1") continue;
-    else if (c === "#" && /[\s(]/.test(text.charAt(i - 1))) i = endOf(text, "\n", i) - 1;
+    else if (inner !== "(") continue;
+    else if (c === "#" && /[\s(]/.test(before)) i = endOf(text, "\n", i) - 1;
     else if (c === "\n") for (const end of documents.splice(0)) i = documentEnd(text, end, i);
-    else if (c === "<" && text[i - 1] !== "<") {
+    else if (c === "<" && before !== "<") {
       DOCUMENT.lastIndex = i;
       const found = DOCUMENT.exec(text);
       if (found !== null) documents.push(found[2] ?? found[3] ?? found[4] ?? "");

@@ -38,12 +38,12 @@ export function isAlways({ condition: [pipeline, ...more], until }: Loop): boole
 }
 
 /** Such a loop that nothing in it leaves, as far as its text tells. */
-export const neverEnds = (loop: Loop): boolean =>
+export const neverEnds = (loop: Loop, functions: ReadonlyMap<string, unknown>): boolean =>
   isAlways(loop) &&
-  ![...commandsOf(loop.body)].some(
-    (command) =>
-      command.kind === "simple" && /^(?:break|exit|return)$/.test(literal(command.words[0] ?? []) ?? ""),
-  );
+  ![...commandsOf(loop.body)].some((command) => {
+    const name = (command.kind === "simple" && literal(command.words[0] ?? [])) || "";
+    return /^(?:break|exit|return|eval|source|\.)$/.test(name) || functions.has(name);
+  });
 
 function* within(command: Command): Generator<Command> {
   yield command;

@@ -55,7 +55,6 @@ const READERS: ReadonlySet<string> = new Set(
 const VALUED =
   /^(?:-n|-s|--namespace|--context|--kubeconfig|--server|--user|--cluster|--as|--as-group|--token)$/;
 
-/** A word as typed; undefined when it depends on a variable or on output. */
 function plainWords(words: readonly string[]): string[] {
   const found: string[] = [];
   for (let i = 0; i < words.length; i++) {

@@ -1,11 +1,9 @@
 /** The arrays of bash: by number, or by name (`declare -A`). A change makes another, so subshells share them. */
 import { FNV_PRIME, FNV_START } from "../../shared/hash";
 import { utf8 } from "../api/notation/base64";
+import type { PlaceOf } from "../shell/arithmetic";
 
 export type ShellArray = readonly (string | undefined)[] | ReadonlyMap<string, string>;
-
-/** The place that an index means in an array by number: it is arithmetic. */
-export type PlaceOf = (index: string) => number;
 
 /** Most places of an array. */
 const MOST_ITEMS = 10_000;

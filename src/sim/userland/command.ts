@@ -16,7 +16,7 @@ import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
 import { UnknownFlag } from "./tools/options";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
-import { putBack } from "./shell-state";
+import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
 import { filled, redirect } from "./streams";
 import { LONGEST_VALUE, STEP } from "./surroundings";
@@ -77,7 +77,8 @@ function* assign(
   if (list !== undefined) {
     const values = yield* expandWords(list, at);
     const before = at.array(name);
-    arrays.set(
+    setArray(
+      shell.state,
       name,
       isByName(before) ? new Map(append ? before : []) : [...(append ? before : []), ...values],
     );
@@ -88,7 +89,7 @@ function* assign(
     const key = index === undefined ? "0" : yield* expandText(index, at);
     const before = append ? (itemOf(at.array(name), key, placesIn(at)) ?? "") : "";
     const changed = withItem(at.array(name), key, before + text, placesIn(at));
-    if (changed !== undefined) arrays.set(name, changed);
+    if (changed !== undefined) setArray(shell.state, name, changed);
     return changed !== undefined && before.length + text.length <= LONGEST_VALUE;
   }
   const whole = append ? (at.variable(name) ?? "") + text : text;

@@ -4,6 +4,7 @@ import type { Task } from "../kernel/task";
 import { evaluate } from "../shell/arithmetic";
 import { isByName, withItem } from "./arrays";
 import type { ShellIo, ShellProgram } from "./shell-io";
+import { setArray } from "./shell-state";
 
 export const NAME = /^[A-Za-z_]\w*$/;
 
@@ -31,7 +32,7 @@ const declare = (program: string): ShellProgram =>
       const isLocal = isOwn && io.keepLocal(name);
       if (program === "local" && !isLocal) return io.complain("local: can only be used in a function");
       if (isLocal) arrays.delete(name);
-      if (flags.includes("A") && !isByName(arrays.get(name))) arrays.set(name, new Map());
+      if (flags.includes("A") && !isByName(arrays.get(name))) setArray(io.state, name, new Map());
       if (arg.includes("=")) variables.set(name, value.join("="));
       else if (isLocal) variables.delete(name);
       if (isExport && flags.includes("n")) exported.delete(name);
@@ -43,7 +44,8 @@ const declare = (program: string): ShellProgram =>
 function* unset(io: ShellIo): Task<number> {
   const { variables, arrays, exported, functions } = io.state;
   for (const arg of io.args.filter((one) => !one.startsWith("-"))) {
-    const [, name = arg, index] = /^(\w+)\[(.+)\]$/s.exec(arg) ?? [];
+    const [, name = arg, written] = /^(\w+)\[(.+)\]$/s.exec(arg) ?? [];
+    const index = written?.replaceAll(/\$\{?(\w+)\}?/g, (_, one: string) => variables.get(one) ?? "");
     const array = arrays.get(name);
     if (index !== undefined && array !== undefined)
       arrays.set(

@@ -406,7 +406,8 @@ export class Interpreter {
       }
       if (fulfilled === until) break;
       status = yield* this.#script(body);
-      if (process.now === begun && ++spins === FAST_SPINS && neverEnds(loop)) pause = SLOW_SPIN;
+      if (process.now === begun && ++spins === FAST_SPINS && neverEnds(loop, this.state.functions))
+        pause = SLOW_SPIN;
       if (yield* this.#turned(process.now === begun ? pause : STEP)) break;
     }
     this.frame.loops--;

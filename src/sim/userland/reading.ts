@@ -5,6 +5,7 @@ import type { Future } from "../kernel/future";
 import { NAME } from "./declare";
 import { splitText } from "./expand";
 import type { ShellIo } from "./shell-io";
+import { setArray } from "./shell-state";
 import { INTERRUPTED } from "./signals";
 import { options } from "./tools/options";
 
@@ -22,12 +23,13 @@ export function* read(io: ShellIo): Task<number> {
   const typed = yield* lineOf(io, given.value("t"));
   if (typeof typed === "number") return typed;
   const line = given.has("r") ? typed.text : typed.text.replace(/\\(.)/g, "$1");
-  const { variables, arrays } = io.state;
+  const { variables } = io.state;
   const separators = io.env.get("IFS") ?? variables.get("IFS") ?? " \t\n";
   const array = given.value("a");
   if (array !== undefined) {
-    const words = splitText(/^\s*$/.test(separators) ? line.trim() : line, separators);
-    arrays.set(array, words.at(-1) === "" ? words.slice(0, -1) : words);
+    const words = splitText(line, separators);
+    const from = Number(words[0] === "" && /^\s/.test(line));
+    setArray(io.state, array, words.slice(from, words.at(-1) === "" ? -1 : undefined));
   } else
     for (const [i, value] of cut(line, separators, names.length).entries())
       variables.set(names[i] ?? "", value);
@@ -47,7 +49,7 @@ export function* mapfile(io: ShellIo): Task<number> {
     if (row === undefined) break;
     if (left-- <= 0) lines.push(given.has("t") || !row.whole ? row.text : `${row.text}\n`);
   }
-  io.state.arrays.set(name, lines);
+  setArray(io.state, name, lines);
   return 0;
 }
 

@@ -1,3 +1,4 @@
+import type { ShellArray } from "./arrays";
 import type { ShellState } from "./shell-io";
 
 /** A shell that has only its environment. */
@@ -40,6 +41,12 @@ export function forkState(state: ShellState): ShellState {
     options: new Set(state.options),
     traps: new Map(),
   };
+}
+
+/** A plain value that a name gets later counts as the array's first. */
+export function setArray({ arrays, variables }: ShellState, name: string, array: ShellArray): void {
+  arrays.set(name, array);
+  variables.delete(name);
 }
 
 /** Gives a name what it had before; undefined: it had nothing. */

@@ -3,6 +3,7 @@ import { evaluate, type Variables } from "../shell/arithmetic";
 import { itemOf, withItem, type ShellArray } from "./arrays";
 import type { Surroundings } from "./values";
 import type { Interpreter } from "./interpreter";
+import { setArray } from "./shell-state";
 
 /** One turn of a loop or one call of a function takes so long, so that none of them stops the clock. */
 export const STEP: Micros = 100;
@@ -13,22 +14,24 @@ export const LONGEST_VALUE = 1_000_000;
 export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, string>): Surroundings {
   const { state, place } = shell;
   const variable = (name: string): string | undefined => {
-    const own = special(shell, name) ?? given?.get(name);
+    const own = special(shell, name) ?? given?.get(name) ?? state.variables.get(name);
     const all = state.arrays.get(name);
-    if (own === undefined && all !== undefined) return itemOf(all, "0", Number);
-    return own ?? state.variables.get(name) ?? computed(shell, name);
+    return own ?? (all === undefined ? computed(shell, name) : itemOf(all, "0", Number));
   };
-  const array = (name: string): ShellArray =>
-    name === "@" ? state.args : (state.arrays.get(name) ?? [variable(name) ?? []].flat());
+  const array = (name: string): ShellArray => {
+    const all = name === "@" ? state.args : state.arrays.get(name);
+    if (all === undefined) return [variable(name) ?? []].flat();
+    return (state.variables.has(name) && withItem(all, "0", variable(name), Number)) || all;
+  };
   const set = (name: string, value: string): void => void state.variables.set(name, value);
   const numbers: Variables = {
-    get: (name, index) => (index === undefined ? variable(name) : itemOf(array(name), index, placeOf)),
-    set(name, value, index) {
+    get: (name, index, placeOf) =>
+      index === undefined ? variable(name) : itemOf(array(name), index, placeOf),
+    set(name, value, index, placeOf) {
       if (index === undefined) set(name, value);
-      else state.arrays.set(name, withItem(array(name), index, value, placeOf) ?? array(name));
+      else setArray(state, name, withItem(array(name), index, value, placeOf) ?? array(name));
     },
   };
-  const placeOf = (index: string): number => Number(evaluate(index, numbers));
   return {
     cwd: state.cwd,
     files: place.system.files,

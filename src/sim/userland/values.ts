@@ -2,8 +2,9 @@
 import { compileExpression, ExpressionError } from "../../shared/expression";
 import { trimEnd } from "../../shared/trim";
 import type { Task } from "../kernel/task";
+import type { PlaceOf } from "../shell/arithmetic";
 import type { Change, Part, Script, Variable, Word } from "../shell/script";
-import { itemOf, itemsOf, valuesIn, type PlaceOf, type ShellArray } from "./arrays";
+import { itemOf, itemsOf, valuesIn, type ShellArray } from "./arrays";
 import type { Folders } from "./files";
 import { literalIn, literalPattern, patternSource } from "./glob";
 import { Search } from "./pattern";

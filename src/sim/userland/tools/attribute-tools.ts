@@ -172,7 +172,7 @@ function fill(io: ShellIo, name: string, size: number): void {
 function* dd(io: ShellIo): Task<number> {
   const given = new Map(io.args.map((arg) => [arg.split("=")[0] ?? "", arg.slice(arg.indexOf("=") + 1)]));
   const block = bytesOf(given.get("bs") ?? "512");
-  if (block === undefined) return misused(io, `invalid number: '${given.get("bs")}'`);
+  if (!block) return misused(io, `invalid number: '${given.get("bs")}'`);
   // A block lies in memory, as far as the source fills it.
   const buffer = ENDLESS.test(given.get("if") ?? "") ? block : 0;
   try {
@@ -186,7 +186,8 @@ function* dd(io: ShellIo): Task<number> {
 const ENDLESS = /^\/dev\/(?:zero|u?random)$/;
 
 function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: number): Task<number> {
-  const count = given.get("count");
+  const count = given.has("count") ? bytesOf(given.get("count") ?? "") : Number.POSITIVE_INFINITY;
+  if (count === undefined) return misused(io, `invalid number: '${given.get("count")}'`);
   const source = given.get("if");
   const endless = ENDLESS.test(source ?? "");
   const text = endless
@@ -196,8 +197,7 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
       : (io.files.read(resolvePath(io.cwd, source)) ??
         misused(io, `failed to open '${source}': No such file or directory`));
   if (typeof text === "number") return text;
-  const most = count === undefined ? Number.POSITIVE_INFINITY : Number(count) * block;
-  const size = Math.min(text?.length ?? Number.POSITIVE_INFINITY, most);
+  const size = Math.min(text?.length ?? Number.POSITIVE_INFINITY, count * block);
   const target = given.get("of");
   if (size === Number.POSITIVE_INFINITY && target === undefined) return yield* io.run(["cat", source ?? "-"]);
   if (size === Number.POSITIVE_INFINITY && target === "/dev/null") for (;;) yield* io.labour(60 * MINUTE);

@@ -122,6 +122,13 @@ it("keeps no processor busy while it sleeps, and leaves a loop in time", () => {
   expect(sh("while :; do [ $((n += 1)) = 5000 ] && break; done; echo $n").out).toBe("5000\n");
 });
 
+it.each([
+  ["a=('a[a[0] + a[0]]'); echo $((a))", "expression recursion level exceeded"],
+  ["dd if=/dev/zero of=/dev/null count=x", "invalid number"],
+])("refuses what has no value: %s", (script, words) => {
+  expect(run(["bash", "-c", script], { image: "ubuntu" }).err).toContain(words);
+});
+
 it("knows its whole name", () => {
   const files = { "/etc/hosts": "10.244.1.5\tweb-1.web.shop.svc.cluster.local\tweb-1\n" };
   expect(sh("hostname; hostname -f; hostname -d", { files }).out).toBe(
