@@ -3,6 +3,7 @@
  * host, not of containerd: containers go on when containerd dies, and a new containerd finds them again, with the
  * exit codes of those that ended meanwhile. Everything here is gone with the host's power.
  */
+import { byLines } from "../../../shared/by-lines";
 import { Future } from "../../kernel/future";
 import type { Host } from "../../kernel/host";
 import type { ExitStatus, Process, Program } from "../../kernel/process";
@@ -11,7 +12,7 @@ import type { Folders } from "../../userland/files";
 import { emptyPipe, Pipe } from "../../userland/pipe";
 import { parseImageReference } from "./image-reference";
 import { titleOf } from "./programs/shell/environment";
-import { byLines, type Output } from "./programs/shell/io";
+import type { Output } from "./programs/shell/io";
 import { Terminal } from "./programs/shell/terminal";
 import type { StopAction } from "./container-context";
 import { containerGroup } from "./cri/control-group";

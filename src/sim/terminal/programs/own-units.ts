@@ -1,4 +1,5 @@
 /** Services whose units somebody has written: their commands run on the machine, and write to its journal. */
+import { byLines } from "../../../shared/by-lines";
 import { Future } from "../../kernel/future";
 import type { Process, Program } from "../../kernel/process";
 import { Signal, type Task } from "../../kernel/task";
@@ -7,13 +8,14 @@ import { emptyPipe } from "../../userland/pipe";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
 import { newState } from "../../userland/shell-state";
-import { Group } from "../../userland/signals";
+import { Group, type Child } from "../../userland/signals";
 import type { Screen, System } from "../../userland/system";
 import { streamsOf } from "../shell";
 import { endsOn, OWN_UNITS, settingsOf, writtenOn, type Settings } from "./units";
 
 /** What systemd says of a program that cannot be run. */
 const NO_PROGRAM = 203;
+const BEGINS: Micros = 50 * MS;
 const WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'])+/g;
 const QUOTED = /"((?:[^"\\]|\\.)*)"|'([^']*)'/g;
 
@@ -48,15 +50,29 @@ function variablesOf({ files }: System, said: Settings): Map<string, string> {
   return variables;
 }
 
+/** Whatever is started in it ends with the service, in the background too. */
+function endingWith({ exited }: Process, system: System): System {
+  const running = new Set<Child>();
+  exited.addWaiter({ settled: () => running.forEach((child) => child.hear("KILL")) });
+  return {
+    ...system,
+    get processes() {
+      return system.processes;
+    },
+    start(words, program) {
+      const child = system.start(words, program);
+      running.add(child);
+      child.done.addWaiter({ settled: () => running.delete(child) });
+      return child;
+    },
+  };
+}
+
 /** Runs its commands one after the other, up to the first that fails. @returns the exit code of that */
 function* runCommands(process: Process, system: System, said: Settings): Task<number> {
   const { kernel } = process;
-  let begun = "";
-  const out = (text: string): void => {
-    const lines = (begun + text).split("\n");
-    begun = lines.pop() ?? "";
-    for (const line of lines) process.output?.(line);
-  };
+  const lines = byLines((line) => process.output?.(line));
+  const out = lines.write;
   function* edit(): Task<undefined> {
     return undefined;
   }
@@ -65,7 +81,7 @@ function* runCommands(process: Process, system: System, said: Settings): Task<nu
   process.exited.addWaiter({ settled: () => group.end() });
   const signals = { pending: [], arrived: new Signal(kernel) };
   const place = {
-    system,
+    system: endingWith(process, system),
     process,
     pid: process.pid,
     begun: process.now,
@@ -83,7 +99,7 @@ function* runCommands(process: Process, system: System, said: Settings): Task<nu
     const code = yield* new Interpreter(place, newState("", variables, { cwd }), streamsOf(screen)).words(
       words,
     );
-    if (begun !== "") out("\n");
+    lines.flush();
     if (code !== 0 && !line.startsWith("-")) return code === 126 || code === 127 ? NO_PROGRAM : code;
   }
   return 0;
@@ -99,6 +115,8 @@ const programOf = (system: System, name: string): Program =>
     // The machine starts again whatever was killed, unless it is told not to.
     const settled = (): void => void (host.processes.has(name) || host.stopUnit(name));
     if (restart === "no") process.exited.addWaiter({ settled });
+    // Else one that starts itself again would do so for ever at one instant.
+    yield BEGINS;
     const code = yield* runCommands(process, system, said);
     if (restart === "always" || restart === (code === 0 ? "on-success" : "on-failure"))
       process.exit(code, code === 0 ? "Completed" : "Error");

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { byLines } from "./io";
+import { byLines } from "./by-lines";
 
 it("gathers text to lines, and cuts one that does not end", () => {
   const lines: number[] = [];
