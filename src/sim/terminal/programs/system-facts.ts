@@ -97,6 +97,7 @@ function* whereis(io: ShellIo): Task<number> {
 function* reboot(io: ShellIo): Task<number> {
   const { host } = io.process;
   const isOff = io.name === "poweroff" || (io.name === "shutdown" && !io.args.includes("-r"));
+  yield* sync(io);
   host.kernel.schedule(
     MS,
     () => {
