@@ -1,6 +1,7 @@
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { ProgramFile, type Folders } from "../../../userland/files";
+import type { Input } from "../../../userland/io";
 import type { ContainerContext } from "../container-context";
 import type { Output } from "./shell/io";
 
@@ -14,11 +15,7 @@ export interface Call {
   /** The folder that it is called in. */
   readonly cwd: string;
   readonly files: Folders;
-  readonly input: {
-    /** False: the keyboard, if there is a terminal. */
-    readonly piped: boolean;
-    line(): Task<string | undefined>;
-  };
+  readonly input: Input;
   /** Does somebody read at a terminal what it writes? */
   readonly isTerminal: boolean;
   readonly out: Output;

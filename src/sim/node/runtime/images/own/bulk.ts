@@ -10,21 +10,24 @@ const POINTER = 8;
 
 /** A large text, list or buffer. */
 export class Bulk extends Thing {
-  readonly size: number;
+  readonly length: number;
+  /** The bytes of one item. */
+  readonly each: number;
 
-  constructor(size: Value) {
+  constructor(length: Value, each = 1) {
     super([], false);
-    if (typeof size !== "number" || !(size >= 0 && size <= Number.MAX_SAFE_INTEGER)) throw BEYOND;
-    this.size = Math.floor(size);
-    this.fields.set("length", this.size);
+    if (typeof length !== "number" || !(length >= 0 && length <= Number.MAX_SAFE_INTEGER)) throw BEYOND;
+    this.length = Math.floor(length);
+    this.each = each;
+    this.fields.set("length", this.length);
   }
 }
 
 /** Python's `"x" * 9` and `[0] * 9`. */
 export function repeated(what: Value, times: Value): Value {
   if (typeof times !== "number" || !Number.isInteger(times) || times < 0) throw BEYOND;
-  if (what instanceof Bulk) return new Bulk(what.size * times);
-  if (isList(what)) return new Bulk(what.length * POINTER * times);
+  if (what instanceof Bulk) return new Bulk(what.length * times, what.each);
+  if (isList(what)) return new Bulk(what.length * times, POINTER);
   if (typeof what !== "string") throw BEYOND;
   return what.length * times < LARGE ? what.repeat(times) : new Bulk(what.length * times);
 }
@@ -36,7 +39,7 @@ export function weightIn(scope: Scope | undefined, seen = new Set<Value>()): num
     if (typeof value === "string") return value.length;
     if (typeof value !== "object" || value === null || depth > DEEPEST || seen.has(value)) return 0;
     seen.add(value);
-    if (value instanceof Bulk) return value.size;
+    if (value instanceof Bulk) return value.length * value.each;
     const inner = isList(value) ? value : value.isData ? [...value.fields.values()] : [];
     return inner.reduce<number>((sum, one) => sum + POINTER + weigh(one, depth + 1), 0);
   };

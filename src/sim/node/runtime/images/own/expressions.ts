@@ -109,7 +109,7 @@ function combined(sign: string, a: Value, b: Value, isPython: boolean): Value {
   if (isPython && sign === "*" && (typeof a === "string" || isList(a) || a instanceof Bulk))
     return repeated(a, b);
   if (sign === "+" && b instanceof Bulk && (a instanceof Bulk || typeof a === "string"))
-    return new Bulk((a instanceof Bulk ? a.size : a.length) + b.size);
+    return new Bulk(a.length + b.length, b.each);
   const texts = [a, b].filter((one) => typeof one === "string").length;
   if (sign === "+" && texts > Number(isPython)) return bounded(textOf(a) + textOf(b));
   if (sign === "%" && typeof a === "string") return filled(a, isList(b) ? [...b] : [b], true);

@@ -146,6 +146,11 @@ describe("a short script of Python", () => {
     ["try:\n  int('x')\nexcept ValueError:\n  print('no number')", "no number\n", 0],
     ["raise Exception('no')", "Exception: no\n", 1],
     ["raise SystemExit(4)", "", 4],
+    ["import socket; raise socket.timeout('late')", "socket.timeout: late\n", 1],
+    ["try:\n  1/0\nexcept KeyboardInterrupt:\n  pass", "ZeroDivisionError: division by zero\n", 1],
+    ["try:\n  1/0\nexcept (KeyError, Exception) as e:\n  pass", "", 0],
+    ["exit(6/2)", "3.0\n", 1],
+    ["print(len([0] * 3), len([0, 1] * 3 * 2))", "3 12\n", 0],
     ["import os; os.environ['NO']", "KeyError: 'NO'\n", 1],
     ["exit(not (1 == 1) or 3)", "", 3],
     ["import os, random\nfrom math import pi\nif os.environ['WHO'] == 'x': os._exit(2)", "", 0],
@@ -169,6 +174,18 @@ describe("a short script of Python", () => {
   it("reads what is piped into it", () => {
     const line = `printf 'a\\nb' | python -c 'import sys; print(sys.stdin.readlines()[0] + "!")'`;
     expect(project("python:3.13", { none: "" }, line).log).toBe("a\n!\n");
+    const counts = "python -c 'import sys; print(len(sys.stdin.read()))'";
+    expect(project("python:3.13", { none: "" }, `printf a | ${counts}`).log).toBe("1\n");
+  });
+
+  it.each([
+    "timeout 2 python -c 'while True: pass'",
+    `python -c 'x = "a" * 10 ** 8'`,
+    `timeout 2 python -c 'import time\nx = "a" * 10 ** 8\nwhile True: time.sleep(1)'`,
+  ])("gives back the processor and the memory at its end: %s", (line) => {
+    const after = project("python:3.13", { none: "" }, `${line}; sleep 999`);
+    expect(after.cpuMilli).toBeLessThan(10);
+    expect(after.memoryBytes).toBeLessThan(2_000_000);
   });
 
   it.each([

@@ -2,6 +2,7 @@
 import { LOADER, sourceIn } from "../../../../../shared/compiled";
 import { baseName, resolvePath } from "../../../../../shared/path";
 import { TIMED_OUT, within, type Task } from "../../../../kernel/task";
+import type { Thread } from "../../../../kernel/thread";
 import { MS, SECOND, type Micros } from "../../../../kernel/time";
 import { labourOf } from "../../../../userland/busy";
 import { FileError } from "../../../../userland/files";
@@ -10,7 +11,7 @@ import type { Answer, Asked, OnTerm } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
 import { PATH } from "../../programs/shell/environment";
-import { shareOf, takeMemory } from "../../programs/usage";
+import { shareOf, takeMore } from "../../programs/usage";
 import { NO_HTTP, plain } from "../answers";
 import { ordinary } from "../entry";
 import { standIn } from "../stand-in";
@@ -55,16 +56,6 @@ const complaint = (e: FileError | Raised): string =>
     ? `Error: ${e.message}: '${e.path}'\n`
     : `Traceback (most recent call last):\n${e.message}\n`;
 
-function* linesOf({ input }: Call): Task<readonly string[]> {
-  const lines: string[] = [];
-  while (input.piped) {
-    const line = yield* input.line();
-    if (line === undefined) break;
-    lines.push(`${line}\n`);
-  }
-  return lines;
-}
-
 /** @returns whether it was told to stop meanwhile, which the first process of a container does not hear */
 function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
   if (!context.isMain) return (yield* within(context.term, length)) !== TIMED_OUT;
@@ -84,11 +75,20 @@ const SHORTEST_PAUSE = 0.1;
 /** While one that never waits turns once here, a real one turns so often at least. */
 const SPINS = 1000;
 
-/** Takes the memory of the language itself, and of all that the program holds. */
-const weighIn = ({ process, context }: Call, bytes: number): void =>
-  takeMemory(process, context, OWN + bytes);
+/** What a program has of its process, which goes on without it where a shell has started it. */
+interface Run extends Call {
+  bytes: number;
+  readonly timers: Thread[];
+}
 
-function* repeat(call: Call, scope: Scope, { first, turn }: World["turns"][number]): Task {
+/** Takes the memory of the language itself, and of all that the program holds. */
+function weighIn(run: Run, bytes: number): void {
+  const more = OWN + bytes - run.bytes;
+  run.bytes += more;
+  takeMore(run.process, run.context, more);
+}
+
+function* repeat(call: Run, scope: Scope, { first, turn }: World["turns"][number]): Task {
   const { process, context, err } = call;
   const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
   const atFirst = weightIn(scope.effort.here);
@@ -107,7 +107,7 @@ function* repeat(call: Call, scope: Scope, { first, turn }: World["turns"][numbe
 }
 
 /** @param weight what the program held when it began to serve */
-function answering(call: Call, scope: Scope, world: World, weight: number): (asked: Asked) => Answer {
+function answering(call: Run, scope: Scope, world: World, weight: number): (asked: Asked) => Answer {
   const { server } = world;
   return (asked) => {
     if (server === undefined) return NO_HTTP;
@@ -124,7 +124,17 @@ function answering(call: Call, scope: Scope, world: World, weight: number): (ask
 }
 
 /** Something stands in for what is not understood. */
-export function* runOwn(call: Call, { text, path, language, isWhole = false, served }: Source): Task<number> {
+export function* runOwn(call: Call, source: Source): Task<number> {
+  const run: Run = { ...call, bytes: 0, timers: [] };
+  try {
+    return yield* live(run, source);
+  } finally {
+    for (const timer of run.timers) timer.cancel();
+    takeMore(run.process, run.context, -run.bytes);
+  }
+}
+
+function* live(call: Run, { text, path, language, isWhole = false, served }: Source): Task<number> {
   const [isPython, isGo] = [language === "Python", language === "Go"];
   let said = "";
   const world = new World(call, (more) => (said = bounded(said + more)));
@@ -135,7 +145,8 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
     said = "";
     world.ahead += length;
   };
-  const input = isPython && /\bstdin\b/.test(text) ? yield* linesOf(call) : [];
+  const piped = isPython && call.input.piped && /\bstdin\b/.test(text) ? yield* call.input.rest() : "";
+  const input = piped.match(/[^\n]*\n|[^\n]+/g) ?? [];
   const names = isPython
     ? pythonNames(world, served ? "app" : "__main__", input)
     : isGo
@@ -166,7 +177,7 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
   if (isFault(outcome)) call.err(complaint(outcome));
   if (outcome instanceof Exit) return outcome.code;
   if (isFault(outcome) || !stays) return Number(outcome !== undefined);
-  for (const one of turns) call.process.spawn("timer", repeat(call, scope, one));
+  for (const one of turns) call.timers.push(call.process.spawn("timer", repeat(call, scope, one)));
   // The first process of a container hears the stop signal only if it listens for it.
   const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
   const onTerm: OnTerm = isGo
@@ -182,8 +193,9 @@ export function* runOwn(call: Call, { text, path, language, isWhole = false, ser
     cpuPerRequest: 500,
     answer: answering(call, scope, world, weight),
   } as const;
+  call.bytes = 20 * MIB + weight;
   return yield* behave(
-    ordinary({ startup: 200 * MS, memoryBytes: 20 * MIB + weight, serving, onTerm, voice: { stop } }),
+    ordinary({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, voice: { stop } }),
     call,
   );
 }

@@ -121,8 +121,9 @@ function handle(handler: Value, asked: Asked): Answer {
 const exit =
   (world: World): Act =>
   ([code]) => {
-    if (typeof code === "string") world.say(code);
-    throw new Exit(typeof code === "string" || code === true ? 1 : code);
+    const isSaid = typeof code === "string" || code instanceof Float;
+    if (isSaid) world.say(text(code));
+    throw new Exit(isSaid || code === true ? 1 : code);
   };
 
 /** `int(…)` and `float(…)`: a number, or a text of this form. */
@@ -181,9 +182,8 @@ function moduleOf(world: World, name: string, sleep: Act, input: readonly string
 }
 
 function lengthOf(value: Value): number {
-  if (value instanceof Bulk) return value.size;
   if (typeof value === "string") return Array.from(value).length;
-  if (isList(value)) return value.length;
+  if (isList(value) || value instanceof Bulk) return value.length;
   if (value instanceof Thing && value.isData) return value.fields.size;
   throw BEYOND;
 }

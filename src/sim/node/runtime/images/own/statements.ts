@@ -38,14 +38,24 @@ export const branching =
   (scope) =>
     (isTrue(test(scope)) ? yes : no)(scope);
 
-/** Of all that can go wrong, small programs catch a file that is missing and what Python raises. */
+/** Classes of Python's exceptions that stand for others. */
+const WIDE = /^(?:(?:Base)?Exception|(?:Lookup|Arithmetic|OS|IO)Error)$/;
+
+/**
+ * Of all that can go wrong, small programs catch a file that is missing and what Python raises.
+ * @param named the words behind `except`
+ */
 const trying =
-  (body: Statement, instead: Statement): Statement =>
+  (body: Statement, instead: Statement, named: readonly string[] = []): Statement =>
   (scope) => {
     try {
       return body(scope);
     } catch (e) {
-      if (!(e instanceof FileError || e instanceof Raised)) throw e;
+      const isMeant =
+        e instanceof Raised &&
+        (named.length === 0 ||
+          named.some((one) => WIDE.test(one) || e.message.split(":")[0]?.split(".").at(-1) === one));
+      if (!(e instanceof FileError || isMeant)) throw e;
       return instead(scope);
     }
   };
@@ -210,8 +220,9 @@ class Python {
     if (tokens.takes("try")) {
       const body = this.#suite(indentation);
       if (!this.#goesOn(indentation, "except")) throw BEYOND;
-      while (!tokens.sees(":")) tokens.take();
-      return trying(body, this.#suite(indentation));
+      const named: string[] = [];
+      while (!tokens.sees(":")) named.push(tokens.take());
+      return trying(body, this.#suite(indentation), named);
     }
     if (tokens.takes("with")) {
       const made = this.#expressions.read();
@@ -225,7 +236,7 @@ class Python {
 
   #raise(): Statement {
     const tokens = this.#tokens;
-    const name = tokens.take("name");
+    const name = this.#dotted();
     const [said] = tokens.takes("(") ? tokens.list(")", () => this.#expressions.read()) : [];
     if (name === "SystemExit")
       return doing((scope) => invoke(fieldOf(loading("sys")(scope), "exit", true), [said?.(scope)]));
@@ -286,18 +297,19 @@ class Python {
     });
   }
 
+  #dotted(): string {
+    let name = this.#tokens.take("name");
+    while (this.#tokens.takes(".")) name += `.${this.#tokens.take("name")}`;
+    return name;
+  }
+
   #import(): Statement {
     const tokens = this.#tokens;
-    const dotted = (): string => {
-      let name = tokens.take("name");
-      while (tokens.takes(".")) name += `.${tokens.take("name")}`;
-      return name;
-    };
-    const from = tokens.takes("from") ? dotted() : undefined;
+    const from = tokens.takes("from") ? this.#dotted() : undefined;
     tokens.needs("import");
     if (tokens.takes("*")) return NOTHING;
     const one = (): Statement => {
-      const name = dotted();
+      const name = this.#dotted();
       const isRenamed = tokens.takes("as");
       const [top = ""] = name.split(".");
       const [head = "", ...path] = (from === undefined ? (isRenamed ? name : top) : `${from}.${name}`).split(

@@ -129,6 +129,12 @@ it.each([
   expect(run(["bash", "-c", script], { image: "ubuntu" }).err).toContain(words);
 });
 
+it("ends a program that is given more than there is room for", () => {
+  const words = ["python", "-c", "import sys; sys.stdin.read()"];
+  const { code, err } = run(words, { image: "python:3.13", input: "a\n".repeat(9_000_000) });
+  expect([code, err]).toEqual([1, "python: memory exhausted\n"]);
+});
+
 it("knows its whole name", () => {
   const files = { "/etc/hosts": "10.244.1.5\tweb-1.web.shop.svc.cluster.local\tweb-1\n" };
   expect(sh("hostname; hostname -f; hostname -d", { files }).out).toBe(
