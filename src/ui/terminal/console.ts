@@ -123,8 +123,8 @@ export class Console {
   }
 
   /**
-   * @returns tells later which line does once more what is being done now. A shell in a pod or on a machine has lines of
-   * its own, as long as it runs.
+   * @returns tells later which line does once more what is being done now. A shell in a pod or on a machine has lines
+   * of its own, as long as it runs.
    */
   again(): () => string {
     const [running, entered, given] = [this.#running, this.#entered, this.#given];
