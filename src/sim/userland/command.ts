@@ -264,12 +264,12 @@ function* call(
   return status;
 }
 
-/** What a name means now comes back when the function that runs has ended. @returns false when none does */
-function keepLocal({ state, frame }: Interpreter, name: string): boolean {
+/** What a name means now comes back when the function that runs has ended. */
+function keepLocal({ state, frame }: Interpreter, name: string): boolean | undefined {
   const locals = frame.locals.at(-1);
-  if (locals?.has(name) === false)
-    locals.set(name, { value: state.variables.get(name), array: state.arrays.get(name) });
-  return locals !== undefined;
+  if (locals === undefined || locals.has(name)) return locals && false;
+  locals.set(name, { value: state.variables.get(name), array: state.arrays.get(name) });
+  return true;
 }
 
 function environment({ state }: Interpreter): Iterable<readonly [string, string]> {

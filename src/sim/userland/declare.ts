@@ -29,12 +29,13 @@ const declare = (program: string): ShellProgram =>
         continue;
       }
       const isOwn = program !== "export" && program !== "readonly" && !flags.includes("g");
-      const isLocal = isOwn && io.keepLocal(name);
-      if (program === "local" && !isLocal) return io.complain("local: can only be used in a function");
-      if (isLocal) arrays.delete(name);
+      const isNew = isOwn ? io.keepLocal(name) : undefined;
+      if (program === "local" && isOwn && isNew === undefined)
+        return io.complain("local: can only be used in a function");
+      if (isNew === true) arrays.delete(name);
       if (flags.includes("A") && !isByName(arrays.get(name))) setArray(io.state, name, new Map());
       if (arg.includes("=")) variables.set(name, value.join("="));
-      else if (isLocal) variables.delete(name);
+      else if (isNew === true) variables.delete(name);
       if (isExport && flags.includes("n")) exported.delete(name);
       else if (isExport) exported.add(name);
     }

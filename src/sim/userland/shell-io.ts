@@ -97,8 +97,11 @@ export interface ShellIo extends ProgramIo, Means {
   trouble(trouble: Trouble, what: string, why: string): number;
   /** For what is part of the shell: leaves the script, a function or loops. @returns false when there is none */
   leave(departure: Departure): boolean;
-  /** For what is part of the shell: a variable of the function that runs. @returns false when none does */
-  keepLocal(name: string): boolean;
+  /**
+   * For what is part of the shell: a variable of the function that runs.
+   * @returns whether it was none of it yet; undefined: none runs
+   */
+  keepLocal(name: string): boolean | undefined;
   /** Runs a program or a part of the shell; its output goes where ours goes. */
   run(words: readonly string[], options?: RunOptions): Task<number>;
   /** Runs a whole command line in a shell of its own; its output goes where ours goes. */

@@ -14,6 +14,7 @@ const LONG = {
   format: "o",
   "secret-file": "f",
   "sealed-secret-file": "w",
+  name: "m",
   namespace: "n",
   cert: "c",
   scope: "s",
@@ -49,7 +50,7 @@ function* certificateOf(io: ShellIo, given: Options): Task<string | undefined> {
 }
 
 export function* kubeseal(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, { flags: "FV", values: "ofwncsCN", long: LONG });
+  const given = goOptions(io.args, { flags: "FV", values: "ofwmncsCN", long: LONG });
   if (given.problem !== undefined) return failed(io, given.problem);
   if (given.has("V")) {
     io.out("kubeseal version: 0.33.1\n");
@@ -79,7 +80,7 @@ export function* kubeseal(io: ShellIo): Task<number> {
     (given.value("n") ??
       ((yield* io.output("kubectl config view --minify -o jsonpath='{..namespace}'")) || "default"));
   const metadata = {
-    name: textIn(own, "name"),
+    name: given.value("m") ?? textIn(own, "name"),
     namespace,
     ...(scope !== "strict" && { annotations: { [`${SEALED}/${scope}`]: "true" } }),
   };

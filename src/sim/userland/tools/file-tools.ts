@@ -234,8 +234,11 @@ function* install(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const names = [...given.rest];
   const mode = parseInt(given.value("m") ?? "755", 8);
+  if (Number.isNaN(mode)) return misused(io, `invalid mode '${given.value("m")}'`);
   if (given.has("d") && names.length > 0) {
-    for (const path of names.map((name) => resolvePath(io.cwd, name))) {
+    for (const name of names) {
+      const path = resolvePath(io.cwd, name);
+      if (io.files.isFile(path)) return misused(io, `cannot create directory '${name}': File exists`);
       if (!io.files.isFolder(path)) io.files.mkdir(path);
       io.files.chmod?.(path, mode);
     }
