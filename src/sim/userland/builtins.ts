@@ -9,6 +9,7 @@ import { flow } from "./flow";
 import { printing } from "./printing";
 import { getopts, mapfile, read } from "./reading";
 import type { ShellIo, ShellProgram } from "./shell-io";
+import { withTilde } from "./shell-state";
 
 function* cd(io: ShellIo): Task<number> {
   const { state } = io;
@@ -42,10 +43,7 @@ const stacked = (program: "pushd" | "popd"): ShellProgram =>
     if (code !== 0) return code;
     const stack = [state.cwd, ...(program === "pushd" ? [from] : []), ...below];
     state.arrays.set("DIRSTACK", stack);
-    const home = state.variables.get("HOME") ?? "/root";
-    io.out(
-      `${stack.map((path) => (`${path}/`.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path)).join(" ")}\n`,
-    );
+    io.out(`${stack.map((path) => withTilde(state, path)).join(" ")}\n`);
     return 0;
   };
 

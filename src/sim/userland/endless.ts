@@ -14,6 +14,8 @@ function noise(kernel: Kernel, reader: string): string {
   return String.fromCharCode(...Array.from({ length: 256 }, () => rng.below(128)));
 }
 
+export const isEndless = (path: string): boolean => Object.hasOwn(DEVICES, path);
+
 /** undefined: no such device lies at the path. */
 export function endless(kernel: Kernel, path: string, reader: string): Pipe | undefined {
   const device = DEVICES[path];

@@ -5,7 +5,7 @@ import { race, Signal, type Task } from "../kernel/task";
 import { parseScript } from "../shell/parser";
 import { Interpreter } from "./interpreter";
 import type { Place, ShellIo, ShellState } from "./shell-io";
-import { newState } from "./shell-state";
+import { newState, withTilde } from "./shell-state";
 import { Group } from "./signals";
 import { absence, type Streams } from "./streams";
 
@@ -170,9 +170,8 @@ class Conversation {
 
   #prompt(): string {
     const { system } = this.#place;
-    const { cwd, variables, isBash } = this.#state;
-    const home = variables.get("HOME") ?? "/root";
-    const where = cwd === home || cwd.startsWith(`${home}/`) ? `~${cwd.slice(home.length)}` : cwd;
+    const { cwd, isBash } = this.#state;
+    const where = withTilde(this.#state, cwd);
     const sign = system.user.uid === 0 ? "#" : "$";
     if (isBash) return `${system.user.name}@${system.hostname}:${where}${sign} `;
     return system.dialect.busybox ? `${where} ${sign} ` : `${sign} `;

@@ -54,3 +54,9 @@ export function putBack<T>(names: Map<string, T>, name: string, before: T | unde
   if (before === undefined) names.delete(name);
   else names.set(name, before);
 }
+
+/** A path as a shell shows it: `~` stands for the home folder. */
+export function withTilde({ variables }: ShellState, path: string): string {
+  const home = variables.get("HOME") ?? "/root";
+  return `${path}/`.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path;
+}

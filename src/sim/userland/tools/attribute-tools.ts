@@ -2,6 +2,7 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
+import { isEndless } from "../endless";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
 import { modeText, owner } from "./file-tools";
@@ -174,7 +175,7 @@ function* dd(io: ShellIo): Task<number> {
   const block = bytesOf(given.get("bs") ?? "512");
   if (!block) return misused(io, `invalid number: '${given.get("bs")}'`);
   // A block lies in memory, as far as the source fills it.
-  const buffer = ENDLESS.test(given.get("if") ?? "") ? block : 0;
+  const buffer = isEndless(given.get("if") ?? "") ? block : 0;
   try {
     io.hold?.(buffer);
     return yield* copyBlocks(io, given, block);
@@ -183,13 +184,11 @@ function* dd(io: ShellIo): Task<number> {
   }
 }
 
-const ENDLESS = /^\/dev\/(?:zero|u?random)$/;
-
 function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: number): Task<number> {
   const count = given.has("count") ? bytesOf(given.get("count") ?? "") : Number.POSITIVE_INFINITY;
   if (count === undefined) return misused(io, `invalid number: '${given.get("count")}'`);
   const source = given.get("if");
-  const endless = ENDLESS.test(source ?? "");
+  const endless = isEndless(source ?? "");
   const text = endless
     ? undefined
     : source === undefined
