@@ -1,8 +1,11 @@
+import { compareText } from "../../../shared/compare";
 import type { Host } from "../../kernel/host";
 import { CNI_FOLDER } from "./cri/network";
 
 /** Where the plugin has its block, as `10.244.3.`. */
 export const CNI_CONFIG = "cni/net.d/10-containerd-net.conflist";
+const BRIDGE = `${CNI_FOLDER}10-bridge.conflist`;
+const WEAVE = `${CNI_FOLDER}10-weave.conflist`;
 const IS_CONFIGURATION = /^[^/]+\.(?:conf|conflist|json)$/;
 const LAST = "cni/networks/last_reserved_ip";
 
@@ -30,11 +33,27 @@ export class Cni {
 
   /** Whether pods can be given addresses. */
   get isReady(): boolean {
-    if (this.prefix === undefined) return false;
+    return this.prefix !== undefined && (!this.#needsFile || this.#file !== undefined);
+  }
+
+  /** The configuration that counts: the first by name. That which machines come with is found without a search. */
+  get #file(): string | undefined {
     const { disk } = this.#host;
-    // The file that machines come with is found without a search.
-    if (!this.#needsFile || disk.read(`${CNI_FOLDER}10-bridge.conflist`) !== undefined) return true;
-    return disk.list(CNI_FOLDER).some((path) => IS_CONFIGURATION.test(path.slice(CNI_FOLDER.length)));
+    if (disk.read(BRIDGE) !== undefined) return BRIDGE;
+    return disk
+      .list(CNI_FOLDER)
+      .sort(compareText)
+      .find((path) => IS_CONFIGURATION.test(path.slice(CNI_FOLDER.length)));
+  }
+
+  /** Why a pod gets no address now; undefined: it can ask for one. Weave's plugin has each from its daemon. */
+  get obstacle(): string | undefined {
+    if (!this.isReady) return "cni plugin not initialized";
+    if (this.#file !== WEAVE || this.#host.processes.has("weave")) return undefined;
+    return (
+      'plugin type="weave-net" name="weave" failed (add): unable to allocate IP address: ' +
+      "dial tcp 127.0.0.1:6784: connect: connection refused"
+    );
   }
 
   /** Writes the configuration; pods that run keep the addresses that they have. */

@@ -40,7 +40,8 @@ export class SandboxService {
       });
     let ip = "";
     if (!config.hostNetwork) {
-      if (!this.#cni.isReady) return err(setupFailed("cni plugin not initialized"));
+      const { obstacle } = this.#cni;
+      if (obstacle !== undefined) return err(setupFailed(obstacle));
       const given = this.#cni.add(`${config.namespace}/${config.name}`);
       if (given === undefined)
         return err(
