@@ -64,6 +64,7 @@ const MIRRORS: readonly (readonly [string, string])[] = [
   ["public.ecr.aws/docker/library/", "docker.io/library/"],
   ["mirror.gcr.io/library/", "docker.io/library/"],
   ["k8s.gcr.io/", "registry.k8s.io/"],
+  ["gcr.io/k8s-staging-metrics-server/", "registry.k8s.io/metrics-server/"],
   ["gcr.io/google_containers/", "registry.k8s.io/"],
   ["gcr.io/google-containers/", "registry.k8s.io/"],
   ["gcr.io/google_samples/", "gcr.io/google-samples/"],
