@@ -72,6 +72,8 @@ export interface Folders extends Files {
   chown?(path: string, uid: number | undefined, gid: number | undefined): void;
   /** Puts something where something has to be; false: it is known what is here, and that is nothing. */
   suppose?(path: string, kind: "file" | "folder"): boolean;
+  /** Is it certain that the folder of a file is not there? Where it is not, writing the file makes the folder. */
+  lacksFolderOf?(path: string): boolean;
   /** What a symbolic link leads to, as it says; undefined: it is none. All else follows links. */
   linkAt?(path: string): string | undefined;
   /** Makes a symbolic link; absent: there are none. */

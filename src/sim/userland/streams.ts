@@ -116,6 +116,7 @@ function device(path: string, streams: Streams, { console }: Devices): Write | u
 
 /** What appends to a file; a text: why it cannot be written. */
 function fileWriter(files: Folders, path: string, append: boolean): Write | string {
+  if (files.lacksFolderOf?.(path) === true) return "No such file or directory";
   try {
     // Whoever may not write is told so before the program runs.
     files.write(path, append ? (files.read(path) ?? "") : "");

@@ -118,7 +118,9 @@ export const simulated: Words["simulated"] = {
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
         "die Subnetze, die Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
-        "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready; was darin steht, ändert nichts.",
+        "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
+        "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
+        "entsteht mit ihr, außer unter /root und /tmp in Containern.",
       "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. " +
         "Nur Container zeigen Geräte in /dev, und darunter keine Festplatten und Links.",
       "Mitglieder von etcd haben kleine Zahlen als IDs.",

@@ -107,7 +107,9 @@ export const simulated = {
         "Of a configuration file, init reads the subnets, the version and the " +
         "addresses. Who joins asks for no certificate.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
-        "A node is Ready only with a configuration in /etc/cni/net.d; what that says changes nothing.",
+        "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
+        "need its daemon; what others say changes nothing. The folder of a new file is made for it, but in /root " +
+        "and /tmp of containers.",
       "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. " +
         "Only containers list devices in /dev, and no disks or links among them.",
       "Members of etcd have small numbers as ids.",

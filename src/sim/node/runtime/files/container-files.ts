@@ -237,6 +237,12 @@ class ContainerFiles implements OwnFiles {
     return true;
   }
 
+  /** Models lack many folders of their real images, but none of these has any in /root or /tmp. */
+  lacksFolderOf(path: string): boolean {
+    const isKnown = /^\/(?:root|tmp)\//.test(path) && imageOf(this.#config)?.anything === undefined;
+    return isKnown && !this.isFolder(path.slice(0, path.lastIndexOf("/")));
+  }
+
   chmod(path: string, mode: number): void {
     const place = this.#owned(path);
     place.files.chmod?.(place.path, mode);

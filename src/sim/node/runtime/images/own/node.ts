@@ -1,11 +1,13 @@
 /** What Node gives a small program: its own modules, and Express. */
 import { own } from "../../../../../shared/own";
 import { resolvePath } from "../../../../../shared/path";
+import { unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html, JSON_TYPE } from "../answers";
 import { findPage } from "../site";
 import { Bulk } from "./bulk";
-import { LOAD } from "./statements";
+import { INSPECT, nodeFiles } from "./node-files";
+import { FOREVER, LOAD } from "./statements";
 import {
   action,
   BEYOND,
@@ -21,7 +23,7 @@ import {
   type Act,
   type Value,
 } from "./values";
-import { Exit, routeFor, type Route, type World } from "./world";
+import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
 const HTML = "text/html; charset=utf-8";
 
@@ -130,7 +132,6 @@ function express(world: World): Thing {
 }
 
 function moduleOf(world: World, name: string): Thing {
-  const { files } = world.call;
   const modules: Readonly<Record<string, () => Thing>> = {
     http: () =>
       thing({ createServer: ([handler]) => server(world, (asked) => handle(world, handler, asked)) }),
@@ -147,13 +148,7 @@ function moduleOf(world: World, name: string): Thing {
             ),
           ),
       }),
-    fs: () =>
-      thing({
-        existsSync: ([path]) => files.stat(world.path(path)) !== undefined,
-        readFileSync: ([path]) => world.read(path),
-        writeFileSync: ([path, text]) => world.write(path, text, false),
-        appendFileSync: ([path, text]) => world.write(path, text, true),
-      }),
+    fs: () => nodeFiles(world),
     express: () =>
       thing({ static: ([folder]) => world.path(folder), json: () => null, urlencoded: () => null }, () =>
         express(world),
@@ -167,7 +162,8 @@ function moduleOf(world: World, name: string): Thing {
 /** The names that a program begins with. @param folder where its file lies */
 export function nodeNames(world: World, folder: string): Thing {
   const { variables, words } = world.call;
-  const log: Act = ([first = "", ...rest]) => {
+  const log: Act = (args) => {
+    const [first = "", ...rest] = args.map((one) => (one instanceof Thing && one.fields.get(INSPECT)) || one);
     const head = filled(textOf(first), rest, false);
     return world.say(joined([head, ...rest.map((one) => textOf(one))], " "));
   };
@@ -197,7 +193,14 @@ export function nodeNames(world: World, folder: string): Thing {
     module: thing({}),
     console: thing({ log, info: log, warn: log, error: log }),
     JSON: thing({ stringify: ([value]) => jsonOf(value) }),
-    Date: date,
+    Date: thing({ now: () => Math.floor(unixTime(world.now) * 1000) }, date),
+    [FOREVER]([body]) {
+      // A real one would answer nobody from here on.
+      if (world.pause === undefined || !isOver()) throw BEYOND;
+      const turn = (): number => (invoke(body, []), 0);
+      world.turns.push({ first: turn(), turn });
+      throw SERVES;
+    },
     Number: ([value]) => Number(textOf(value)),
     parseInt: ([value]) => Number.parseInt(textOf(value), 10),
     Buffer: thing({ alloc: ([size]) => new Bulk(size) }),

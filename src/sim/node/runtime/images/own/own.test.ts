@@ -65,6 +65,26 @@ describe("JavaScript", () => {
   });
 });
 
+describe("JavaScript with files that call back", () => {
+  it("hears what went wrong in Node's words, and can spin afterwards", () => {
+    const run = node(`require("fs").writeFile("/root/no/such", Date.now().toString(), (err) => {
+      if (err) console.error(err);
+      while (true) {}
+    }); console.log("first")`);
+    expect(run.log).toContain(
+      "first\n[Error: ENOENT: no such file or directory, open '/root/no/such'] {\n  errno: -2,",
+    );
+    expect(run.exitCode).toBeUndefined();
+  });
+
+  it("reads what it has written", () => {
+    const run = node(`const fs = require("fs");
+      fs.writeFile("/tmp/a", "one", () => fs.readFile("/tmp/a", "utf8", (err, text) => console.log(err, text)));
+      fs.readFile("/tmp/b", (err) => console.log(err.code))`);
+    expect([run.log, run.exitCode]).toEqual(["ENOENT\nnull one\n", 0]);
+  });
+});
+
 describe("Python", () => {
   const app = `from flask import Flask, jsonify, request, render_template
 import os, socket

@@ -38,6 +38,13 @@ export const branching =
   (scope) =>
     (isTrue(test(scope)) ? yes : no)(scope);
 
+function endless(body: Statement): Statement {
+  const turn = (scope: Scope): undefined => {
+    if (body(scope) !== undefined) throw BEYOND;
+  };
+  return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
+}
+
 /** Classes of Python's exceptions that stand for others. */
 const WIDE = /^(?:(?:Base)?Exception|(?:Lookup|Arithmetic|OS|IO)Error)$/;
 
@@ -97,6 +104,10 @@ class JavaScript {
       const test = this.#expressions.read();
       tokens.needs(")");
       return branching(test, this.#statement(), tokens.takes("else") ? this.#statement() : NOTHING);
+    }
+    if (tokens.takes("while")) {
+      for (const word of ["(", "true", ")"]) tokens.needs(word);
+      return endless(this.#statement());
     }
     if (tokens.takes("try")) {
       const body = this.#statement();
@@ -206,11 +217,7 @@ class Python {
     if (tokens.takes("for")) return this.#for(indentation);
     if (tokens.takes("while")) {
       tokens.needs("True");
-      const body = this.#suite(indentation);
-      const turn = (scope: Scope): undefined => {
-        if (body(scope) !== undefined) throw BEYOND;
-      };
-      return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
+      return endless(this.#suite(indentation));
     }
     if (tokens.takes("raise")) return this.#raise();
     if (tokens.takes("global")) {

@@ -160,6 +160,11 @@ function ofText(text: string, name: string): Value {
 
 export function fieldOf(value: Value, name: string, isPython: boolean): Value {
   if (typeof value === "string") return ofText(value, name);
+  if (typeof value === "number" && name === "toString")
+    return action(([radix]) => {
+      if (radix !== undefined) throw BEYOND;
+      return String(value);
+    });
   if (isList(value) && /^(?:\d+|length)$/.test(name))
     return name === "length" ? value.length : value[Number(name)];
   if (isList(value) && name === (isPython ? "append" : "push"))

@@ -79,6 +79,7 @@ export class World {
   write(name: Value, text: Value, appends: boolean): undefined {
     const { files } = this.call;
     const path = this.path(name);
+    if (files.lacksFolderOf?.(path) === true) throw new FileError(path, "No such file or directory");
     files.write(path, (appends ? (files.read(path) ?? "") : "") + textOf(text));
     return undefined;
   }
