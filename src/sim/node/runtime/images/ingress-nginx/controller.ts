@@ -53,6 +53,8 @@ export interface ControllerOptions extends ClassOptions {
   readonly watchNamespace: string | undefined;
   /** `namespace/name` of its ConfigMap. */
   readonly settings?: string | undefined;
+  /** `namespace/name` of the Service for what nobody has a rule for. */
+  readonly fallback?: string | undefined;
   /** Is told each time that its servers change. */
   readonly reloaded?: (servers: readonly Server[]) => void;
   /** Another program with the same duties: how it reads an Ingress, and what it obeys beside them. It says nothing. */
@@ -158,7 +160,8 @@ export class Controller {
   #sync(): void {
     const { other } = this.#options;
     const own = this.mine();
-    const servers = serversOf(other === undefined ? own : [...own, ...other.more()].map(other.read));
+    const all = other === undefined ? own : [...own, ...other.more()].map(other.read);
+    const servers = serversOf(all, this.#fallback());
     const upstreams = new Map<string, readonly string[]>();
     const complaints = new Map<string, string>();
     for (const backend of servers.flatMap(backendsOf)) {
@@ -177,6 +180,13 @@ export class Controller {
     }
     const [toPods, toClients] = [this.#headers("proxy-set-headers"), this.#headers("add-headers")];
     this.configuration = { servers, upstreams, certificates, passwords, toPods, toClients };
+  }
+
+  #fallback(): Backend | undefined {
+    const found = this.#backends.service(this.#options.fallback ?? "");
+    if (found === undefined) return undefined;
+    const { namespace, name: service } = found.metadata;
+    return { namespace, service, port: String(found.spec.ports?.[0]?.port) };
   }
 
   /** The ConfigMap that a key of its own names, as headers. */

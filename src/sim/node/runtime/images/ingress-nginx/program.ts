@@ -56,6 +56,7 @@ export const ingressController: Executable = function* (call) {
     takesOthers: flagOf(words, "watch-ingress-without-class") === "true",
     watchNamespace: flagOf(words, "watch-namespace") || undefined,
     settings: flagOf(words, "configmap"),
+    fallback: flagOf(words, "default-backend-service"),
     reloaded: (servers) => writeConfiguration(call, servers),
   });
   klogS(process, "I", "nginx.go:271", "Starting NGINX Ingress controller");

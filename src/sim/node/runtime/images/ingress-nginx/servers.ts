@@ -47,8 +47,11 @@ interface Draft {
 export const ANY_HOST = "_";
 const NO_RULES = rulesOf({});
 
-/** The configuration that some Ingresses make together; of two that want the same place the older has it. */
-export function serversOf(ingresses: readonly Ingress[]): readonly Server[] {
+/**
+ * The configuration that some Ingresses make together; of two that want the same place the older has it.
+ * @param fallback where what nobody has a rule for goes
+ */
+export function serversOf(ingresses: readonly Ingress[], fallback?: Backend): readonly Server[] {
   const sorted = [...ingresses].sort(byAge);
   const servers = new Map<string, Draft>();
   const serverOf = (host: string): Draft => {
@@ -64,7 +67,7 @@ export function serversOf(ingresses: readonly Ingress[]): readonly Server[] {
   for (const ingress of sorted) if (!isCanary(ingress)) addRules(ingress, serverOf);
   for (const { locations, implied } of servers.values()) for (const one of implied) addTo(locations, one);
   for (const ingress of sorted) if (isCanary(ingress)) addCanaries(ingress, servers);
-  return [...servers.values()].map(finished);
+  return [...servers.values()].map((server) => finished(server, fallback));
 }
 
 const CANARY = "nginx.ingress.kubernetes.io/canary";
@@ -157,11 +160,11 @@ function addCanaries(ingress: Ingress, servers: ReadonlyMap<string, Draft>): voi
  * One place that is a regular expression makes all places of its host such ones. The longest path comes first; what
  * nobody has a rule for comes last.
  */
-function finished({ host, locations, tls }: Draft): Server {
+function finished({ host, locations, tls }: Draft, fallback: Backend | undefined): Server {
   const regex = locations.some(({ kind }) => kind === "regex");
   const all = locations.map((location) => (regex ? { ...location, kind: "regex" as const } : location));
   if (!all.some(({ kind, path }) => path === "/" && kind !== "exact"))
-    all.push({ kind: "prefix", path: "/", backend: undefined, rules: NO_RULES, ingress: "", canaries: [] });
+    all.push({ kind: "prefix", path: "/", backend: fallback, rules: NO_RULES, ingress: "", canaries: [] });
   all.sort((a, b) => b.path.length - a.path.length || compareCodePoints(b.path, a.path));
   return { host, locations: all, tls };
 }
