@@ -319,6 +319,7 @@ function makeIo(
     place,
     width: screen.width,
     out: emit,
+    passOn: (text, ref) => streams.out(text, ref),
     row: (text, ref) => emit(`${text}\n`, ref),
     err: (text) => void streams.err(text),
     complain(problem, code = 1) {

@@ -124,7 +124,8 @@ function* jobs(io: ShellIo): Task<number> {
     const how = settled ? (value === 0 ? "Done" : `Exit ${value}`) : "Running";
     const sign =
       number === state.jobs.at(-1)?.number ? "+" : number === state.jobs.at(-2)?.number ? "-" : " ";
-    io.out(`[${number}]${sign}  ${how.padEnd(24)}${text}${settled ? "" : " &"}\n`);
+    if (io.args.includes("-p")) io.out(settled ? "" : `${child.pid}\n`);
+    else io.out(`[${number}]${sign}  ${how.padEnd(24)}${text}${settled ? "" : " &"}\n`);
   }
   state.jobs = state.jobs.filter((job) => !job.child.done.settled);
   return 0;

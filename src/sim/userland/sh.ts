@@ -43,7 +43,7 @@ export function* sh(io: ShellIo): Task<number> {
   };
   const streams: Streams = {
     input: io.input,
-    out: (text, ref) => (io.out(text, ref), true),
+    out: io.passOn,
     err: (text) => (io.err(text), true),
     terminal: io.isTerminal,
   };

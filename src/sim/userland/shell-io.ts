@@ -8,6 +8,7 @@ import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
 import type { Pipe } from "./pipe";
 import type { Child, Group } from "./signals";
+import type { Streams } from "./streams";
 import type { Screen, System } from "./system";
 
 /** What nobody waits for. */
@@ -88,6 +89,8 @@ export interface ShellIo extends ProgramIo, Means {
   readonly child: Child | undefined;
   /** Columns of the terminal. */
   readonly width: number;
+  /** Writes for a program that it has started: that one ends if nobody reads. @returns whether anybody does */
+  readonly passOn: Streams["out"];
   /** Is there a program of this name? */
   known(name: string): "program" | "builtin" | "function" | undefined;
   names(): readonly string[];
