@@ -16,6 +16,9 @@ const LONG = {
   "no-follow": "F",
 };
 
+/** Seconds after which it looks for new pods. */
+const LOOKS_AFTER = 2;
+
 export function* stern(io: ShellIo): Task<number> {
   const given = goOptions(io.args, { flags: "AF", values: "nclstx", long: LONG });
   const [query = "."] = given.rest;
@@ -29,18 +32,16 @@ export function* stern(io: ShellIo): Task<number> {
     return value === undefined ? "" : ` --${name}=${quoted(value)}`;
   };
   const where = given.has("A") ? " -A" : flag("n", "namespace");
-  const rows = "{range .items[*]}{.metadata.namespace}{'/'}{.metadata.name}{'\\n'}{end}".replaceAll("'", '"');
-  const found = yield* io.output(
-    `kubectl get pods${where}${flag("l", "selector")} -o jsonpath='${rows}' | grep -E /.*${quoted(query)}`,
-  );
-  const pods = found.split("\n").filter((row) => row !== "");
+  const rows = '{range .items[*]}{.metadata.uid}:{.metadata.namespace}/{.metadata.name}{"\\n"}{end}';
+  const begun = `${where}${flag("l", "selector")} --field-selector=status.phase!=Pending`;
+  const pods = `kubectl get pods${begun} -o jsonpath='${rows}' | grep -E /.*${quoted(query)}`;
   const container = given.has("c") ? flag("c", "container") : " --all-containers";
   const more = `${container}${flag("s", "since")}${flag("t", "tail")}${given.has("F") ? "" : " -f"}`;
-  const logs = pods.map((pod) => {
-    const [namespace = "", name = ""] = pod.split("/");
-    return `kubectl logs -n ${namespace} ${name} --prefix${more} &`;
-  });
-  if (pods.length === 0) return 0;
+  const follow = `pod=\${one#*:}; kubectl logs -n \${pod%/*} \${pod#*/} --prefix${more} &`;
+  const round = `for one in $(${pods}); do case $seen in *$one*) ;; *) seen="$seen $one"; ${follow} ;; esac; done`;
+  const script = given.has("F")
+    ? `${round}; wait`
+    : `trap 'kill $(jobs -p); exit' INT; while :; do ${round}; sleep ${LOOKS_AFTER}; done`;
   // `[pod/web/nginx] GET /` is `web nginx GET /` to it.
-  return yield* io.runLine(`{ ${logs.join(" ")} wait; } | sed -E 's#^\\[pod/([^/]*)/([^]]*)\\]#\\1 \\2#'`);
+  return yield* io.runLine(`sh -c ${quoted(script)} | sed -E 's#^\\[pod/([^/]*)/([^]]*)\\]#\\1 \\2#'`);
 }

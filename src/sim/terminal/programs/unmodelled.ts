@@ -2,6 +2,9 @@
 import type { ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 
+const MACHINES =
+  "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one";
+
 const INSTEAD: Readonly<Record<string, string>> = {
   brew: "Kubarium's programs are there already: go on with the next step",
   conntrack:
@@ -19,7 +22,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   "ssh-copy-id": "Kubarium's machines let you in without a key: go on with ssh",
   tmux: "Kubarium's terminal has no panes: a command with & behind it runs beside the next one",
   ufw: "Kubarium's machines have no firewall of their own: NetworkPolicies stop what goes to pods and comes from them",
-  vagrant: "Kubarium's machines are there already: kubectl get nodes names them, and ssh NAME leads to one",
+  multipass: MACHINES,
+  vagrant: MACHINES,
 };
 
 export const unmodelled: ReadonlyMap<string, ShellProgram> = new Map(
