@@ -19,6 +19,7 @@ export const HUB: Readonly<Record<string, string>> = {
   podinfo: "stefanprodan.github.io/podinfo",
   "prometheus-community": "prometheus-community.github.io/helm-charts",
   "sealed-secrets": "bitnami-labs.github.io/sealed-secrets",
+  securecodebox: "charts.securecodebox.io",
   stakater: "stakater.github.io/stakater-charts",
   traefik: "traefik.github.io/charts",
 };

@@ -1,9 +1,11 @@
 /** Releases as Helm keeps them: one Secret a revision, which any Helm reads. */
 import { textOf } from "./functions/text";
+import { bytesOfText } from "../../shared/bytes-text";
 import { gunzip } from "../../shared/gunzip";
+import { gzip } from "../../shared/gzip";
 import { readJson } from "../../shared/read-json";
 import { isRecord } from "../../shared/record";
-import { decodeBase64, decodeBytes, encodeBase64, fromUtf8 } from "../api/notation/base64";
+import { decodeBase64, decodeBytes, encodeBase64, encodeBytes, fromUtf8 } from "../api/notation/base64";
 import { EPOCH_SECONDS } from "../api/pki/authorities";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
@@ -172,7 +174,7 @@ export function* keep(context: Context, release: Release, isNew = false): Task {
       },
     },
     type: TYPE,
-    data: { release: encodeBase64(encodeBase64(JSON.stringify(release))) },
+    data: { release: encodeBase64(encodeBytes([...gzip(bytesOfText(JSON.stringify(release)))])) },
   };
   const path = `/api/v1/namespaces/${namespace}/secrets`;
   if (isNew) yield* context.rest.call("POST", path, { body });

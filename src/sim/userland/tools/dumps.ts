@@ -1,4 +1,7 @@
-/** hexdump, xxd and strings: what a file holds, byte by byte. */
+/** hexdump, xxd, strings and file: what a file holds, byte by byte. */
+import { resolvePath } from "../../../shared/path";
+import { isProgramText } from "../../../shared/program-text";
+import { readJson } from "../../../shared/read-json";
 import { utf8 } from "../../api/notation/base64";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
@@ -74,8 +77,39 @@ const strings: ShellProgram = function* strings(io) {
   return text === undefined ? 1 : 0;
 };
 
+/** What a text is, by how it begins. */
+function kindOf(text: string): string {
+  if (text === "") return "empty";
+  if (text.startsWith("\u001F\uDC8B")) return "gzip compressed data, from Unix";
+  if (text.slice(257, 262) === "ustar") return "POSIX tar archive";
+  if (isProgramText(text)) return "ELF 64-bit LSB executable, x86-64";
+  if (text.includes("\0") || /\p{Surrogate}/u.test(text)) return "data";
+  if (/^\s*[[{]/.test(text) && readJson(text) !== undefined) return "JSON text data";
+  if (text.startsWith("-----BEGIN CERTIFICATE-----")) return "PEM certificate";
+  const letters = /\P{ASCII}/u.test(text) ? "Unicode text, UTF-8 text" : "ASCII text";
+  const runner = /^#! *(\S+)/.exec(text)?.[1];
+  const kind = runner === undefined ? letters : `a ${runner} script, ${letters} executable`;
+  return text.includes("\r\n") ? `${kind}, with CRLF line terminators` : kind;
+}
+
+const file: ShellProgram = function* file(io) {
+  const given = options(io.args, { flags: "bL", long: { brief: "b" } });
+  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
+  if (given.rest.length === 0) return io.complain("Usage: file [-b] FILE...");
+  for (const name of given.rest) {
+    const path = resolvePath(io.cwd, name);
+    const isFolder = name !== "-" && io.files.isFolder(path);
+    const text = isFolder ? "" : name === "-" ? yield* io.input.rest(false) : io.files.read(path);
+    const missing = `cannot open \`${name}' (No such file or directory)`;
+    const kind = isFolder ? "directory" : text === undefined ? missing : kindOf(text);
+    io.out(`${given.has("b") ? "" : `${name === "-" ? "/dev/stdin" : name}: `}${kind}\n`);
+  }
+  return 0;
+};
+
 export const dumpTools: ReadonlyMap<string, ShellProgram> = new Map([
   ["hexdump", dump((_, isCanonical) => (isCanonical ? canonical : words))],
   ["xxd", dump(() => pairs)],
   ["strings", strings],
+  ["file", file],
 ]);

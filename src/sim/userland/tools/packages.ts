@@ -17,6 +17,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   falco: "",
   dnsutils: "nslookup dig host",
   figlet: "figlet",
+  file: "file",
   fortune: "fortune",
   "fortune-mod": "fortune",
   git: "git",
@@ -51,7 +52,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
       "bash-completion conntrack docker.io ebtables etcd-client ethtool nfs-common openssh-server psmisc runc sysdig " +
       "clang dialog dkms linux-headers-6.12.48 llvm " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
-      "figlet file g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
+      "figlet g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
       "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
       "py3-pip python3 " +
       "python3-pip redis-tools rsync software-properties-common strace stress stress-ng sudo tar " +

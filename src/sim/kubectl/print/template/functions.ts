@@ -1,6 +1,7 @@
 /** Functions of Go templates: Go's own, and kubectl's `exists` and `base64decode`. */
+import { textOfBytes } from "../../../../shared/bytes-text";
 import { own } from "../../../../shared/own";
-import { decodeBase64 } from "../../../api/notation/base64";
+import { decodeBytes } from "../../../api/notation/base64";
 import { GoFloat, isGoMap } from "../../../api/notation/go-float";
 import { goType } from "../go-value";
 import { printf } from "./printf";
@@ -10,10 +11,10 @@ import { finiteText } from "./finite";
 export type Fn = (args: readonly unknown[]) => unknown;
 
 const decode: Fn = ([text]) => {
-  const decoded = decodeBase64(text as string);
+  const decoded = decodeBytes(text as string);
   if (decoded === undefined)
     throw new TemplateError("error calling base64decode: illegal base64 data at input byte 0");
-  return decoded;
+  return textOfBytes(Uint8Array.from(decoded));
 };
 
 /** Go's truth: not empty, not zero, not false, not nil. */

@@ -1,0 +1,8 @@
+apiVersion: v1
+entries:
+  juice-shop:
+    - name: juice-shop
+      version: 4.16.0
+      appVersion: v13.0.3
+      description: A shop with holes, to learn about security.
+      values: { image: { repository: bkimminich/juice-shop }, service: { port: 3000 } }
