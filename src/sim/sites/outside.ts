@@ -16,6 +16,12 @@ const REDIRECTS: readonly (readonly [string, string])[] = [
 ];
 /** Branches and versions are left out of GitHub's addresses, and one text stands for all of them. */
 const MIRRORS: readonly (readonly [RegExp, string])[] = [
+  // Its first version is built in another way than later ones.
+  [/(\/nginx-gateway-fabric\/v1\.[\d.]+\/deploy\/)(?=nodeport\/)/, "$1v1/"],
+  [
+    /^docs\.projectcalico\.org\/(?=manifests\/(?:tigera-operator|custom-resources))/,
+    "raw.githubusercontent.com/projectcalico/calico/master/",
+  ],
   [/^(raw\.githubusercontent\.com\/[^/]+\/[^/]+\/)(?:refs\/(?:heads|tags)\/)?[^/]+\//, "$1"],
   [/^(github\.com\/[^/]+\/[^/]+\/releases\/)(?:latest\/download|download\/[^/]+)\//, "$1"],
   [/^github\.com\/([^/]+\/[^/]+\/)raw\/[^/]+\//, "raw.githubusercontent.com/$1"],

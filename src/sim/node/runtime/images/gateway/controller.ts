@@ -1,4 +1,5 @@
 /** The program behind a GatewayClass: makes a proxy for each Gateway of its classes, and tells it what to do. */
+import { compareText } from "../../../../../shared/compare";
 import { klog } from "../../../../api/klog";
 import { endpointSlices } from "../../../../api/kinds/endpoint-slice";
 import { namespaces } from "../../../../api/kinds/namespace";
@@ -13,12 +14,13 @@ import { Signal, type Task } from "../../../../kernel/task";
 import { MS, SECOND } from "../../../../kernel/time";
 import type { Executable } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
+import { flagOf } from "../agnhost";
 import { plain } from "../answers";
 import { ordinary } from "../entry";
 import { backendsFrom, endpointsOf } from "../proxy/endpoints";
 import { podClient } from "../proxy/pod-client";
 import { provide, remove, XDS_PORT } from "./infrastructure";
-import { gatewayClasses, gateways, grpcRoutes, httpRoutes, referenceGrants } from "./kinds";
+import { gatewayClasses, gateways, grpcRoutes, httpRoutes, referenceGrants, type Gateway } from "./kinds";
 import { tellClass, tellGateway, tellRoute } from "./status";
 import type { Maker } from "./makers";
 import type { PortTable } from "./table";
@@ -39,7 +41,8 @@ export const gatewayMaker = (maker: Maker): Executable =>
       return 1;
     }
     const namespace = variables.get("ENVOY_GATEWAY_NAMESPACE") ?? context.sandbox.namespace;
-    const controller = new GatewayController(client, maker, namespace);
+    const front = call.words.includes("static-mode") ? (flagOf(call.words, "service") ?? "") : undefined;
+    const controller = new GatewayController(client, maker, namespace, front);
     klog(process, "I", "server.go:55", `starting ${maker.title}`);
     process.spawn("controller", controller.run());
     const serving = {
@@ -56,6 +59,8 @@ class GatewayController {
   readonly #maker: Maker;
   readonly #process: Process;
   readonly #namespace: string;
+  /** The Service of a proxy in its own pod: NGINX's first version has that one alone, for the oldest Gateway. */
+  readonly #front: string | undefined;
   readonly #informers: InformerFactory;
   readonly #changed: Signal;
   /** Proxies that listen to what they are told, by their Gateway. */
@@ -63,7 +68,8 @@ class GatewayController {
   #tables: Translation["tables"] = new Map();
   #told = new Map<string, string>();
 
-  constructor(client: RestClient, maker: Maker, namespace: string) {
+  constructor(client: RestClient, maker: Maker, namespace: string, front: string | undefined) {
+    this.#front = front;
     this.#client = client;
     this.#maker = maker;
     this.#process = client.process;
@@ -117,10 +123,14 @@ class GatewayController {
       ours.add(one.metadata.name);
       isDone = (yield* tellClass(client, one)) && isDone;
     }
-    const mine = all
+    const wanted = all
       .informer(gateways)
       .list()
       .filter(({ spec }) => ours.has(spec.gatewayClassName));
+    const front = this.#front;
+    const age = ({ metadata }: Gateway): string => metadata.creationTimestamp ?? "";
+    const mine =
+      front === undefined ? wanted : wanted.toSorted((a, b) => compareText(age(a), age(b))).slice(0, 1);
     const routes = all.informer(httpRoutes).list();
     const calls = all.informer(grpcRoutes).list();
     const backends = backendsFrom(all.informer(services), all.informer(endpointSlices));
@@ -132,7 +142,7 @@ class GatewayController {
       namespace: (name) => all.informer(namespaces).get(name),
       secret: (key) => all.informer(secrets).get(key),
     });
-    this.#tell(found.tables);
+    this.#tell(front === undefined ? found.tables : new Map([["", [...found.tables.values()].flat()]]));
     const proxies = new Map<string, Service>();
     for (const service of all.informer(services).list()) {
       const owner = maker.ownerOf(service);
@@ -140,9 +150,11 @@ class GatewayController {
     }
     for (const gateway of mine) {
       const key = `${gateway.metadata.namespace}/${gateway.metadata.name}`;
-      const service = proxies.get(key);
+      const service =
+        front === undefined ? proxies.get(key) : all.informer(services).get(`${this.#namespace}/${front}`);
       proxies.delete(key);
-      isDone = (yield* provide(client, maker, gateway, this.#namespace, service)) && isDone;
+      if (front === undefined)
+        isDone = (yield* provide(client, maker, gateway, this.#namespace, service)) && isDone;
       const ready = service === undefined ? 0 : this.#ready(service);
       const listeners = found.listeners.get(key) ?? [];
       isDone = (yield* tellGateway(client, gateway, listeners, service, ready)) && isDone;

@@ -15,7 +15,7 @@ import { ordinary } from "../entry";
 import { certificateFrom } from "../proxy/certificates";
 import { bestHost } from "./hosts";
 import { answeredThrough, filtered, redirection } from "./filters";
-import { portInside } from "./infrastructure";
+import { portInside, XDS_PORT } from "./infrastructure";
 import { entryFor, targetOf, type Entry, type PortTable } from "./table";
 
 const READY_PORT = 19_003;
@@ -61,7 +61,7 @@ class Envoy {
   *follow(): Task {
     const { process, words, context, files } = this.#call;
     const gateway = flagOf(words, "service-cluster") ?? "";
-    const [host = "", port] = (flagOf(words, "xds-server") ?? "").split(":");
+    const [host = "", port] = (flagOf(words, "xds-server") ?? `127.0.0.1:${XDS_PORT}`).split(":");
     const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
     process.kernel.setQuiet(true);
     for (;;) {
@@ -92,10 +92,15 @@ class Envoy {
     this.#openAll();
   }
 
+  /** A proxy beside its controller listens on the Gateway's own ports. */
+  #inside(port: number): number {
+    return flagOf(this.#call.words, "xds-server") === undefined ? port : portInside(port);
+  }
+
   #openAll(): void {
     if (this.#openPort === undefined) return;
     for (const { port } of this.#tables ?? []) {
-      const inside = portInside(port);
+      const inside = this.#inside(port);
       if (this.#open.has(inside)) continue;
       this.#open.add(inside);
       this.#openPort(inside);
@@ -103,7 +108,7 @@ class Envoy {
   }
 
   #tableOf(port: number): PortTable | undefined {
-    return this.#tables?.find((table) => portInside(table.port) === port);
+    return this.#tables?.find((table) => this.#inside(table.port) === port);
   }
 
   certificate(port: number): ServerCertificate | undefined {

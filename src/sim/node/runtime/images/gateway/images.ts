@@ -63,7 +63,7 @@ export const GATEWAYS: readonly Entry[] = [
   },
   {
     names: "ghcr.io/nginx/nginx-gateway-fabric",
-    tags: "2.0-9",
+    tags: "1.0-6 2.0-9",
     base: [],
     size: 30 * MIB,
     tools: "none",

@@ -89,7 +89,7 @@ export function* tellGateway(
     ...(addresses.length === 0 ? {} : { addresses }),
     conditions: conditions(
       gateway.status?.conditions,
-      [accepted, programmed(addresses.length > 0, ready)],
+      [accepted, programmed(addresses.length > 0 || service?.spec.type === "NodePort", ready)],
       gateway,
       now,
     ),
