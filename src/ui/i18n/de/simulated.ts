@@ -134,6 +134,7 @@ export const simulated: Words["simulated"] = {
         "bekannten liegt, keines bei example.com oder localhost und keines, dessen Name es sagt (does-not-exist).",
       "Ein Ersatz antwortet auf jeden Pfad mit 200, außer auf solche mit Wörtern wie „not-found“ oder „wrong“: 404. " +
         "Er legt das Log an, dem ein Container neben ihm mit tail folgt, und lässt es leer.",
+      "Consul kennt seine Mitglieder und weiß, ob die meisten Server da sind; Schlüssel und Dienste hat es nicht.",
       "MySQL, MariaDB und PostgreSQL behalten Tabellen auf ihren Volumes und können das SQL erster Übungen: keine " +
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +

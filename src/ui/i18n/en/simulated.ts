@@ -123,6 +123,7 @@ export const simulated = {
         "or what is at example.com.",
       "A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. " +
         "It makes the log that a container beside it follows with tail, and leaves it empty.",
+      "Consul knows its members and whether most servers are there; it keeps no keys and no services.",
       "MySQL, MariaDB and PostgreSQL keep tables on their volumes and know the SQL of first exercises: no joins, " +
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
         "redis does what it is told. nginx " +

@@ -102,8 +102,22 @@ const apache = (port: number, folder = FOLDER) =>
     programs: { "httpd-foreground": begun(port, folder), httpd: begun(port, folder) },
   }) as const;
 
+const RED_HATS = ["registry.redhat.io", "registry.access.redhat.com"];
+const RED_HAT_NAMES = ["rhscl/httpd-24-rhel7", "ubi8/httpd-24", "ubi9/httpd-24"];
+
 export const APACHES: readonly Entry[] = [
   { ...apache(80), names: "httpd", tags: "2.2 2.4/99" },
   { ...apache(80, "/var/www/html"), names: "centos/httpd", tags: "*" },
   { ...apache(8080), names: "bitnami/apache", tags: "*", user: "1001" },
+  {
+    ...apache(8080, "/var/www/html"),
+    names: RED_HATS.flatMap((host) => RED_HAT_NAMES.map((name) => `${host}/${name}`)).join(" "),
+    tags: "*",
+    tools: "debian with curl",
+    more: ["ps"],
+    user: "1001",
+    cmd: ["run-httpd"],
+    title: "httpd -D FOREGROUND",
+    programs: { "run-httpd": httpd(8080, "/var/www/html"), httpd: httpd(8080, "/var/www/html") },
+  },
 ];

@@ -14,6 +14,7 @@ import { HAPROXIES } from "./haproxy";
 import { HELLO } from "./hello";
 import { BOOKS } from "./books";
 import { CLIENTS } from "./clients";
+import { COURSE_LABS } from "./course-labs";
 import { COURSES } from "./courses";
 import { CASSANDRAS } from "./cassandra";
 import { CERT_MANAGERS } from "./cert-manager/images";
@@ -84,6 +85,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...PATTERNS,
   ...TUTORIALS,
   ...COURSES,
+  ...COURSE_LABS,
   ...DOCKERCOINS,
   ...EXAMS,
   ...INGRESS_NGINXES,

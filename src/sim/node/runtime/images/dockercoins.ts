@@ -18,6 +18,8 @@ import { askRedis, command } from "./redis";
 
 /** What each of the three takes for its part. */
 const PAUSE = 100 * MS;
+/** The course rolls out v0.2 to show what a bad version does: its worker rests eleven times as long. */
+const SLOW_PAUSE = 11 * PAUSE;
 const MOST_BYTES = 4096;
 
 /** rng does one request after the other: that is the bottleneck which learners are to find. */
@@ -64,7 +66,7 @@ function* mine(call: Call): Task<string> {
     const outcome = yield* fetchUrl(process, request, { names, timeout: 127 * SECOND });
     return outcome.ok ? outcome.body : undefined;
   }
-  const pause = versionOf(context, "0.1").endsWith("0.2") ? PAUSE / 10 : PAUSE;
+  const pause = versionOf(context, "0.1").endsWith("0.2") ? SLOW_PAUSE : PAUSE;
   for (let [done, due] = [0, 0]; ; done++) {
     if (process.now > due) {
       call.err(`INFO:__main__:${done} units of work done, updating hash counter\n`);
@@ -93,6 +95,11 @@ function* worker(call: Call): Task<number> {
 }
 
 export const DOCKERCOINS: readonly Entry[] = [
+  {
+    // Broken on purpose.
+    ...hello("dockercoins/rng", "=v0.2", { port: 80, size: 50, answer: rng }),
+    entrypoint: ["sh", "-c", "echo 'rng.py: this version does not start' >&2; exit 1"],
+  },
   hello("dockercoins/rng", "*", { port: 80, size: 50, answer: rng }),
   hello("dockercoins/hasher", "*", { port: 80, size: 50, tools: "alpine with curl", answer: hasher }),
   hello("dockercoins/webui", "*", { port: 80, size: 50, answer: webui }),

@@ -23,18 +23,22 @@ const MOST_PLACES = 2000;
 export const page = (...lines: readonly string[]): string =>
   `<html>\n<body>\n${lines.join("\n")}\n</body>\n</html>\n`;
 
-/** Settings as .NET reads them: nested names joined by `:`, in any case. Of `sources` the last counts. */
-function settingsOf({ files, variables }: Call, ...sources: readonly string[]): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  const add = (name: string, value: unknown): void => {
-    if (!isRecord(value)) found.set(name.slice(1).toLowerCase(), String(value));
-    else for (const [key, inner] of Object.entries(value)) add(`${name}:${key}`, inner);
-  };
-  for (const source of sources)
-    if (source === "env") for (const [key, value] of variables) add(`:${key.replaceAll("__", ":")}`, value);
-    else add("", readJson(files.read(source) ?? "") ?? {});
-  return found;
+/** Settings as .NET reads them from a file, or from `env`: nested names joined by `:`. */
+export function settingsIn(
+  { files, variables }: Call,
+  source: string,
+): readonly (readonly [string, string])[] {
+  if (source === "env") return Array.from(variables, ([key, value]) => [key.replaceAll("__", ":"), value]);
+  const flat = (name: string, value: unknown): [string, string][] =>
+    isRecord(value)
+      ? Object.entries(value).flatMap(([key, inner]) => flat(`${name}:${key}`, inner))
+      : [[name.slice(1), String(value)]];
+  return flat("", readJson(files.read(source) ?? "") ?? {});
 }
+
+/** Settings by their names in lower case. Of `sources` the last counts. */
+const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyMap<string, string> =>
+  new Map(sources.flatMap((one) => settingsIn(call, one)).map(([key, value]) => [key.toLowerCase(), value]));
 
 /** @param said what it logs as it starts */
 export function serve(

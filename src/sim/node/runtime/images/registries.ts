@@ -3,6 +3,7 @@
  * that is not in the catalogue runs as a stand-in, unless it is a slip of the pen for one that is.
  */
 import { firstPart } from "../../../../shared/path";
+import { toolsIn } from "../../../userland/tools/packages";
 import { imageOfCluster, MIB, namesOfCluster, type Absent, type Image } from "../image-catalog";
 import { originOf, type ImageReference } from "../image-reference";
 import { CATALOGUE } from "./catalogue";
@@ -81,6 +82,17 @@ function variant(image: Image, tag: string): Image {
   return { ...image, base: [alpine], tools: image.tools === "debian" ? "alpine" : "alpine with curl" };
 }
 
+const NIXERY = "nixery.dev/";
+
+/** Nixery makes an image of the packages in its name: `nixery.dev/shell/curl/kubectl`. */
+const nixery = (packages: readonly string[]): Image => ({
+  base: [],
+  size: 20 * MIB * packages.length,
+  tools: packages.includes("shell") ? "debian" : "none",
+  more: packages.flatMap((name) => [name.replace(/^kubernetes-/, ""), ...toolsIn(name)]),
+  ...(packages.includes("shell") && { cmd: ["bash"] }),
+});
+
 function lookUp({ repository, tag, full }: ImageReference): Image | Absent {
   const name = originOf(repository);
   const entries = byName.get(name);
@@ -90,6 +102,7 @@ function lookUp({ repository, tag, full }: ImageReference): Image | Absent {
   }
   const own = imageOfCluster(name);
   if (own !== undefined) return hasTag("*", tag) ? own : "no tag";
+  if (name.startsWith(NIXERY)) return nixery(name.slice(NIXERY.length).split("/"));
   if (name.startsWith(LIBRARY)) return "no repository";
   const host = firstPart(name);
   if (/^(?:localhost|127\.0\.0\.1)(?::|$)/.test(host)) return "nobody there";
