@@ -6,7 +6,7 @@ import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { sites } from "../../sites/sites";
-import { reachOutside } from "../../sites/far";
+import { dialled } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
 import { wgetFailure } from "../http-words";
@@ -249,20 +249,6 @@ function* served(io: ShellIo, port: number, again: boolean): Task<number> {
     ports.set(port, undefined);
   }
   return 0;
-}
-
-/** Why nobody answers, or the connection to who does; neither: that is somebody of the world outside. */
-function* dialled(
-  process: Process,
-  address: string,
-  port: number,
-  patience: Micros,
-): Task<readonly [error?: string | undefined, connection?: Connection]> {
-  const isReached = yield* reachOutside(process, address, port, patience);
-  if (isReached !== undefined) return isReached ? [] : ["timeout"];
-  const connection = process.connect(address, port, { dialTimeout: patience });
-  const error = yield* connection.open();
-  return error === undefined ? [undefined, connection] : [error];
 }
 
 /** A machine that is there refuses a connection to a port where nobody listens; one that is not says nothing. */

@@ -1,15 +1,17 @@
 /** The sample applications of courses for the exams: CKAD-exercises, Benjamin Muschko, KodeKloud. */
 import { readJson } from "../../../../shared/read-json";
-import { isRecord, textIn } from "../../../../shared/record";
+import { at as within, isRecord, textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND, type Micros } from "../../../kernel/time";
+import { dialled } from "../../../userland/dial";
 import { FileError } from "../../../userland/files";
+import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call } from "../programs/call";
-import { html, JSON_TYPE, plain } from "./answers";
+import { bodyOf, html, json, JSON_TYPE, later, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
 import { METHOD } from "./sql/server";
@@ -148,7 +150,48 @@ function delayed({ path }: Asked, { process, variables, context }: Call): Answer
     : plain(`${from} I am ${path === "/live" ? "live" : "ready"}!`);
 }
 
+/** Why no connection comes about, in Python's words; undefined: one does. */
+function* obstacleTo(
+  { process, files, context }: Call,
+  host: string,
+  port: number,
+): Task<string | undefined> {
+  const found = yield* resolve(process, host, {
+    hosts: () => files.read("/etc/hosts"),
+    dns: context.sandbox.dns,
+  });
+  if (!found.ok)
+    return found.error === "no-dns" ? "[Errno -3] Try again" : "[Errno -2] Name does not resolve";
+  const [problem, connection] = yield* dialled(process, found.value.address, port, 2 * SECOND);
+  connection?.close();
+  if (problem === undefined) return undefined;
+  return problem === "refused" ? "[Errno 111] Connection refused" : "timed out";
+}
+
+/** Tries whether it can connect to whom it is told: labs on NetworkPolicies ask it. */
+function connectivityTest(asked: Asked, call: Call): Answer {
+  if (asked.path === "/")
+    return html(
+      `<h1>${call.variables.get("APP_NAME") ?? "Connectivity Test App"}</h1>\n` +
+        `<p>In place of the form: curl THIS-ADDRESS/test --json '{"host":"NAME","port":8080}'</p>\n`,
+    );
+  if (asked.path !== "/test") return html("<h1>Not Found</h1>\n", 404);
+  if (asked.method !== "POST") return html("<h1>Method Not Allowed</h1>\n", 405);
+  const sent = readJson(bodyOf(asked));
+  const [host, port] = [textIn(sent, "host"), within(sent, "port")];
+  if (host === "" || typeof port !== "number") return html("<h1>Internal Server Error</h1>\n", 500);
+  return later(function* () {
+    const why = yield* obstacleTo(call, host, port);
+    return json({ message: why ?? "Success!", status: why === undefined }, why === undefined ? 200 : 400);
+  });
+}
+
 export const EXAMS: readonly Entry[] = [
+  hello("kodekloud/webapp-conntest", "any", {
+    port: 8080,
+    tools: "alpine with curl",
+    answer: connectivityTest,
+  }),
   hello("kodekloud/webapp-delayed-start", "*", { port: 8080, answer: delayed }),
   {
     names: "kodekloud/throw-dice",

@@ -1,0 +1,19 @@
+import type { Connection } from "../kernel/connection";
+import type { Process } from "../kernel/process";
+import type { Task } from "../kernel/task";
+import type { Micros } from "../kernel/time";
+import { reachOutside } from "../sites/far";
+
+/** Why nobody answers, or the connection to who does; neither: that is somebody of the world outside. */
+export function* dialled(
+  process: Process,
+  address: string,
+  port: number,
+  patience: Micros,
+): Task<readonly [error?: string | undefined, connection?: Connection]> {
+  const isReached = yield* reachOutside(process, address, port, patience);
+  if (isReached !== undefined) return isReached ? [] : ["timeout"];
+  const connection = process.connect(address, port, { dialTimeout: patience });
+  const error = yield* connection.open();
+  return error === undefined ? [undefined, connection] : [error];
+}
