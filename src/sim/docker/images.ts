@@ -16,7 +16,7 @@ import type { ShellIo } from "../userland/shell-io";
 import { goOptions } from "../userland/tools/options";
 import { knownOn, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
-import { askLocal, isLocal } from "./local-registry";
+import { askLocal, isLocal, isLoopback } from "./local-registry";
 import { printTable } from "./table";
 
 /** What an image is called that was built without a name. */
@@ -202,7 +202,7 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
 
 /** @returns the image, or why there is none */
 export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRecord | string> {
-  if (isLocal(name)) {
+  if (isLocal(io, name)) {
     const found = yield* askLocal(io, name);
     if (typeof found === "string") return found;
     if (!isImage(found.manifest)) return "manifest invalid";
@@ -224,7 +224,7 @@ export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   return 0;
 }
 
-/** Who is logged in may push; a registry on the machine itself is none that a cluster could ask. */
+/** Who is logged in may push; a registry on the machine itself asks for no login. */
 export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   const name = args.find((arg) => !arg.startsWith("-")) ?? "";
   const { host } = io.process;
@@ -234,7 +234,7 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
   const registry = repository.slice(0, repository.indexOf("/"));
   io.out(`The push refers to repository [${repository}]\n`);
   yield 2 * SECOND;
-  const isOwn = isLocal(image.reference);
+  const isOwn = isLocal(io, image.reference);
   const answer = isOwn ? yield* askLocal(io, image.reference, image) : undefined;
   if (typeof answer === "string") {
     io.err(`${answer}\n`);
@@ -245,8 +245,8 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
     io.err("denied: requested access to the resource is denied\n");
     return 1;
   }
-  // What runs on this machine no node asks under that name.
-  if (!isOwn) pushImage(host, image);
+  // By such a name a node would ask itself.
+  if (!isLoopback(image.reference)) pushImage(host, image);
   io.out(
     `${image.reference.slice(repository.length + 1)}: digest: ${image.id.replace(/^.*@/, "")} size: 1234\n`,
   );

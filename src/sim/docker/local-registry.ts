@@ -6,9 +6,13 @@ import type { ImageRecord } from "../node/runtime/cri/types";
 import { fetchUrl } from "../userland/http";
 import type { ShellIo } from "../userland/shell-io";
 
-const LOCAL = /^(?<host>localhost|127\.[\d.]+):(?<port>\d+)\/(?<name>[^:]+)(?::(?<tag>.+))?$/;
+const LOCAL = /^(?<host>localhost|[\d.]+):(?<port>\d+)\/(?<name>[^:]+)(?::(?<tag>.+))?$/;
 
-export const isLocal = (reference: string): boolean => LOCAL.test(reference);
+/** Is it a name by which each machine means itself? */
+export const isLoopback = (reference: string): boolean => /^(?:localhost:|127\.)/.test(reference);
+
+export const isLocal = (io: ShellIo, reference: string): boolean =>
+  LOCAL.test(reference) && (isLoopback(reference) || reference.startsWith(`${io.process.host.ip}:`));
 
 /** Asks for an image's manifest, or sends one. @returns what the registry has answered, or why that is no good */
 export function* askLocal(
@@ -24,7 +28,10 @@ export function* askLocal(
     timeout: 30 * SECOND,
   });
   if (!outcome.ok)
-    return `failed to do request: Head "http://${host}:${port}/v2/": dial tcp 127.0.0.1: connect: connection refused`;
+    return (
+      `failed to do request: Head "http://${host}:${port}/v2/": ` +
+      `dial tcp ${host === "localhost" ? "127.0.0.1" : host}: connect: connection refused`
+    );
   if (outcome.status === 404) return `failed to resolve reference "${reference}": ${reference}: not found`;
   return outcome.status < 300 ? { manifest: readJson(outcome.body) } : `unexpected status: ${outcome.status}`;
 }

@@ -147,7 +147,8 @@ export const simulated: Words["simulated"] = {
         "ConfigMaps und Ähnlichem liegen keine Links, und das Token eines Pods wird geholt, wenn etwas im Pod danach " +
         "sehen könnte.",
       "docker und podman auf der Workstation bauen Images, führen sie aus, speichern sie und laden sie dahin hoch, " +
-        "wo der Cluster sie findet; kind load bringt sie auf seine Maschinen. Schritte, die unbekannte Programme " +
+        "wo der Cluster sie findet (auch in eine Registry an der Adresse der Workstation, ohne TLS); " +
+        "kind load bringt sie auf seine Maschinen. Schritte, die unbekannte Programme " +
         "aufrufen, gelten als getan, und ein Ersatz läuft für das, was sie machten. Es gibt keine Netzwerke und " +
         "keine Compose-Dateien.",
       "minikube und kind erzeugen keine Cluster: Ihre Befehle wirken auf den vorhandenen, und Löschen nimmt ihm nur " +

@@ -136,7 +136,8 @@ export const simulated = {
         "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +
         "could look for it.",
       "docker and podman on the workstation build images, run them, save them, and push them to where the cluster " +
-        "finds them; kind load brings them to its machines. Steps that call unknown programs are taken as done, " +
+        "finds them (a registry at the workstation’s address, too, without TLS); " +
+        "kind load brings them to its machines. Steps that call unknown programs are taken as done, " +
         "and a stand-in runs for what they made. There are no networks, no compose files.",
       "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
         "its name away. The extraMounts of kind are copied once.",
