@@ -59,7 +59,7 @@ export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
   const given = flags.string("server") || cluster.server || "";
   const own = given === "" ? inCluster(io) : undefined;
   const context = asked.namespace === undefined ? (own?.context ?? asked) : asked;
-  const user = own?.user ?? told;
+  const user = withFlags(flags, own?.user ?? told);
   const identity = identityOf(io, userName, user, wrong);
   const server = given || own?.cluster.server || "";
   if (wrong.length > 0) throw new Failure({ type: "config", messages: wrong });
@@ -106,6 +106,13 @@ function userNameOf(flags: FlagValues, context: ContextEntry): string {
   const isGlobal = flags.known.some(({ name, type }) => name === "user" && type === "string");
   const asked = isGlobal ? flags.string("user") : "";
   return asked || context.user || "";
+}
+
+/** A file that a flag names takes the place of what the kubeconfig has for it, be that a file or data. */
+function withFlags(flags: FlagValues, user: UserEntry): UserEntry {
+  const given = (name: string): UserEntry =>
+    flags.string(name) === "" ? {} : { [name]: flags.string(name), [`${name}-data`]: "" };
+  return { ...user, ...given("client-certificate"), ...given("client-key") };
 }
 
 function headersOf(io: ProgramIo, flags: FlagValues, user: UserEntry): Record<string, string> {

@@ -21,7 +21,7 @@ const APPEND_HASH: Flag = {
 };
 
 /** The values that the flags name, by key. */
-function values(context: Context, what: string): Readonly<Record<string, string>> {
+function values(context: Context, what: string, name: string): Readonly<Record<string, string>> {
   const { flags } = context;
   if (flags.strings("from-env-file").length > 0) {
     if (flags.strings("from-file").length > 0 || flags.strings("from-literal").length > 0) {
@@ -37,7 +37,12 @@ function values(context: Context, what: string): Readonly<Record<string, string>
       throw fail(`${goQuote(key)} is not a valid key name for a ${what}: ${rule}`);
     }
     if (found.has(key)) {
-      throw fail(`cannot add key ${key}, another key by that name already exists in Data for ${what} `);
+      const taken = "another key by that name already exists";
+      throw fail(
+        what === "Secret"
+          ? `cannot add key ${key}, ${taken}`
+          : `cannot add key ${goQuote(key)}, ${taken} in Data for ${what} ${goQuote(name)}`,
+      );
     }
     found.set(key, text);
   };
@@ -89,7 +94,7 @@ export const createConfigMap = creator({
   target: { apiVersion: "v1", kind: "ConfigMap", resource: "configmaps", namespaced: true },
   failure: "failed to create configmap",
   make(context, name) {
-    const data = values(context, "ConfigMap");
+    const data = values(context, "ConfigMap", name);
     return { metadata: { name }, ...(Object.keys(data).length > 0 ? { data } : {}) };
   },
 });
@@ -106,7 +111,7 @@ const createGeneric = creator({
   target: SECRET,
   failure: "failed to create secret",
   make(context, name) {
-    const data = values(context, "Secret");
+    const data = values(context, "Secret", name);
     const type = context.flags.string("type");
     return {
       metadata: { name },

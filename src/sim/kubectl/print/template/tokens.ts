@@ -125,6 +125,7 @@ function badCharacter(rest: string): string {
   if (rest.startsWith("`")) return "unterminated raw quoted string";
   if (rest.startsWith("'")) return "unterminated character constant";
   const c = String.fromCodePoint(rest.codePointAt(0) ?? 0);
+  if (c === "-" || c === "+") return `illegal number syntax: "${c}"`;
   if (c === "}") return 'unexpected "}" in operand';
   const code = (c.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
   return `unrecognized character in action: U+${code} '${c}'`;
