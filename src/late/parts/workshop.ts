@@ -31,6 +31,7 @@ import { amqpTools } from "../../sim/userland/tools/amqp";
 import { dumpTools } from "../../sim/userland/tools/dumps";
 import { fortune } from "../../sim/userland/tools/fortune";
 import { httpd } from "../../sim/userland/tools/httpd";
+import { httping } from "../../sim/userland/tools/httping";
 import { loadTools } from "../../sim/userland/tools/hey";
 import { socat } from "../../sim/userland/tools/socat";
 import { workshopPrograms } from "../../sim/userland/programs";
@@ -59,6 +60,7 @@ workshopPrograms.provide(
     ["gzip", gzip],
     ...loadTools,
     ["httpd", httpd],
+    ["httping", httping],
     ["istioctl", istioctl],
     ["kompose", kompose],
     ["krew", krew],

@@ -15,6 +15,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
   strace:
     "Kubarium's programs make no system calls: falco tells which programs start, and which files they open",
+  k3d: MACHINES,
   k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",

@@ -27,6 +27,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   iproute2: "ip ss",
   "iputils-ping": "ping",
   htop: "htop",
+  httping: "httping",
   jq: "jq",
   less: "less",
   lsof: "lsof",

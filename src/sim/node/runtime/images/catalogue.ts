@@ -48,6 +48,7 @@ import { VAULTS } from "./vault/images";
 import { CONSUL } from "./consul";
 import { AMICONTAINED } from "./amicontained";
 import { VIDEO_COURSES } from "./video-courses";
+import { LUNCHES_CONTROLLERS } from "./lunches-controllers";
 import { LUNCHES_OPERATIONS } from "./lunches-operations";
 import { TOMCATS } from "./tomcat";
 import { CONTOURS } from "./contour";
@@ -79,6 +80,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...CONTOURS,
   ...TOMCATS,
   ...LUNCHES_OPERATIONS,
+  ...LUNCHES_CONTROLLERS,
   ...VIDEO_COURSES,
   ...AMICONTAINED,
   ...KIADAS,
