@@ -1,5 +1,6 @@
 /** What guards a cluster once somebody asks for it. */
 import { celProblem, celValue } from "../../sim/api/cel/cel";
+import { schemaRuleProblems } from "../../sim/api/cel/rule-check";
 import { ruleErrors } from "../../sim/api/cel/schema-rules";
 import { cel } from "../../sim/api/cel/slot";
 import { limitByRanges } from "../../sim/apiserver/admission/limit-ranger";
@@ -11,13 +12,16 @@ import { judge } from "../../sim/apiserver/extras/policies";
 import { extrasOf } from "../../sim/apiserver/extras/read";
 import { chargeQuotas } from "../../sim/apiserver/registry/quota";
 import { chargeQuotas as charge } from "../../sim/apiserver/registry/quota/charge";
+import { apiReferenceOf } from "../../sim/node/kubelet/pods/api-references";
+import { apiReference } from "../../sim/node/kubelet/pods/static-pods";
 import { confinement } from "../../sim/node/runtime/files/confinement";
 import { profiles } from "../../sim/node/runtime/files/profiles";
 
-cel.provide({ problem: celProblem, value: celValue, ruleErrors });
+cel.provide({ problem: celProblem, value: celValue, ruleErrors, schemaRuleProblems });
 changeByPolicies.provide(change);
 judgeByPolicies.provide(judge);
 limitByRanges.provide(limit);
 chargeQuotas.provide(charge);
 readExtras.provide(extrasOf);
+apiReference.provide(apiReferenceOf);
 confinement.provide(profiles);

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import "../../../late/parts/expressions";
 import { celProblem, celValue } from "./cel";
+import { schemaRuleProblems } from "./rule-check";
 
 const OBJECT = {
   metadata: { name: "web", labels: { app: "web", "app.kubernetes.io/part-of": "shop" } },
@@ -75,4 +76,29 @@ it.each([
   const found = celProblem(text, ["object"]);
   if (problem === undefined) expect(found).toBeUndefined();
   else expect(found).toContain(problem);
+});
+
+it.each([
+  ["self.width == true", "found no matching overload for '_==_' applied to '(int, bool)'"],
+  ["self.books.exists(book, book.author == 'x')", "undefined field 'author'"],
+  ["has(self)", "invalid argument to has() macro"],
+  ["self.rows.all(row, row.all(one, one == 5))", "estimated rule cost exceeds budget"],
+  [
+    "self.books.all(book, book.title.contains('x')) && self.metadata.name != '' && self.width < 1.5",
+    undefined,
+  ],
+])("knows what is wrong with the rule %s", (rule, problem) => {
+  const title = { type: "string", maxLength: 99 };
+  const properties = {
+    width: { type: "integer" },
+    books: { type: "array", maxItems: 99, items: { type: "object", properties: { title } } },
+    rows: { type: "array", items: { type: "array", items: { type: "integer" } } },
+  };
+  const found = schemaRuleProblems(
+    { type: "object", properties, "x-kubernetes-validations": [{ rule }] },
+    "",
+  );
+  expect(found.map(({ message }) => message)).toEqual(
+    problem === undefined ? [] : [expect.stringContaining(problem)],
+  );
 });

@@ -12,7 +12,7 @@ const programs = new Map<string, Result<Node, string>>();
 const MOST_KEPT = 500;
 
 /** Reads an expression; an error as the API server reports it. */
-function read(text: string): Result<Node, string> {
+export function readCel(text: string): Result<Node, string> {
   const known = programs.get(text);
   if (known !== undefined) return known;
   if (programs.size >= MOST_KEPT) programs.clear();
@@ -27,12 +27,12 @@ function read(text: string): Result<Node, string> {
   return made;
 }
 
-const complaint = (text: string, what: string, at: number): string =>
+export const complaint = (text: string, what: string, at: number): string =>
   `compilation failed: ERROR: <input>:1:${at + 1}: ${what}\n | ${text}\n | ${".".repeat(at)}^`;
 
 /** Why an expression makes no sense where only these names are known; undefined: it does. */
 export function celProblem(text: string, names: readonly string[]): string | undefined {
-  const node = read(text);
+  const node = readCel(text);
   if (!node.ok) return node.error;
   const name = undeclared(node.value, new Set(names));
   if (name === undefined) return undefined;
@@ -84,7 +84,7 @@ function undeclared(node: Node, known: ReadonlySet<string>): string | undefined 
 
 /** The value of an expression; an error in the words of CEL: `no such key: replicas`. */
 export function celValue(text: string, scope: Scope): Result<unknown, string> {
-  const node = read(text);
+  const node = readCel(text);
   if (!node.ok) return node;
   try {
     return ok(evaluate(node.value, scope));

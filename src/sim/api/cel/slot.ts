@@ -10,6 +10,8 @@ export interface Cel {
   value(text: string, scope: (name: string) => unknown): Result<unknown, string>;
   /** What the rules of a schema say of an object; `old`: what it was. */
   ruleErrors(object: unknown, old: unknown, schema: Schema): FieldError[];
+  /** What is wrong with the rules themselves; `field`: where the schema stands. */
+  schemaRuleProblems(schema: Schema, field: string): FieldError[];
 }
 
 export const cel = new Late<Cel>("what reads CEL");

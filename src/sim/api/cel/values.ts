@@ -97,13 +97,16 @@ export function sizeOf(value: unknown): number {
 const ESCAPED = /__(underscores|dot|dash|slash|[a-z]+)__/g;
 const SIGNS: Readonly<Record<string, string>> = { underscores: "__", dot: ".", dash: "-", slash: "/" };
 
-/** A member; names that CEL cannot write stand escaped: `x__dash__y`, `__namespace__`. */
+/** Names that CEL cannot write stand escaped: `x__dash__y`, `__namespace__`. */
+export const unescaped = (name: string): string =>
+  name.replaceAll(ESCAPED, (_, word: string) => SIGNS[word] ?? word);
+
 export function memberOf(of: unknown, key: unknown): unknown {
   if (of instanceof Optional) return of.value === undefined ? undefined : memberOf(of.value, key);
   if (Array.isArray(of)) return typeof key === "number" ? listIn(of)[key] : undefined;
   if (!isRecord(of)) return noOverload();
   const name = String(key);
   if (Object.hasOwn(of, name)) return of[name];
-  const plain = name.replaceAll(ESCAPED, (_, word: string) => SIGNS[word] ?? word);
+  const plain = unescaped(name);
   return Object.hasOwn(of, plain) ? of[plain] : undefined;
 }

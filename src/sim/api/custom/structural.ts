@@ -3,6 +3,7 @@
  * (apiextensions-apiserver `pkg/apiserver/schema/validation.go`, `pkg/apis/apiextensions/validation`).
  */
 import { ExpressionError } from "../../../shared/expression";
+import { cel } from "../cel/slot";
 import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { patternOf } from "./pattern";
@@ -28,7 +29,7 @@ export function validateSchema(schema: Schema, field: string): FieldError[] {
   }
   checkMetadata(schema, field, errors);
   checkSchema(schema, field, "root", errors);
-  return errors;
+  return errors.length === 0 ? cel.get().schemaRuleProblems(schema, field) : errors;
 }
 
 function checkMetadata({ properties }: Schema, field: string, errors: FieldError[]): void {

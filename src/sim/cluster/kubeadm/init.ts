@@ -9,6 +9,7 @@ import type { Task } from "../../kernel/task";
 import { configurationOf } from "../../node/kubelet/configuration";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { machineFile } from "../../terminal/files";
+import { clusterConfigurationOf } from "../../terminal/programs/kubeadm/cluster-configuration";
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
@@ -20,6 +21,7 @@ import { kubeadmConfig } from "../kubeadm-config";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
 import { kubeProxy } from "../proxy-addon";
 import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
+import { withExtras } from "./extras";
 import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, send, startKubelet, until } from "./phases";
 
 const RULES = {
@@ -126,6 +128,7 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
 function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
   const { host } = io.process;
   const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
+  const configuration = clusterConfigurationOf(io);
   say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
   for (const [file, pod] of masterManifests({
     name: host.name,
@@ -135,7 +138,10 @@ function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: s
     masters: [host],
   })) {
     if (!isWanted(file)) continue;
-    io.files.write(`${MANIFEST_DIRECTORY}/${file}`, programs.get().yaml.write(pod));
+    io.files.write(
+      `${MANIFEST_DIRECTORY}/${file}`,
+      programs.get().yaml.write(withExtras(pod, configuration)),
+    );
     say(io, "control-plane", `Creating static Pod manifest for "${pod.metadata?.name}"`);
   }
 }

@@ -22,11 +22,23 @@ export const NOTHING_RESERVED: Reserved = {
 
 type Settings = Readonly<Record<string, unknown>>;
 
-/** Flags that say what fields of the file say; what stands between names and values. */
-const FLAGS = new Map<string, readonly [field: string, between: string]>([
-  ["kube-reserved", ["kubeReserved", "="]],
-  ["system-reserved", ["systemReserved", "="]],
-  ["eviction-hard", ["evictionHard", "<"]],
+const items = (list: string): readonly string[] => list.split(",");
+const pairs =
+  (between: string) =>
+  (list: string): unknown =>
+    Object.fromEntries(items(list).map((pair) => pair.split(between)));
+
+/** Flags that say what fields of the file say, and how each is read. */
+const FLAGS = new Map<string, readonly [field: string, read: (text: string) => unknown]>([
+  ["kube-reserved", ["kubeReserved", pairs("=")]],
+  ["system-reserved", ["systemReserved", pairs("=")]],
+  ["eviction-hard", ["evictionHard", pairs("<")]],
+  ["max-pods", ["maxPods", (text) => (/^\d+$/.test(text) ? Number(text) : undefined)]],
+  ["reserved-cpus", ["reservedSystemCPUs", String]],
+  ["cpu-manager-policy", ["cpuManagerPolicy", String]],
+  ["cluster-dns", ["clusterDNS", items]],
+  ["cluster-domain", ["clusterDomain", String]],
+  ["pod-manifest-path", ["staticPodPath", String]],
 ]);
 
 export const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
@@ -46,11 +58,8 @@ export function flagged(disk: Disk): Settings {
   for (const text of flagFiles(disk)) {
     if (typeof text !== "string") continue;
     for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)[= ]"?([^\s"']+)/g)) {
-      if (name === "max-pods" && /^\d+$/.test(list)) found["maxPods"] = Number(list);
-      const rule = FLAGS.get(name);
-      if (rule === undefined) continue;
-      const [field, between] = rule;
-      found[field] = Object.fromEntries(list.split(",").map((pair) => pair.split(between)));
+      const [field, read] = FLAGS.get(name) ?? [];
+      if (field !== undefined) found[field] = read?.(list);
     }
   }
   return found;

@@ -116,7 +116,8 @@ export const simulated: Words["simulated"] = {
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
-        "die Subnetze, die Version und die Adressen. Wer beitritt, beantragt kein Zertifikat.",
+        "die Subnetze, die Version, die Adressen sowie zusätzliche Flags, Variablen und Volumes; seine Phase certs " +
+        "liest certSANs. Wer beitritt, beantragt kein Zertifikat.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
@@ -172,7 +173,9 @@ export const simulated: Words["simulated"] = {
       "Prometheus misst nichts. Sein Adapter fragt markierte Pods selbst und liefert Autoscalern ihre Metriken für " +
         "Pods und Services, ohne eigene Regeln.",
       "Snapshots und Kopien von Volumes; Volumes, die geleert werden sollen (Recycle), scheitern.",
-      "Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt, Webhooks konvertieren nicht.",
+      "Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt, Webhooks konvertieren nicht. " +
+        "Ihre Regeln in CEL werden auf unbekannte Felder und einfache Typfehler geprüft; Kosten werden zu niedrig " +
+        "geschätzt.",
       "Die Hilfe von kubectl ist in eigenen Worten.",
       "Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups " +
         "nehmen jede Menge, wie sie ist.",

@@ -104,8 +104,8 @@ export const simulated = {
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
         "Flannel and Weave add only their file to that. " +
-        "Of a configuration file, init reads the subnets, the version and the " +
-        "addresses. Who joins asks for no certificate.",
+        "Of a configuration file, init reads the subnets, the version, the addresses, and extra flags, variables " +
+        "and volumes; its phase certs reads certSANs. Who joins asks for no certificate.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
         "need its daemon; what others say changes nothing. The folder of a new file is made for it, but in /root " +
@@ -160,7 +160,8 @@ export const simulated = {
       "Prometheus measures nothing. Its adapter asks marked pods itself, and serves their metrics to autoscalers for " +
         "pods and Services, by no rules of one’s own.",
       "Snapshots and clones of volumes; volumes that are to be recycled fail.",
-      "Custom kinds: patterns of more than some thousand parts are refused, webhooks do not convert.",
+      "Custom kinds: patterns of more than some thousand parts are refused, webhooks do not convert. " +
+        "Their rules in CEL are checked for unknown fields and plain mistakes of type; costs are estimated too low.",
       "The help of kubectl is in our own words.",
       "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
         "amount as it is.",

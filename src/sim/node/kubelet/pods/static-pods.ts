@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../../shared/assert";
 import { longHash } from "../../../../shared/hash";
+import { Late } from "../../../../shared/late";
 import { ok, type Result } from "../../../../shared/result";
 import { klogS } from "../../../api/klog";
 import { errorText } from "../../../api/field-error";
@@ -15,6 +16,10 @@ import { CONFIG_HASH, CONFIG_SOURCE } from "./pod-kind";
 /** Told of the pods of all manifests, whenever the directory has changed. */
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 
+/** Only manifests that somebody has written can name anything of the API. */
+export const apiReference = new Late<(pod: Pod) => string | undefined>("what static pods may not name");
+
+const NO_API = "static pods may not reference ";
 const TOLERATION: Toleration = { operator: "Exists", effect: "NoExecute" };
 
 /**
@@ -65,7 +70,9 @@ export class StaticPods {
         this.#parsed.set(name, (known = { content, pod: this.#read(name, content) }));
       }
       if (typeof known?.pod !== "string") continue;
-      const err = `${name}: couldn't parse as pod(${known.pod}), please check config file`;
+      const err = known.pod.startsWith(NO_API)
+        ? known.pod
+        : `${name}: couldn't parse as pod(${known.pod}), please check config file`;
       klogS(this.#process, "E", "file.go:187", "Could not process manifest file", { err, path: name });
     }
     if (!changed) return;
@@ -91,7 +98,9 @@ export class StaticPods {
     if (!manifest.metadata?.name || !manifest.spec) return `invalid pod: ${JSON.stringify(read.value)}`;
     const pod = this.#parse(file, manifest);
     const [fault] = pods.validateCreate(pod);
-    return fault === undefined ? pod : `invalid pod: ${errorText(fault)}`;
+    if (fault !== undefined) return `invalid pod: ${errorText(fault)}`;
+    const named = typeof content === "string" ? apiReference.get()(pod) : undefined;
+    return named === undefined ? pod : NO_API + named;
   }
 
   /** What upstream adds to a pod from a file (`pkg/kubelet/config/common.go` applyDefaults). */

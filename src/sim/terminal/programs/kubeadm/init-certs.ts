@@ -1,10 +1,12 @@
 /** `kubeadm init phase certs apiserver`: certificates that somebody has lost. */
+import { at, textsIn } from "../../../../shared/record";
 import { ETCD, issue, KUBERNETES, makeAuthority, type Authority } from "../../../api/pki/authorities";
 import { NO_NAMES, type AltNames } from "../../../api/pki/names";
 import { unixTime } from "../../../userland/dates";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../../userland/shell-io";
 import { PKI } from "./certs";
+import { clusterConfigurationOf } from "./cluster-configuration";
 import { MANIFESTS } from "./upgrade";
 
 interface Kind {
@@ -39,7 +41,9 @@ const KINDS: Readonly<Record<string, Kind>> = {
       const conf = io.files.read("/etc/kubernetes/admin.conf") ?? "";
       const server = /server: https:\/\/([\d.]+)/.exec(conf)?.[1];
       const { host } = io.process;
-      const more = /--apiserver-cert-extra-sans[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ?? [];
+      const more =
+        /--apiserver-cert-extra-sans[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ??
+        textsIn(at(clusterConfigurationOf(io), "apiServer.certSANs"));
       const ips = more.filter((name) => /^[\d.]+$/.test(name));
       return {
         ...NO_NAMES,
@@ -82,7 +86,7 @@ const KINDS: Readonly<Record<string, Kind>> = {
 
 export function* makeCertificates(io: ShellIo): Task<number> {
   yield* [];
-  const wanted = io.args.find((arg) => !arg.startsWith("-")) ?? "";
+  const wanted = io.args.find((arg) => arg === "all" || Object.hasOwn(KINDS, arg));
   const chosen = Object.entries(KINDS).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
     return io.complain(`Here: kubeadm init phase certs all, ${Object.keys(KINDS).join(", ")}`);

@@ -1,0 +1,173 @@
+/**
+ * What a definition's rules are refused for before any object meets them (apiextensions-apiserver
+ * `pkg/apiserver/schema/cel/compilation.go`). Of types it knows what the schema says, and of costs a lower bound: it
+ * takes some rules that a real API server refuses.
+ */
+import { own } from "../../../shared/own";
+import { recordsIn, textIn } from "../../../shared/record";
+import { additionalOf, propertyOf, type Schema } from "../custom/schema";
+import { forbiddenField, invalid, type FieldError } from "../field-error";
+import { complaint, readCel } from "./cel";
+import { MACROS } from "./evaluate";
+import type { Node } from "./syntax";
+import { unescaped } from "./values";
+
+const BUDGET = 10_000_000;
+/** What has no limit of its own may fill a request. */
+const REQUEST_BYTES = 3 * 1024 * 1024;
+/** CEL's names of the types that can be told from each other here, and the shortest JSON of each. */
+const SCALARS: Readonly<Record<string, { readonly name: string; readonly bytes: number }>> = {
+  boolean: { name: "bool", bytes: 4 },
+  integer: { name: "int", bytes: 1 },
+  string: { name: "string", bytes: 2 },
+};
+/** Each object has these, whatever its schema says. */
+const IMPLICIT: ReadonlySet<string> = new Set(["apiVersion", "kind", "metadata"]);
+
+type Names = ReadonlyMap<string, Schema | undefined>;
+
+interface Found {
+  /** Undefined: not known. */
+  readonly schema?: Schema | undefined;
+  readonly cost: number;
+}
+
+/** A string with a format is a time, a duration or bytes. */
+const scalarOf = (schema: Schema | undefined): (typeof SCALARS)[string] | undefined =>
+  schema?.type === "string" && schema.format !== undefined ? undefined : own(SCALARS, schema?.type ?? "");
+
+/** How many of these fit into a request, at least. */
+function fitting(schema: Schema | undefined): number {
+  const bytes = schema?.type === "array" ? 2 : scalarOf(schema)?.bytes;
+  return bytes === undefined ? 1 : Math.floor(REQUEST_BYTES / (bytes + 1));
+}
+
+/** What it costs to go through the longest text: a tenth for each byte. */
+function reading(schema: Schema | undefined): number {
+  if (schema?.type !== "string" || schema.format !== undefined || schema.enum !== undefined) return 1;
+  return Math.ceil((schema.maxLength ?? REQUEST_BYTES) / 10);
+}
+
+function literal(value: unknown): Schema | undefined {
+  if (typeof value === "string") return { type: "string", maxLength: value.length };
+  if (typeof value === "boolean") return { type: "boolean" };
+  return Number.isInteger(value) ? { type: "integer" } : undefined;
+}
+
+class Check {
+  /** The first thing that is wrong, and the part of the rule that it is about. */
+  problem: readonly [what: string, near: string] | undefined;
+
+  of(node: Node, names: Names): Found {
+    switch (node.kind) {
+      case "value":
+        return { schema: node.isReal === true ? undefined : literal(node.value), cost: 0 };
+      case "name":
+        return { schema: names.get(node.name), cost: 1 };
+      case "member": {
+        const { schema, cost } = this.of(node.of, names);
+        const member = this.#member(schema, node.name);
+        return { schema: node.optional ? undefined : member, cost };
+      }
+      case "index": {
+        const { schema, cost } = this.of(node.of, names);
+        const item = node.optional ? undefined : schema && (schema.items ?? additionalOf(schema));
+        return { schema: item, cost: cost + this.of(node.at, names).cost };
+      }
+      case "choice": {
+        const ways = [node.yes, node.no].map((way) => this.of(way, names).cost);
+        return { cost: this.of(node.condition, names).cost + Math.max(...ways) };
+      }
+      case "list":
+        return { cost: this.#sum(node.items, names) };
+      case "map":
+        return { cost: this.#sum(node.entries.flat(), names) };
+      case "unary":
+        return { cost: this.of(node.operand, names).cost };
+      case "binary":
+        return this.#binary(node, names);
+      default:
+        return { cost: this.#call(node, names) };
+    }
+  }
+
+  #sum(nodes: readonly Node[], names: Names): number {
+    return nodes.reduce((sum, node) => sum + this.of(node, names).cost, 0);
+  }
+
+  #member(schema: Schema | undefined, name: string): Schema | undefined {
+    if (schema?.properties === undefined) return schema && additionalOf(schema);
+    if (IMPLICIT.has(name)) return undefined;
+    const known = propertyOf(schema, name) ?? propertyOf(schema, unescaped(name));
+    if (known === undefined) this.problem ??= [`undefined field '${name}'`, `.${name}`];
+    return known;
+  }
+
+  #binary({ operator, left, right }: Extract<Node, { kind: "binary" }>, names: Names): Found {
+    const [a, b] = [this.of(left, names), this.of(right, names)];
+    const [one, other] = [scalarOf(a.schema)?.name, scalarOf(b.schema)?.name];
+    if (/^[=!<>]/.test(operator) && one !== undefined && other !== undefined && one !== other)
+      this.problem ??= [
+        `found no matching overload for '_${operator}_' applied to '(${one}, ${other})'`,
+        operator,
+      ];
+    return { cost: a.cost + b.cost };
+  }
+
+  #call({ name, target, args }: Extract<Node, { kind: "call" }>, names: Names): number {
+    const [first, ...more] = args;
+    if (target === undefined) {
+      if (name === "has" && first?.kind !== "member")
+        this.problem ??= ["invalid argument to has() macro", "("];
+      return this.#sum(args, names);
+    }
+    const { schema, cost } = this.of(target, names);
+    if (MACROS.has(name) && first?.kind === "name") {
+      // With two variables, the first is the index.
+      const item = more.length === 1 ? schema?.items : undefined;
+      const turns = schema?.type === "array" ? (schema.maxItems ?? fitting(schema.items)) : 1;
+      return cost + turns * (2 + this.#sum(more, new Map([...names, [first.name, item]])));
+    }
+    return cost + this.#sum(args, names) + (name === "contains" || name === "matches" ? reading(schema) : 0);
+  }
+}
+
+/** `times`: how many values of an object the rule can be for. */
+function ruleProblem(text: string, schema: Schema, field: string, times: number): FieldError | undefined {
+  const node = readCel(text);
+  if (!node.ok) return invalid(field, text, node.error);
+  const check = new Check();
+  const factor = (times * check.of(node.value, new Map([["self", schema]])).cost) / BUDGET;
+  if (check.problem !== undefined) {
+    const [what, near] = check.problem;
+    return invalid(field, text, complaint(text, what, Math.max(0, text.indexOf(near))));
+  }
+  if (factor <= 1) return undefined;
+  return forbiddenField(
+    field,
+    `estimated rule cost exceeds budget by factor of ${factor > 100 ? "more than 100" : factor.toFixed(1)}x ` +
+      "(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and " +
+      "strings are declared)",
+  );
+}
+
+/** `most`: how many values of this schema an object can have; Infinity: a list above it has no limit. */
+export function schemaRuleProblems(schema: Schema, field: string, most = 1): FieldError[] {
+  const times = most === Infinity ? fitting(schema) : most;
+  const { items, properties = {}, maxItems = Infinity } = schema;
+  const additional = additionalOf(schema);
+  return [
+    ...recordsIn(schema["x-kubernetes-validations"]).flatMap(
+      (rule, i) =>
+        ruleProblem(textIn(rule, "rule"), schema, `${field}.x-kubernetes-validations[${i}].rule`, times) ??
+        [],
+    ),
+    ...Object.entries(properties).flatMap(([name, one]) =>
+      schemaRuleProblems(one, `${field}.properties[${name}]`, most),
+    ),
+    ...(additional === undefined
+      ? []
+      : schemaRuleProblems(additional, `${field}.additionalProperties`, most)),
+    ...(items === undefined ? [] : schemaRuleProblems(items, `${field}.items`, most * maxItems || 0)),
+  ];
+}

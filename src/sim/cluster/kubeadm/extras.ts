@@ -1,0 +1,54 @@
+/** What a ClusterConfiguration adds to the control plane (cmd/kubeadm/app/phases/controlplane). */
+import type { Pod } from "kubernetes-types/core/v1";
+import { compareText } from "../../../shared/compare";
+import { own } from "../../../shared/own";
+import { at, isRecord, recordsIn, textIn } from "../../../shared/record";
+
+/** Where the configuration speaks of each static pod. */
+const PLACES: Readonly<Record<string, string>> = {
+  "kube-apiserver": "apiServer",
+  "kube-controller-manager": "controllerManager",
+  "kube-scheduler": "scheduler",
+  etcd: "etcd.local",
+};
+
+/** A list of names with values; before v1beta4, a map. */
+const flagsOf = (extra: unknown): readonly string[] =>
+  (isRecord(extra) ? Object.entries(extra) : recordsIn(extra).map(({ name, value }) => [name, value])).map(
+    ([name, value]) => `--${String(name)}=${String(value)}`,
+  );
+
+const nameOf = (flag: string): string => flag.replace(/=.*/, "");
+
+/** A static pod with `extraArgs`, which replace kubeadm's own of the same name, `extraEnvs` and `extraVolumes`. */
+export function withExtras(pod: Pod, configuration: unknown): Pod {
+  const part = at(configuration, own(PLACES, pod.metadata?.name ?? "") ?? "none");
+  const [container] = pod.spec?.containers ?? [];
+  if (!isRecord(part) || container === undefined) return pod;
+  const flags = flagsOf(part["extraArgs"]);
+  const [program = "", ...usual] = container.command ?? [];
+  const kept = usual.filter((flag) => !flags.some((extra) => nameOf(extra) === nameOf(flag)));
+  const env = recordsIn(part["extraEnvs"]).map((one) => ({
+    name: textIn(one, "name"),
+    value: textIn(one, "value"),
+  }));
+  const folders = recordsIn(part["extraVolumes"]);
+  const mounts = folders.map((one) => ({
+    name: textIn(one, "name"),
+    mountPath: textIn(one, "mountPath"),
+    ...(one["readOnly"] === true && { readOnly: true }),
+  }));
+  const volumes = folders.map((one) => ({
+    name: textIn(one, "name"),
+    hostPath: { path: textIn(one, "hostPath"), type: textIn(one, "pathType") },
+  }));
+  const isKept = ({ name }: { readonly name: string }): boolean => mounts.every((one) => one.name !== name);
+  const changed = {
+    ...container,
+    command: [program, ...[...kept, ...flags].toSorted((a, b) => compareText(nameOf(a), nameOf(b)))],
+    ...(env.length > 0 && { env }),
+    volumeMounts: [...(container.volumeMounts ?? []).filter(isKept), ...mounts],
+  };
+  const all = [...(pod.spec?.volumes ?? []).filter(isKept), ...volumes];
+  return { ...pod, spec: { ...pod.spec, containers: [changed], volumes: all } };
+}
