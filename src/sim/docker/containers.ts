@@ -14,8 +14,7 @@ import { goOptions } from "../userland/tools/options";
 import { keepKnown, knownOn, portProblem, refreshPorts, removed, statusOf, type Known } from "./engine";
 import { filterOf } from "./filters";
 import { imageNamed, isMadeOf, shortName } from "./images";
-import { kindNodesOf, NODE_IMAGE } from "./kind-nodes";
-import { longHash } from "../../shared/hash";
+import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
 import { printTable } from "./table";
 
 const SESSION = {
@@ -119,8 +118,7 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
   const isNamed = (name: string): boolean => filters.every((one) => name.includes(one.replace(/^name=/, "")));
   for (const node of given.has("q") ? [] : kindNodesOf(host).filter(({ name }) => isNamed(name))) {
     const age = since(io.process.now - node.since);
-    const id = longHash(node.name, 2).slice(0, 12);
-    rows.push([id, NODE_IMAGE, '"/usr/local/bin/entr…"', `${age} ago`, `Up ${age}`, "", node.name]);
+    rows.push([idOf(node), NODE_IMAGE, '"/usr/local/bin/entr…"', `${age} ago`, `Up ${age}`, "", node.name]);
   }
   const names = ["ContainerID", "Image", "Command", "RunningFor", "Status", "Ports", "Names"];
   if (!given.has("q")) printTable(io, names, rows, given.value("F"));

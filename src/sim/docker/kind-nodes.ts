@@ -1,4 +1,5 @@
 /** kind's nodes are containers to docker. Here their names stand for machines, and ssh does what docker is asked. */
+import { longHash } from "../../shared/hash";
 import { baseName, resolvePath } from "../../shared/path";
 import { isRecord } from "../../shared/record";
 import type { Host } from "../kernel/host";
@@ -28,9 +29,14 @@ export function kindNodesOf({ disk }: Host): readonly KindNode[] {
 
 export const keepKindNodes = ({ disk }: Host, nodes: readonly KindNode[]): void => disk.write(KEPT, nodes);
 
+export const idOf = ({ name }: KindNode): string => longHash(name, 2).slice(0, 12);
+
 /** People also use the name that `kubectl get nodes` shows. */
 const machineOf = ({ process }: ShellIo, wanted: string): string | undefined =>
-  kindNodesOf(process.host).find(({ name, machine }) => name === wanted || machine === wanted)?.machine;
+  kindNodesOf(process.host).find(
+    (node) =>
+      [node.name, node.machine].includes(wanted) || (wanted.length > 2 && idOf(node).startsWith(wanted)),
+  )?.machine;
 
 /** Copies a file, or a folder with all that is in it, to a path on a machine. */
 export function* copyTo(io: ShellIo, from: string, machine: string, to: string): Task<number> {

@@ -1,5 +1,5 @@
 /** `KubeletConfiguration`: what a file on its node's disk tells a kubelet when it starts. */
-import { isRecord } from "../../../shared/record";
+import { isRecord, textsIn } from "../../../shared/record";
 import { ok } from "../../../shared/result";
 import type { Process } from "../../kernel/process";
 import { clusterDnsOf, clusterDomainOf } from "./containers/dns-config";
@@ -72,5 +72,6 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     // Without a folder it has no static pods.
     manifestDirectory: textOr(staticPodPath, ""),
     reserved,
+    unsafeSysctls: textsIn(found["allowedUnsafeSysctls"]),
   };
 }

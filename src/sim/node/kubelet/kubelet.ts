@@ -407,6 +407,7 @@ class Kubelet {
       maxPods: this.#facts.maxPods,
       node: this.#nodeInformer.get(this.#nodeName),
       memoryPressure: this.#eviction.memoryPressure,
+      unsafeSysctls: this.#options.unsafeSysctls,
     };
   }
 

@@ -39,6 +39,8 @@ export interface KubeletOptions {
   /** Whether it answers those who prove to be nobody (`authentication.anonymous`), and everybody (`AlwaysAllow`). */
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
   readonly maxPods?: number;
+  /** Names that pods may set beside the safe ones; `*` at the end stands for any rest. */
+  readonly unsafeSysctls?: readonly string[];
   /** What is kept from pods; default: what has to be free. */
   readonly reserved?: Reserved;
   /** What device plugins offer, such as `nvidia.com/gpu: 2`. */

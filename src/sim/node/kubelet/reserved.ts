@@ -36,6 +36,7 @@ const FLAGS = new Map<string, readonly [field: string, read: (text: string) => u
   ["max-pods", ["maxPods", (text) => (/^\d+$/.test(text) ? Number(text) : undefined)]],
   ["reserved-cpus", ["reservedSystemCPUs", String]],
   ["cpu-manager-policy", ["cpuManagerPolicy", String]],
+  ["allowed-unsafe-sysctls", ["allowedUnsafeSysctls", items]],
   ["cluster-dns", ["clusterDNS", items]],
   ["cluster-domain", ["clusterDomain", String]],
   ["pod-manifest-path", ["staticPodPath", String]],

@@ -55,9 +55,19 @@ function newer(io: ShellIo, name: string): string | undefined {
 const packageAt = (io: ShellIo, path: string): string | undefined =>
   path.endsWith(".deb") ? programOfText(io.files.read(resolvePath(io.cwd, path)) ?? "") : undefined;
 
+/** Files of packages that people are told to read or to source. */
+const FILES: Readonly<Record<string, readonly [path: string, text: string]>> = {
+  "bash-completion": [
+    "/usr/share/bash-completion/bash_completion",
+    "# The shell of the workstation completes by itself: press Tab. Scripts that ask for these get nothing.\n" +
+      "_init_completion() { return 1; }\n",
+  ],
+};
+
 function* add(io: ShellIo, names: readonly string[]): Task {
   yield* install(io, names, (name) => `Setting up ${name} ...`);
   keep(io, ADDED, names, true);
+  for (const file of names.map((name) => own(FILES, name))) if (file !== undefined) io.files.put(...file);
   if (isMachine(io)) for (const name of names) addService(io, name);
 }
 

@@ -54,7 +54,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
       "clang dialog dkms linux-headers-6.12.48 llvm " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
       "figlet g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
-      "mariadb-client musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
+      "mariadb-client mtr musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
       "py3-pip python3 " +
       "python3-pip redis-tools rsync software-properties-common strace stress stress-ng sudo tar " +
       "traceroute tzdata unzip xz-utils zip"

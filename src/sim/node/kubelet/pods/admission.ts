@@ -19,6 +19,7 @@ export interface NodeRoom {
   /** As last seen in the API; undefined: never yet. */
   readonly node: Node | undefined;
   readonly memoryPressure: boolean;
+  readonly unsafeSysctls?: readonly string[] | undefined;
 }
 
 /**
@@ -27,7 +28,11 @@ export interface NodeRoom {
  * All pods come with what they were promised.
  */
 export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
-  const forbidden = pod.spec.securityContext?.sysctls?.find(({ name }) => !Object.hasOwn(SAFE_SYSCTLS, name));
+  const allowed = [...Object.keys(SAFE_SYSCTLS), ...(room.unsafeSysctls ?? [])];
+  const forbidden = pod.spec.securityContext?.sysctls?.find(
+    ({ name }) =>
+      !allowed.some((one) => (one.endsWith("*") ? name.startsWith(one.slice(0, -1)) : name === one)),
+  );
   if (forbidden !== undefined) {
     const message = `forbidden sysctl: "${forbidden.name}" not allowlisted`;
     return { reason: "SysctlForbidden", message };

@@ -80,6 +80,18 @@ const microservices = (name: string): string =>
     .join(" ");
 
 export const DEMOS: readonly Entry[] = [
+  front("gcr.io/google-samples/hello-go-gke", {
+    port: 80,
+    answer: () => ({ status: 200, headers: JSON_TYPE, body: '{"message":"Hello"}\n' }),
+  }),
+  front("gcr.io/google-samples/hello-frontend", {
+    port: 80,
+    answer: ({ path }) => ({
+      ...plain(""),
+      passes: { url: `http://hello${path}` },
+      otherwise: () => html("<h1>502 Bad Gateway</h1>\n", 502),
+    }),
+  }),
   front("registry.k8s.io/guestbook", { port: 3000, answer: guestbookOfGo }),
   front("gcr.io/google-samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend", {
     port: 80,
