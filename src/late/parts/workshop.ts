@@ -11,7 +11,7 @@ import { git } from "../../sim/terminal/programs/git";
 import { grpcurl } from "../../sim/terminal/programs/grpcurl";
 import { htpasswd } from "../../sim/terminal/programs/htpasswd";
 import { krew } from "../../sim/terminal/programs/krew";
-import { gzip } from "../../sim/terminal/programs/gzip";
+import { gzip, zgrep } from "../../sim/terminal/programs/gzip";
 import { choosers } from "../../sim/terminal/programs/kubectx";
 import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
 import { kubesec } from "../../sim/terminal/programs/scanners/kubesec";
@@ -81,6 +81,7 @@ workshopPrograms.provide(
     ["trivy", trivy],
     ["vault", vault],
     ["zcat", gzip],
+    ["zgrep", zgrep],
     ...unmodelled,
   ]),
 );

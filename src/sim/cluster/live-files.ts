@@ -1,5 +1,7 @@
 /** `/proc` of a machine: its processes, what its containers have of files, and the settings of its kernel. */
+import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
 import { compareText } from "../../shared/compare";
+import { gzip } from "../../shared/gzip";
 import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
 import type { Host } from "../kernel/host";
@@ -52,6 +54,8 @@ function toldBy(host: Host): ReadonlyMap<string, string> {
   return told;
 }
 
+const KERNEL_CONFIG = "/boot/config-6.12.48";
+
 /** The files of a machine's disk, and behind them what is there only while it runs. */
 export function withLiveFiles(host: Host, disk: Folders): Folders {
   const containerOf = (pid: string | undefined): Folders | undefined =>
@@ -65,6 +69,7 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
   const isLive = (path: string): boolean => path === "/proc" || path.startsWith("/proc/");
   const read = (path: string): string | undefined => {
     if (!isLive(path)) return disk.read(path);
+    if (path === "/proc/config.gz") return textOfBytes(gzip(bytesOfText(disk.read(KERNEL_CONFIG) ?? "")));
     const [files, there] = inner(path) ?? [disk, path];
     return files.read(there) ?? toldBy(host).get(path);
   };

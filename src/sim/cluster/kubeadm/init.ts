@@ -9,7 +9,7 @@ import type { Task } from "../../kernel/task";
 import { configurationOf } from "../../node/kubelet/configuration";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { machineFile } from "../../terminal/files";
-import { clusterConfigurationOf } from "../../terminal/programs/kubeadm/cluster-configuration";
+import { givenConfiguration } from "../../terminal/programs/kubeadm/cluster-configuration";
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
@@ -17,7 +17,7 @@ import { goOptions, type Options } from "../../userland/tools/options";
 import { dns, markControlPlane, policyAgentAccess } from "../addons";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "../certificates";
 import type { HttpRequestSpec } from "../commands";
-import { kubeadmConfig } from "../kubeadm-config";
+import { kubeadmConfig, post } from "../kubeadm-config";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifests";
 import { kubeProxy } from "../proxy-addon";
 import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
@@ -62,6 +62,8 @@ interface Plan {
   readonly network: ClusterNetwork;
   /** Where everybody finds the API server: `ADDRESS:PORT`. */
   readonly api: string;
+  /** What all kubelets are configured with, as YAML. */
+  readonly kubelet: string;
 }
 
 /** As `cmd/kubeadm/app/apis/kubeadm/validation` has it, but for what Kubarium cannot do. */
@@ -122,13 +124,17 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
   if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
   const endpoint = yield* resolve(io.process, name, io.place.system.names);
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
-  return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}` });
+  const kubelet = programs.get().yaml.write({
+    ...configurationOf({ apiServer: { ip: host.ip, port: ADDRESSES.apiPort }, clusterDns: usual.dns }),
+    ...givenConfiguration(io, "KubeletConfiguration"),
+  });
+  return ok({ network: { ...usual, pods, services }, api: `${endpoint.value.address}:${port}`, kubelet });
 }
 
 function writeManifests(io: ShellIo, network: ClusterNetwork, isWanted: (file: string) => boolean): void {
   const { host } = io.process;
   const cloud = host.kernel.network.hosts.get("cloud")?.units.includes("cloud") === true;
-  const configuration = clusterConfigurationOf(io);
+  const configuration = givenConfiguration(io);
   say(io, "control-plane", `Using manifest folder "${MANIFEST_DIRECTORY}"`);
   for (const [file, pod] of masterManifests({
     name: host.name,
@@ -162,7 +168,7 @@ function writeKubeconfigs(io: ShellIo, { api }: Plan, wanted: string): void {
 }
 
 /** Certificates, kubeconfigs and static pods. */
-function writeFiles(io: ShellIo, { network, api }: Plan): void {
+function writeFiles(io: ShellIo, { network, api, kubelet }: Plan): void {
   const { host } = io.process;
   say(io, "certs", `Using certificateDir folder "${PKI}"`);
   const write = (path: string, text: string): void => {
@@ -177,16 +183,13 @@ function writeFiles(io: ShellIo, { network, api }: Plan): void {
   writeUnread((path, content) => write(path, content.asText()), host);
   write(ADMIN_CONF, kubeconfig(undefined, api));
   writeManifests(io, network, () => true);
-  const { yaml } = programs.get();
-  const apiServer = { ip: host.ip, port: ADDRESSES.apiPort };
-  const configuration = yaml.write(configurationOf({ apiServer, clusterDns: network.dns }));
-  startKubelet(io, configuration, `${apiServer.ip}:${apiServer.port}`);
+  startKubelet(io, kubelet, `${host.ip}:${ADDRESSES.apiPort}`);
 }
 
 /** What is asked of the new API server: the phase, what is said when it is done, and its requests. */
 const phasesOf = (
   name: string,
-  { network, api }: Plan,
+  { network, api, kubelet }: Plan,
 ): readonly (readonly [string, string, readonly HttpRequestSpec[]])[] => [
   [
     "wait-control-plane",
@@ -196,7 +199,15 @@ const phasesOf = (
   [
     "upload-config",
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
-    [...kubeadmConfig(network, api), ...policyAgentAccess()],
+    [
+      // Before the usual one, which then is there already.
+      post("api/v1", "kube-system", "configmaps", {
+        metadata: { name: "kubelet-config" },
+        data: { kubelet },
+      }),
+      ...kubeadmConfig(network, api),
+      ...policyAgentAccess(),
+    ],
   ],
   [
     "mark-control-plane",

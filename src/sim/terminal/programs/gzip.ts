@@ -1,4 +1,4 @@
-/** gzip, gunzip and zcat: files that real ones read, too. */
+/** gzip, gunzip, zcat and zgrep: files that real ones read, too. */
 import { bytesOfText, textOfBytes } from "../../../shared/bytes-text";
 import { gunzip } from "../../../shared/gunzip";
 import { gzip as packed } from "../../../shared/gzip";
@@ -72,4 +72,14 @@ function unpacked(bytes: Uint8Array): Uint8Array | string {
   const found = gunzip(bytes, MOST);
   if (found === undefined) return "too large to be unpacked here";
   return found.isWhole ? found.bytes : "unexpected end of file";
+}
+
+/** grep in one file, packed or not. */
+export function* zgrep(io: ShellIo): Task<number> {
+  const name = io.args.length > 1 ? (io.args.at(-1) ?? "") : "-";
+  const text = name === "-" ? yield* io.input.rest(false) : readFile(io, name);
+  if (text === undefined) return 2;
+  const content = unpacked(bytesOfText(text));
+  const stdin = typeof content === "string" ? text : textOfBytes(content);
+  return yield* io.run(["grep", ...io.args.slice(0, Math.max(1, io.args.length - 1))], { stdin });
 }

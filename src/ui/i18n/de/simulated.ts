@@ -116,8 +116,11 @@ export const simulated: Words["simulated"] = {
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
-        "die Subnetze, die Version, die Adressen sowie zusätzliche Flags, Variablen und Volumes; seine Phase certs " +
-        "liest certSANs. Wer beitritt, beantragt kein Zertifikat.",
+        "die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und Volumes sowie die " +
+        "Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen keine Zertifikate und " +
+        "erneuern keine.",
+      "Profile von seccomp halten einen Container nur auf, wenn sie nichts erlauben, und protokollieren keine " +
+        "Aufrufe. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +

@@ -104,8 +104,11 @@ export const simulated = {
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
         "Flannel and Weave add only their file to that. " +
-        "Of a configuration file, init reads the subnets, the version, the addresses, and extra flags, variables " +
-        "and volumes; its phase certs reads certSANs. Who joins asks for no certificate.",
+        "Of a configuration file, init reads the subnets, the version, the addresses, extra flags, variables " +
+        "and volumes, and the kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for no " +
+        "certificates, and renew none.",
+      "Profiles of seccomp stop a container only if they allow nothing, and log no calls. " +
+        "containerd is the only runtime that a kubelet can use.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
         "need its daemon; what others say changes nothing. The folder of a new file is made for it, but in /root " +

@@ -26,6 +26,7 @@ export const nginxWith = (names: string, tags: string, files: Readonly<Record<st
 
 export const NGINXES: readonly Entry[] = [
   { ...image, names: "nginx public.ecr.aws/nginx/nginx", tags: "1.7-31/15" },
+  { ...image, names: "bprashanth/nginxhttps ymqytw/nginxhttps", tags: "*", entrypoint: [] },
   { ...image, names: "registry.k8s.io/nginx-slim", tags: "0.1-27", entrypoint: [] },
   {
     ...image,
