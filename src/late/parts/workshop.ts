@@ -1,6 +1,6 @@
 /** What exercises call now and then on any machine. */
 import { accountTools } from "../../sim/terminal/programs/accounts";
-import { falcoProgram } from "../../sim/terminal/files";
+import { falcoProgram, gzipped } from "../../sim/terminal/files";
 import { falco, falcoService, sysdig } from "../../sim/terminal/programs/falco/falco";
 import { capsh } from "../../sim/terminal/programs/capsh";
 import { cfssl, cfssljson } from "../../sim/terminal/programs/cfssl";
@@ -11,7 +11,7 @@ import { git } from "../../sim/terminal/programs/git";
 import { grpcurl } from "../../sim/terminal/programs/grpcurl";
 import { htpasswd } from "../../sim/terminal/programs/htpasswd";
 import { krew } from "../../sim/terminal/programs/krew";
-import { gzip, zgrep } from "../../sim/terminal/programs/gzip";
+import { gzip, packText, zgrep } from "../../sim/terminal/programs/gzip";
 import { choosers } from "../../sim/terminal/programs/kubectx";
 import { kubeBench } from "../../sim/terminal/programs/scanners/kube-bench";
 import { kubesec } from "../../sim/terminal/programs/scanners/kubesec";
@@ -85,3 +85,4 @@ workshopPrograms.provide(
     ...unmodelled,
   ]),
 );
+gzipped.provide(packText);

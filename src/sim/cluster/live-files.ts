@@ -1,13 +1,12 @@
 /** `/proc` of a machine: its processes, what its containers have of files, and the settings of its kernel. */
-import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
 import { compareText } from "../../shared/compare";
-import { gzip } from "../../shared/gzip";
 import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
 import type { Host } from "../kernel/host";
 import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings";
 import { copyBetween } from "../node/runtime/files/tree-files";
 import { containersOn } from "../node/runtime/shims";
+import { gzipped } from "../terminal/files";
 import type { FileStat, Folders } from "../userland/files";
 
 /** Settings that hold for a whole machine, beside those that its pods see. */
@@ -69,7 +68,7 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
   const isLive = (path: string): boolean => path === "/proc" || path.startsWith("/proc/");
   const read = (path: string): string | undefined => {
     if (!isLive(path)) return disk.read(path);
-    if (path === "/proc/config.gz") return textOfBytes(gzip(bytesOfText(disk.read(KERNEL_CONFIG) ?? "")));
+    if (path === "/proc/config.gz") return gzipped.get()(disk.read(KERNEL_CONFIG) ?? "");
     const [files, there] = inner(path) ?? [disk, path];
     return files.read(there) ?? toldBy(host).get(path);
   };

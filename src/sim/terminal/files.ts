@@ -12,6 +12,9 @@ export const machineFile = new Late<(path: string, host: Host, api: string) => s
 /** Lays what a running machine has below `/proc` behind the files of its disk. */
 export const liveFiles = new Late<(host: Host, disk: Folders) => Folders>("the files of processes");
 
+/** Packs a text as gzip does. */
+export const gzipped = new Late<(text: string) => string>("what packs files");
+
 /** Falco, which watches a machine's containers once somebody starts it. */
 export const falcoProgram = new Late<Program>("Falco");
 

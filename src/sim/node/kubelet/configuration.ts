@@ -1,6 +1,9 @@
 /** `KubeletConfiguration`: what a file on its node's disk tells a kubelet when it starts. */
+import { compareText } from "../../../shared/compare";
 import { isRecord, textsIn } from "../../../shared/record";
 import { ok } from "../../../shared/result";
+import { applyMergePatch } from "../../api/patch/merge-patch";
+import type { Disk } from "../../kernel/disk";
 import type { Process } from "../../kernel/process";
 import { clusterDnsOf, clusterDomainOf } from "./containers/dns-config";
 import { allCpus, cpusIn } from "../runtime/cri/cpu-state";
@@ -35,6 +38,19 @@ const textOr = (value: unknown, other: string): string => (typeof value === "str
 
 const isEnabled = (part: unknown): boolean => isRecord(part) && part["enabled"] === true;
 
+/** The files `*.conf` of `--config-dir` go over the main one, in the order of their names. */
+function withDropIns(main: unknown, disk: Disk, { readYaml }: KubeletOptions): unknown {
+  const folder = textOr(flagged(disk)["configDir"], "");
+  const paths = folder === "" ? [] : disk.list(folder.replace(/\/?$/, "/"));
+  return paths
+    .filter((path) => path.endsWith(".conf"))
+    .toSorted(compareText)
+    .reduce((merged, path) => {
+      const read = readYaml?.(textOr(disk.read(path), ""));
+      return read?.ok === true ? applyMergePatch(merged, read.value ?? {}) : undefined;
+    }, main);
+}
+
 /** Options as the file has them; a text: why no kubelet can start with it. */
 export function configured({ host }: Process, options: KubeletOptions): KubeletOptions | string {
   const { configFile: path, readYaml } = options;
@@ -43,7 +59,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
   const failed = `failed to load kubelet config file, path: ${path}, error: `;
   if (content === undefined) return `${failed}open ${path}: no such file or directory`;
   const read = typeof content === "string" ? readYaml?.(content) : ok(content);
-  const value = read?.ok === true ? read.value : undefined;
+  const value = read?.ok === true ? withDropIns(read.value, host.disk, options) : undefined;
   const found = isRecord(value) ? { ...value, ...flagged(host.disk) } : undefined;
   if (found?.["kind"] !== "KubeletConfiguration")
     return `${failed}failed to decode: Object 'Kind' is missing or no YAML`;
@@ -66,6 +82,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
       anonymous: isRecord(authentication) && isEnabled(authentication["anonymous"]),
       all: isRecord(authorization) && authorization["mode"] === "AlwaysAllow",
     },
+    ...(typeof found["port"] === "number" && { port: found["port"] }),
     maxPods: typeof maxPods === "number" ? maxPods : MAX_PODS,
     clusterDns: textOr(Array.isArray(clusterDNS) ? clusterDNS[0] : undefined, clusterDnsOf(options)),
     clusterDomain: textOr(clusterDomain, clusterDomainOf(options)),

@@ -460,6 +460,7 @@ function factsOf(process: Process, options: KubeletOptions, nodeName: string): N
     nodeName,
     host: process.host,
     version: versionOf(process),
+    port: options.port,
     maxPods: options.maxPods ?? MAX_PODS,
     reserved: options.reserved,
     labels: {},

@@ -38,6 +38,8 @@ export interface KubeletOptions {
   readonly isFlag?: (name: string) => boolean;
   /** Whether it answers those who prove to be nobody (`authentication.anonymous`), and everybody (`AlwaysAllow`). */
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
+  /** Of its own server; default 10250. */
+  readonly port?: number;
   readonly maxPods?: number;
   /** Names that pods may set beside the safe ones; `*` at the end stands for any rest. */
   readonly unsafeSysctls?: readonly string[];

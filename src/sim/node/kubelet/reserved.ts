@@ -22,6 +22,7 @@ export const NOTHING_RESERVED: Reserved = {
 
 type Settings = Readonly<Record<string, unknown>>;
 
+const count = (text: string): number | undefined => (/^\d+$/.test(text) ? Number(text) : undefined);
 const items = (list: string): readonly string[] => list.split(",");
 const pairs =
   (between: string) =>
@@ -33,7 +34,9 @@ const FLAGS = new Map<string, readonly [field: string, read: (text: string) => u
   ["kube-reserved", ["kubeReserved", pairs("=")]],
   ["system-reserved", ["systemReserved", pairs("=")]],
   ["eviction-hard", ["evictionHard", pairs("<")]],
-  ["max-pods", ["maxPods", (text) => (/^\d+$/.test(text) ? Number(text) : undefined)]],
+  ["max-pods", ["maxPods", count]],
+  ["port", ["port", count]],
+  ["config-dir", ["configDir", String]],
   ["reserved-cpus", ["reservedSystemCPUs", String]],
   ["cpu-manager-policy", ["cpuManagerPolicy", String]],
   ["allowed-unsafe-sysctls", ["allowedUnsafeSysctls", items]],

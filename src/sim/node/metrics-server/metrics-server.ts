@@ -118,7 +118,7 @@ class MetricsServer {
   }
 
   #logFailure(node: Node, error: TransportError): void {
-    const address = `${internalIp(node)}:${PORTS.kubelet.port}`;
+    const address = `${internalIp(node)}:${portOf(node)}`;
     const err = transportStatus(SCRAPE, address, error, false).message ?? "";
     klogS(this.#process, "E", "scraper.go:149", "Failed to scrape node", { err, node: node.metadata.name });
   }
@@ -128,14 +128,18 @@ class MetricsServer {
   ): { channel: Channel; exchange: Exchange } | { channel?: undefined; exchange?: undefined } {
     const ip = internalIp(node);
     if (ip === undefined) return {};
-    let channel = this.#channels.get(ip);
+    const address = `${ip}:${portOf(node)}`;
+    let channel = this.#channels.get(address);
     if (channel === undefined) {
       const options = { identity: ACCOUNT, dialTimeout: SCRAPE_TIMEOUT };
-      this.#channels.set(ip, (channel = new Channel(this.#process, ip, PORTS.kubelet.port, options)));
+      this.#channels.set(address, (channel = new Channel(this.#process, ip, portOf(node), options)));
     }
     return { channel, exchange: channel.start(SCRAPE, { timeout: SCRAPE_TIMEOUT, quiet: true }) };
   }
 }
+
+const portOf = ({ status }: Node): number =>
+  status.daemonEndpoints?.kubeletEndpoint?.Port || PORTS.kubelet.port;
 
 function internalIp(node: Node): string | undefined {
   return node.status.addresses?.find((a) => a.type === "InternalIP")?.address;

@@ -74,6 +74,8 @@ function unpacked(bytes: Uint8Array): Uint8Array | string {
   return found.isWhole ? found.bytes : "unexpected end of file";
 }
 
+export const packText = (text: string): string => textOfBytes(packed(bytesOfText(text)));
+
 /** grep in one file, packed or not. */
 export function* zgrep(io: ShellIo): Task<number> {
   const name = io.args.length > 1 ? (io.args.at(-1) ?? "") : "-";

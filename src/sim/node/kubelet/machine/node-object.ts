@@ -16,6 +16,7 @@ export interface NodeFacts {
   readonly nodeName: string;
   readonly host: Host;
   readonly version: string;
+  readonly port?: number | undefined;
   readonly maxPods: number;
   readonly reserved: Reserved | undefined;
   readonly labels: Readonly<Record<string, string>>;
@@ -144,7 +145,7 @@ function unchanging(facts: NodeFacts): NodeStatus {
       { type: "Hostname", address: facts.nodeName },
     ],
     ...DECLARED,
-    daemonEndpoints: { kubeletEndpoint: { Port: PORTS.kubelet.port } },
+    daemonEndpoints: { kubeletEndpoint: { Port: facts.port ?? PORTS.kubelet.port } },
     nodeInfo: {
       machineID: machine,
       systemUUID: machine,

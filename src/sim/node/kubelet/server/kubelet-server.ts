@@ -23,7 +23,7 @@ export const lateAnswers = new Late<typeof answerPeople>("what people ask a kube
 export function serveKubelet(parts: ServerParts): void {
   const doorman = new Doorman(parts.process, parts.client, parts.options.answers);
   parts.process.listen(
-    PORTS.kubelet.port,
+    parts.options.port ?? PORTS.kubelet.port,
     (exchange) => {
       const { path, headers } = exchange.request as ApiRequest;
       // What is asked all the time is answered at once.
