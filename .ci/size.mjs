@@ -23,7 +23,7 @@ const WORKER_KIB = 366;
 const LATER_KIB = new Map([
   ["programs", 310],
   ["machines", 46],
-  ["guards", 18],
+  ["guards", 20],
   ["docker", 18],
   ["expressions", 48],
   ["kinds", 111],

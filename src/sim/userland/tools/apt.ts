@@ -67,7 +67,7 @@ const FILES: Readonly<Record<string, readonly [path: string, text: string]>> = {
 function* add(io: ShellIo, names: readonly string[]): Task {
   yield* install(io, names, (name) => `Setting up ${name} ...`);
   keep(io, ADDED, names, true);
-  for (const file of names.map((name) => own(FILES, name))) if (file !== undefined) io.files.put(...file);
+  for (const file of names.map((name) => own(FILES, name))) if (file !== undefined) io.files.write(...file);
   if (isMachine(io)) for (const name of names) addService(io, name);
 }
 
