@@ -49,7 +49,8 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   // There is more in these than anybody models.
   ...Object.fromEntries(
     (
-      "apparmor apparmor-utils apt-transport-https ipcalc build-base build-essential ca-certificates coreutils cowsay " +
+      "apparmor apparmor-utils apt-transport-https ipcalc build-base build-essential " +
+      "ca-certificates coreutils cowsay " +
       "bash-completion conntrack docker.io ebtables etcd-client ethtool nfs-common openssh-server psmisc runc sysdig " +
       "clang dialog dkms linux-headers-6.12.48 llvm " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +

@@ -11,7 +11,6 @@ const NAMED: readonly (readonly [resource: string, ...fields: string[]])[] = [
   ["persistentvolumeclaims (via ephemeral volumes)", "ephemeral"],
   ["serviceaccounts (via projected volumes)", "serviceAccountToken"],
   ["clustertrustbundles", "clusterTrustBundle"],
-  ["podcertificates", "podCertificate"],
 ];
 
 export function apiReferenceOf({ spec }: Pod): string | undefined {
