@@ -70,6 +70,7 @@ const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
   "certificatesigningrequest-signing-controller": "certificate-controller",
   "daemonset-controller": "daemon-set-controller",
   "endpoints-controller": "endpoint-controller",
+  "endpointslice-mirroring-controller": "endpointslicemirroring-controller",
   "garbage-collector-controller": "generic-garbage-collector",
   "horizontal-pod-autoscaler-controller": "horizontal-pod-autoscaler",
   "node-ipam-controller": "node-controller",

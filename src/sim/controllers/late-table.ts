@@ -9,6 +9,7 @@ import { ephemeralVolumeController } from "./volumes/ephemeral";
 import { volumeExpander } from "./volumes/expander";
 import { claimProtection, volumeProtection } from "./volumes/protection";
 import { resourceClaimController } from "./devices/resource-claim";
+import { mirroringController } from "./endpoints/mirroring";
 import { serviceCidrController } from "./services/service-cidrs";
 import type { ControllerEntry } from "./table";
 
@@ -27,4 +28,5 @@ export const LATE_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>>
   "persistentvolume-protection-controller": volumeProtection,
   "resourceclaim-controller": resourceClaimController,
   "service-cidr-controller": serviceCidrController,
+  "endpointslice-mirroring-controller": mirroringController,
 };

@@ -36,6 +36,12 @@ const WORDS = {
     "key",
     "I",
   ],
+  "endpointslice-mirroring-controller": [
+    "endpointslicemirroring_controller.go:273",
+    "Error mirroring EndpointSlices for Endpoints, retrying",
+    "key",
+    "I",
+  ],
   "resourceclaim-controller": ["controller.go:434", "%k: %e"],
   "ephemeral-volume-controller": ["controller.go:173", "%k failed with: %e"],
   "garbage-collector-controller": ["garbagecollector.go:360", "error syncing item %k: %e"],

@@ -20,7 +20,8 @@ export const simulated: Words["simulated"] = {
         "Validierung, Konflikte, Watches ab einer Revision, geordnetes Löschen, " +
         "Finalizer, Owner References.",
       "Controller: Deployment, ReplicaSet, StatefulSet, DaemonSet, Job, CronJob, TTL nach dem Ende, " +
-        "ReplicationController, Endpoints, EndpointSlice, Namespace, Garbage Collector, ServiceAccount und " +
+        "ReplicationController, Endpoints, EndpointSlice samt Mirroring, " +
+        "Namespace, Garbage Collector, ServiceAccount und " +
         "Token, Node Lifecycle, Taint Eviction, Node IPAM, Pod Garbage Collector, Disruption Budgets, " +
         "Aggregation von ClusterRoles, Signieren von Zertifikatsanfragen, " +
         "HorizontalPodAutoscaler nach dem wirklichen Verbrauch der Pods; " +

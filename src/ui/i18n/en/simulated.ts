@@ -18,7 +18,8 @@ export const simulated = {
         "validation, conflicts, watches from a revision, graceful deletion, finalizers, owner " +
         "references.",
       "Controllers: Deployment, ReplicaSet, StatefulSet, DaemonSet, Job, CronJob, TTL after finished, " +
-        "ReplicationController, Endpoints, EndpointSlice, namespace, garbage collector, ServiceAccount " +
+        "ReplicationController, Endpoints, EndpointSlice and its mirroring, " +
+        "namespace, garbage collector, ServiceAccount " +
         "and token, node lifecycle, taint eviction, node IPAM, pod garbage collector, disruption budgets, " +
         "ClusterRole aggregation, signing of certificate requests, " +
         "HorizontalPodAutoscaler by what pods really use; volumes: binding, protection, attaching, " +
