@@ -144,11 +144,11 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
     writeFacts(io, given, 0, began);
     return given.has("s") && !given.has("S") ? code : misused(io, `(${code}) ${why}`, code);
   };
-  for (let turn = 0; ; turn++) {
+  for (let turn = 0, sends = true; ; turn++) {
     if (url === undefined) return fail(3, "URL rejected: Malformed input to a URL function");
     const wrong = url.scheme === "https" ? pairProblem(io, given) : undefined;
     if (wrong !== undefined) return fail(58, wrong);
-    const outcome = yield* asked(io, given, url);
+    const outcome: HttpOutcome = yield* asked(io, given, url, sends);
     if (!outcome.ok) {
       const { code, text: why } = curlFailure(outcome, url);
       const hint = hintFor(url, io.place.system.names, outcome);
@@ -165,6 +165,8 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
     const next = given.has("L") ? nextUrl(url, outcome) : undefined;
     if (next !== undefined && turn < REDIRECTS) {
       url = parseUrl(next);
+      // After any other, what was sent is not sent again.
+      sends &&= status === 307 || status === 308;
       continue;
     }
     if (given.has("f") && status >= 400) return fail(22, `The requested URL returned error: ${status}`);
@@ -217,9 +219,10 @@ function writeFacts(io: ShellIo, given: Options, status: number, began: Micros):
   if (text !== "") io.out(text);
 }
 
-function* asked(io: ShellIo, given: Options, url: Url): Task<HttpOutcome> {
-  const json = given.value("J");
-  const parts = given.all("d").map((data) => dataOf(io, data));
+/** @param sends does it send the data that it was given? */
+function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
+  const json = sends ? given.value("J") : undefined;
+  const parts = sends ? given.all("d").map((data) => dataOf(io, data)) : [];
   const body = json ?? (parts.length > 0 && !given.has("G") ? parts.join("&") : undefined);
   const type = json === undefined ? "application/x-www-form-urlencoded" : "application/json";
   const headers: Record<string, string> = { "user-agent": given.value("A") ?? "curl/8.14.1", accept: "*/*" };
