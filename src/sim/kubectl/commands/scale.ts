@@ -74,6 +74,11 @@ function* run(context: Context): Task<number> {
   }
   for (const info of infos) {
     if (dryRun !== "client") yield* scaleOne(context, info, dryRun);
+    // The scale has no annotations: an empty patch takes the cause to the object itself.
+    if (dryRun === "none" && flags.bool("record")) {
+      const path = pathOf(info.mapping, info.namespace, info.name);
+      yield* context.rest.attempt("PATCH", path, { body: {}, contentType: MERGE_PATCH });
+    }
     context.out(print(scaled(info, flags.int("replicas"))), refOf(info));
   }
   if (failure !== undefined) throw failure;
