@@ -23,10 +23,11 @@ const setForRoot: Matters = (value, holders) =>
   );
 
 export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>>> = {
-  // Of what root may do, only giving files away depends on a capability.
+  // Of what root may do, giving files away, changing the network and setting the clock depend on capabilities.
   Capabilities: {
     drop: (value, holders) =>
-      setForRoot(value, holders) && !/"(?:ALL|(?:CAP_)?CHOWN)"/.test(JSON.stringify(value)),
+      setForRoot(value, holders) &&
+      !/"(?:ALL|(?:CAP_)?(?:CHOWN|NET_ADMIN|SYS_TIME))"/.test(JSON.stringify(value)),
   },
   GRPCAction: { service: set },
   PersistentVolumeClaimSpec: { dataSource: set, dataSourceRef: set, volumeAttributesClassName: set },

@@ -43,8 +43,15 @@ export function* su(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const user = given.rest.find((word) => word !== "-") ?? "root";
   const command = given.value("c");
-  if (user === io.place.system.user.name)
-    return yield* io.run(command === undefined ? SHELL : ["bash", "-c", command]);
+  const { name, uid } = io.place.system.user;
+  // In a container nobody has a password.
+  if (uid !== 0 && io.known("sudo") === undefined)
+    return misused(
+      io,
+      io.known("ash") === undefined ? "Authentication failure" : "must be suid to work properly",
+    );
+  const shell = io.known("bash") === undefined ? "sh" : "bash";
+  if (user === name) return yield* io.run([shell, ...(command === undefined ? ["-l"] : ["-c", command])]);
   const account = accountOf(io.files, user);
   if (account === undefined)
     return misused(

@@ -50,6 +50,7 @@ import { AMICONTAINED } from "./amicontained";
 import { VIDEO_COURSES } from "./video-courses";
 import { LUNCHES_CONTROLLERS } from "./lunches-controllers";
 import { LUNCHES_OPERATIONS } from "./lunches-operations";
+import { TO_DO } from "./to-do";
 import { TOMCATS } from "./tomcat";
 import { CONTOURS } from "./contour";
 import { ZOOKEEPERS } from "./zookeeper";
@@ -76,6 +77,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...DEMOS,
   ...BOOKS,
   ...LUNCHES,
+  TO_DO,
   ...KUARDS,
   ...CONTOURS,
   ...TOMCATS,

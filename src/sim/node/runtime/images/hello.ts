@@ -109,12 +109,33 @@ const bootcamp = (names: string, tags: string): Entry =>
     image: { cmd: [], files: { "/server.js": "// Answers each request with the name of its pod.\n" } },
   });
 
-const whoami = (asked: Asked, call: Call): Answer =>
-  plain(
+/** The status that each was told to have, with a POST to `/health`. */
+const healths = new WeakMap<Call["process"], number>();
+
+function whoami(asked: Asked, call: Call): Answer {
+  if (asked.path === "/health") {
+    if (asked.method !== "POST") return plain("", healths.get(call.process));
+    const status = bodyOf(asked).trim();
+    if (!/^[1-5]\d\d$/.test(status)) return plain("", 400);
+    healths.set(call.process, Number(status));
+    return plain("");
+  }
+  return plain(
     `Hostname: ${nameOf(call)}\nIP: 127.0.0.1\nIP: ${call.process.ip}\n` +
       `RemoteAddr: ${asked.ip}:${40_000 + asked.port}\n` +
       `${asked.method} ${asked.text} HTTP/1.1\n${headerLines(asked, (n, v) => `${capital(n)}: ${v}`)}\n`,
   );
+}
+
+/** The copy that Course Labs runs: it can be quiet, and when it is ill, all its pages are. */
+function labsWhoami(asked: Asked, call: Call): Answer {
+  const status = healths.get(call.process) ?? 200;
+  if (asked.path !== "/health" && status !== 200) return plain("", status);
+  const answer = whoami(asked, call);
+  const said = String(answer.body).replace("IP: 127.0.0.1\n", "");
+  const isQuiet = (flagOf(call.words, "mode") ?? call.variables.get("WHOAMI_MODE")) === "q";
+  return { ...answer, body: isQuiet ? said.replace(/RemoteAddr:[^]*/, "") : said };
+}
 
 /** Says the text that it was started with. */
 const httpEcho: Executable = (call) => {
@@ -198,6 +219,7 @@ export const HELLO: readonly Entry[] = [
     more: { voice: { start: (_, [port = 8080]) => [`Echo server listening on port ${port}.`] } },
   }),
   hello("traefik/whoami containous/whoami", "*", { port: 80, tools: "none", answer: whoami }),
+  hello("sixeyed/whoami", "*", { port: 80, tools: "none", answer: labsWhoami }),
   hello("nginxdemos/hello", "*", {
     port: 80,
     size: 20,

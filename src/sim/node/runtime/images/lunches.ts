@@ -37,7 +37,7 @@ export function settingsIn(
 }
 
 /** Settings by their names in lower case. Of `sources` the last counts. */
-const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyMap<string, string> =>
+export const settingsOf = (call: Call, ...sources: readonly string[]): ReadonlyMap<string, string> =>
   new Map(sources.flatMap((one) => settingsIn(call, one)).map(([key, value]) => [key.toLowerCase(), value]));
 
 /** @param said what it logs as it starts */
@@ -123,7 +123,8 @@ const pi: Executable = function* (call) {
     call.out(`${piTo(places(flag("-dp"), 20))}\n`);
     return 0;
   }
-  const answer = ({ query }: Asked): Answer => {
+  const answer = ({ path, query }: Asked): Answer => {
+    if (!/^\/(?:pi(?:\/index)?\/?)?$/i.test(path)) return plain("", 404);
     const wanted = places(query["dp"], 6);
     // 30,000 places take a processor about a second.
     const cpu = Math.round((wanted * wanted) / 900);
@@ -150,26 +151,6 @@ const timecheck: Executable = function* (call) {
     }
   }
 };
-
-/** Reads its settings anew for each request. Its list stays empty: nobody here fills in its form. */
-const todoList: Executable = (call) =>
-  serve(
-    call,
-    ({ path }) => {
-      const files = ["config/logging", "config/config", "secrets/secrets"].map((name) => `/app/${name}.json`);
-      const settings = settingsOf(call, "env", ...files);
-      if (path !== "/config")
-        return /^\/(?:list|new)?$/.test(path) ? html(page("<h1>To-do list</h1>")) : plain("", 404);
-      if (settings.get("configcontroller:enabled")?.toLowerCase() !== "true") {
-        call.out("warn: ToDoList.Pages.ConfigModel[0]\n      Attempt to view config settings\n");
-        return plain("Status Code: 404; Not Found", 404);
-      }
-      if (settings.get("logging:loglevel:todolist.pages") === "Debug")
-        call.out("dbug: ToDoList.Pages.ConfigModel[0]\n      GET /config called\n");
-      return html(page(...Array.from(settings, ([key, value]) => `<p>${key}: ${value}</p>`)));
-    },
-    [],
-  );
 
 const TIMECHECK = { Application: { Version: "1.0", Environment: "DEV" }, Timer: { IntervalSeconds: "5" } };
 const vweb = nginxWith("kiamol/ch09-vweb", "=v1 v2 v3", {});
@@ -211,7 +192,6 @@ export const LUNCHES: readonly Entry[] = [
   ),
   dotnet("kiamol/ch03-numbers-api", "Numbers.Api.dll", numbersApi),
   dotnet("kiamol/ch03-numbers-web", "Numbers.Web.dll", numbersWeb),
-  dotnet("kiamol/ch04-todo-list", "ToDoList.dll", todoList),
   dotnet("kiamol/ch05-pi", "Pi.Web.dll", pi, { cmd: ["-m", "console", "-dp", "6"] }),
   dotnet("kiamol/ch07-timecheck", "TimeCheck.dll", timecheck, {
     files: { "/app/appsettings.json": JSON.stringify(TIMECHECK) },

@@ -22,6 +22,7 @@ const WORKERS = 101;
 /** Numbers of the system's errors. */
 const ERRORS: Readonly<Record<string, number>> = {
   "Operation not permitted": 1,
+  "No such file or directory": 2,
   "Permission denied": 13,
   "Read-only file system": 30,
 };
@@ -102,6 +103,18 @@ function prepare(call: Call, { http, errorLog, pidFile }: Site): void {
   const bodies =
     http.find(({ name }) => name === "client_body_temp_path")?.args[0] ?? "/var/cache/nginx/client_temp";
   need(`mkdir() "${bodies}"`, () => files.mkdir(bodies));
+  for (const {
+    name,
+    args: [cache = ""],
+  } of http) {
+    if (name !== "proxy_cache_path") continue;
+    // It makes the last folder alone.
+    const path = resolvePath("/etc/nginx", cache);
+    need(`mkdir() "${path}"`, () => {
+      if (!files.isFolder(resolvePath(path, ".."))) throw new FileError(path, "No such file or directory");
+      files.mkdir(path);
+    });
+  }
   // Root gives it to the user of its workers.
   if (call.context.user.uid === 0)
     need(`chown("${bodies}", ${WORKERS})`, () => files.chown?.(bodies, WORKERS, undefined));

@@ -14,7 +14,7 @@ const COMMON = words(
     "nsenter printf pwd readlink realpath rm sed seq sha256sum sleep sort stat tac tail tar tee timeout " +
     "touch tr true truncate uname " +
     "uniq wc which whoami xargs yes " +
-    "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf zcat",
+    "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf su zcat",
 );
 const BUSYBOX = [
   ...COMMON,
