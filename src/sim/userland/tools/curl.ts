@@ -156,7 +156,7 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
     }
     if (Number(given.value("M") ?? 1.3) < 1.3 && outcome.certificate?.refusesOldTls === true)
       return fail(35, "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version");
-    const { status } = outcome;
+    const status: number = outcome.status;
     const jar = given.value("c");
     if (jar !== undefined) {
       const kept = given.value("b") === jar || turn > 0 ? textAt(io, jar) : "";
