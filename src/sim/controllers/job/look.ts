@@ -56,9 +56,10 @@ export class JobLook {
   readonly #key: string;
   /** The newest copy that this look has from the server. */
   #job: Job;
-  readonly #count: Count;
+  #count: Count;
   readonly #record: FailureRecord;
   #active: number;
+  #ready: number;
   #terminating: number;
 
   constructor(tools: LookTools, key: string, job: Job, members: readonly Pod[]) {
@@ -67,6 +68,7 @@ export class JobLook {
     this.#job = job;
     this.#count = countPods(job, members, tools.released);
     this.#active = this.#count.active.length;
+    this.#ready = readyCount(this.#count.active);
     this.#terminating = members.filter(isTerminating).length;
     const times = (list: readonly Pod[]): Micros[] => list.map(finishTime);
     const { newlySucceeded, newlyFailed } = this.#count;
@@ -83,8 +85,12 @@ export class JobLook {
     outcome ??= successByPolicy(job, this.#count);
     const settled = this.#tools.control.settled(job);
     let failure: SyncError;
-    if (outcome !== undefined) failure = yield* this.#removePods(this.#count.active, "stop");
-    else if (settled && !isDeleting(job)) failure = yield* this.#manage();
+    if (outcome !== undefined) {
+      failure = yield* this.#removePods(this.#count.active, "stop");
+      if (!outcome.success && this.#active === 0) {
+        this.#count = countPods(job, this.#count.pods, this.#tools.released, true);
+      }
+    } else if (settled && !isDeleting(job)) failure = yield* this.#manage();
     else if (!settled) this.#decide("wait to see its pods");
     // A suspended Job is not complete, whatever has succeeded before.
     if (job.spec.suspend !== true) outcome ??= completion(job, this.#count, this.#active);
@@ -183,9 +189,10 @@ export class JobLook {
       name,
       some.map((pod) => this.#removeOne(pod, verb === "stop")),
     );
-    const removed = errors.filter((e) => e === undefined).length;
-    this.#active -= removed;
-    this.#terminating += removed;
+    const removed = some.filter((_, i) => errors[i] === undefined);
+    this.#active -= removed.length;
+    this.#ready -= readyCount(removed);
+    this.#terminating += removed.length;
     return errors.find((e) => e !== undefined);
   }
 
@@ -210,7 +217,7 @@ export class JobLook {
     let status: JobStatus = {
       ...withCount(before, "active", this.#active),
       ...indexTexts(this.#job, this.#count),
-      ready: readyCount(this.#count.active),
+      ready: this.#ready,
       terminating: this.#terminating,
       uncountedTerminatedPods: uncountedStatus(uncounted.succeeded, uncounted.failed),
     };

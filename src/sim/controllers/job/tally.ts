@@ -24,12 +24,22 @@ export interface Count extends Tally {
   readonly uncounted: { readonly succeeded: readonly string[]; readonly failed: readonly string[] };
 }
 
-/** `released`: uids of pods whose finalizer is gone, though the watch has yet to say so. */
-export function countPods(job: Job, pods: readonly Pod[], released: ReadonlySet<string>): Count {
+/**
+ * @param released uids of pods whose finalizer is gone, though the watch has yet to say so
+ * @param isLost the Job has failed: so has each pod that still runs, however well it ends
+ */
+export function countPods(
+  job: Job,
+  pods: readonly Pod[],
+  released: ReadonlySet<string>,
+  isLost = false,
+): Count {
   const known = job.status.uncountedTerminatedPods ?? {};
   const listed = new Set([...(known.succeeded ?? []), ...(known.failed ?? [])]);
   const tracked = pods.filter((pod) => isTracked(pod) && !released.has(pod.metadata.uid));
-  const ended = tracked.filter((pod) => hasSucceeded(pod) || hasFailed(job, pod)).slice(0, MAX_UNCOUNTED);
+  const ended = tracked
+    .filter((pod) => isLost || hasSucceeded(pod) || hasFailed(job, pod))
+    .slice(0, MAX_UNCOUNTED);
   const fresh = ended.filter((pod) => !listed.has(pod.metadata.uid));
   const newlySucceeded = fresh.filter(hasSucceeded);
   const newlyFailed = fresh.filter((pod) => !hasSucceeded(pod) && counts(job, pod));
