@@ -7,7 +7,7 @@ import type { Task } from "../../kernel/task";
 import { persistentVolumeClaimResize } from "./claim-resize";
 import { defaultTolerationSeconds } from "./default-toleration-seconds";
 import { defaultIngressClass, defaultStorageClass, runtimeClass } from "./default-classes";
-import { limitRanger } from "./limit-ranger";
+import { limitDefaults, limitRanger } from "./limit-ranger";
 import { namespaceLifecycle } from "./namespace-lifecycle";
 import { nodeRestriction } from "./node-restriction";
 import type { AdmissionAttributes, AdmissionEnvironment, AdmissionPlugin, Verdict } from "./plugin";
@@ -22,6 +22,7 @@ import { mutatingWebhooks, validatingWebhooks } from "./webhooks";
 
 export const PLUGINS: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
+  limitDefaults,
   limitRanger,
   serviceAccount,
   nodeRestriction,
@@ -52,9 +53,13 @@ export class AdmissionChain {
     this.#plugins = plugins;
   }
 
-  /** Passes a write through all plugins; gives the first refusal. */
-  *admit(attributes: AdmissionAttributes): Task<Verdict> {
+  /**
+   * Passes a write through the plugins; gives the first refusal.
+   * @param judges only those that come after validation, or only the others; default: all
+   */
+  *admit(attributes: AdmissionAttributes, judges?: boolean): Task<Verdict> {
     for (const plugin of this.#pluginsFor(attributes)) {
+      if (judges !== undefined && judges !== (plugin.judges === true)) continue;
       const outcome = plugin.admit(attributes, this.#environment);
       if (outcome === undefined) continue;
       const verdict = "kind" in outcome ? outcome : yield* outcome;

@@ -10,12 +10,15 @@ import type { LimitRange, LimitRangeItem } from "../../api/types";
 import type { Caches } from "../cache/caches";
 import type { AdmissionAttributes, AdmissionPlugin, Verdict } from "./plugin";
 
-export const limitByRanges = new Late<
-  (attributes: AdmissionAttributes, items: readonly LimitRangeItem[]) => Verdict
->("the limits of namespaces");
+type Step = (attributes: AdmissionAttributes, items: readonly LimitRangeItem[]) => Verdict;
 
-export const limitRanger: AdmissionPlugin = {
+export const limitByRanges = new Late<{ readonly fill: Step; readonly check: Step }>(
+  "the limits of namespaces",
+);
+
+const plugin = (step: "fill" | "check"): AdmissionPlugin => ({
   name: "LimitRanger",
+  judges: step === "check",
   handles(def, subresource, operation) {
     if (subresource === "resize") return def === pods;
     if (subresource !== "" || operation === "DELETE") return false;
@@ -24,9 +27,12 @@ export const limitRanger: AdmissionPlugin = {
   },
   admit(attributes, { caches }) {
     const items = itemsOf(caches, attributes.namespace);
-    return items.length === 0 ? undefined : limitByRanges.get()(attributes, items);
+    return items.length === 0 ? undefined : limitByRanges.get()[step](attributes, items);
   },
-};
+});
+
+export const limitDefaults = plugin("fill");
+export const limitRanger = plugin("check");
 
 function itemsOf(caches: Caches, namespace: string): LimitRangeItem[] {
   const items: LimitRangeItem[] = [];

@@ -47,6 +47,8 @@ export type Verdict = Status | undefined;
 
 export interface AdmissionPlugin {
   readonly name: string;
+  /** It changes nothing, and is asked when the object is whole and valid. */
+  readonly judges?: boolean;
   /** Asked once for each kind of write. */
   handles(def: ResourceDefinition, subresource: string, operation: Operation): boolean;
   admit(attributes: AdmissionAttributes, environment: AdmissionEnvironment): Verdict | Task<Verdict>;
@@ -55,6 +57,7 @@ export interface AdmissionPlugin {
 /** The 403 of a plugin. */
 export function refuse(attributes: AdmissionAttributes, why: string): Status {
   const { group, resource } = attributes.def;
-  const name = attributes.name === "" ? (attributes.object?.metadata.name ?? "Unknown") : attributes.name;
+  const { generateName, name: own = "Unknown" } = attributes.object?.metadata ?? {};
+  const name = attributes.name || (generateName ?? own);
   return forbidden({ group, resource }, name, why);
 }

@@ -28,6 +28,7 @@ export const podSecurityStandards = new Late<
 
 export const podSecurity: AdmissionPlugin = {
   name: "PodSecurity",
+  judges: true,
   handles(def, subresource, operation) {
     if (operation === "DELETE" || def.custom !== undefined) return false;
     if (def === pods) return ["", "ephemeralcontainers", "resize"].includes(subresource);

@@ -17,6 +17,7 @@ export const changeByPolicies = new Late<Evaluate>("the policies that change wha
 
 const plugin = (name: string, bindings: ResourceDefinition, evaluate: Late<Evaluate>): AdmissionPlugin => ({
   name,
+  judges: evaluate === judgeByPolicies,
   // Else nobody could take back a policy that refuses everything.
   handles: ({ group }) => group !== "admissionregistration.k8s.io",
   admit: (attributes, environment) =>

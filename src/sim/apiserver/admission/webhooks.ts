@@ -20,6 +20,7 @@ export const webhookCalls = new Late<
 
 const plugin = (name: string, configurations: ResourceDefinition<WebhookConfiguration>): AdmissionPlugin => ({
   name,
+  judges: configurations === validatingWebhookConfigurations,
   // Nobody can lock themselves out of mending one.
   handles: (def) => def.group !== configurations.group,
   admit: (attributes, environment) =>

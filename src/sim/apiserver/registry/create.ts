@@ -49,7 +49,7 @@ export function* createObject(
     read.value,
     generated ? nextName(server, scope, prefix) : name,
   );
-  const made = yield* prepare(server, scope, draft, manage);
+  const made = yield* prepare(server, scope, draft, manage, generated);
   if (!made.ok) return made;
   let object = made.value;
   if (scope.dryRun) return yield* pretendToStore(server, scope, object);
@@ -118,21 +118,23 @@ function* prepare(
   scope: Scope,
   draft: ApiObject,
   manage: Manage,
+  generated: boolean,
 ): Task<Result<ApiObject, Status>> {
   const { hub } = scope;
+  const { name = "" } = draft.metadata;
   const whole = hub.applyDefaults(asRequestedBy(scope, draft));
   const attributes = {
     operation: "CREATE" as const,
     def: hub,
     subresource: "",
     namespace: scope.namespace,
-    name: draft.metadata.name ?? "",
+    name: generated ? "" : name,
     user: scope.user,
     notes: scope.notes,
     object: manage(server, scope, whole, undefined) as ApiObject | undefined,
     old: undefined,
   };
-  const refused = yield* server.admission.admit(attributes);
+  const refused = yield* server.admission.admit(attributes, false);
   if (refused !== undefined) return err(refused);
   const admitted = attributes.object as ApiObject;
   if (hub === certificateSigningRequests) {
@@ -143,11 +145,12 @@ function* prepare(
   if (escalated !== undefined) return err(escalated);
   const object = hub.prepareForCreate(admitted);
   const errors = hub.validateCreate(object);
-  if (errors.length > 0) return err(invalid(hub.group, hub.kind, object.metadata.name ?? "", errors));
+  if (errors.length > 0) return err(invalid(hub.group, hub.kind, name, errors));
   warnOf(scope, object, undefined);
+  const judged = yield* server.admission.admit({ ...attributes, name, object }, true);
+  if (judged !== undefined) return err(judged);
   if (isQuotaed(server, scope)) {
-    const named = { ...scope, name: object.metadata.name ?? "" };
-    const exceeded = yield* chargeQuotas.get()(server, named, object, undefined);
+    const exceeded = yield* chargeQuotas.get()(server, { ...scope, name }, object, undefined);
     if (exceeded !== undefined) return err(exceeded);
   }
   return ok(object);

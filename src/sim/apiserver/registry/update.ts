@@ -185,7 +185,7 @@ function* planObject(
   taken: ReadonlySet<string>,
 ): Task<Result<Plan, Status>> {
   const attributes = updateAttributes(scope, existing, wanted);
-  const refused = yield* server.admission.admit(attributes);
+  const refused = yield* server.admission.admit(attributes, false);
   return refused === undefined
     ? yield* planAdmitted(server, scope, attributes, existing, taken)
     : err(refused);
@@ -205,6 +205,8 @@ function* planAdmitted(
   const object = hub.prepareForUpdate(admitted, existing);
   const errors = hub.validateUpdate(object, existing);
   if (errors.length > 0) return err(invalid(hub.group, hub.kind, scope.name, errors));
+  const judged = yield* server.admission.admit({ ...attributes, object }, true);
+  if (judged !== undefined) return err(judged);
   if (isQuotaed(server, scope)) {
     const exceeded = yield* chargeQuotas.get()(server, scope, object, existing);
     if (exceeded !== undefined) return err(exceeded);

@@ -9,10 +9,16 @@ import { refuse, type AdmissionAttributes, type Verdict } from "../plugin";
 
 const ANNOTATION = "kubernetes.io/limit-ranger";
 
-/** Fills in what is not given, and refuses what is out of bounds. */
-export function limit(attributes: AdmissionAttributes, items: readonly LimitRangeItem[]): Verdict {
+/** Fills in what a pod does not say. */
+export function fill(attributes: AdmissionAttributes, items: readonly LimitRangeItem[]): Verdict {
+  if (attributes.def === pods) attributes.object = withDefaults(attributes.object as Pod, items);
+  return undefined;
+}
+
+/** Refuses what is out of bounds. */
+export function check(attributes: AdmissionAttributes, items: readonly LimitRangeItem[]): Verdict {
   const problems: string[] = [];
-  if (attributes.def === pods) limitPod(attributes, items, problems);
+  if (attributes.def === pods) limitPod(attributes.object as Pod, items, problems);
   else limitClaim(attributes.object as PersistentVolumeClaim, items, problems);
   return verdictOf(attributes, problems);
 }
@@ -23,13 +29,7 @@ function verdictOf(attributes: AdmissionAttributes, problems: readonly string[])
   return refuse(attributes, different.length === 1 ? different[0]! : `[${different.join(", ")}]`);
 }
 
-function limitPod(
-  attributes: AdmissionAttributes,
-  items: readonly LimitRangeItem[],
-  problems: string[],
-): void {
-  const pod = withDefaults(attributes.object as Pod, items);
-  attributes.object = pod;
+function limitPod(pod: Pod, items: readonly LimitRangeItem[], problems: string[]): void {
   const containers = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])];
   for (const item of items) {
     if (item.type === "Container") {
