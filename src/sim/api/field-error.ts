@@ -41,8 +41,9 @@ function fieldError(type: FieldErrorType, field: string, detail: string, value?:
   return { type, field, message: detail === "" ? head : `${head}: ${detail}` };
 }
 
-function shown(value: unknown): string {
-  return value === undefined || value === null ? "null" : JSON.stringify(value);
+/** A text that was left out is empty in Go. Callers give `0` for a number that was, and `null` for anything else. */
+function shown(value: unknown = ""): string {
+  return JSON.stringify(value);
 }
 
 export function invalid(field: string, value: unknown, detail: string): FieldError {

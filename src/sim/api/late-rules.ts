@@ -27,9 +27,11 @@ import type {
   MutatingAdmissionPolicyBinding,
   NetworkPolicy,
   Node,
+  ObjectMeta,
   PersistentVolume,
   PersistentVolumeClaim,
   PodDisruptionBudget,
+  PodSpec,
   ResourceQuota,
   Secret,
   Service,
@@ -113,6 +115,7 @@ export interface LateRules {
     readonly validateUpdate: CheckUpdate<PersistentVolume>;
   };
   readonly persistentVolumeClaim: Rules<PersistentVolumeClaim> & {
+    prepare(claim: PersistentVolumeClaim): PersistentVolumeClaim;
     readonly validateUpdate: CheckUpdate<PersistentVolumeClaim>;
     readonly validateStatusUpdate: CheckUpdate<PersistentVolumeClaim>;
     validateSpec(spec: PersistentVolumeClaim["spec"], field: string): FieldError[];
@@ -145,6 +148,13 @@ export interface LateRules {
   readonly storageClass: Rules<StorageClass> & { readonly validateUpdate: CheckUpdate<StorageClass> };
   readonly volumeAttachment: Rules<VolumeAttachment>;
   readonly volumeAttributesClass: Rules<VolumeAttributesClass>;
+  /** What is legal, but deprecated or seldom meant. Nothing that a cluster makes by itself is. */
+  readonly warnings: {
+    /** `base` is the path of what holds them, "" for a pod. */
+    pod(spec: PodSpec, meta: ObjectMeta | undefined, base?: string): string[];
+    secret(secret: Secret): string[];
+    storage(obj: PersistentVolume | PersistentVolumeClaim): string[];
+  };
   readonly webhooks: Rules<WebhookConfiguration>;
 }
 

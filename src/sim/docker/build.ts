@@ -3,7 +3,7 @@ import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import type { ImageRecord } from "../node/runtime/cri/types";
 import { findImage, imageOf, type Image } from "../node/runtime/image-catalog";
-import { parseImageReference } from "../node/runtime/image-reference";
+import { parseImageReference } from "../../shared/image-reference";
 import { loadImage } from "../node/runtime/image-store";
 import { PATH } from "../node/runtime/programs/shell/environment";
 import type { ShellIo } from "../userland/shell-io";

@@ -9,7 +9,7 @@ import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { CriClient } from "../node/runtime/cri/client";
 import type { ImageRecord } from "../node/runtime/cri/types";
-import { parseImageReference } from "../node/runtime/image-reference";
+import { parseImageReference } from "../../shared/image-reference";
 import { imagesOn, loadImage, pushImage } from "../node/runtime/image-store";
 import { credentials } from "../userland/http";
 import type { ShellIo } from "../userland/shell-io";

@@ -1,7 +1,7 @@
 /** An image while it is built. */
 import type { ImageRecord } from "../node/runtime/cri/types";
 import { imageOf, keepBuilt, textsOf, type Image, type Tools } from "../node/runtime/image-catalog";
-import { parseImageReference } from "../node/runtime/image-reference";
+import { parseImageReference } from "../../shared/image-reference";
 import { PACKAGES } from "../userland/tools/packages";
 import { longHash } from "../../shared/hash";
 

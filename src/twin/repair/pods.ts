@@ -1,4 +1,5 @@
 /** Repairs of pods alone: what their kubelets will find out again, and what admission would have done. */
+import { APPARMOR_CONTAINER } from "../../shared/profile-annotations";
 import { isPodTerminal } from "../../sim/api/objects/meta";
 import { TOKEN_PATH, tokenVolume } from "../../sim/api/objects/token-volume";
 import { qosClass } from "../../sim/api/objects/qos";
@@ -91,7 +92,7 @@ export const forgetProfiles: Repair = (cluster) => ({
 
 /** As older manifests do. */
 const namesProfile = ([key, value]: readonly [string, string]): boolean =>
-  key.startsWith("container.apparmor.security.beta.kubernetes.io/") && value.startsWith("localhost/");
+  key.startsWith(APPARMOR_CONTAINER) && value.startsWith("localhost/");
 
 const PROFILES = ["seccompProfile", "appArmorProfile"] as const;
 

@@ -10,6 +10,7 @@ import type { Container, ContainerPort, PodSpec, PodTemplateSpec, Probe } from "
 import { defaultPullPolicy, defaultVolume } from "./volume";
 
 type EnvVar = NonNullable<Container["env"]>[number];
+type Hooks = NonNullable<Container["lifecycle"]>;
 type Quantities = Record<string, string>;
 
 /** The list with `change` applied to each item; the same list if no item changed. */
@@ -26,14 +27,16 @@ function mapSame<T>(list: T[], change: (item: T) => T): T[] {
   return list;
 }
 
-/** Defaults of a Pod's spec: those of a template, requests from limits, and service links. */
+/** Defaults of a Pod's spec: those of a template, requests from limits, ports of the host, and service links. */
 export function defaultPodSpec(spec: PodSpec): PodSpec {
-  const made = requestsFromLimits(defaultTemplatePodSpec(spec));
+  const made = eachContainer(defaultTemplatePodSpec(spec), (container) =>
+    limitsToRequests(spec.hostNetwork === true ? withHostPorts(container) : container),
+  );
   return made.enableServiceLinks === undefined ? copyWith(made, { enableServiceLinks: true }) : made;
 }
 
 /** The template with its pod spec defaulted, and with metadata; the same template if nothing was missing. */
-export function defaultPodTemplate(template: PodTemplateSpec): PodTemplateSpec {
+export function defaultPodTemplate(template: PodTemplateSpec = {}): PodTemplateSpec {
   const spec = template.spec ?? { containers: [] };
   const made = defaultTemplatePodSpec(spec);
   if (made === template.spec && template.metadata !== undefined) return template;
@@ -43,9 +46,8 @@ export function defaultPodTemplate(template: PodTemplateSpec): PodTemplateSpec {
 
 /** Defaults of the spec inside a pod template. */
 function defaultTemplatePodSpec(spec: PodSpec): PodSpec {
-  const change = spec.hostNetwork === true ? hostNetworkContainer : defaultContainer;
-  const containers = spec.containers && mapSame(spec.containers, change);
-  const initContainers = spec.initContainers && mapSame(spec.initContainers, change);
+  const containers = spec.containers && mapSame(spec.containers, defaultContainer);
+  const initContainers = spec.initContainers && mapSame(spec.initContainers, defaultContainer);
   const volumes = spec.volumes && mapSame(spec.volumes, defaultVolume);
   const same =
     containers === spec.containers &&
@@ -88,21 +90,21 @@ function hasPodDefaults(spec: PodSpec): boolean {
 }
 
 /** On the host's network a container's port is the host's. */
-function hostNetworkContainer(container: Container): Container {
-  const made = defaultContainer(container);
+function withHostPorts(made: Container): Container {
   if (made.ports === undefined || made.ports.every((p) => (p.hostPort ?? 0) !== 0)) return made;
   const ports = made.ports.map((p) => ((p.hostPort ?? 0) === 0 ? { ...p, hostPort: p.containerPort } : p));
   return { ...made, ports };
 }
 
 function defaultContainer(container: Container): Container {
-  const { resources, ports, env, livenessProbe, readinessProbe, startupProbe } = container;
+  const { resources, ports, env, livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
   const nextResources = resources ?? NO_RESOURCES;
   const nextPorts = ports && mapSame(ports, defaultPort);
   const nextEnv = env && mapSame(env, defaultEnv);
   const liveness = livenessProbe && defaultProbe(livenessProbe);
   const readiness = readinessProbe && defaultProbe(readinessProbe);
   const startup = startupProbe && defaultProbe(startupProbe);
+  const hooks = lifecycle && defaultHooks(lifecycle);
   const same =
     container.imagePullPolicy !== undefined &&
     container.terminationMessagePath !== undefined &&
@@ -112,7 +114,8 @@ function defaultContainer(container: Container): Container {
     nextEnv === env &&
     liveness === livenessProbe &&
     readiness === readinessProbe &&
-    startup === startupProbe;
+    startup === startupProbe &&
+    hooks === lifecycle;
   if (same) return container;
   const made: Container = copyWith(container, {
     resources: nextResources,
@@ -125,6 +128,7 @@ function defaultContainer(container: Container): Container {
   if (liveness !== undefined) made.livenessProbe = liveness;
   if (readiness !== undefined) made.readinessProbe = readiness;
   if (startup !== undefined) made.startupProbe = startup;
+  if (hooks !== undefined) made.lifecycle = hooks;
   return made;
 }
 
@@ -140,32 +144,43 @@ function defaultEnv(env: EnvVar): EnvVar {
   return { ...env, valueFrom: { ...env.valueFrom, fieldRef: { ...source, apiVersion: "v1" } } };
 }
 
-function defaultProbe(probe: Probe): Probe {
-  const { httpGet, grpc } = probe;
+/** A probe or a hook with the path and scheme of its request. */
+function defaultRequest<T extends Pick<Probe, "httpGet">>(handler: T): T {
+  const { httpGet } = handler;
+  if (httpGet === undefined || (httpGet.path !== undefined && httpGet.scheme !== undefined)) return handler;
+  return { ...handler, httpGet: { ...httpGet, path: httpGet.path ?? "/", scheme: httpGet.scheme ?? "HTTP" } };
+}
+
+function defaultHooks(hooks: Hooks): Hooks {
+  const postStart = hooks.postStart && defaultRequest(hooks.postStart);
+  const preStop = hooks.preStop && defaultRequest(hooks.preStop);
+  if (postStart === hooks.postStart && preStop === hooks.preStop) return hooks;
+  return { ...hooks, ...(postStart && { postStart }), ...(preStop && { preStop }) };
+}
+
+function defaultProbe(given: Probe): Probe {
+  const probe = defaultRequest(given);
+  const { grpc } = probe;
   const counted =
     probe.timeoutSeconds !== undefined &&
     probe.periodSeconds !== undefined &&
     probe.successThreshold !== undefined &&
     probe.failureThreshold !== undefined;
-  const httpDone = httpGet === undefined || (httpGet.path !== undefined && httpGet.scheme !== undefined);
   const grpcDone = grpc === undefined || grpc.service !== undefined;
-  if (counted && httpDone && grpcDone) return probe;
+  if (counted && grpcDone) return probe;
   const made: Probe = copyWith(probe, {
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     periodSeconds: probe.periodSeconds ?? 10,
     successThreshold: probe.successThreshold ?? 1,
     failureThreshold: probe.failureThreshold ?? 3,
   });
-  if (httpGet !== undefined && !httpDone) {
-    made.httpGet = { ...httpGet, path: httpGet.path ?? "/", scheme: httpGet.scheme ?? "HTTP" };
-  }
   if (grpc !== undefined && !grpcDone) made.grpc = { ...grpc, service: "" };
   return made;
 }
 
-function requestsFromLimits(spec: PodSpec): PodSpec {
-  const main = spec.containers === undefined ? undefined : mapSame(spec.containers, limitsToRequests);
-  const init = spec.initContainers === undefined ? undefined : mapSame(spec.initContainers, limitsToRequests);
+function eachContainer(spec: PodSpec, change: (container: Container) => Container): PodSpec {
+  const main = spec.containers && mapSame(spec.containers, change);
+  const init = spec.initContainers && mapSame(spec.initContainers, change);
   if (main === spec.containers && init === spec.initContainers) return spec;
   const made = { ...spec };
   if (main !== undefined) made.containers = main;

@@ -1,7 +1,7 @@
 /**
  * Defaults of volumes (`pkg/apis/core/v1/defaults.go`).
  */
-import { baseName } from "../../../shared/path";
+import { parseImageReference } from "../../../shared/image-reference";
 import type { Volume } from "../types";
 
 /** 0644, as JSON has no octal numbers. */
@@ -30,6 +30,11 @@ export function defaultVolume(volume: Volume): Volume {
     const { reference = "", pullPolicy = defaultPullPolicy(reference) } = made.image;
     return { ...made, image: { ...made.image, pullPolicy } };
   }
+  const claim = made.ephemeral?.volumeClaimTemplate;
+  if (claim !== undefined) {
+    const spec = { volumeMode: "Filesystem", ...claim.spec };
+    made.ephemeral = { volumeClaimTemplate: { metadata: {}, ...claim, spec } };
+  }
   if (made.hostPath !== undefined) made.hostPath = { type: "", ...made.hostPath };
   return made;
 }
@@ -43,6 +48,7 @@ function isBare(volume: Volume): boolean {
 function isDefaulted(volume: Volume): boolean {
   const { secret, configMap, downwardAPI, projected, hostPath, image } = volume;
   if (image !== undefined) return image.pullPolicy !== undefined;
+  if (volume.ephemeral !== undefined) return false;
   if (secret !== undefined) return secret.defaultMode !== undefined;
   if (configMap !== undefined) return configMap.defaultMode !== undefined;
   if (hostPath !== undefined) return hostPath.type !== undefined;
@@ -84,10 +90,8 @@ function versioned(items: DownwardItems): DownwardItems {
   );
 }
 
-/** Always for `:latest` and untagged images, else IfNotPresent; a digest counts as a tag. */
+/** Always for `:latest`, and for a name with neither tag nor digest; IfNotPresent also for what is no name. */
 export function defaultPullPolicy(image: string): string {
-  if (image.includes("@")) return "IfNotPresent";
-  const name = baseName(image);
-  const colon = name.indexOf(":");
-  return colon < 0 || name.slice(colon + 1) === "latest" ? "Always" : "IfNotPresent";
+  if (image.includes("@") && !image.includes(":latest@")) return "IfNotPresent";
+  return parseImageReference(image)?.tag === "latest" ? "Always" : "IfNotPresent";
 }

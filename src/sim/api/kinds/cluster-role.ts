@@ -1,4 +1,6 @@
 import { roleColumns } from "../printing/rbac";
+import { required } from "../field-error";
+import { validateLabelSelector } from "../validation/scheduling";
 import { defineResource } from "../resource";
 import type { ClusterRole } from "../types";
 import { isPathSegment } from "../validation/names";
@@ -14,5 +16,16 @@ export const clusterRoles = defineResource<ClusterRole>({
   nameRule: isPathSegment,
   columns: roleColumns(),
   defaults: (role) => (role.rules === undefined ? { ...role, rules: [] } : role),
-  validate: (role) => validateRules(role.rules, false),
+  validate({ rules, aggregationRule }) {
+    const errors = validateRules(rules, false);
+    if (aggregationRule === undefined) return errors;
+    const { clusterRoleSelectors: selectors = [] } = aggregationRule;
+    const field = "aggregationRule.clusterRoleSelectors";
+    if (selectors.length === 0) {
+      errors.push(required(field, "at least one clusterRoleSelector required if aggregationRule is non-nil"));
+    }
+    for (const [i, selector] of selectors.entries())
+      validateLabelSelector(selector, `${field}[${i}]`, errors);
+    return errors;
+  },
 });

@@ -39,7 +39,7 @@ const COUNTS = [
 const defaults = specDefaults<DaemonSet>((spec) => {
   spec.updateStrategy = defaultStrategy(spec.updateStrategy ?? {});
   spec.revisionHistoryLimit ??= REVISION_HISTORY;
-  if (spec.template !== undefined) spec.template = defaultPodTemplate(spec.template);
+  spec.template = defaultPodTemplate(spec.template);
 });
 
 function defaultStrategy(strategy: Strategy): Strategy {

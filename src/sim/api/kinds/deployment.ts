@@ -38,7 +38,7 @@ const defaults = specDefaults<Deployment>((spec) => {
   spec.strategy = defaultStrategy(spec.strategy ?? {});
   spec.revisionHistoryLimit ??= REVISION_HISTORY;
   spec.progressDeadlineSeconds ??= PROGRESS_DEADLINE_SECONDS;
-  if (spec.template !== undefined) spec.template = defaultPodTemplate(spec.template);
+  spec.template = defaultPodTemplate(spec.template);
 });
 
 function defaultStrategy(strategy: Strategy): Strategy {
@@ -109,10 +109,10 @@ export const deployments = defineResource<Deployment>({
     column("Ready", (d) => `${d.status.readyReplicas ?? 0}/${d.spec.replicas ?? 0}`, {
       description: "How many pods are ready, of how many.",
     }),
-    column("Up-to-date", (d) => String(d.status.updatedReplicas ?? 0), {
+    column("Up-to-date", (d) => d.status.updatedReplicas ?? 0, {
       description: "How many pods have the latest template.",
     }),
-    column("Available", (d) => String(d.status.availableReplicas ?? 0), {
+    column("Available", (d) => d.status.availableReplicas ?? 0, {
       description: "How many pods have been ready for long enough.",
     }),
     ageColumn(),

@@ -29,7 +29,6 @@ export const endpointSlices = defineResource<EndpointSlice>({
   kind: "EndpointSlice",
   resource: "endpointslices",
   namespaced: true,
-  generation: false,
   columns: [
     nameColumn(),
     column("AddressType", (slice) => slice.addressType, { description: "What its addresses are." }),

@@ -5,6 +5,9 @@ import { STATUS } from "../requests/subresources";
 import type { PersistentVolumeClaim } from "../types";
 import { accessModesCell, VOLUME_COLUMNS } from "./volume-parts";
 
+const prepare = (claim: PersistentVolumeClaim): PersistentVolumeClaim =>
+  lateRules.given?.persistentVolumeClaim.prepare(claim) ?? claim;
+
 export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
   group: "",
   version: "v1",
@@ -34,6 +37,9 @@ export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
     const missing = { volumeMode: volumeMode ?? "Filesystem", resources: resources ?? {} };
     return { ...claim, spec: { ...claim.spec, ...missing } };
   },
+  prepareCreate: prepare,
+  prepareUpdate: prepare,
+  warnings: (claim, prev) => (prev === undefined ? (lateRules.given?.warnings.storage(claim) ?? []) : []),
   validate: (claim) => lateRules.given?.persistentVolumeClaim.validate(claim) ?? [],
   validateUpdate: (next, prev) => lateRules.given?.persistentVolumeClaim.validateUpdate(next, prev) ?? [],
   validateStatusUpdate: (next, prev) =>

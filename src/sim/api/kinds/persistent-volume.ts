@@ -40,6 +40,7 @@ export const persistentVolumes = defineResource<PersistentVolume>({
     if (spec.hostPath !== undefined) made.hostPath = { ...spec.hostPath, type: spec.hostPath.type ?? "" };
     return { ...volume, spec: made };
   },
+  warnings: (volume, prev) => (prev === undefined ? lateRules.get().warnings.storage(volume) : []),
   validate: (volume) => lateRules.get().persistentVolume.validate(volume),
   validateUpdate: (next, prev) =>
     next.spec === prev.spec ? [] : lateRules.get().persistentVolume.validateUpdate(next, prev),

@@ -1,4 +1,4 @@
-import { podWarnings } from "../warnings/pod-spec";
+import { lateRules } from "../late-rules";
 import { nameWarnings } from "../warnings/workload";
 import { deepEqual } from "../deep-equal";
 import { defaultPodSpec } from "../defaults/pod-spec";
@@ -36,7 +36,7 @@ function gracePeriod(pod: Pod, options: DeleteOptions): number {
 /** What is said of a pod when it is new, or its spec changes. */
 function warnings(pod: Pod, prev: Pod | undefined): string[] {
   if (prev !== undefined && (prev.spec === pod.spec || deepEqual(prev.spec, pod.spec))) return [];
-  const texts = podWarnings(pod.spec, pod.metadata);
+  const texts = lateRules.given?.warnings.pod(pod.spec, pod.metadata) ?? [];
   return prev === undefined ? [...nameWarnings(pod, "the Pod's hostname"), ...texts] : texts;
 }
 

@@ -20,7 +20,7 @@ const STATUS_PARTS = ["fullyLabeledReplicas", "readyReplicas", "availableReplica
 
 const defaults = specDefaults<ReplicaSet>((spec) => {
   spec.replicas ??= 1;
-  if (spec.template !== undefined) spec.template = defaultPodTemplate(spec.template);
+  spec.template = defaultPodTemplate(spec.template);
 });
 
 function validate(set: ReplicaSet): FieldError[] {

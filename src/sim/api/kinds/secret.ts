@@ -74,6 +74,7 @@ export const secrets = defineResource<Secret>({
   ],
   defaults,
   prepareUpdate: (next, prev) => (next.type === undefined && prev.type ? { ...next, type: prev.type } : next),
+  warnings: (secret) => lateRules.given?.warnings.secret(secret) ?? [],
   validate,
   validateUpdate(next, prev) {
     const errors = validate(next);

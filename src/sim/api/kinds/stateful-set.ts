@@ -6,6 +6,7 @@ import { defineResource } from "../resource";
 import { compileLabelSelector } from "../requests/selector";
 import { SCALE, STATUS } from "../requests/subresources";
 import type { StatefulSet } from "../types";
+import { isDns1123Label } from "../validation/names";
 import { replicaScale } from "./workload-parts";
 
 export const statefulSets = defineResource<StatefulSet>({
@@ -16,6 +17,7 @@ export const statefulSets = defineResource<StatefulSet>({
   shortNames: ["sts"],
   categories: ["all"],
   namespaced: true,
+  nameRule: isDns1123Label,
   emptyStatus: { replicas: 0, availableReplicas: 0 },
   subresources: { status: STATUS, scale: SCALE },
   scale: replicaScale((set) => compileLabelSelector(set.spec.selector)),

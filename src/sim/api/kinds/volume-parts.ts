@@ -19,7 +19,7 @@ export const PROTECTION = {
 } as const;
 
 /** The annotation that named the class before there was a field. */
-const BETA_CLASS = "volume.beta.kubernetes.io/storage-class";
+export const BETA_CLASS = "volume.beta.kubernetes.io/storage-class";
 const UNSET = "<unset>";
 
 /** A volume or a claim for one. */

@@ -271,8 +271,8 @@ describe("other kinds", () => {
     const spec = { replicas: 3, selector: { matchLabels: { app: "web" } }, template };
     expect(row("deploy", { spec, status: { readyReplicas: 2, updatedReplicas: 3 } })).toMatchObject({
       Ready: "2/3",
-      "Up-to-date": "3",
-      Available: "0",
+      "Up-to-date": 3,
+      Available: 0,
       Containers: "c",
       Images: "i",
       Selector: "app=web",

@@ -74,7 +74,8 @@ describe("statuses", () => {
     [tooLong("f", 63), "Too long: may not be more than 63 bytes"],
     [tooMany("f", 5, 3), "Too many: 5: must have at most 3 items"],
     [invalidField("f", { a: 1 }, "bad"), 'Invalid value: {"a":1}: bad'],
-    [invalidField("f", undefined, "bad"), "Invalid value: null: bad"],
+    [invalidField("f", null, "bad"), "Invalid value: null: bad"],
+    [invalidField("f", undefined, "bad"), 'Invalid value: "": bad'],
   ])("%j", (error, message) => {
     expect(error.message).toBe(message);
   });

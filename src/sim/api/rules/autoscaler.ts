@@ -59,7 +59,9 @@ function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldErro
   if (!((maxReplicas ?? 0) >= 1))
     errors.push(invalid("spec.maxReplicas", maxReplicas ?? 0, "must be greater than 0"));
   if (minReplicas !== undefined && (maxReplicas ?? 0) < minReplicas) {
-    errors.push(invalid("spec.maxReplicas", maxReplicas, "must be greater than or equal to `minReplicas`"));
+    errors.push(
+      invalid("spec.maxReplicas", maxReplicas ?? 0, "must be greater than or equal to `minReplicas`"),
+    );
   }
   validateObjectReference(scaleTargetRef, "spec.scaleTargetRef", errors);
   validateGroup(scaleTargetRef?.apiVersion ?? "", before, errors);

@@ -24,9 +24,7 @@ function defaultSpec(spec: Spec): Spec {
   made.successfulJobsHistoryLimit ??= SUCCESSFUL_HISTORY;
   made.failedJobsHistoryLimit ??= FAILED_HISTORY;
   const { jobTemplate } = made;
-  if (jobTemplate?.spec === undefined) return made;
-  const job = { ...jobTemplate.spec };
-  if (job.template !== undefined) job.template = defaultPodTemplate(job.template);
+  const job = { ...jobTemplate?.spec, template: defaultPodTemplate(jobTemplate?.spec?.template) };
   if (job.podFailurePolicy !== undefined) job.podFailurePolicy = defaultPolicy(job.podFailurePolicy);
   made.jobTemplate = { metadata: {}, ...jobTemplate, spec: job };
   return made;
@@ -90,11 +88,7 @@ function validateTimeZone(name: string | undefined, errors: FieldError[]): void 
 
 function validateTemplate(spec: Spec, errors: FieldError[]): void {
   const field = "spec.jobTemplate.spec";
-  const job = spec.jobTemplate?.spec;
-  if (job === undefined) {
-    errors.push(required(`${field}.template.spec.containers`));
-    return;
-  }
+  const { spec: job = { template: {} } } = spec.jobTemplate;
   validateJobBody(job, field, errors);
   if (job.selector !== undefined) {
     errors.push(invalid(`${field}.selector`, job.selector, "`selector` will be auto-generated"));

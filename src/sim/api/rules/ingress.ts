@@ -27,7 +27,7 @@ function validateIngress({ spec }: Ingress, prev?: Ingress): FieldError[] {
     return found.length > 0;
   });
   if ((spec.rules?.length ?? 0) === 0 && spec.defaultBackend === undefined) {
-    errors.push(invalid("spec", spec.rules, "either `defaultBackend` or `rules` must be specified"));
+    errors.push(invalid("spec", spec.rules ?? null, "either `defaultBackend` or `rules` must be specified"));
   }
   if (spec.defaultBackend !== undefined) validateBackend(spec.defaultBackend, "spec.defaultBackend", errors);
   for (const [i, rule] of (spec.rules ?? []).entries()) {

@@ -32,7 +32,7 @@ export function validateJobStatusUpdate(next: Job, prev: Job, errors: FieldError
   }
   const { completionTime: end, startTime: start } = now;
   if (end !== undefined && before.completionTime !== undefined && end !== before.completionTime) {
-    errors.push(invalid("status.completionTime", end, "field is immutable"));
+    errors.push(invalid("status.completionTime", end ?? null, "field is immutable"));
   }
   const resumes = isTrue(before, "Suspended") && !isTrue(now, "Suspended");
   if (
@@ -41,7 +41,9 @@ export function validateJobStatusUpdate(next: Job, prev: Job, errors: FieldError
     next.spec.suspend !== true &&
     !resumes
   ) {
-    errors.push(invalid("status.startTime", start, "field is immutable for unsuspended job once set"));
+    errors.push(
+      invalid("status.startTime", start ?? null, "field is immutable for unsuspended job once set"),
+    );
   }
   if (isTrue(before, "SuccessCriteriaMet") && !isTrue(now, "SuccessCriteriaMet")) {
     errors.push(invalidWhole(CONDITIONS, "cannot disable the SuccessCriteriaMet=True condition"));

@@ -30,7 +30,7 @@ function defaultSpec(spec: JobSpec): JobSpec {
   made.manualSelector ??= false;
   made.podReplacementPolicy ??= made.podFailurePolicy === undefined ? "TerminatingOrFailed" : "Failed";
   if (made.podFailurePolicy !== undefined) made.podFailurePolicy = defaultPolicy(made.podFailurePolicy);
-  if (made.template !== undefined) made.template = defaultPodTemplate(made.template);
+  made.template = defaultPodTemplate(made.template);
   return made;
 }
 

@@ -2,6 +2,7 @@
 import { deepEqual } from "../deep-equal";
 import { complain, forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
+import { BETA_CLASS } from "../kinds/volume-parts";
 import type { LateRules } from "../late-rules";
 import { compareQuantities } from "../notation/quantity";
 import type { PersistentVolumeClaim } from "../types";
@@ -16,6 +17,7 @@ type Spec = PersistentVolumeClaim["spec"];
 type Source = NonNullable<Spec["dataSourceRef"]>;
 
 const CLAIM = "PersistentVolumeClaim";
+const OLD_SOURCES: ReadonlySet<string> = new Set([`/${CLAIM}`, "snapshot.storage.k8s.io/VolumeSnapshot"]);
 /** How far an expansion may be. */
 const RESIZES: readonly string[] = [
   "ControllerResizeInProgress",
@@ -24,8 +26,6 @@ const RESIZES: readonly string[] = [
   "NodeResizeInfeasible",
   "NodeResizePending",
 ];
-/** Where the class stood before there was a field for it. */
-const CLASS = "volume.beta.kubernetes.io/storage-class";
 const IMMUTABLE =
   "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
@@ -62,6 +62,19 @@ function validateSource(source: Source, field: string, errors: FieldError[]): vo
   for (const text of namespace ? isDns1123Label(namespace, false) : []) {
     errors.push(invalid(`${field}.namespace`, namespace, text));
   }
+}
+
+/** Each of the two fields for a source is filled from the other. The older one alone names a claim or a snapshot. */
+function withSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+  const { dataSource, ...spec } = claim.spec;
+  const { dataSourceRef } = spec;
+  if (dataSourceRef !== undefined) {
+    const isWhole = dataSource !== undefined || dataSourceRef.namespace;
+    return isWhole ? claim : { ...claim, spec: { ...spec, dataSource: dataSourceRef } };
+  }
+  if (dataSource === undefined) return claim;
+  const isKnown = OLD_SOURCES.has(`${dataSource.apiGroup ?? ""}/${dataSource.kind}`);
+  return { ...claim, spec: isKnown ? { ...spec, dataSource, dataSourceRef: dataSource } : spec };
 }
 
 function validateSpec(spec: Spec, field: string): FieldError[] {
@@ -114,12 +127,12 @@ function mayNameClass(
   prev: PersistentVolumeClaim,
   errors: FieldError[],
 ): boolean {
-  const now = metadata.annotations?.[CLASS];
-  const old = prev.metadata.annotations?.[CLASS];
+  const now = metadata.annotations?.[BETA_CLASS];
+  const old = prev.metadata.annotations?.[BETA_CLASS];
   const { storageClassName: name } = spec;
   const isNew = name !== undefined && prev.spec.storageClassName === undefined;
   if (isNew && name === old && (now === undefined || now === old)) return true;
-  immutable(now ?? "", old ?? "", `metadata.annotations.${CLASS}`, errors);
+  immutable(now ?? "", old ?? "", `metadata.annotations.${BETA_CLASS}`, errors);
   return isNew && (old === undefined || name === old);
 }
 
@@ -151,6 +164,7 @@ function validateStatusUpdate({ status }: PersistentVolumeClaim): FieldError[] {
 }
 
 export const persistentVolumeClaim: LateRules["persistentVolumeClaim"] = {
+  prepare: withSources,
   validate,
   validateUpdate,
   validateStatusUpdate,

@@ -69,7 +69,7 @@ function validate(volume: PersistentVolume): FieldError[] {
   const resources = Object.entries(capacity);
   if (resources.length === 0) errors.push(required("spec.capacity"));
   if (capacity["storage"] === undefined || resources.length > 1) {
-    errors.push(notSupported("spec.capacity", spec.capacity, ["storage"]));
+    errors.push(notSupported("spec.capacity", spec.capacity ?? null, ["storage"]));
   }
   for (const [name, text] of resources) validatePositiveQuantity(text, `spec.capacity[${name}]`, errors);
   if (policy && !RECLAIM.includes(policy)) {
@@ -166,7 +166,7 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
   }
   if (before.nodeAffinity !== undefined && !deepEqual(now.nodeAffinity, relabelled(before, now))) {
     const text = "field is immutable, except for updating from beta label to GA";
-    errors.push(invalid("nodeAffinity", now.nodeAffinity, text));
+    errors.push(invalid("nodeAffinity", now.nodeAffinity ?? null, text));
   }
   if (before.volumeAttributesClassName !== undefined && now.volumeAttributesClassName === undefined) {
     const text = "update from non-nil value to nil is forbidden";
@@ -178,7 +178,7 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
 /** The nodes of before, by the newer names of labels where they are asked for by those now. */
 function relabelled({ nodeAffinity: before }: Spec, { nodeAffinity: now }: Spec): Spec["nodeAffinity"] {
   const terms = before?.required?.nodeSelectorTerms.map((term, i) => {
-    const { matchExpressions: next = [] } = now?.required?.nodeSelectorTerms[i] ?? {};
+    const { matchExpressions: next = [] } = now?.required?.nodeSelectorTerms?.[i] ?? {};
     const { matchExpressions: prev } = term;
     const list = prev?.map((one, j) => ({ ...one, key: isNewer(next[j]?.key, one.key) ?? one.key }));
     return list === undefined ? term : { ...term, matchExpressions: list };

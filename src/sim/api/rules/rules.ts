@@ -1,6 +1,8 @@
 import { customResources } from "../custom/custom-resources";
 import { validateDefinition, validateDefinitionUpdate } from "../custom/validate-definition";
 import type { LateRules } from "../late-rules";
+import { podWarnings } from "../warnings/pod-spec";
+import { secretWarnings, storageWarnings } from "../warnings/data";
 import { unheededWarnings } from "../warnings/unheeded";
 import { mutatingPolicy, mutatingPolicyBinding, policy, policyBinding, webhooks } from "./admission";
 import { apiService } from "./api-service";
@@ -67,5 +69,6 @@ export const rules: LateRules = {
   unheeded: unheededWarnings,
   volumeAttachment,
   volumeAttributesClass,
+  warnings: { pod: podWarnings, secret: secretWarnings, storage: storageWarnings },
   webhooks,
 };

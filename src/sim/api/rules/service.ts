@@ -43,7 +43,7 @@ function validateUpdate(next: Service, prev: Service): FieldError[] {
     prev.spec.type === type &&
     loadBalancerClass !== prev.spec.loadBalancerClass
   ) {
-    errors.push(invalid("spec.loadBalancerClass", loadBalancerClass, SET_ONCE));
+    errors.push(invalid("spec.loadBalancerClass", loadBalancerClass ?? null, SET_ONCE));
   }
   if (isHealthChecked(next.spec) && isHealthChecked(prev.spec)) {
     if (healthCheckNodePort !== prev.spec.healthCheckNodePort) {

@@ -23,7 +23,7 @@ type Strategy = NonNullable<Spec["updateStrategy"]>;
 /** `pkg/apis/apps/v1/defaults.go`. */
 const REVISION_HISTORY = 10;
 const STATUS_PARTS = ["readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"];
-const RETENTION: readonly string[] = ["Delete", "Retain"];
+const RETENTION: readonly string[] = ["Retain", "Delete"];
 const CLAIM_DEFAULTS = { apiVersion: "v1", kind: "PersistentVolumeClaim" };
 
 const defaults = specDefaults<StatefulSet>((spec) => {
@@ -36,7 +36,7 @@ const defaults = specDefaults<StatefulSet>((spec) => {
   };
   spec.replicas ??= 1;
   spec.revisionHistoryLimit ??= REVISION_HISTORY;
-  if (spec.template !== undefined) spec.template = defaultPodTemplate(spec.template);
+  spec.template = defaultPodTemplate(spec.template);
   if (spec.volumeClaimTemplates !== undefined) {
     spec.volumeClaimTemplates = spec.volumeClaimTemplates.map(defaultClaim);
   }
@@ -58,8 +58,9 @@ function defaultClaim(claim: Claim): Claim {
 }
 
 function defaultStrategy(strategy: Strategy): Strategy {
-  const type = strategy.type === undefined || strategy.type === "" ? "RollingUpdate" : strategy.type;
-  if (type !== "RollingUpdate") return strategy;
+  const { type = "RollingUpdate" } = strategy;
+  // Who names the strategy and says no more of it gets no partition.
+  if (type !== "RollingUpdate" || (strategy.type && !strategy.rollingUpdate)) return strategy;
   return { ...strategy, type, rollingUpdate: { partition: 0, ...strategy.rollingUpdate } };
 }
 

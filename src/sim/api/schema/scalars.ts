@@ -88,19 +88,18 @@ export function checkDepth(value: unknown, depth: number): void {
   for (const key in value) checkDepth((value as Record<string, unknown>)[key], depth + 1);
 }
 
+/** Go's decoder skips the line breaks that `base64` writes, and it is written again without them. */
 export function plainBase64(text: string): string {
-  // Go's decoder skips the line breaks that `base64` writes, and it is written again without them.
   const plain = text.replaceAll(/[\r\n]+/g, "");
-  let count = 0;
-  for (let i = 0; i < text.length; i++) {
-    const c = text.charCodeAt(i);
-    if (c === 10 || c === 13) continue;
-    const letter = (c >= 97 && c <= 122) || (c >= 65 && c <= 90) || (c >= 48 && c <= 57);
-    const padding = c === 61 && count >= plain.length - 2;
-    if (!letter && c !== 43 && c !== 47 && !padding)
-      throw new DecodeError(`illegal base64 data at input byte ${i}`);
-    count++;
-  }
-  if (count % 4 !== 0) throw new DecodeError(`illegal base64 data at input byte ${text.length}`);
-  return plain;
+  const letters = plain.search(/[^A-Za-z0-9+/]|$/);
+  const open = letters % 4;
+  const padding = open < 2 ? "" : "=".repeat(4 - open);
+  const rest = plain.slice(letters);
+  if (rest === padding && open !== 1) return plain;
+  // Go names the group that is not whole, or else the first byte that cannot be.
+  let at = text.search(/[^A-Za-z0-9+/\r\n]/);
+  if (rest === "") at = text.length - open;
+  else if (padding.startsWith(rest)) at = text.length;
+  else if (rest.startsWith(padding)) at += padding.length;
+  throw new DecodeError(`illegal base64 data at input byte ${at}`);
 }

@@ -88,7 +88,8 @@ const IMMUTABLE = "field is immutable";
 
 /** Adds an error if a field that may not change did. */
 export function immutable(next: unknown, prev: unknown, field: string, errors: FieldError[]): void {
-  if (next !== prev && !deepEqual(next, prev)) errors.push(invalid(field, next, IMMUTABLE));
+  if (next !== prev && !deepEqual(next, prev))
+    errors.push(invalid(field, next ?? (typeof prev === "string" ? "" : null), IMMUTABLE));
 }
 
 export function validateLabels(

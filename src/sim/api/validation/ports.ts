@@ -18,7 +18,7 @@ export function oneOf(
 }
 
 export function portNumber(port: unknown, field: string, errors: FieldError[]): void {
-  for (const text of isPortNumber(port)) errors.push(invalid(field, port, text));
+  for (const text of isPortNumber(port)) errors.push(invalid(field, port ?? 0, text));
 }
 
 /** A port by number or by the name of a container port. */

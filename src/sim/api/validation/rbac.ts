@@ -12,9 +12,7 @@ export const RBAC_GROUP = "rbac.authorization.k8s.io";
 /** Subjects and role with the groups that upstream fills in (`pkg/apis/rbac/v1/defaults.go`). */
 export function defaultBinding<B extends { subjects?: Subject[]; roleRef: RoleRef }>(binding: B): B {
   const made = { ...binding };
-  if (made.roleRef !== undefined && !made.roleRef.apiGroup) {
-    made.roleRef = { ...made.roleRef, apiGroup: RBAC_GROUP };
-  }
+  if (!made.roleRef?.apiGroup) made.roleRef = { ...made.roleRef, apiGroup: RBAC_GROUP };
   if (made.subjects !== undefined) {
     made.subjects = made.subjects.map((subject) => {
       const named = subject.kind === "User" || subject.kind === "Group";

@@ -10,8 +10,6 @@ import { validatePodTemplate } from "./pods";
 import { NOT_NEGATIVE, validateNonNegative } from "./resources";
 import { validateLabelSelector } from "./scheduling";
 
-/** What Go has where no template is given. */
-const EMPTY: PodTemplateSpec = { spec: { containers: [] } };
 const NO_MATCH = "`selector` does not match template `labels`";
 
 /** The selector is given, valid and not empty; `kind` as upstream's message has it, which is not always right. */
@@ -25,7 +23,10 @@ export function validateSelector(
     errors.push(required(field));
     return;
   }
+  const before = errors.length;
   validateLabelSelector(selector, field, errors);
+  if (errors.length > before)
+    errors.push(invalid(field, selector, kind === "statefulset" ? "" : "invalid label selector"));
   const empty =
     Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) === 0;
   if (empty) errors.push(invalid(field, selector, `empty selector is invalid for ${kind}`));
@@ -38,7 +39,7 @@ export function validateWorkloadTemplate(
   plural: string,
   errors: FieldError[],
 ): void {
-  const given = template ?? EMPTY;
+  const given = template ?? {};
   // No selector selects nothing; one that is wrong is not asked.
   if (selector === undefined || selector === null) checkLabels(false, given, errors);
   else if (!errors.some(({ field }) => field.startsWith("spec.selector"))) {

@@ -2,6 +2,7 @@
  * What is legal in a pod or a template of pods, but deprecated or seldom meant (`pkg/api/pod/warnings.go`,
  * `pkg/api/node/util.go`).
  */
+import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../shared/profile-annotations";
 import { milliValue } from "../notation/quantity";
 import type { Container, ContainerPort, Labels, ObjectMeta, PodSpec } from "../types";
 
@@ -24,7 +25,7 @@ const OLD_ANNOTATIONS: readonly (readonly [annotation: string, since: string, fi
 /** Volumes of plugins that are gone. */
 const OLD_VOLUMES: Readonly<Record<string, string>> = {
   photonPersistentDisk: "deprecated in v1.11, non-functional in v1.16+",
-  gitRepo: "deprecated in v1.11",
+  gitRepo: "deprecated in v1.11, and disabled by default in v1.33+",
   scaleIO: "deprecated in v1.16, non-functional in v1.22+",
   flocker: "deprecated in v1.22, non-functional in v1.25+",
   storageos: "deprecated in v1.22, non-functional in v1.25+",
@@ -53,7 +54,7 @@ export function podWarnings(spec: PodSpec, meta: ObjectMeta | undefined, base = 
   volumes(spec, say);
   repeated(spec, say);
   wholeBytes(spec.overhead, "spec.overhead", say);
-  seccomp(spec, annotations, say);
+  profiles(spec, annotations, say);
   for (const [container, path] of containersOf(spec)) containerWarnings(container, path, say);
   ports(spec, base, say);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) {
@@ -75,6 +76,8 @@ function containersOf(spec: PodSpec): [Container, string][] {
 }
 
 function oldLabel(label: string): string | undefined {
+  if (label === "node-role.kubernetes.io/master")
+    return 'use "node-role.kubernetes.io/control-plane" instead';
   if (!Object.hasOwn(OLD_NODE_LABELS, label)) return undefined;
   const [since, instead] = OLD_NODE_LABELS[label] ?? ["", ""];
   return `deprecated since ${since}; use "${instead}" instead`;
@@ -146,10 +149,7 @@ function wholeBytes(amounts: Readonly<Record<string, string>> | undefined, path:
   }
 }
 
-const SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
-const SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/";
-
-function seccomp(spec: PodSpec, annotations: Labels, say: Say): void {
+function profiles(spec: PodSpec, annotations: Labels, say: Say): void {
   const old = (name: string): void => {
     if (!Object.hasOwn(annotations, name)) return;
     say(`metadata.annotations[${name}]: non-functional in v1.27+; use the "seccompProfile" field instead`);
@@ -157,6 +157,9 @@ function seccomp(spec: PodSpec, annotations: Labels, say: Say): void {
   if (spec.securityContext?.seccompProfile === undefined) old(SECCOMP_POD);
   for (const [container] of containersOf(spec)) {
     if (container.securityContext?.seccompProfile === undefined) old(SECCOMP_CONTAINER + container.name);
+    const name = APPARMOR_CONTAINER + container.name;
+    if (!Object.hasOwn(annotations, name)) continue;
+    say(`metadata.annotations[${name}]: deprecated since v1.30; use the "appArmorProfile" field instead`);
   }
 }
 
@@ -179,6 +182,8 @@ function containerWarnings(container: Container, path: string, say: Say): void {
 
 function ports(spec: PodSpec, base: string, say: Say): void {
   const known = new Map<string, { port: ContainerPort; path: string }[]>();
+  const named = new Map<string, string>();
+  const whole = (path: string): string => (base === "" ? path : `${base}.${path}`);
   for (const [container, at] of containersOf(spec)) {
     for (const [i, port] of (container.ports ?? []).entries()) {
       const path = `${at}.ports[${i}]`;
@@ -188,10 +193,14 @@ function ports(spec: PodSpec, base: string, say: Say): void {
       const others = known.get(key) ?? [];
       for (const other of others) {
         const clash = portClash(port, other.port);
-        const where = base === "" ? other.path : `${base}.${other.path}`;
-        if (clash !== undefined) say(`${path}: ${clash} port definition with ${where}`);
+        if (clash !== undefined) say(`${path}: ${clash} port definition with ${whole(other.path)}`);
       }
       known.set(key, [...others, { port, path }]);
+      const first = named.get(port.name ?? "");
+      if (first !== undefined) {
+        const effect = `services and probes that select ports by name will use ${first}`;
+        say(`${path}: duplicate port name ${JSON.stringify(port.name)} with ${first}, ${effect}`);
+      } else if (port.name) named.set(port.name, whole(path));
     }
   }
 }

@@ -62,7 +62,7 @@ describe("podWarnings", () => {
       "volumes of old",
       spec({ volumes: [{ name: "a" }, { name: "b", gitRepo: {} }, { name: "c", storageos: {} }] }),
       [
-        "spec.volumes[1].gitRepo: deprecated in v1.11",
+        "spec.volumes[1].gitRepo: deprecated in v1.11, and disabled by default in v1.33+",
         "spec.volumes[2].storageOS: deprecated in v1.22, non-functional in v1.25+",
       ],
     ],

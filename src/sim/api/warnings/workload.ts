@@ -2,9 +2,9 @@
  * What is said of new and changed workloads (`pkg/registry/apps`, `pkg/registry/batch`: WarningsOnCreate,
  * WarningsOnUpdate).
  */
+import { lateRules } from "../late-rules";
 import type { ApiObject, PodTemplateSpec } from "../types";
 import { isDns1123Label } from "../validation/names";
-import { podWarnings } from "./pod-spec";
 
 /**
  * What is said of a kind with a template of pods at `path`: whenever the object's spec is new or has changed.
@@ -18,7 +18,8 @@ export function templateWarnings<T extends ApiObject>(
   return (obj, prev) => {
     if (prev !== undefined && specOf(obj) === specOf(prev)) return [];
     const template = templateOf(obj);
-    const texts = template?.spec === undefined ? [] : podWarnings(template.spec, template.metadata, path);
+    const texts =
+      (template?.spec && lateRules.given?.warnings.pod(template.spec, template.metadata, path)) ?? [];
     return named && prev === undefined ? [...nameWarnings(obj, "Pod names and hostnames"), ...texts] : texts;
   };
 }

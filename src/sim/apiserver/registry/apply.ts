@@ -94,14 +94,8 @@ export function applied(
   if (result.value === live && existing !== undefined) return ok(existing);
   const read = readObject(scope, result.value, live);
   if (!read.ok) return read;
-  const misnamed = checkAppliedName(read.value, scope.name);
+  const misnamed = checkName(read.value, scope.name);
   return misnamed === undefined ? read : err(misnamed);
-}
-
-function checkAppliedName(object: ApiObject, name: string): Status | undefined {
-  if ((object.metadata.name ?? "") !== "") return checkName(object, name);
-  const why = "name must be provided";
-  return badRequest(`the name of the object (${name} based on URL) was undeterminable: ${why}`);
 }
 
 function* createApplied(server: Server, scope: Scope, config: ApiObject): Task<Result<ApiObject, Status>> {

@@ -135,6 +135,10 @@ const NAMESPACE_MISMATCH =
 export function checkName(object: ApiObject, name: string): Status | undefined {
   const given = object.metadata.name;
   if (given === name) return undefined;
-  if (given === undefined || given === "") return badRequest("name must be provided");
+  if (!given) {
+    return badRequest(
+      `the name of the object (${name} based on URL) was undeterminable: name must be provided`,
+    );
+  }
   return badRequest(`the name of the object (${given}) does not match the name on the URL (${name})`);
 }

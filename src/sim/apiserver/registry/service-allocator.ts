@@ -32,6 +32,8 @@ const ADDRESS_LABELS = {
 const STATIC_BAND = 256;
 const STATIC_BAND_MIN = 16;
 
+const BOTH_FAMILIES = { ipFamilies: ["IPv4", "IPv6"], ipFamilyPolicy: "RequireDualStack" };
+
 /** Numbers of addresses. */
 interface Range {
   readonly base: number;
@@ -135,7 +137,9 @@ export class ServiceAllocator {
     const { spec } = service;
     if (spec.type === "ExternalName") return ok(service);
     const given = spec.clusterIP ?? spec.clusterIPs?.[0] ?? "";
-    if (given === "None") return ok(withSpec(service, { ...spec, clusterIP: "None", clusterIPs: ["None"] }));
+    // Whoever writes the endpoints of a headless Service without a selector may write any.
+    const free = spec.selector === undefined && !spec.ipFamilies && !spec.ipFamilyPolicy ? BOTH_FAMILIES : {};
+    if (given === "None") return ok(withSpec(service, singleStack({ ...spec, ...free }, given)));
     if (given === "") {
       const ip = this.#freeIp(service, taken);
       if (ip === undefined) return err(ipError(service, [], "failed to allocate a serviceIP: range is full"));

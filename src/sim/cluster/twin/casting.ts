@@ -6,7 +6,7 @@ import type { Cast } from "../../node/runtime/cast";
 import type { ImageProgram } from "../../node/runtime/container-context";
 import type { Entrypoint } from "../../node/runtime/container-program";
 import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/types";
-import { parseImageReference } from "../../node/runtime/image-reference";
+import { parseImageReference } from "../../../shared/image-reference";
 import { acting, STARTUP } from "./acting";
 
 const inPod = (namespace: string, pod: string, container: string): string =>

@@ -16,7 +16,7 @@ import type { Host } from "../../kernel/host";
 import type { KubeletOptions } from "../../node/kubelet/options";
 import { isMirror } from "../../node/kubelet/pods/pod-kind";
 import { CNI_CONFIG } from "../../node/runtime/cni";
-import { originOf, parseImageReference } from "../../node/runtime/image-reference";
+import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { policyAgentAccess, workloadRequests } from "../addons";
 import type { ClusterConfig } from "../commands";
 import { DATA_DIRECTORY, initialCluster, MANIFEST_DIRECTORY, type Manifests } from "../manifests";

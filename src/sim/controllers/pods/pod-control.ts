@@ -35,8 +35,8 @@ export function podFromTemplate(
   const from = template.metadata;
   const metadata: ObjectMeta = { ownerReferences: [controllerRef(owner)] };
   if (owner.metadata.namespace !== undefined) metadata.namespace = owner.metadata.namespace;
-  if (extras.name === undefined) metadata.generateName = extras.generateName ?? `${owner.metadata.name}-`;
-  else metadata.name = extras.name;
+  metadata.generateName = extras.generateName ?? `${owner.metadata.name}-`;
+  if (extras.name !== undefined) metadata.name = extras.name;
   const labels = extras.labels === undefined ? from?.labels : { ...from?.labels, ...extras.labels };
   if (labels !== undefined) metadata.labels = labels as Record<string, string>;
   const annotations =

@@ -7,7 +7,7 @@ import type { ContainerConfig } from "./cri/types";
 import { COMPONENT_STOP } from "./defaults";
 import { userOf } from "./files/container-user";
 import { findImage } from "./image-catalog";
-import { originOf, parseImageReference } from "./image-reference";
+import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
 import { obstacle } from "./programs/shell/launch";

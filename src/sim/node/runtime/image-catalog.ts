@@ -7,7 +7,7 @@ import { MS, SECOND } from "../../kernel/time";
 import { Late } from "../../../shared/late";
 import { longHash } from "../../../shared/hash";
 import { own } from "../../../shared/own";
-import { parseImageReference, type ImageReference } from "./image-reference";
+import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
 import type { Behaviour, Serving } from "./programs/behaviour";
 import type { Executable } from "./programs/call";
 import { PLAIN } from "./programs/log-lines";

@@ -9,7 +9,7 @@ import type { Micros } from "../../kernel/time";
 import type { Cast } from "./cast";
 import { PULL_BYTES_PER_SECOND, PULL_JITTER_PERCENT, TIMES } from "./defaults";
 import { askRegistry, imageOf, layersOf, MIB, type Absent, type Image } from "./image-catalog";
-import { parseImageReference, type ImageReference } from "./image-reference";
+import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
 import type { CriCalls, CriError, CriResult, ImageRecord, RegistryLogin } from "./cri/types";
 
 const IMAGES = "containerd/images";

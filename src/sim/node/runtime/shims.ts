@@ -10,7 +10,7 @@ import type { ExitStatus, Process, Program } from "../../kernel/process";
 import type { Micros } from "../../kernel/time";
 import type { Folders } from "../../userland/files";
 import { emptyPipe, Pipe } from "../../userland/pipe";
-import { parseImageReference } from "./image-reference";
+import { parseImageReference } from "../../../shared/image-reference";
 import { titleOf } from "./programs/shell/environment";
 import type { Output } from "./programs/shell/io";
 import { Terminal } from "./programs/shell/terminal";

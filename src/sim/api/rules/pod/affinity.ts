@@ -33,7 +33,7 @@ function validateNodeAffinity(
 }
 
 function validateWeight(weight: number, field: string, errors: FieldError[]): void {
-  if (!(weight >= 1 && weight <= 100)) errors.push(invalid(field, weight, "must be in the range 1-100"));
+  if (!(weight >= 1 && weight <= 100)) errors.push(invalid(field, weight ?? 0, "must be in the range 1-100"));
 }
 
 type PodAffinity = NonNullable<Affinity["podAffinity"]>;
@@ -154,7 +154,7 @@ export function validateSpread(list: readonly Spread[], field: string, errors: F
   for (const [i, constraint] of list.entries()) {
     const at = `${field}[${i}]`;
     const { maxSkew, topologyKey, whenUnsatisfiable, minDomains, labelSelector } = constraint;
-    if (!(maxSkew > 0)) errors.push(invalid(`${at}.maxSkew`, maxSkew, "must be greater than zero"));
+    if (!(maxSkew > 0)) errors.push(invalid(`${at}.maxSkew`, maxSkew ?? 0, "must be greater than zero"));
     if (!topologyKey) errors.push(required(`${at}.topologyKey`, "can not be empty"));
     if (!ACTIONS.includes(whenUnsatisfiable)) {
       errors.push(notSupported(`${at}.whenUnsatisfiable`, whenUnsatisfiable, ACTIONS));

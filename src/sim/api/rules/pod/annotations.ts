@@ -1,4 +1,5 @@
 /** Annotations of pods that mean something to the server (`ValidatePodSpecificAnnotations`). */
+import { APPARMOR_CONTAINER, SECCOMP_CONTAINER, SECCOMP_POD } from "../../../../shared/profile-annotations";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, Labels, PodSpec } from "../../types";
@@ -6,10 +7,6 @@ import { MIRROR } from "../../validation/pods";
 import { validateDescending } from "./paths";
 
 const DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
-const SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
-/** Followed by the name of a container. */
-const SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/";
-const APPARMOR_CONTAINER = "container.apparmor.security.beta.kubernetes.io/";
 const LOCAL = "localhost/";
 
 const MAX_INT32 = 2_147_483_647;

@@ -22,7 +22,7 @@ export function validateSpecUpdate(next: PodSpec, prev: PodSpec, errors: FieldEr
   const gates = new Set((prev.schedulingGates ?? []).map((gate) => gate.name));
   for (const [i, { name }] of (next.schedulingGates ?? []).entries()) {
     if (gates.has(name)) continue;
-    const text = `only deletion is allowed, but found new scheduling gate '${name}'`;
+    const text = `only deletion is allowed, but found new scheduling gate '${name ?? ""}'`;
     errors.push(forbiddenField(`spec.schedulingGates[${i}].name`, text));
   }
   // A gated pod is not scheduled yet, so its placement may still be narrowed.
@@ -101,7 +101,7 @@ function validateDeadlineUpdate(
   const field = "spec.activeDeadlineSeconds";
   if (next === undefined) {
     if (prev === undefined) return true;
-    errors.push(invalid(field, next, "must not update from a positive integer to nil value"));
+    errors.push(invalid(field, null, "must not update from a positive integer to nil value"));
     return true;
   }
   if (next < 0 || next > MAX_INT32) {

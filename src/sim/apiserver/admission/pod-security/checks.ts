@@ -2,6 +2,7 @@
  * The checks of the Pod Security Standards (`k8s.io/pod-security-admission/policy/check_*.go`), with the words that
  * people search for.
  */
+import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
 import { SAFE_SYSCTLS } from "../../../api/objects/sysctls";
 import { compareText } from "../../../../shared/compare";
 import type { Container, ObjectMeta, PodSpec } from "../../../api/types";
@@ -51,8 +52,6 @@ const isWindows = (spec: PodSpec, version: number): boolean => version >= 25 && 
 const isApart = (spec: PodSpec, version: number): boolean =>
   version >= 35 && (spec as { hostUsers?: boolean }).hostUsers === false;
 
-const APPARMOR = "container.apparmor.security.beta.kubernetes.io/";
-
 export const appArmorProfile: CheckPod = (spec, { annotations = {} }) => {
   const isBad = (type: string | undefined): type is string =>
     type !== undefined && type !== "RuntimeDefault" && type !== "Localhost";
@@ -62,7 +61,7 @@ export const appArmorProfile: CheckPod = (spec, { annotations = {} }) => {
   const containers = containersOf(spec).filter((c) => isBad(typeOf(c.securityContext)));
   const notes = Object.entries(annotations).filter(
     ([key, value]) =>
-      key.startsWith(APPARMOR) &&
+      key.startsWith(APPARMOR_CONTAINER) &&
       value !== "" &&
       value !== "runtime/default" &&
       !value.startsWith("localhost/"),

@@ -1,4 +1,5 @@
 /** What the runtime is asked to make of a pod and of its containers. */
+import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
 import type { Container, Pod, Probe } from "../../../api/types";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { ContainerConfig, DnsConfig, EnvVar, SandboxConfig } from "../../runtime/cri/types";
@@ -146,8 +147,6 @@ function portsOf({ spec }: Pod, container: Container): readonly number[] | undef
     : ports;
 }
 
-const OLD_APPARMOR = "container.apparmor.security.beta.kubernetes.io/";
-
 /** The profile of its node that a container, or its pod, names; by an annotation, too, as older manifests do. */
 function profileOf(
   { metadata, spec }: Pod,
@@ -156,7 +155,7 @@ function profileOf(
 ): string | undefined {
   const profile = own?.[kind] ?? spec.securityContext?.[kind];
   if (profile !== undefined) return profile.type === "Localhost" ? profile.localhostProfile : undefined;
-  const noted = kind === "appArmorProfile" ? metadata.annotations?.[OLD_APPARMOR + name] : undefined;
+  const noted = kind === "appArmorProfile" ? metadata.annotations?.[APPARMOR_CONTAINER + name] : undefined;
   return noted?.startsWith("localhost/") === true ? noted.slice("localhost/".length) : undefined;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { askRegistry } from "../image-catalog";
-import { parseImageReference } from "../image-reference";
+import { parseImageReference } from "../../../../shared/image-reference";
 
 /** What the registries say: `known`, `stand-in`, or why there is nothing. */
 function answer(name: string): string {

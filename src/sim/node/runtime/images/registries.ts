@@ -5,7 +5,7 @@
 import { firstPart } from "../../../../shared/path";
 import { toolsIn } from "../../../userland/tools/packages";
 import { imageOfCluster, MIB, namesOfCluster, type Absent, type Image } from "../image-catalog";
-import { originOf, type ImageReference } from "../image-reference";
+import { originOf, type ImageReference } from "../../../../shared/image-reference";
 import { CATALOGUE } from "./catalogue";
 import { alpine, debian, type Entry } from "./entry";
 import { CLIENTS } from "./database-clients";
