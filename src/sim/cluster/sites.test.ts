@@ -17,7 +17,7 @@ const INCOMPLETE = new RegExp(
   String.raw`job-tmpl|replicas-only|envoyproxy|metrics-server|index|cert-manager|kyverno|^raw\.github|` +
     "kind-multinode|flannel|fluxcd/flux2|shpod|" +
     "linkerd|istio.io/|tekton|projected-svc|audit-policy|seccomp/(?:profiles|kind)|custom-profile|pod-level|" +
-    "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack|low-latency|signing-config",
+    "BatchJob/.*job|Containment/(?:drop|restr)|examples/dra/|dual-stack|low-latency|signing-config|tls-auth",
 );
 
 for (const name of ["mem-example", "cpu-example", "qos-example", "ingress-nginx", "projectcontour"])

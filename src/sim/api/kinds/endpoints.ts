@@ -21,7 +21,8 @@ function endpointsCell(endpoints: Endpoints): string {
       for (const { port } of ports) list.push(`${ip}:${port}`);
     }
   }
-  return moreCell(list, NONE);
+  // Addresses that are not ready leave the cell empty.
+  return moreCell(list, endpoints.subsets?.length ? "" : NONE);
 }
 
 /** The first three, and how many more there are. */

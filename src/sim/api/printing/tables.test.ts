@@ -264,6 +264,7 @@ describe("other kinds", () => {
     const subsets = [{ addresses: [{ ip: "10.0.0.1" }], ports: [{ port: 80 }] }];
     expect(row("ep", { subsets })["Endpoints"]).toBe("10.0.0.1:80");
     expect(row("ep", {})["Endpoints"]).toBe("<none>");
+    expect(row("ep", { subsets: [{ notReadyAddresses: [{ ip: "10.0.0.1" }] }] })["Endpoints"]).toBe("");
   });
 
   it("shows a workload's counts", () => {
