@@ -176,6 +176,19 @@ it("says which role a binding misses", () => {
   });
 });
 
+it("says so of a RoleBinding in its namespace alone", () => {
+  const caches = new Caches();
+  const roleRef = { apiGroup: "", kind: "Role", name: "ghost" };
+  put(caches, roleBindings, "team", "b", { roleRef, subjects: [{ kind: "Group", name: AUTHENTICATED }] });
+  const decisionIn = (namespace: string) =>
+    new Authorizer(caches).authorize({ ...ask(JANE, "get", "pods"), namespace });
+  expect(decisionIn("team")).toMatchObject({
+    reason: 'RBAC: role.rbac.authorization.k8s.io "ghost" not found',
+  });
+  for (const namespace of ["other", ""])
+    expect(decisionIn(namespace)).toEqual({ allowed: false, reason: "" });
+});
+
 describe("the node authorizer", () => {
   const caches = withBootstrapPolicy();
   const volumes = [

@@ -16,8 +16,8 @@ import type { User } from "./user";
 interface Rules {
   readonly everywhere: readonly PolicyRule[];
   readonly inNamespace: ReadonlyMap<string, readonly PolicyRule[]>;
-  /** Bindings whose role does not exist. */
-  readonly errors: readonly string[];
+  /** Bindings whose role does not exist, by namespace; `""`: those that count everywhere. */
+  readonly errors: readonly (readonly [namespace: string, text: string])[];
   /** Those that allow a request if it is about the right object. */
   readonly fitting: ByCollection<readonly PolicyRule[]>;
 }
@@ -45,8 +45,11 @@ export class RbacAuthorizer {
       if (collection !== undefined) rules.fitting.set(collection, asked.verb, fitting);
     }
     if (fitting.some((rule) => nameFits(rule, asked))) return ALLOWED;
-    const reason = rules.errors.length === 0 ? "" : `RBAC: [${rules.errors.join(", ")}]`;
-    return { allowed: false, reason: rules.errors.length === 1 ? `RBAC: ${rules.errors[0]}` : reason };
+    const errors = rules.errors.flatMap(([where, text]) =>
+      where === "" || where === asked.namespace ? text : [],
+    );
+    const listed = errors.length > 1 ? `[${errors.join(", ")}]` : errors.join();
+    return { allowed: false, reason: listed && `RBAC: ${listed}` };
   }
 
   /** All that a user may do, resolved through bindings. */
@@ -67,39 +70,42 @@ export class RbacAuthorizer {
 
   /** The rules of the role that a binding in a namespace means; undefined if there is no such role. */
   rulesOfRef(ref: RoleRef, namespace: string): readonly PolicyRule[] | undefined {
-    const errors: string[] = [];
-    const rules = this.#rulesOfRole(ref, namespace, errors);
-    return errors.length === 0 ? rules : undefined;
+    const role =
+      ref.kind === "Role"
+        ? this.#caches.find(roles, namespace, ref.name)
+        : this.#caches.find(clusterRoles, "", ref.name);
+    return role && (role.rules ?? []);
   }
 
   #resolve(user: User): Rules {
     const everywhere: PolicyRule[] = [];
     const inNamespace = new Map<string, PolicyRule[]>();
-    const errors: string[] = [];
+    const errors: [string, string][] = [];
+    const rulesOf = (
+      { roleRef }: RoleBinding | ClusterRoleBinding,
+      namespace: string,
+    ): readonly PolicyRule[] => {
+      const rules = this.rulesOfRef(roleRef, namespace);
+      if (rules !== undefined) return rules;
+      errors.push([
+        namespace,
+        `${roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${roleRef.name}" not found`,
+      ]);
+      return [];
+    };
     for (const binding of this.#caches.of(clusterRoleBindings).all() as readonly ClusterRoleBinding[]) {
       if (!appliesTo(binding.subjects, user, "")) continue;
-      everywhere.push(...this.#rulesOfRole(binding.roleRef, "", errors));
+      everywhere.push(...rulesOf(binding, ""));
     }
     for (const binding of this.#caches.of(roleBindings).all() as readonly RoleBinding[]) {
       const { namespace } = binding.metadata;
       if (!appliesTo(binding.subjects, user, namespace)) continue;
-      const rules = this.#rulesOfRole(binding.roleRef, namespace, errors);
+      const rules = rulesOf(binding, namespace);
       const list = inNamespace.get(namespace);
       if (list === undefined) inNamespace.set(namespace, [...rules]);
       else list.push(...rules);
     }
     return { everywhere, inNamespace, errors, fitting: new ByCollection() };
-  }
-
-  #rulesOfRole(ref: RoleRef, namespace: string, errors: string[]): readonly PolicyRule[] {
-    if (ref.kind === "Role") {
-      const role = this.#caches.find(roles, namespace, ref.name);
-      if (role === undefined) errors.push(`role.rbac.authorization.k8s.io "${ref.name}" not found`);
-      return role?.rules ?? [];
-    }
-    const role = this.#caches.find(clusterRoles, "", ref.name);
-    if (role === undefined) errors.push(`clusterrole.rbac.authorization.k8s.io "${ref.name}" not found`);
-    return role?.rules ?? [];
   }
 }
 
