@@ -138,10 +138,7 @@ describe("objects of a custom kind", () => {
       { size: 1, labels: { a: 1 } },
       'spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type string: "integer"',
     ],
-    [
-      { size: 1, code: null },
-      'spec.code: Invalid value: "null": spec.code in body must be of type string: "null"',
-    ],
+    [{ size: null }, "spec.size: Required value"],
   ])("%j is refused", (spec, text) => {
     const answer = world.create(WIDGETS, widget(spec));
     expect(answer.status).toBe(422);
@@ -153,6 +150,17 @@ describe("objects of a custom kind", () => {
     expect(world.create(WIDGETS, widget({ size: 1, maybe: null })).body).toMatchObject({
       spec: { maybe: null },
     });
+  });
+
+  it("lose other nulls, unless the server is to apply them", () => {
+    const spec = { size: 1, code: null, labels: { a: null } };
+    const query = { fieldManager: "one" };
+    const headers = { "content-type": "application/apply-patch+yaml" };
+    const applied = world.request("PATCH", `${WIDGETS}/a`, { query, headers, body: widget(spec) });
+    expect((applied.body as Status).message).toContain('spec.code in body must be of type string: "null"');
+    const made = world.create(WIDGETS, widget(spec));
+    expect(made.status).toBe(201);
+    expect(JSON.stringify((made.body as { spec: unknown }).spec)).not.toContain("null");
   });
 
   it("count changes of all but metadata and status", () => {
@@ -249,7 +257,7 @@ describe("definitions", () => {
 
   const versions = (changes: object) => definition({}, changes);
   const withSchema = (openAPIV3Schema: object) => versions({ schema: { openAPIV3Schema } });
-  const AT = "spec.versions[0].schema.openAPIV3Schema";
+  const AT = "spec.validation.openAPIV3Schema";
 
   it.each<[string, object, string]>([
     [
@@ -263,7 +271,7 @@ describe("definitions", () => {
       definition({ scope: "Some" }),
       'spec.scope: Unsupported value: "Some": supported values: "Cluster", "Namespaced"',
     ],
-    ["no schema", versions({ schema: undefined }), `${AT}: Required value: schemas are required`],
+    ["no schema", versions({ schema: undefined }), "spec.versions[0].schema.openAPIV3Schema: Required value"],
     [
       "nothing stored",
       versions({ storage: false }),

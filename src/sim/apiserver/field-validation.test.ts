@@ -113,7 +113,7 @@ describe("options", () => {
     [
       "PUT",
       { dryRun: "Some" },
-      'UpdateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: []string{"Some"}: ' +
+      'UpdateOptions.meta.k8s.io "" is invalid: dryRun: Unsupported value: ["Some"]: ' +
         'supported values: "All"',
     ],
     ["PATCH", { fieldValidation: "strict" }, 'PatchOptions.meta.k8s.io "" is invalid: fieldValidation'],

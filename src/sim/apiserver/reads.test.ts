@@ -205,7 +205,7 @@ describe("deletions", () => {
       { propagationPolicy: "Orphan", orphanDependents: true },
       `${wrong}propagationPolicy: Invalid value: "Orphan": orphanDependents and deletionPropagation cannot be both set`,
     ],
-    [{ dryRun: ["Some"] }, `${wrong}dryRun: Unsupported value: []string{"Some"}: supported values: "All"`],
+    [{ dryRun: ["Some"] }, `${wrong}dryRun: Unsupported value: ["Some"]: supported values: "All"`],
   ])("with %j are refused", (body, message) => {
     const answer = world.request("DELETE", `${MAPS}/a`, { body });
     expect(answer).toMatchObject({ status: 422, body: { message } });

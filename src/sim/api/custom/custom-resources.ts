@@ -32,7 +32,10 @@ export interface CustomKind {
   readonly crd: string;
   readonly schema: Schema;
   /** The object without the fields that the schema does not know, and their paths. */
-  prune(object: ApiObject): { readonly object: ApiObject; readonly unknown: readonly string[] };
+  prune(
+    object: ApiObject,
+    keepsNulls: boolean,
+  ): { readonly object: ApiObject; readonly unknown: readonly string[] };
   /** How its fields are owned. */
   readonly shape: StructShape;
   /** False once the definition is being deleted. */
@@ -101,7 +104,7 @@ function hubOf(crd: CustomResourceDefinition, version: Version, schema: Schema):
     crd: crd.metadata.name,
     schema,
     shape: customShape(schema, names.kind, version.name),
-    prune: (object) => pruneObject(object, schema),
+    prune: (object, keepsNulls) => pruneObject(object, schema, keepsNulls),
     accepts: crd.metadata.deletionTimestamp === undefined,
   };
   return {

@@ -1,48 +1,59 @@
 /**
- * Drops the fields that a schema does not know (apiextensions-apiserver `pkg/apiserver/schema/pruning`).
+ * Drops the fields that a schema does not know and nulls where none may be (apiextensions-apiserver
+ * `pkg/apiserver/schema/pruning`).
  */
 import { isRecord } from "../../../shared/record";
 import { additionalOf, propertyOf, type Schema } from "./schema";
 
 const ROOT = new Set(["apiVersion", "kind", "metadata"]);
 
-export interface Pruned {
-  readonly value: unknown;
-  /** Paths of the fields that went. */
-  readonly unknown: readonly string[];
+interface Pruning {
+  /** Paths of the fields that went because nobody knows them. */
+  readonly unknown: string[];
+  readonly keepsNulls: boolean;
 }
 
-/** A whole object without what its kind does not have; the same reference if nothing went. */
+/**
+ * A whole object without what its kind does not have; the same reference if nothing went.
+ * @param keepsNulls as server-side apply does: validation then refuses them
+ */
 export function pruneObject<T extends object>(
   object: T,
   schema: Schema,
+  keepsNulls = false,
 ): { object: T; unknown: readonly string[] } {
   const unknown: string[] = [];
-  const value = pruneRecord(object as Readonly<Record<string, unknown>>, schema, "", unknown, true);
+  const value = pruneRecord(
+    object as Readonly<Record<string, unknown>>,
+    schema,
+    "",
+    { unknown, keepsNulls },
+    true,
+  );
   return { object: value as T, unknown };
 }
 
-function prune(value: unknown, schema: Schema, path: string, unknown: string[]): unknown {
+function prune(value: unknown, schema: Schema, path: string, pruning: Pruning): unknown {
   if (Array.isArray(value)) {
     const { items } = schema;
     if (items === undefined) return value;
     let changed = false;
     const made = value.map((item: unknown, i) => {
-      const next = prune(item, items, `${path}[${i}]`, unknown);
+      const next = prune(item, items, `${path}[${i}]`, pruning);
       changed ||= next !== item;
       return next;
     });
     return changed ? made : value;
   }
   if (!isRecord(value)) return value;
-  return pruneRecord(value, schema, path, unknown, schema["x-kubernetes-embedded-resource"] === true);
+  return pruneRecord(value, schema, path, pruning, schema["x-kubernetes-embedded-resource"] === true);
 }
 
 function pruneRecord(
   value: Readonly<Record<string, unknown>>,
   schema: Schema,
   path: string,
-  unknown: string[],
+  pruning: Pruning,
   whole: boolean,
 ): unknown {
   const keeps =
@@ -54,13 +65,14 @@ function pruneRecord(
     const at = path === "" ? key : `${path}.${key}`;
     const known = propertyOf(schema, key) ?? additional;
     if (whole && ROOT.has(key)) made[key] = member;
+    else if (member === null && known !== undefined && !known.nullable && !pruning.keepsNulls) changed = true;
     else if (known !== undefined) {
-      made[key] = prune(member, known, at, unknown);
+      made[key] = prune(member, known, at, pruning);
       changed ||= made[key] !== member;
     } else if (keeps) made[key] = member;
     else {
       changed = true;
-      unknown.push(at);
+      pruning.unknown.push(at);
     }
   }
   return changed ? made : value;

@@ -1,6 +1,7 @@
 /**
  * Validation of CustomResourceDefinitions (apiextensions-apiserver `pkg/apis/apiextensions/validation/validation.go`).
  */
+import { deepEqual } from "../deep-equal";
 import { invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { conditionHolds } from "../objects/meta";
@@ -73,17 +74,23 @@ function validateVersions(versions: readonly Version[], errors: FieldError[]): v
   if (versions.length > 0 && stored.length !== 1) {
     errors.push(invalid("spec.versions", names, "must have exactly one version marked as storage version"));
   }
-  for (const [i, version] of versions.entries()) validateVersion(version, `spec.versions[${i}]`, errors);
+  // A schema that all versions share is checked once, in the place that it had in older definitions.
+  const shared = versions.every((version) => deepEqual(version.schema, versions[0]?.schema));
+  for (const [i, version] of versions.entries()) {
+    const field = `spec.versions[${i}]`;
+    const schema = version.schema?.openAPIV3Schema as Schema | undefined;
+    if (schema === undefined)
+      errors.push(required(`${field}.schema.openAPIV3Schema`, "schemas are required"));
+    else if (!shared) errors.push(...validateSchema(schema, `${field}.schema.openAPIV3Schema`));
+    else if (i === 0) errors.push(...validateSchema(schema, "spec.validation.openAPIV3Schema"));
+    validateVersion(version, field, errors);
+  }
 }
 
 function validateVersion(version: Version, field: string, errors: FieldError[]): void {
   for (const text of isDns1035Label(version.name ?? "", false)) {
     errors.push(invalid(`${field}.name`, version.name, text));
   }
-  const schema = version.schema?.openAPIV3Schema as Schema | undefined;
-  if (schema === undefined) {
-    errors.push(required(`${field}.schema.openAPIV3Schema`, "schemas are required"));
-  } else errors.push(...validateSchema(schema, `${field}.schema.openAPIV3Schema`));
   for (const [i, column] of (version.additionalPrinterColumns ?? []).entries()) {
     validateColumn(column, `${field}.additionalPrinterColumns[${i}]`, errors);
   }

@@ -22,7 +22,8 @@ import { changeObject, type Change, type Updated } from "./update";
 const TRIES = 5;
 
 /** PATCH with a configuration: creates the object, or changes of it what the configuration names. */
-export function* applyObject(server: Server, scope: Scope, body: unknown): Task<Result<Updated, Status>> {
+export function* applyObject(server: Server, asked: Scope, body: unknown): Task<Result<Updated, Status>> {
+  const scope: Scope = { ...asked, applies: true };
   const config = readConfiguration(scope.def, body);
   if (!config.ok) return config;
   const change: Change = (existing) => applied(server, scope, config.value, existing);

@@ -117,7 +117,7 @@ function decodeCustom(
   const { apiVersion, kind } = scope.def;
   const { problem } = decodeObject(apiVersion, kind, whole);
   if (problem !== undefined) return err(refuse(problem));
-  const { object, unknown } = custom.prune(whole);
+  const { object, unknown } = custom.prune(whole, scope.applies === true);
   const { metadata } = whole as { metadata?: ObjectMeta };
   // The metadata of any kind will do.
   const bare = { apiVersion: "v1", kind: "ConfigMap", metadata: metadata ?? {} };

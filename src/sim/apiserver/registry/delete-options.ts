@@ -67,9 +67,7 @@ function validate(options: DeleteOptions): FieldError[] {
     errors.push(notSupported("propagationPolicy", policy, POLICIES));
   }
   if (dryRun.some((value) => value !== "All")) {
-    const given = dryRun.map((value) => JSON.stringify(value)).join(", ");
-    const message = `Unsupported value: []string{${given}}: supported values: "All"`;
-    errors.push({ type: "FieldValueNotSupported", field: "dryRun", message });
+    errors.push(notSupported("dryRun", dryRun, ["All"]));
   }
   return errors;
 }

@@ -18,8 +18,7 @@ export function checkWriteOptions(kind: string, query: Scope["query"]): Status |
   if (dryRun === "" && fieldValidation === "") return undefined;
   const errors: FieldError[] = [];
   if (dryRun !== "" && dryRun !== "All") {
-    const message = `Unsupported value: []string{${JSON.stringify(dryRun)}}: supported values: "All"`;
-    errors.push({ type: "FieldValueNotSupported", field: "dryRun", message });
+    errors.push(notSupported("dryRun", [dryRun], ["All"]));
   }
   if (!VALUES.includes(fieldValidation)) {
     errors.push(notSupported("fieldValidation", fieldValidation, VALUES));

@@ -33,6 +33,8 @@ export interface Scope {
   readonly story: number;
   /** The subresource by which somebody changes the object itself. */
   readonly door?: string;
+  /** The request is a server-side apply. */
+  readonly applies?: boolean;
   readonly notes: Notes;
 }
 

@@ -148,9 +148,7 @@ export class ServiceAllocator {
     const key = IP_KEY + given;
     if (!before.includes(key)) {
       if (!this.#inRange(given)) {
-        const text =
-          `failed to allocate IP ${given}: the provided IP (${given}) is not in the valid range. ` +
-          `The range of valid IPs is ${this.cidr}`;
+        const text = `failed to allocate IP ${given}: the provided network does not match the current range`;
         return err(ipError(service, [given], text));
       }
       if (taken.has(key) || this.#held.has(key)) {
