@@ -223,7 +223,7 @@ function* upgradeRelease(
   if (last === undefined || !before.some(({ info }) => ["deployed", "failed"].includes(info.status)))
     throw fail(`"${name}" has no deployed releases`);
   checkIdle(last);
-  const config = yield* valuesAfter(context, last);
+  const config = yield* valuesAfter(context, before);
   const version = last.version + 1;
   const about = { name, namespace: context.namespace, version };
   const rendered = yield* renderFor(context, chart, config, about, "upgrade");
@@ -240,14 +240,15 @@ function* upgradeRelease(
   return 0;
 }
 
-/** The values of the revision that follows one. */
-export function* valuesAfter(context: Context, last: Release): Task<Values> {
+/** The values of the revision that follows these. Those of one that has failed count only where none is deployed. */
+export function* valuesAfter(context: Context, before: readonly Release[]): Task<Values> {
   const given = yield* givenValues(context);
   // Without any new ones, those of the last revision stay.
   const { flags } = context;
   const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
   const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
-  return stays ? overlay(last.config, given) : given;
+  const current = before.findLast(({ info }) => info.status === "deployed") ?? before.at(-1);
+  return stays && current !== undefined ? overlay(current.config, given) : given;
 }
 
 function checkIdle({ info }: Release): void {

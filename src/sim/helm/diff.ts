@@ -12,7 +12,6 @@ import { REUSE_FLAGS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
 import { manifestText, readManifests } from "./manifests";
 import { findRelease, releasesIn } from "./releases";
 import { located } from "./repositories";
-import { givenValues } from "./values";
 
 const FLAGS: readonly Flag[] = [
   { name: "lines", short: "C", type: "int", default: "-1", help: "Only so many lines round each change." },
@@ -88,11 +87,12 @@ const upgrade: Command = {
   *run(context) {
     const { io, flags, namespace } = context;
     const [name = "", path = ""] = count(context, 2);
-    const last = (yield* releasesIn(context, namespace, name)).at(-1);
+    const before = yield* releasesIn(context, namespace, name);
+    const last = before.at(-1);
     if (last === undefined && !flags.bool("allow-unreleased") && !flags.bool("install"))
       throw fail(`Failed to get release ${name} in namespace ${namespace}: release: not found`);
     const chart = loadChart(io, yield* located(context, path), flags.string("version"));
-    const values = yield* last === undefined ? givenValues(context) : valuesAfter(context, last);
+    const values = yield* valuesAfter(context, before);
     const about = { name, namespace, version: (last?.version ?? 0) + 1 };
     const { manifests } = yield* renderFor(context, chart, values, about, last ? "upgrade" : "install");
     return compare(context, last?.manifest ?? "", manifestText(manifests));

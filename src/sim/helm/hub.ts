@@ -11,6 +11,7 @@ export const HUB: Readonly<Record<string, string>> = {
   jenkins: "charts.jenkins.io",
   jetstack: "charts.jetstack.io",
   kedacore: "kedacore.github.io/charts",
+  kiamol: "kiamol.net",
   "kubernetes-dashboard": "kubernetes.github.io/dashboard",
   kyverno: "kyverno.github.io/kyverno",
   "metrics-server": "kubernetes-sigs.github.io/metrics-server",
