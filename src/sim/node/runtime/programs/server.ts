@@ -212,9 +212,11 @@ export class RequestServer {
     const now = this.#process.now;
     const length = Math.max(USAGE_WINDOW, now - this.#windowStart);
     const used = this.#idleCpu + Math.round((this.#windowCpu * 1000) / length);
-    this.#process.cpuMilli = Math.min(used, cpuOf(this.#call.context));
+    const most = cpuOf(this.#call.context);
+    this.#process.cpuMilli = Math.min(used, most);
     this.#windowStart = now;
-    this.#windowCpu = 0;
+    // What did not fit into this window is worked on in the next.
+    this.#windowCpu = used > most ? Math.round((Math.max(0, this.#busyUntil - now) * most) / 1000) : 0;
   }
 
   /** Looks at the use again while there is any. */
