@@ -23,6 +23,9 @@ export const sites = new Late<Sites>("the world outside");
 
 /** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */
 export function outsideAddress(name: string): string | undefined {
+  // Two services answer with the address that a name has in it: `shop.10.0.1.1.nip.io`.
+  const own = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:nip|sslip)\.io$/.exec(name)?.[1];
+  if (own !== undefined) return own.replaceAll("-", ".");
   const at = sites.get().hosts.indexOf(name);
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }
