@@ -49,6 +49,7 @@ import { CONSUL } from "./consul";
 import { AMICONTAINED } from "./amicontained";
 import { VIDEO_COURSES } from "./video-courses";
 import { LUNCHES_CONTROLLERS } from "./lunches-controllers";
+import { LUNCHES_WEBHOOK } from "./lunches-webhook";
 import { LUNCHES_OPERATIONS } from "./lunches-operations";
 import { TO_DO } from "./to-do";
 import { TOMCATS } from "./tomcat";
@@ -83,6 +84,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...TOMCATS,
   ...LUNCHES_OPERATIONS,
   ...LUNCHES_CONTROLLERS,
+  LUNCHES_WEBHOOK,
   ...VIDEO_COURSES,
   ...AMICONTAINED,
   ...KIADAS,

@@ -5,10 +5,11 @@ import { serviceAccounts as ACCOUNTS } from "../../../api/kinds/service-account"
 import type { Status } from "../../../api/types";
 import type { RestClient } from "../../../client/rest-client";
 import type { Task } from "../../../kernel/task";
+import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { html, later, plain } from "./answers";
-import type { Entry } from "./entry";
+import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
 import { dotnet, page, serve, settingsIn } from "./lunches";
 import { podClient } from "./proxy/pod-client";
@@ -109,5 +110,14 @@ export const COURSE_LABS: readonly Entry[] = [
     files: { "/app/appsettings.json": JSON.stringify(DEFAULTS, null, 2) },
   }),
   dotnet("kiamol/ch17-kube-explorer", "KubeExplorer.dll", explorer),
+  {
+    names: "courselabs/bad-sleep",
+    tags: "*",
+    base: [alpine],
+    size: 2 * MIB,
+    tools: "alpine with curl",
+    env: { SLEEP_SECONDS: "30" },
+    cmd: ["sh", "-c", "sleep $SLEEP_SECONDS"],
+  },
   hello("adminer", "*", { port: 8080, size: 30, answer: adminer }),
 ];

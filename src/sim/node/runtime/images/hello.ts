@@ -137,6 +137,12 @@ function labsWhoami(asked: Asked, call: Call): Answer {
   return { ...answer, body: isQuiet ? said.replace(/RemoteAddr:[^]*/, "") : said };
 }
 
+const LABS_WHOAMI: Hello = {
+  port: 80,
+  answer: labsWhoami,
+  more: { voice: { start: () => ["Starting up on port 80"] } },
+};
+
 /** Says the text that it was started with. */
 const httpEcho: Executable = (call) => {
   const text = flagOf(call.words, "text") ?? call.variables.get("ECHO_TEXT") ?? "";
@@ -219,7 +225,8 @@ export const HELLO: readonly Entry[] = [
     more: { voice: { start: (_, [port = 8080]) => [`Echo server listening on port ${port}.`] } },
   }),
   hello("traefik/whoami containous/whoami", "*", { port: 80, tools: "none", answer: whoami }),
-  hello("sixeyed/whoami", "*", { port: 80, tools: "none", answer: labsWhoami }),
+  hello("sixeyed/whoami", "=24.07", LABS_WHOAMI),
+  hello("sixeyed/whoami", "*", { ...LABS_WHOAMI, tools: "none" }),
   hello("nginxdemos/hello", "*", {
     port: 80,
     size: 20,

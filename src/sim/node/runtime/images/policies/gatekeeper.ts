@@ -24,6 +24,8 @@ import { definedAs, isAmong, reviewOf, type Guard } from "./guard";
 import type { Judgement, Review } from "./review";
 
 const TEMPLATES = definitionOf("templates.gatekeeper.sh/v1", "ConstraintTemplate", "constrainttemplates");
+/** Before 3.6 there was no other version. */
+const OLD_TEMPLATES = definitionOf(`${TEMPLATES.group}/v1beta1`, TEMPLATES.kind, TEMPLATES.resource);
 const CONFIGS = definitionOf("config.gatekeeper.sh/v1alpha1", "Config", "configs", true);
 const MUTATORS = ["Assign", "AssignMetadata", "ModifySet"].map((kind) =>
   definitionOf("mutations.gatekeeper.sh/v1", kind, kind.toLowerCase()),
@@ -66,7 +68,10 @@ export class Gatekeeper implements Guard {
   constructor(client: RestClient, call: Call) {
     this.#client = client;
     this.#call = call;
-    this.#templates = follow(client, TEMPLATES);
+    this.#templates = follow(
+      client,
+      /:v3\.[0-5]\./.test(call.context.container.image) ? OLD_TEMPLATES : TEMPLATES,
+    );
     this.#configs = follow(client, CONFIGS);
     this.#mutators = MUTATORS.map((def) => follow(client, def));
     this.#namespaces = follow(client, namespaces);
@@ -122,7 +127,11 @@ export class Gatekeeper implements Guard {
     if (!reports) return;
     const byPod = [{ id: this.#call.context.sandbox.name, observedGeneration: generation, templateUID: uid }];
     const body = { status: { byPod, created: true } };
-    yield* this.#client.patch(TEMPLATES, undefined, name, { type: "merge", body, subresource: "status" });
+    yield* this.#client.patch(this.#templates.def, undefined, name, {
+      type: "merge",
+      body,
+      subresource: "status",
+    });
   }
 
   /** Follows what its configuration has it know. */
