@@ -29,6 +29,7 @@ export const endpointSlices = defineResource<EndpointSlice>({
   kind: "EndpointSlice",
   resource: "endpointslices",
   namespaced: true,
+  generation: false,
   columns: [
     nameColumn(),
     column("AddressType", (slice) => slice.addressType, { description: "What its addresses are." }),
