@@ -4,6 +4,7 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { HTML, reasonOf, served } from "../answers";
 import { findPage } from "../site";
+import { slotOf } from "./cache";
 import type { Directive } from "./conf";
 import { ACCESS_LOG } from "./logs";
 
@@ -31,8 +32,11 @@ const named = (block: readonly Directive[], name: string): readonly Directive[] 
   block.filter((directive) => directive.name === name);
 
 /** The innermost word on something. */
-const argsOf = (chain: Chain, name: string): readonly string[] | undefined =>
-  chain.map((block) => named(block, name)[0]?.args).find((args) => args !== undefined);
+const argsOf = (chain: Chain, name: string): readonly string[] | undefined => allOf(chain, name)[0]?.args;
+
+/** All words on something, of the innermost block that has any. */
+const allOf = (chain: Chain, name: string): readonly Directive[] =>
+  chain.map((block) => named(block, name)).find((found) => found.length > 0) ?? [];
 
 /** The port of `80`, `*:80`, `[::]:80` or `127.0.0.1:80`. */
 export const portOf = (listen: string): number => Number(/(?:^|:)(\d+)$/.exec(listen)?.[1] ?? 80);
@@ -104,6 +108,7 @@ interface Request {
   readonly asked: Asked;
   readonly call: Call;
   readonly server: Directive;
+  readonly cacheStatus?: string;
 }
 
 const hostOf = ({ headers }: Asked): string => (headers.host ?? "").replace(/:\d+$/, "").toLowerCase();
@@ -169,12 +174,8 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
     return errorPage(403, site.version);
   if (named(block, "stub_status").length > 0) return { status: 200, body: "Active connections: 1 \n" };
   const pass = named(block, "proxy_pass")[0] ?? named(block, "fastcgi_pass")[0];
-  if (location !== undefined && pass !== undefined) return passed(site, pass, request, location);
-  const headers = Object.fromEntries(
-    (chain.map((b) => named(b, "add_header")).find((found) => found.length > 0) ?? []).map(
-      ({ args: [name = "", value = ""] }) => [name.toLowerCase(), expand(value, request)],
-    ),
-  );
+  if (location !== undefined && pass !== undefined) return passed(site, pass, request, location, chain);
+  const headers = addedHeaders(chain, request);
   const folder = named(block, "alias")[0]?.args[0];
   const root = expand(folder ?? argsOf(chain, "root")?.[0] ?? "/etc/nginx/html", request);
   const cut = folder === undefined ? 0 : (location?.args.at(-1) ?? "").length;
@@ -220,6 +221,14 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
   return errorPage(404, site.version);
 }
 
+/** A header without a value is left out. */
+const addedHeaders = (chain: Chain, request: Request): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    allOf(chain, "add_header")
+      .map(({ args: [name = "", value = ""] }) => [name.toLowerCase(), expand(value, request)] as const)
+      .filter(([, value]) => value !== ""),
+  );
+
 function returned(site: Site, { args }: Directive, request: Request): Answer {
   const [first = "", second] = args;
   const isCode = /^\d{3}$/.test(first);
@@ -231,8 +240,8 @@ function returned(site: Site, { args }: Directive, request: Request): Answer {
   return { ...page, headers: { ...page.headers, location: text } };
 }
 
-function passed(site: Site, pass: Directive, request: Request, location: Directive): Answer {
-  const { asked } = request;
+function passed(site: Site, pass: Directive, request: Request, location: Directive, chain: Chain): Answer {
+  const { asked, call } = request;
   const target = expand(pass.args[0] ?? "", request);
   const [, scheme = "http", host = "", path = ""] = /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(target) ?? [];
   const backends = site.upstreams.get(host) ?? [host];
@@ -243,10 +252,21 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
   const set = named(location.block ?? [], "proxy_set_header").map(
     ({ args: [name = "", value = ""] }) => [name.toLowerCase(), expand(value, request)] as const,
   );
+  const key = argsOf(chain, "proxy_cache_key")?.[0] ?? `${scheme}://${host}$request_uri`;
+  const zone = /^(?:GET|HEAD)$/.test(asked.method) ? argsOf(chain, "proxy_cache")?.[0] : undefined;
+  const slot = zone === undefined ? undefined : slotOf(call, site.http, zone, expand(key, request));
+  const added = addedHeaders(chain, { ...request, cacheStatus: slot?.status ?? "" });
+  const sent = (answer: Answer): Answer =>
+    answer.status < 400 ? { ...answer, headers: { ...answer.headers, ...added } } : answer;
+  if (slot?.kept !== undefined) return sent(slot.kept);
   return {
     status: 200,
     body: "",
     passes: {
+      read(_, answer) {
+        if (asked.method === "GET") slot?.keep(answer, allOf(chain, "proxy_cache_valid"));
+        return sent(answer);
+      },
       url: `${scheme}://${backend}${address}${query}`,
       headers: { ...asked.headers, host, ...Object.fromEntries(set) },
     },
@@ -255,7 +275,7 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
 }
 
 /** Puts the values of `$name` and `${name}` into a text. */
-function expand(text: string, { asked, call, server }: Request): string {
+function expand(text: string, { asked, call, server, cacheStatus = "" }: Request): string {
   return text.replaceAll(/\$(?:\{(\w+)\}|(\w+))/g, (all, a?: string, b?: string) => {
     const name = a ?? b ?? "";
     if (name.startsWith("http_")) return asked.headers[name.slice(5).replaceAll("_", "-")] ?? "";
@@ -286,6 +306,8 @@ function expand(text: string, { asked, call, server }: Request): string {
         return named(server.block ?? [], "server_name")[0]?.args[0] ?? "";
       case "request_method":
         return asked.method;
+      case "upstream_cache_status":
+        return cacheStatus;
       default:
         return all;
     }
