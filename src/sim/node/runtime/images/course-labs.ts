@@ -31,8 +31,17 @@ function settingsPage(call: Call): Answer {
   return html(page(...parts));
 }
 
-const configurable: Executable = (call) =>
-  serve(call, ({ path }) => (path === "/" ? settingsPage(call) : plain("", 404)));
+/** Fails for good after so many pages, if it is told to. */
+const configurable: Executable = (call) => {
+  let left = Number(call.variables.get("Configurable__FailAfterCallCount")) || Infinity;
+  return serve(call, ({ path }) => {
+    if (path !== "/" && path !== "/healthz") return plain("", 404);
+    if (left === 0) return plain("", 500);
+    if (path === "/healthz") return plain("Ok");
+    left--;
+    return settingsPage(call);
+  });
+};
 
 const row = (...cells: readonly unknown[]): string =>
   `<tr>${cells.map((cell) => `<td>${String(cell)}</td>`).join("")}</tr>`;

@@ -15,6 +15,7 @@ import { bodyOf, html, JSON_TYPE, newId, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
 import { askRedis, command } from "./redis";
+import { FLASK } from "./voices";
 
 /** What each of the three takes for its part. */
 const PAUSE = 100 * MS;
@@ -100,7 +101,7 @@ export const DOCKERCOINS: readonly Entry[] = [
     ...hello("dockercoins/rng", "=v0.2", { port: 80, size: 50, answer: rng }),
     entrypoint: ["sh", "-c", "echo 'rng.py: this version does not start' >&2; exit 1"],
   },
-  hello("dockercoins/rng", "*", { port: 80, size: 50, answer: rng }),
+  hello("dockercoins/rng", "*", { port: 80, size: 50, answer: rng, more: { voice: FLASK } }),
   hello("dockercoins/hasher", "*", { port: 80, size: 50, tools: "alpine with curl", answer: hasher }),
   hello("dockercoins/webui", "*", { port: 80, size: 50, answer: webui }),
   {

@@ -46,7 +46,8 @@ export function serve(
   answer: (asked: Asked) => Answer,
   said = ["Application started. Press Ctrl+C to shut down."],
 ): Task<number> {
-  const serving = { ports: [80], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  const port = Number(/:(\d+)/.exec(call.variables.get("ASPNETCORE_URLS") ?? "")?.[1] ?? 80);
+  const serving = { ports: [port], latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
   return behave(
     ordinary({ startup: 1 * SECOND, memoryBytes: 40 * MIB, serving, voice: { start: () => said } }),
     call,

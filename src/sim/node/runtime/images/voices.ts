@@ -65,6 +65,14 @@ export const APACHE: Voice = {
   access: access(() => ""),
 };
 
+export const FLASK: Voice = {
+  start: (_, [port]) => [` * Running on http://0.0.0.0:${port}/ (Press CTRL+C to quit)`],
+  access:
+    ({ ip, method, text }, { status, at }) =>
+    () =>
+      `${ip} - - [${common(at).slice(0, 20).replace(":", " ")}] "${method} ${text} HTTP/1.1" ${status} -`,
+};
+
 export const REDIS: Voice = {
   start({ process, context }) {
     // Since version 7 it names the kind of connection.
