@@ -130,6 +130,7 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
     write("templates/NOTES.txt", OWN);
     write("values.yaml", toYaml(defaults));
   }
+  write("README.md", `# ${name}\n\n${textOf(metadata["description"])}\n${OWN}`);
   write("Chart.yaml", toYaml({ apiVersion: "v2", ...metadata }));
   return folder;
 }

@@ -4,5 +4,5 @@ entries:
     - name: juice-shop
       version: 4.16.0
       appVersion: v13.0.3
-      description: A shop with holes, to learn about security.
+      description: The shop of OWASP that has holes, to learn about security.
       values: { image: { repository: bkimminich/juice-shop }, service: { port: 3000 } }
