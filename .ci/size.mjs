@@ -28,7 +28,7 @@ const LATER_KIB = new Map([
   ["expressions", 48],
   ["kinds", 114],
   ["requests", 25],
-  ["images", 131],
+  ["images", 132],
   ["certificates", 3],
   ["operators", 28],
   ["policies", 20],
