@@ -75,7 +75,7 @@ function validateVersions(versions: readonly Version[], errors: FieldError[]): v
     errors.push(invalid("spec.versions", names, "must have exactly one version marked as storage version"));
   }
   // A schema that all versions share is checked once, in the place that it had in older definitions.
-  const shared = versions.every((version) => deepEqual(version.schema, versions[0]?.schema));
+  const shared = versions.slice(1).every((version) => deepEqual(version.schema, versions[0]?.schema));
   for (const [i, version] of versions.entries()) {
     const field = `spec.versions[${i}]`;
     const schema = version.schema?.openAPIV3Schema as Schema | undefined;
