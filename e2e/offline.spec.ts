@@ -29,6 +29,9 @@ const builds = (page: Page): Promise<string[]> =>
     return names.map((name) => name.split(" ").at(-1) ?? "");
   });
 
+const isWaiting = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
+
 test("works in any folder, offline after one visit, and a new build takes the place of the old one", async ({
   page,
 }) => {
@@ -43,6 +46,12 @@ test("works in any folder, offline after one visit, and a new build takes the pl
     await page.reload();
     await expect(page).toHaveTitle("Kubarium 2");
     await page.evaluate(() => kubarium.ready);
+    // Now and then Chromium lets a new worker wait for minutes, though it asked not to: until the page is left.
+    const arrived = async (): Promise<boolean> =>
+      (await isWaiting(page)) || (await builds(page)).at(-1) === "another";
+    await expect.poll(arrived).toBe(true);
+    await page.goto("about:blank");
+    await page.goto(host.url);
     await expect.poll(async () => (await builds(page)).at(-1)).toBe("another");
   } finally {
     await host.stop();
