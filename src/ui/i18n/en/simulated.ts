@@ -81,6 +81,7 @@ export const simulated = {
         "reload; it reads the others, and they do nothing.",
       "ingress-nginx reads the annotations that tutorials use (rewriting, redirects, canaries, passwords, addresses, " +
         "rates, cookies, CORS) and of its ConfigMap only the headers. It has no snippets and no admission webhook. " +
+        "Before version 1.3 its pods choose no leader. " +
         "Envoy Gateway knows HTTPRoutes and GRPCRoutes with all filters but mirrors, and no other routes or kinds. " +
         "Calls of gRPC travel as JSON. MetalLB answers for its pools on one node, and speaks no BGP. " +
         "Argo CD syncs manifests, charts and kustomizations that the simulated world has (its own guestbook). " +

@@ -4,6 +4,7 @@ import { klog, klogS } from "../../../../api/klog";
 import { ingresses as INGRESSES } from "../../../../api/kinds/ingress";
 import { ingressClasses as CLASSES } from "../../../../api/kinds/ingress-class";
 import { endpointSlices } from "../../../../api/kinds/endpoint-slice";
+import { endpoints } from "../../../../api/kinds/endpoints";
 import { secrets as SECRETS } from "../../../../api/kinds/secret";
 import { services as SERVICES } from "../../../../api/kinds/service";
 import { configMaps } from "../../../../api/kinds/config-map";
@@ -17,7 +18,7 @@ import type { Process } from "../../../../kernel/process";
 import { Signal, type Task } from "../../../../kernel/task";
 import { MS } from "../../../../kernel/time";
 import { certificateIn } from "../proxy/certificates";
-import { backendsFrom, endpointsOf, type Backends } from "../proxy/endpoints";
+import { backendsFrom, backendsOfOld, endpointsOf, type Backends } from "../proxy/endpoints";
 import { classProblem, type ClassOptions } from "./classes";
 import { ANY_HOST, serversOf, type Backend, type Server } from "./servers";
 
@@ -55,6 +56,8 @@ export interface ControllerOptions extends ClassOptions {
   readonly settings?: string | undefined;
   /** `namespace/name` of the Service for what nobody has a rule for. */
   readonly fallback?: string | undefined;
+  /** Not EndpointSlices: the rights that came with it do not cover those. */
+  readonly readsEndpoints?: boolean;
   /** Is told each time that its servers change. */
   readonly reloaded?: (servers: readonly Server[]) => void;
   /** Another program with the same duties: how it reads an Ingress, and what it obeys beside them. It says nothing. */
@@ -92,7 +95,8 @@ export class Controller {
     this.#maps = new Informer<ConfigMap>(client, configMaps, scope);
     const services = new Informer(client, SERVICES, scope);
     const slices = new Informer(client, endpointSlices, scope);
-    this.#backends = backendsFrom(services, slices);
+    const old = options.readsEndpoints ? new Informer(client, endpoints, scope) : undefined;
+    this.#backends = old === undefined ? backendsFrom(services, slices) : backendsOfOld(services, old);
     const touch = (): void => this.#changed.notify();
     const handler = { onAdd: touch, onUpdate: touch, onDelete: touch };
     this.#ingresses.addHandler({
@@ -107,8 +111,8 @@ export class Controller {
     this.#secrets.addHandler(handler);
     this.#maps.addHandler(handler);
     services.addHandler(handler);
-    slices.addHandler(handler);
-    this.#informers = [this.#classes, this.#secrets, services, slices, this.#ingresses];
+    (old ?? slices).addHandler(handler);
+    this.#informers = [this.#classes, this.#secrets, services, old ?? slices, this.#ingresses];
   }
 
   /** The Ingresses that are its own. */

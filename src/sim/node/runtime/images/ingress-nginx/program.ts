@@ -30,6 +30,9 @@ const FAKE = [
   ["CN", "Kubernetes Ingress Controller Fake Certificate"],
 ] as const;
 const NEWEST = "1.14.1";
+/** Versions that courses bring along, with rights that fit them alone. */
+const BEFORE_LEASES = /^(?:0|1\.[0-2])\b/;
+const BEFORE_SLICES = /^(?:0|1\.[0-3])\b/;
 const NGINX = "nginx";
 
 export const ingressController: Executable = function* (call) {
@@ -57,6 +60,7 @@ export const ingressController: Executable = function* (call) {
     watchNamespace: flagOf(words, "watch-namespace") || undefined,
     settings: flagOf(words, "configmap"),
     fallback: flagOf(words, "default-backend-service"),
+    readsEndpoints: BEFORE_SLICES.test(version),
     reloaded: (servers) => writeConfiguration(call, servers),
   });
   klogS(process, "I", "nginx.go:271", "Starting NGINX Ingress controller");
@@ -66,7 +70,9 @@ export const ingressController: Executable = function* (call) {
     keepStatus(client, {
       namespace,
       pod,
-      electionId: flagOf(words, "election-id") ?? "ingress-controller-leader",
+      electionId: BEFORE_LEASES.test(version)
+        ? undefined
+        : (flagOf(words, "election-id") ?? "ingress-controller-leader"),
       publishService: flagOf(words, "publish-service"),
       mine: () => controller.mine(),
     }),

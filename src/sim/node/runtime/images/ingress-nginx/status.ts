@@ -21,7 +21,8 @@ type Address = NonNullable<NonNullable<Ingress["status"]["loadBalancer"]>["ingre
 export interface StatusOptions {
   readonly namespace: string;
   readonly pod: string;
-  readonly electionId: string;
+  /** The Lease that its pods contend for; without one each of them writes. */
+  readonly electionId: string | undefined;
   /** `namespace/name` of the Service whose address is written; default: the addresses of the pods' nodes. */
   readonly publishService: string | undefined;
   readonly mine: () => readonly Ingress[];
@@ -32,6 +33,7 @@ export function* keepStatus(client: RestClient, options: StatusOptions): Task {
   const { process } = client;
   const { namespace, pod, electionId } = options;
   process.kernel.setQuiet(true);
+  if (electionId === undefined) return yield* whileLeading(client, options, () => true);
   for (;;) {
     const elector: LeaderElector = new LeaderElector(process, client, {
       namespace,

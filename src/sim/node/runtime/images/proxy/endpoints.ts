@@ -1,12 +1,14 @@
 /** Where the pods are that stand behind a port of a Service. */
 import { serviceOfSlice } from "../../../../api/kinds/endpoint-slice";
-import type { EndpointSlice, Service } from "../../../../api/types";
+import type { Endpoints, EndpointSlice, Service } from "../../../../api/types";
 import type { Informer } from "../../../../client/informer";
+
+type Slice = Pick<EndpointSlice, "ports" | "endpoints">;
 
 /** What is known of Services and of what stands behind them. */
 export interface Backends {
   service(key: string): Service | undefined;
-  slices(key: string): readonly EndpointSlice[];
+  slices(key: string): readonly Slice[];
 }
 
 export const backendsFrom = (services: Informer<Service>, slices: Informer<EndpointSlice>): Backends => {
@@ -17,6 +19,16 @@ export const backendsFrom = (services: Informer<Service>, slices: Informer<Endpo
   };
 };
 
+/** For programs that are older than EndpointSlices. */
+export const backendsOfOld = (services: Informer<Service>, all: Informer<Endpoints>): Backends => ({
+  service: (key) => services.get(key),
+  slices: (key) =>
+    (all.get(key)?.subsets ?? []).map(({ ports = [], addresses = [] }) => ({
+      ports,
+      endpoints: addresses.map(({ ip }) => ({ addresses: [ip] })),
+    })),
+});
+
 type ServicePort = NonNullable<Service["spec"]["ports"]>[number];
 
 /**
@@ -26,7 +38,7 @@ type ServicePort = NonNullable<Service["spec"]["ports"]>[number];
 export function endpointsOf(
   service: Service,
   port: string,
-  slices: readonly EndpointSlice[],
+  slices: readonly Slice[],
 ): readonly string[] | undefined {
   const { ports = [], type, externalName = "" } = service.spec;
   const found = ports.find(
