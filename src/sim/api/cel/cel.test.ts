@@ -37,6 +37,10 @@ it.each([
   ["object.spec.?strategy.?type.orValue('none')", "none"],
   ["object.metadata.labels[?'app'].orValue('')", "web"],
   ["object.spec.x__dash__y", 1],
+  ["[?object.?nothing, 1, ?object.spec. ?x__dash__y, ?[2][ ?0]]", [1, 1, 2]],
+  ["{?'a': object.?nothing, ?'b': object.metadata.?name}", { b: "web" }],
+  ["true ?.5 / 2.0 : 1.0", 0.25],
+  [".object.spec.x__dash__y == 1U && r'\\' + 'a' == '\\\\a'", true],
   [
     "Object{metadata: Object.metadata{labels: {'a': object.metadata.name}}}",
     { metadata: { labels: { a: "web" } } },
@@ -78,27 +82,45 @@ it.each([
   else expect(found).toContain(problem);
 });
 
+function problemsOf(rule: string): readonly string[] {
+  const title = { type: "string", maxLength: 99 };
+  const pages = { type: "array", maxItems: 9, items: { type: "object", properties: { note: title } } };
+  const properties = {
+    width: { type: "integer" },
+    port: { type: "string", "x-kubernetes-int-or-string": true },
+    books: { type: "array", maxItems: 99, items: { type: "object", properties: { title, pages } } },
+    rows: { type: "array", items: { type: "array", items: { type: "integer" } } },
+    words: { type: "array", items: { type: "string" } },
+  };
+  const schema = { type: "object", properties, "x-kubernetes-validations": [{ rule }] };
+  return schemaRuleProblems(schema, "").map(({ message }) => message);
+}
+
 it.each([
   ["self.width == true", "found no matching overload for '_==_' applied to '(int, bool)'"],
   ["self.books.exists(book, book.author == 'x')", "undefined field 'author'"],
   ["has(self)", "invalid argument to has() macro"],
   ["self.rows.all(row, row.all(one, one == 5))", "estimated rule cost exceeds budget"],
-  [
-    "self.books.all(book, book.title.contains('x')) && self.metadata.name != '' && self.width < 1.5",
-    undefined,
-  ],
-])("knows what is wrong with the rule %s", (rule, problem) => {
-  const title = { type: "string", maxLength: 99 };
-  const properties = {
-    width: { type: "integer" },
-    books: { type: "array", maxItems: 99, items: { type: "object", properties: { title } } },
-    rows: { type: "array", items: { type: "array", items: { type: "integer" } } },
-  };
-  const found = schemaRuleProblems(
-    { type: "object", properties, "x-kubernetes-validations": [{ rule }] },
-    "",
-  );
-  expect(found.map(({ message }) => message)).toEqual(
-    problem === undefined ? [] : [expect.stringContaining(problem)],
-  );
+  ["self.words.all(word, word.contains('x'))", "estimated rule cost exceeds budget"],
+])("knows what is wrong with the rule %s", (rule, problem) =>
+  expect(problemsOf(rule)).toEqual([expect.stringContaining(problem)]),
+);
+
+it.each([
+  "self.books.all(book, book.title.contains('x')) && self.metadata.name != '' && self.width < 1.5",
+  "self.port == 80",
+  "self.books.all(x, x.pages.all(i, x, x.note != ''))",
+  "self.books.all(x, x.pages[?0].optMap(x, x.note).hasValue())",
+  "self.words.all(word, word.contains(''))",
+  "google.protobuf.Duration{seconds: 1} == duration('1s')",
+])("takes the rule %s, as a real server does", (rule) => expect(problemsOf(rule)).toEqual([]));
+
+it.each(["true ? true : ", "1 + ", "!", "("])("refuses %j when it comes without end", (part) =>
+  expect(problemsOf(`${part.repeat(20_000)}true`)).toEqual([expect.stringContaining("Syntax error")]),
+);
+
+it("takes any number of alternatives", () => {
+  const rule = `${"1 == 2 || ".repeat(9000)}true`;
+  expect(problemsOf(rule)).toEqual([]);
+  expect(celValue(rule, scope)).toEqual({ ok: true, value: true });
 });

@@ -62,10 +62,12 @@ class Evaluation {
       case "choice":
         return this.of(this.#truth(node.condition, scope) ? node.yes : node.no, scope);
       case "list":
-        return node.items.map((item) => this.of(item, scope));
+        return node.items.map((item) => this.of(item, scope)).filter((value) => value !== undefined);
       case "map":
         return Object.fromEntries(
-          node.entries.map(([key, value]) => [String(this.of(key, scope)), this.of(value, scope)]),
+          node.entries
+            .map(([key, value]) => [String(this.of(key, scope)), this.of(value, scope)] as const)
+            .filter(([, value]) => value !== undefined),
         );
       case "unary":
         return this.#unary(node, scope);
@@ -94,6 +96,7 @@ class Evaluation {
   #unary({ operator, operand }: Extract<Node, { kind: "unary" }>, scope: Scope): unknown {
     if (operator === "!") return !this.#truth(operand, scope);
     const value = this.of(operand, scope);
+    if (operator === "?") return value instanceof Optional ? value.value : noOverload();
     return typeof value === "number" ? -value : noOverload();
   }
 

@@ -32,9 +32,12 @@ interface Found {
   readonly cost: number;
 }
 
-/** A string with a format is a time, a duration or bytes. */
+/** A string with a format is a time, a duration or bytes; what may be a number or a string is of no one type. */
 const scalarOf = (schema: Schema | undefined): (typeof SCALARS)[string] | undefined =>
-  schema?.type === "string" && schema.format !== undefined ? undefined : own(SCALARS, schema?.type ?? "");
+  schema?.["x-kubernetes-int-or-string"] === true ||
+  (schema?.type === "string" && schema.format !== undefined)
+    ? undefined
+    : own(SCALARS, schema?.type ?? "");
 
 /** How many of these fit into a request, at least. */
 function fitting(schema: Schema | undefined): number {
@@ -44,7 +47,7 @@ function fitting(schema: Schema | undefined): number {
 
 /** What it costs to go through the longest text: a tenth for each byte. */
 function reading(schema: Schema | undefined): number {
-  if (schema?.type !== "string" || schema.format !== undefined || schema.enum !== undefined) return 1;
+  if (schema === undefined || scalarOf(schema)?.name !== "string" || schema.enum !== undefined) return 1;
   return Math.ceil((schema.maxLength ?? REQUEST_BYTES) / 10);
 }
 
@@ -122,13 +125,18 @@ class Check {
       return this.#sum(args, names);
     }
     const { schema, cost } = this.of(target, names);
+    // Any name before the last argument can be a variable of a macro, which hides another of that name.
+    const inner = new Map(names);
+    for (const arg of args.slice(0, -1)) if (arg.kind === "name") inner.delete(arg.name);
     if (MACROS.has(name) && first?.kind === "name") {
       // With two variables, the first is the index.
       const item = more.length === 1 ? schema?.items : undefined;
       const turns = schema?.type === "array" ? (schema.maxItems ?? fitting(schema.items)) : 1;
-      return cost + turns * (2 + this.#sum(more, new Map([...names, [first.name, item]])));
+      return cost + turns * (2 + this.#sum(more, inner.set(first.name, item)));
     }
-    return cost + this.#sum(args, names) + (name === "contains" || name === "matches" ? reading(schema) : 0);
+    const reads =
+      (name === "contains" || name === "matches") && !(first?.kind === "value" && first.value === "");
+    return cost + this.#sum(args, inner) + (reads ? reading(schema) : 0);
   }
 }
 

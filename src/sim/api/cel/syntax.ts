@@ -1,4 +1,5 @@
 /** Common Expression Language, from text to tree (cel-spec `doc/langdef.md`, "Syntax"). */
+import { isRecord, listIn } from "../../../shared/record";
 
 export type Node =
   | { readonly kind: "value"; readonly value: unknown; readonly isReal?: boolean }
@@ -12,15 +13,39 @@ export type Node =
       readonly target: Node | undefined;
       readonly args: readonly Node[];
     }
+  /** `?x`, in a list or as the value of an entry: left out when there is nothing in it. */
   | { readonly kind: "unary"; readonly operator: string; readonly operand: Node }
   | { readonly kind: "binary"; readonly operator: string; readonly left: Node; readonly right: Node }
   | { readonly kind: "choice"; readonly condition: Node; readonly yes: Node; readonly no: Node }
   | { readonly kind: "list"; readonly items: readonly Node[] }
   | { readonly kind: "map"; readonly entries: readonly (readonly [Node, Node])[] };
 
-/** `Object.metadata`, `JSONPatch`: what stands before the fields of an object that a policy makes. */
-const isType = (node: Node): boolean =>
-  node.kind === "member" ? isType(node.of) : node.kind === "name" && /^(?:Object|JSONPatch)$/.test(node.name);
+/** `Object.metadata`, `JSONPatch`, `google.protobuf.Struct`: what stands before the fields of a new object. */
+function isType(node: Node): boolean {
+  let first = node;
+  while (first.kind === "member") first = first.of;
+  return first.kind === "name" && /^(?:Object|JSONPatch|google)$/.test(first.name);
+}
+
+const optionalIf = (isOptional: boolean, operand: Node): Node =>
+  isOptional ? { kind: "unary", operator: "?", operand } : operand;
+
+/** The order of `&&` and `||` changes nothing, so any number of them makes a flat tree. */
+function balanced(operator: string, parts: readonly Node[]): Node {
+  const [first] = parts;
+  if (first !== undefined && parts.length === 1) return first;
+  const half = Math.ceil(parts.length / 2);
+  const [left, right] = [balanced(operator, parts.slice(0, half)), balanced(operator, parts.slice(half))];
+  return { kind: "binary", operator, left, right };
+}
+
+/** How deep its nodes and their lists lie in each other. */
+function heightOf(node: Node): number {
+  let height = 0;
+  for (let level: readonly unknown[] = [node]; level.length > 0; height++)
+    level = level.flatMap((one) => (isRecord(one) ? Object.values(one) : listIn(one)));
+  return height;
+}
 
 /** A text that is no expression; `at` counts from 0. */
 export class CelSyntaxError extends Error {
@@ -40,22 +65,22 @@ interface Token {
 
 const BLANK = String.raw`\s+|\/\/[^\n]*`;
 const STRING =
-  "[rRbB]{0,2}(?:" +
-  [`"""[^]*?"""`, "'''[^]*?'''", String.raw`"(?:\\.|[^"\\\n])*"`, String.raw`'(?:\\.|[^'\\\n])*'`].join("|") +
-  ")";
-const NUMBER = String.raw`0x[\da-fA-F]+u?|\d+\.\d+(?:[eE][-+]?\d+)?|\d+[eE][-+]?\d+|\d+u?`;
+  String.raw`[rRbB]{0,2}(?:"""[^]*?"""|'''[^]*?''')|[bB]?[rR](?:"[^"\n]*"|'[^'\n]*')|` +
+  String.raw`[rRbB]{0,2}(?:"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*')`;
+const NUMBER = String.raw`0x[\da-fA-F]+[uU]?|\d*\.\d+(?:[eE][-+]?\d+)?|\d+[eE][-+]?\d+|\d+[uU]?`;
 const NAME = "[_a-zA-Z]\\w*|`[^`]+`";
-const SIGN = String.raw`&&|\|\||[=!<>]=|\.\?|\[\?|[-+*/%<>!?:.,()[\]{}]`;
+const SIGN = String.raw`&&|\|\||[=!<>]=|[-+*/%<>!?:.,()[\]{}]`;
 const TOKEN = new RegExp(
   `(?<blank>${BLANK})|(?<string>${STRING})|(?<number>${NUMBER})|(?<name>${NAME})|(?<sign>${SIGN})`,
   "y",
 );
-/** More than anybody nests. */
-const DEEPEST = 100;
+/** As deep as CEL's own parser goes. */
+const DEEPEST = 250;
+const TOO_DEEP = "expression recursion limit exceeded";
 /** From the loosest to the tightest. */
-const BINARY: readonly (readonly string[])[] = [
-  ["||"],
-  ["&&"],
+const BINARY: readonly (string | readonly string[])[] = [
+  "||",
+  "&&",
   ["==", "!=", "<", "<=", ">", ">=", "in"],
   ["+", "-"],
   ["*", "/", "%"],
@@ -121,6 +146,8 @@ class Parser {
   whole(): Node {
     const node = this.#expression();
     if (this.#token.kind !== "end") this.#fail();
+    // Chains such as `1 + 1 + …` are read in a loop, but who walks them goes down a step for each part.
+    if (heightOf(node) > 4 * DEEPEST) throw new CelSyntaxError(TOO_DEEP, 0);
     return node;
   }
 
@@ -149,10 +176,14 @@ class Parser {
   }
 
   #expression(): Node {
-    if (++this.#depth > DEEPEST)
-      throw new CelSyntaxError("expression recursion limit exceeded", this.#token.at);
-    const condition = this.#binary(0);
+    if (++this.#depth > DEEPEST) throw new CelSyntaxError(TOO_DEEP, this.#token.at);
+    const node = this.#choice();
     this.#depth--;
+    return node;
+  }
+
+  #choice(): Node {
+    const condition = this.#binary(0);
     if (!this.#takes("?")) return condition;
     const yes = this.#binary(0);
     this.#needs(":");
@@ -163,6 +194,11 @@ class Parser {
     const operators = BINARY[level];
     if (operators === undefined) return this.#unary();
     let left = this.#binary(level + 1);
+    if (typeof operators === "string") {
+      const parts = [left];
+      while (this.#takes(operators)) parts.push(this.#binary(level + 1));
+      return balanced(operators, parts);
+    }
     for (;;) {
       const operator = operators.find((sign) => this.#takes(sign));
       if (operator === undefined) return left;
@@ -182,16 +218,16 @@ class Parser {
   #member(): Node {
     let node = this.#primary();
     for (;;) {
-      const optional = this.#takes(".?");
-      if (optional || this.#takes(".")) {
+      if (this.#takes(".")) {
+        const optional = this.#takes("?");
         const name = this.#name();
         if (!optional && this.#takes("(")) node = { kind: "call", name, target: node, args: this.#list(")") };
         else node = { kind: "member", of: node, name, optional };
         continue;
       }
-      if (isType(node) && this.#takes("{")) return this.#map(true);
-      const isOptional = this.#takes("[?");
-      if (!isOptional && !this.#takes("[")) return node;
+      if (this.#token.text === "{" && isType(node) && this.#takes("{")) return this.#map(true);
+      if (!this.#takes("[")) return node;
+      const isOptional = this.#takes("?");
       const at = this.#expression();
       this.#needs("]");
       node = { kind: "index", of: node, at, optional: isOptional };
@@ -208,7 +244,7 @@ class Parser {
   #list(end: string): readonly Node[] {
     const items: Node[] = [];
     while (!this.#takes(end)) {
-      items.push(this.#expression());
+      items.push(optionalIf(end === "]" && this.#takes("?"), this.#expression()));
       if (!this.#takes(",")) {
         this.#needs(end);
         break;
@@ -220,11 +256,12 @@ class Parser {
   #map(typed = false): Node {
     const entries: (readonly [Node, Node])[] = [];
     while (!this.#takes("}")) {
+      const isOptional = this.#takes("?");
       const key = this.#expression();
       this.#needs(":");
       // Fields of objects that have a type are names.
       const name: Node = typed && key.kind === "name" ? { kind: "value", value: key.name } : key;
-      entries.push([name, this.#expression()]);
+      entries.push([name, optionalIf(isOptional, this.#expression())]);
       if (!this.#takes(",")) {
         this.#needs("}");
         break;
@@ -237,13 +274,14 @@ class Parser {
     const { kind, text } = this.#token;
     if (kind === "number") {
       this.#at++;
-      return { kind: "value", value: Number(text.replace(/u$/, "")), isReal: /^\d+(\.|e)/i.test(text) };
+      return { kind: "value", value: Number(text.replace(/u$/i, "")), isReal: /^\d*(\.|e)/i.test(text) };
     }
     if (kind === "string") {
       this.#at++;
       return { kind: "value", value: textIn(text) };
     }
-    if (kind === "name") {
+    // A dot before a name says that it is one of the outermost.
+    if (kind === "name" || this.#takes(".")) {
       const name = this.#name();
       if (CONSTANTS.has(name)) return { kind: "value", value: CONSTANTS.get(name) };
       return this.#takes("(")
