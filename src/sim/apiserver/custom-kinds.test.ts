@@ -25,6 +25,10 @@ const schema = {
         tags: { type: "array", "x-kubernetes-list-type": "set", items: { type: "string" }, maxItems: 3 },
         free: { type: "object", "x-kubernetes-preserve-unknown-fields": true },
         labels: { type: "object", additionalProperties: { type: "string" } },
+        parts: {
+          type: "object",
+          additionalProperties: { type: "array", default: [], items: { type: "integer", default: 1 } },
+        },
         maybe: { type: "string", nullable: true },
       },
     },
@@ -161,6 +165,11 @@ describe("objects of a custom kind", () => {
     const made = world.create(WIDGETS, widget(spec));
     expect(made.status).toBe(201);
     expect(JSON.stringify((made.body as { spec: unknown }).spec)).not.toContain("null");
+  });
+
+  it("get defaults for nulls in maps and lists", () => {
+    const made = world.create(WIDGETS, widget({ size: 1, parts: { a: null, b: [null, 2] } }));
+    expect(made.body).toMatchObject({ spec: { parts: { a: [], b: [1, 2] } } });
   });
 
   it("count changes of all but metadata and status", () => {

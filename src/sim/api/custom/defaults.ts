@@ -7,6 +7,8 @@ import { additionalOf, propertyOf, type Schema } from "./schema";
 
 /** The value with its defaults; the same reference if none was missing. */
 export function withDefaults(value: unknown, schema: Schema): unknown {
+  if (value === null && schema.nullable !== true && schema.default !== undefined && schema.default !== null)
+    return withDefaults(schema.default, schema);
   if (Array.isArray(value)) return listWithDefaults(value, schema);
   if (!isRecord(value)) return value;
   let made: Record<string, unknown> | undefined;
@@ -15,9 +17,7 @@ export function withDefaults(value: unknown, schema: Schema): unknown {
     made[key] = member;
   };
   for (const [key, property] of Object.entries(schema.properties ?? {})) {
-    const present = value[key];
-    const missing = present === undefined || (present === null && property.nullable !== true);
-    if (missing && property.default !== undefined) set(key, property.default);
+    if (value[key] === undefined && property.default !== undefined) set(key, property.default);
   }
   const additional = additionalOf(schema);
   for (const [key, member] of Object.entries(made ?? value)) {

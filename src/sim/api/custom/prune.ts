@@ -33,6 +33,9 @@ export function pruneObject<T extends object>(
   return { object: value as T, unknown };
 }
 
+/** A null that has a default stays, and gets that. */
+const dropsNull = (schema: Schema): boolean => schema.nullable !== true && schema.default === undefined;
+
 function prune(value: unknown, schema: Schema, path: string, pruning: Pruning): unknown {
   if (Array.isArray(value)) {
     const { items } = schema;
@@ -65,7 +68,8 @@ function pruneRecord(
     const at = path === "" ? key : `${path}.${key}`;
     const known = propertyOf(schema, key) ?? additional;
     if (whole && ROOT.has(key)) made[key] = member;
-    else if (member === null && known !== undefined && !known.nullable && !pruning.keepsNulls) changed = true;
+    else if (member === null && known !== undefined && dropsNull(known) && !pruning.keepsNulls)
+      changed = true;
     else if (known !== undefined) {
       made[key] = prune(member, known, at, pruning);
       changed ||= made[key] !== member;
