@@ -7,11 +7,12 @@ import type { PersistentVolumeClaim } from "../../api/types";
 import { refuse, type AdmissionPlugin } from "./plugin";
 
 /**
- * Claims grow once they are bound, and if their class allows it
+ * Claims grow if their class allows it; validation has refused those that are not bound
  * (`plugin/pkg/admission/storage/persistentvolume/resize`).
  */
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: "PersistentVolumeClaimResize",
+  judges: true,
   handles: (def, subresource, operation) =>
     def === persistentVolumeClaims && subresource === "" && operation === "UPDATE",
   admit(attributes, { caches }) {
@@ -19,8 +20,6 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
     const old = attributes.old as PersistentVolumeClaim;
     if (claim.spec === old.spec || compareQuantities(requestedStorage(claim), requestedStorage(old)) <= 0)
       return undefined;
-    if (old.status.phase !== "Bound")
-      return refuse(attributes, "Only bound persistent volume claims can be expanded");
     const name = storageClassOf(claim) ?? "";
     const storageClass = name === storageClassOf(old) ? caches.find(storageClasses, "", name) : undefined;
     if (storageClass?.allowVolumeExpansion === true) return undefined;

@@ -57,7 +57,7 @@ export interface AdmissionPlugin {
 /** The 403 of a plugin. */
 export function refuse(attributes: AdmissionAttributes, why: string): Status {
   const { group, resource } = attributes.def;
-  const { generateName, name: own = "Unknown" } = attributes.object?.metadata ?? {};
-  const name = attributes.name || (generateName ?? own);
+  const { generateName, name: own } = attributes.object?.metadata ?? {};
+  const name = attributes.name || generateName || own || "Unknown";
   return forbidden({ group, resource }, name, why);
 }

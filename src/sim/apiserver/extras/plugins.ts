@@ -105,6 +105,7 @@ function imagePolicyWebhook(
     : `dial tcp: lookup ${host.replace(/:\d+$/, "")}: no such host`;
   return ok({
     name: "ImagePolicyWebhook",
+    judges: true,
     handles: (def, subresource, operation) =>
       def === pods && ["", "ephemeralcontainers"].includes(subresource) && operation !== "DELETE",
     admit: (attributes) =>

@@ -75,7 +75,8 @@ function withDefaults(pod: Pod, items: readonly LimitRangeItem[]): Pod {
       ? container
       : { ...container, resources: made };
   };
-  const containers = pod.spec.containers.map((c) => fill(c, "container"));
+  // It is not validated yet.
+  const containers = (pod.spec.containers ?? []).map((c) => fill(c, "container"));
   const initContainers = pod.spec.initContainers?.map((c) => fill(c, "init container"));
   if (notes.length === 0) return pod;
   const spec = { ...pod.spec, containers, ...(initContainers === undefined ? {} : { initContainers }) };
