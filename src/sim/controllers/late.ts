@@ -16,7 +16,7 @@ type Maker = ControllerEntry["make"];
 /** The code of the controllers, by name. */
 export const lateControllers = new Late<Readonly<Record<string, Maker>>>("the controllers of rare kinds");
 
-/** A kind whose objects call for a controller. `when`: only some do; they are asked when they appear. */
+/** A kind whose objects call for a controller. `when`: only some do; they are asked when they appear or change. */
 export interface Trigger<T extends ApiObject = ApiObject> {
   readonly def: ResourceDefinition<T>;
   when?(obj: T): boolean;
@@ -42,7 +42,7 @@ class LateController implements Controller {
       const look = (obj: ApiObject): void => {
         if (!this.#made && (trigger.when?.(obj) ?? true)) this.#begin();
       };
-      context.informers.informer(trigger.def).addHandler({ onAdd: look });
+      context.informers.informer(trigger.def).addHandler({ onAdd: look, onUpdate: (_, obj) => look(obj) });
     }
   }
 

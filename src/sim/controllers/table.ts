@@ -1,9 +1,9 @@
 import { certificateSigningRequests } from "../api/kinds/certificate-signing-request";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../api/kinds/persistent-volume";
-import { endpoints } from "../api/kinds/endpoints";
 import { pods } from "../api/kinds/pod";
 import { isBootstrapToken, secrets } from "../api/kinds/secret";
+import { services } from "../api/kinds/service";
 import { DEFAULT_SERVICE_CIDR, serviceCidrs } from "../api/kinds/service-address";
 import { resourceClaims } from "../api/kinds/device";
 import { claimsDevices } from "../api/objects/device-claims";
@@ -15,7 +15,7 @@ import { cronJobController } from "./cronjob/cronjob-controller";
 import { daemonSetController } from "./daemonset/daemonset-controller";
 import { deploymentController } from "./deployment/deployment-controller";
 import { disruptionController } from "./disruption/disruption";
-import { endpointsController, isWrittenByHand } from "./endpoints/endpoints";
+import { endpointsController, isLeftToPeople } from "./endpoints/endpoints";
 import { endpointSliceController } from "./endpoints/endpointslice";
 import { garbageCollector } from "./garbage/garbage-collector";
 import { late } from "./late";
@@ -87,7 +87,7 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
     def: serviceCidrs,
     when: ({ metadata }) => metadata.name !== DEFAULT_SERVICE_CIDR,
   }),
-  late("endpointslice-mirroring-controller", { def: endpoints, when: isWrittenByHand }),
+  late("endpointslice-mirroring-controller", { def: services, when: isLeftToPeople }),
 ];
 
 /** Makes folders on nodes into volumes, for classes that want that. */

@@ -5,7 +5,7 @@
 import { endpoints } from "../../api/kinds/endpoints";
 import { deepEqual } from "../../api/deep-equal";
 import { objectKey, splitKey } from "../../api/objects/meta";
-import type { ApiObject, Draft, Endpoints, Pod, Service } from "../../api/types";
+import type { Draft, Endpoints, Pod, Service } from "../../api/types";
 import type { EventRecorder } from "../../client/event-recorder";
 import type { Informer } from "../../client/informer";
 import type { RestClient } from "../../client/rest-client";
@@ -25,9 +25,11 @@ const OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
 const MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 const MANAGER = "endpoint-controller";
 
-/** Has somebody else than this controller or an API server made them? */
-export const isWrittenByHand = (obj: ApiObject): boolean =>
-  obj.metadata.labels?.[MANAGED_BY] !== MANAGER && objectKey(obj) !== "default/kubernetes";
+/** Are its endpoints left to people? Those of the API servers write their own slice. */
+export const isLeftToPeople = (service: Service): boolean =>
+  service.spec.selector === undefined &&
+  service.spec.type !== "ExternalName" &&
+  objectKey(service) !== "default/kubernetes";
 
 export function endpointsController(context: ControllerContext): Controller {
   const controller = new EndpointsController(context);

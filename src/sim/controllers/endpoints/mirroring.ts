@@ -7,7 +7,7 @@ import { deepEqual } from "../../api/deep-equal";
 import { endpointSlices, SERVICE_NAME_LABEL } from "../../api/kinds/endpoint-slice";
 import { endpoints } from "../../api/kinds/endpoints";
 import { services } from "../../api/kinds/service";
-import { controllerRef, objectKey, splitKey } from "../../api/objects/meta";
+import { controllerRef, isDeleting, objectKey, splitKey } from "../../api/objects/meta";
 import type { ApiObject, Draft, Endpoints, EndpointSlice } from "../../api/types";
 import { isNotFound } from "../../client/transport-error";
 import type { Task } from "../../kernel/task";
@@ -83,8 +83,11 @@ export function mirroringController(context: ControllerContext): Controller {
   function* sync(key: string): Task<SyncError> {
     const there = new Map(slices.byIndex(BY_ENDPOINTS, key).map((one) => [one.metadata.name, one]));
     const { namespace } = splitKey(key);
+    const source = sources.get(key);
     for (const draft of wantedOf(key)) {
       const { name = "" } = draft.metadata;
+      // The garbage collector may be waiting for the last slice to go.
+      if (source !== undefined && isDeleting(source) && !there.has(name)) continue;
       const failed = yield* write(draft, namespace, there.get(name));
       if (failed !== undefined) return failed;
       there.delete(name);
