@@ -6,7 +6,7 @@ import type { Host } from "../kernel/host";
 import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings";
 import { copyBetween } from "../node/runtime/files/tree-files";
 import { containersOn } from "../node/runtime/shims";
-import { gzipped } from "../terminal/files";
+import { gzipped, KERNEL_CONFIG } from "../terminal/files";
 import type { FileStat, Folders } from "../userland/files";
 
 /** Settings that hold for a whole machine, beside those that its pods see. */
@@ -52,8 +52,6 @@ function toldBy(host: Host): ReadonlyMap<string, string> {
   told.set("/proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
   return told;
 }
-
-const KERNEL_CONFIG = "/boot/config-6.12.48";
 
 /** The files of a machine's disk, and behind them what is there only while it runs. */
 export function withLiveFiles(host: Host, disk: Folders): Folders {

@@ -18,10 +18,12 @@ export const gzipped = new Late<(text: string) => string>("what packs files");
 /** Falco, which watches a machine's containers once somebody starts it. */
 export const falcoProgram = new Late<Program>("Falco");
 
+export const KERNEL_CONFIG = "/boot/config-6.12.48";
+
 /** By their paths; each is written when somebody looks at it. */
 export const MACHINE_FILES = [
   "/etc/apt/sources.list.d/kubernetes.list",
-  "/boot/config-6.12.48",
+  KERNEL_CONFIG,
   "/etc/default/kubelet",
   "/etc/falco/falco.yaml",
   "/etc/falco/falco_rules.local.yaml",

@@ -3,6 +3,7 @@ import { compareText } from "../../../shared/compare";
 import { isRecord, textsIn } from "../../../shared/record";
 import { ok } from "../../../shared/result";
 import { applyMergePatch } from "../../api/patch/merge-patch";
+import { isPortNumber } from "../../api/validation/names";
 import type { Disk } from "../../kernel/disk";
 import type { Process } from "../../kernel/process";
 import { clusterDnsOf, clusterDomainOf } from "./containers/dns-config";
@@ -64,6 +65,10 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
   if (found?.["kind"] !== "KubeletConfiguration")
     return `${failed}failed to decode: Object 'Kind' is missing or no YAML`;
   const { authentication, authorization, clusterDNS, clusterDomain, maxPods, staticPodPath } = found;
+  // 0 stands for the usual one.
+  const port = Number(found["port"] ?? 0);
+  const [wrong] = port === 0 ? [] : isPortNumber(port);
+  if (wrong !== undefined) return `invalid configuration: port (--port) ${port} ${wrong}`;
   const x509 = isRecord(authentication) ? authentication["x509"] : undefined;
   const authority = textOr(isRecord(x509) ? x509["clientCAFile"] : undefined, AUTHORITY);
   if (host.disk.read(authority) === undefined)
@@ -82,7 +87,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
       anonymous: isRecord(authentication) && isEnabled(authentication["anonymous"]),
       all: isRecord(authorization) && authorization["mode"] === "AlwaysAllow",
     },
-    ...(typeof found["port"] === "number" && { port: found["port"] }),
+    ...(port !== 0 && { port }),
     maxPods: typeof maxPods === "number" ? maxPods : MAX_PODS,
     clusterDns: textOr(Array.isArray(clusterDNS) ? clusterDNS[0] : undefined, clusterDnsOf(options)),
     clusterDomain: textOr(clusterDomain, clusterDomainOf(options)),

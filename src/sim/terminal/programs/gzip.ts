@@ -5,6 +5,7 @@ import { gzip as packed } from "../../../shared/gzip";
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
+import { grepped } from "../../userland/tools/grep";
 import { misused } from "../../userland/tools/inputs";
 import { options, type OptionRules, type Options } from "../../userland/tools/options";
 
@@ -78,10 +79,14 @@ export const packText = (text: string): string => textOfBytes(packed(bytesOfText
 
 /** grep in one file, packed or not. */
 export function* zgrep(io: ShellIo): Task<number> {
-  const name = io.args.length > 1 ? (io.args.at(-1) ?? "") : "-";
+  const files = grepped(io);
+  if (files === undefined || files.length > 1)
+    return misused(io, "Here: zgrep [OPTION]... PATTERN [FILE]", 2);
+  const [name = "-"] = files;
   const text = name === "-" ? yield* io.input.rest(false) : readFile(io, name);
   if (text === undefined) return 2;
   const content = unpacked(bytesOfText(text));
   const stdin = typeof content === "string" ? text : textOfBytes(content);
-  return yield* io.run(["grep", ...io.args.slice(0, Math.max(1, io.args.length - 1))], { stdin });
+  const args = files.length === 0 ? io.args : io.args.toSpliced(io.args.lastIndexOf(name), 1);
+  return yield* io.run(["grep", ...args], { stdin });
 }

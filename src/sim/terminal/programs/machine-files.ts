@@ -6,7 +6,7 @@ import { NO_NAMES } from "../../api/pki/names";
 import { KUBERNETES_VERSION } from "../../api/version";
 import type { Host } from "../../kernel/host";
 import { unixTime } from "../../userland/dates";
-import type { MACHINE_FILES } from "../files";
+import { KERNEL_CONFIG, type MACHINE_FILES } from "../files";
 import { FALCO } from "./falco/files";
 import { lineOf } from "./journalctl";
 
@@ -92,7 +92,7 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/apt/sources.list.d/kubernetes.list": () =>
     "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] " +
     `https://pkgs.k8s.io/core:/stable:/${KUBERNETES_VERSION.replace(/\.\d+$/, "")}/deb/ /\n`,
-  "/boot/config-6.12.48": () =>
+  [KERNEL_CONFIG]: () =>
     ["HAVE_ARCH_SECCOMP_FILTER", "SECCOMP", "SECCOMP_FILTER", "SECURITY_APPARMOR"]
       .map((name) => `CONFIG_${name}=y\n`)
       .join(""),

@@ -187,11 +187,17 @@ function filesOf(io: ShellIo, given: Options, names: readonly string[]): readonl
   });
 }
 
+function optionsOf(io: ShellIo): Options {
+  const args = io.args.filter((arg) => !/^--colou?r(?:=|$)/.test(arg));
+  return options(args, { flags: "ivEFGPcnowxqlLhHsrRbaU", values: "ABCemfIXD", long: LONG, number: "C" });
+}
+
+/** The files that these arguments have it look into; undefined: they name no pattern. */
+export const grepped = (io: ShellIo): readonly string[] | undefined => patternsOf(io, optionsOf(io))?.files;
+
 export function* grep(io: ShellIo): Task<number> {
   const colour = io.args.some((arg) => /^--colou?r=always$/.test(arg));
-  const args = io.args.filter((arg) => !/^--colou?r(?:=|$)/.test(arg));
-  const flags = "ivEFGPcnowxqlLhHsrRbaU";
-  const given = options(args, { flags, values: "ABCemfIXD", long: LONG, number: "C" });
+  const given = optionsOf(io);
   if (given.problem !== undefined) return misused(io, given.problem, 2);
   const wanted = patternsOf(io, given);
   if (wanted === undefined) {
