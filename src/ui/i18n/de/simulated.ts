@@ -125,8 +125,8 @@ export const simulated: Words["simulated"] = {
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
-        "entsteht mit ihr, außer unter /root und /tmp in Containern.",
-      "Von den Capabilities von root im Container ändern nur CHOWN und SYS_TIME, was er darf. " +
+        "entsteht mit ihr; nur > und interpretierte Programme vermissen ihn, unter /root und /tmp in Containern.",
+      "Von den Capabilities von root im Container ändern nur CHOWN, NET_ADMIN und SYS_TIME, was er darf. " +
         "Nur Container zeigen Geräte in /dev, und darunter keine Festplatten und Links.",
       "Mitglieder von etcd haben kleine Zahlen als IDs.",
       "etcd macht alle 2000 Einträge einen Snapshot statt alle 10 000, um den Speicher der Seite zu schonen; " +

@@ -113,9 +113,9 @@ export const simulated = {
         "containerd is the only runtime that a kubelet can use.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
-        "need its daemon; what others say changes nothing. The folder of a new file is made for it, but in /root " +
-        "and /tmp of containers.",
-      "Of root’s capabilities in a container only CHOWN and SYS_TIME change what it can do. " +
+        "need its daemon; what others say changes nothing. The folder of a new file is made for it; only > " +
+        "and interpreted programs miss one, in /root and /tmp of containers.",
+      "Of root’s capabilities in a container only CHOWN, NET_ADMIN and SYS_TIME change what it can do. " +
         "Only containers list devices in /dev, and no disks or links among them.",
       "Members of etcd have small numbers as ids.",
       "etcd takes a snapshot every 2000 entries instead of 10 000, to spare the memory of the page; " +
