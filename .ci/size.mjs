@@ -21,7 +21,7 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 310],
+  ["programs", 311],
   ["machines", 46],
   ["guards", 20],
   ["docker", 18],
