@@ -89,7 +89,7 @@ export const simulated: Words["simulated"] = {
         "reload; die anderen liest es, und sie tun nichts.",
       "ingress-nginx liest die Annotationen, die Tutorials verwenden (Umschreiben, Weiterleiten, Canaries, " +
         "Passwörter, Adressen, Raten, Cookies, CORS), und von seiner ConfigMap nur die Header. Es hat keine " +
-        "Snippets und keinen Admission-Webhook. Vor Version 1.3 wählen seine Pods keinen Anführer. " +
+        "Snippets und keinen Admission-Webhook. Vor Version 1.3 wählen seine Pods keinen Leader. " +
         "Envoy Gateway kennt HTTPRoutes und GRPCRoutes mit allen Filtern außer dem " +
         "Spiegeln und keine anderen Routen oder Arten. Aufrufe von gRPC reisen als JSON. " +
         "MetalLB antwortet auf einem Node " +
