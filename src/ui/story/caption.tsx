@@ -53,9 +53,18 @@ const whole = (words: string, say?: Say): ReactNode =>
     ),
   );
 
+/** Where a name stands in a sentence, and is no part of another word; -1: nowhere. */
+export function placeOf(name: string, sentence: string): number {
+  let at = name === "" ? -1 : sentence.indexOf(name);
+  while (at >= 0 && /\w/.test(sentence.charAt(at - 1) + sentence.charAt(at + name.length))) {
+    at = sentence.indexOf(name, at + 1);
+  }
+  return at;
+}
+
 /** A sentence with its subject marked where it occurs. */
 function Marked({ subject, sentence, say }: Spoken & { readonly say?: Say }): ReactNode {
-  const at = subject === "" ? -1 : sentence.indexOf(subject);
+  const at = placeOf(subject, sentence);
   if (at < 0) return whole(sentence, say);
   return (
     <>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { readingTime } from "./caption";
+import { placeOf, readingTime } from "./caption";
 import { depths, sinceOpened } from "./story-list";
 
 const caption = (id: number, weight: 0 | 1 | 2, at = id, cause = 0): CaptionView => ({
@@ -19,6 +19,15 @@ describe("the time to read", () => {
     expect(readingTime(spoken)).toBeLessThan(2500);
     expect(readingTime({ ...spoken, more: "x".repeat(100) })).toBeGreaterThan(5000);
   });
+});
+
+it.each([
+  ["You asked for 1 copy of k.", "k", 24],
+  ["worker-10 cannot reach worker-1.", "worker-1", 23],
+  ["Nobody asked.", "k", -1],
+  ["Nobody asked.", "", -1],
+])("finds the subject in %j where it is a word of its own: %j", (sentence, subject, at) => {
+  expect(placeOf(subject, sentence)).toBe(at);
 });
 
 it("indents a caption below its cause", () => {
