@@ -127,6 +127,21 @@ refuses([
   ],
 ]);
 
+it("shows what an update of a pod may not change, and not what it may", () => {
+  const before = withContainer({ command: ["sleep", "1"], resources: { requests: { cpu: "1" } } });
+  const more = { image: "other", command: ["sleep", "2"], livenessProbe: { tcpSocket: { port: 80 } } };
+  const [error = ""] = updateErrors(before, (stored) => ({
+    ...stored,
+    spec: { ...stored.spec, containers: [{ ...stored.spec.containers[0], ...more, resources: {} }] },
+  }));
+  expect(error).toContain(
+    'negative)\n {\n  "Containers": [\n   {\n    "Name": "c"\n    "Command": [\n-    "1"\n+    "2"\n    ]\n',
+  );
+  expect(error).toContain('    "Resources": {\n-    "Requests": {\n-     "cpu": "1"\n-    }\n    }\n');
+  expect(error).toContain('+   "LivenessProbe": {\n+    "TCPSocket": {\n+     "Port": 80\n');
+  expect(error).not.toContain("Image");
+});
+
 it("refuses a volume whose nodes were taken out", () => {
   const matchExpressions = [{ key: "a", operator: "Exists" }];
   const placed = volume({ nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } });

@@ -293,7 +293,7 @@ describe("what may not change", () => {
   ])("%#", (def, before, after, text) => {
     const prev = make(def, before);
     const next = def.prepareForUpdate(def.applyDefaults(make(def, after)), prev);
-    expect(def.validateUpdate(next, prev).map(errorText)).toContain(text);
+    expect(def.validateUpdate(next, prev).map((error) => errorText(error).split("\n")[0])).toContain(text);
   });
 });
 

@@ -12,6 +12,7 @@ import { validatePositiveQuantity, validateQuantity } from "../validation/resour
 import { validateLabelSelector } from "../validation/scheduling";
 import { validateAccessModes, validateClassAndMode } from "../validation/volume-claim";
 import { isNative } from "./resources";
+import { whatChanged } from "./what-changed";
 
 type Spec = PersistentVolumeClaim["spec"];
 type Source = NonNullable<Spec["dataSourceRef"]>;
@@ -99,7 +100,8 @@ function validateUpdate(next: PersistentVolumeClaim, prev: PersistentVolumeClaim
     }
     restore(rest, before, "volumeAttributesClassName");
   }
-  if (!deepEqual(rest, before)) errors.push(forbiddenField("spec", IMMUTABLE));
+  if (!deepEqual(rest, before))
+    errors.push(forbiddenField("spec", IMMUTABLE + whatChanged(CLAIM, before, rest)));
   const wanted = next.spec.resources?.requests?.["storage"] ?? "0";
   const has = prev.status.capacity?.["storage"] ?? "0";
   // An expansion under way can be made smaller, but not taken back.

@@ -106,7 +106,8 @@ describe("a volume", () => {
       "stays where it is",
       { csi },
       { csi: { ...csi, volumeHandle: "v-2" }, volumeMode: "Block" },
-      "spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation",
+      "spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation" +
+        '\n {\n  "CSI": {\n-  "VolumeHandle": "v-1"\n+  "VolumeHandle": "v-2"\n  }\n }\n',
       'volumeMode: Invalid value: "Block": field is immutable',
     ],
     [

@@ -12,6 +12,7 @@ import { validateAccessModes, validateClassAndMode } from "../validation/volume-
 import { validateNoBacksteps } from "./pod/paths";
 import { validateSource } from "./pod/sources";
 import { validateDriverName } from "./storage";
+import { whatChanged } from "./what-changed";
 
 type Spec = PersistentVolume["spec"];
 
@@ -157,9 +158,17 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
   // One secret may be named later.
   const csi = { ...now.csi };
   if (before.csi?.controllerExpandSecretRef === undefined) delete csi.controllerExpandSecretRef;
-  if (SOURCES.some((kind) => !deepEqual(kind === "csi" && now.csi ? csi : now[kind], before[kind]))) {
+  const sources = (spec: Partial<Spec>): object =>
+    Object.fromEntries(SOURCES.flatMap((kind) => (spec[kind] ? [[kind, spec[kind]]] : [])));
+  const [was, is] = [sources(before), { ...sources(now), ...(now.csi && { csi }) }];
+  if (!deepEqual(is, was)) {
     const field = "spec.persistentvolumesource";
-    errors.push(forbiddenField(field, `${field} is immutable after creation`));
+    errors.push(
+      forbiddenField(
+        field,
+        `${field} is immutable after creation${whatChanged("PersistentVolume", was, is)}`,
+      ),
+    );
   }
   if (now.volumeMode !== before.volumeMode) {
     errors.push(invalid("volumeMode", now.volumeMode, "field is immutable"));

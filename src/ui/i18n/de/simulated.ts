@@ -61,6 +61,7 @@ export const simulated: Words["simulated"] = {
         "Eine offene Verbindung bleibt offen, welche Policy auch kommt.",
       "Die Pods der Control Plane protokollieren das Wichtige in den Worten des Originals, nicht alles, was die " +
         "echten ausgeben.",
+      "Eine abgelehnte Änderung an Pod, Claim oder Volume zeigt nur die Felder, die abweichen, ohne Zeilennummern.",
       "Alle Controller teilen sich eine Identität; kubeadm gibt jedem einen eigenen ServiceAccount.",
       "Clients von außen erreichen die API über einfaches HTTP auf Loopback, mit einem Token in der Adresse; " +
         "jeder ist der Operator an der Workstation. Durch Ports, die sie weiterleiten, geht nur HTTP, kein TLS; " +

@@ -55,6 +55,7 @@ export const simulated = {
       "Flux applies what the simulated world has (podinfo, small charts). It cannot bootstrap, as nobody can write " +
         "to GitHub, and knows no dependencies, alerts or updates of images.",
       "The control plane’s pods log only what matters, in upstream’s words.",
+      "A refused change of a pod, a claim or a volume shows only the fields that differ, without numbers of lines.",
       "All controllers share one identity; kubeadm gives each a ServiceAccount of its own.",
       "Clients from outside reach the API over plain HTTP on loopback with a token in the address; each is the " +
         "operator at the workstation. Through ports that they forward only HTTP passes, and no TLS; exec needs a " +

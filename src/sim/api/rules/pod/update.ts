@@ -3,6 +3,7 @@ import { deepEqual } from "../../deep-equal";
 import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, NodeSelectorTerm, PodSpec, Toleration } from "../../types";
+import { whatChanged } from "../what-changed";
 
 const UPDATE_FORBIDDEN =
   "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`," +
@@ -27,8 +28,9 @@ export function validateSpecUpdate(next: PodSpec, prev: PodSpec, errors: FieldEr
   }
   // A gated pod is not scheduled yet, so its placement may still be narrowed.
   if (gates.size > 0) validatePlacement(next, prev, errors);
-  if (!deepEqual(fixedPart(next, prev), fixedPart(prev, prev)))
-    errors.push(forbiddenField("spec", UPDATE_FORBIDDEN));
+  const [before, now] = [fixedPart(prev, prev), fixedPart(next, prev)];
+  if (deepEqual(now, before)) return;
+  errors.push(forbiddenField("spec", UPDATE_FORBIDDEN + whatChanged("Pod", before, now)));
 }
 
 function validatePlacement(next: PodSpec, prev: PodSpec, errors: FieldError[]): void {

@@ -1,0 +1,53 @@
+/**
+ * What a refused update would have changed, as the lines that follow the refusal. Upstream compares all lines of its Go
+ * structs; here only the members that differ stand, in the same form.
+ */
+import { own } from "../../../shared/own";
+import { isRecord } from "../../../shared/record";
+import { deepEqual } from "../deep-equal";
+import type { Shape } from "../schema/shape";
+import { shapeOf } from "../schema/shapes";
+
+/** Go's name of a field. */
+const inGo = (name: string): string =>
+  name.replace(/^(?:api|csi|dns|fs|grpc|http|nfs|os|tcp|tty)(?![a-z])|^./, (start) => start.toUpperCase());
+
+const isNested = (value: unknown): value is object => isRecord(value) || Array.isArray(value);
+const membersOf = (value: unknown): ReadonlyMap<string, unknown> =>
+  new Map(isNested(value) ? Object.entries(value) : []);
+
+function compare(
+  before: unknown,
+  after: unknown,
+  shape: Shape | undefined,
+  head: string,
+  lines: string[],
+): void {
+  if (deepEqual(before, after)) return;
+  const nested = after ?? before;
+  if (typeof shape !== "object" || !isNested(nested)) {
+    if (before !== undefined) lines.push(`-${head}${JSON.stringify(before)}`);
+    if (after !== undefined) lines.push(`+${head}${JSON.stringify(after)}`);
+    return;
+  }
+  const sign = before === undefined ? "+" : after === undefined ? "-" : " ";
+  const indent = " ".repeat(head.length - head.trimStart().length);
+  const [old, next] = [membersOf(before), membersOf(after)];
+  lines.push(`${sign}${head}${"list" in shape ? "[" : "{"}`);
+  for (const key of new Set([...old.keys(), ...next.keys()])) {
+    const inner = "list" in shape ? shape.list : "map" in shape ? shape.map : own(shape.fields, key);
+    const name = "list" in shape ? "" : `${JSON.stringify("map" in shape ? key : inGo(key))}: `;
+    const [was, is] = [old.get(key), next.get(key)];
+    // It tells which container or variable is meant.
+    if (key === "name" && was === is) lines.push(` ${indent} ${name}${JSON.stringify(is)}`);
+    compare(was, is, inner, `${indent} ${name}`, lines);
+  }
+  lines.push(`${sign}${indent}${"list" in shape ? "]" : "}"}`);
+}
+
+/** @param kind of the core group, whose specs these are */
+export function whatChanged(kind: string, before: object, after: object): string {
+  const lines: string[] = [];
+  compare(before, after, shapeOf("v1", kind)?.fields["spec"], "", lines);
+  return `\n${lines.join("\n")}\n`;
+}
