@@ -1,12 +1,17 @@
+/** Who makes folders in the clusters for one machine. Their volumes have just the size that was asked for. */
+export const OF_FOLDERS: ReadonlySet<string> = new Set(
+  "k8s.io/minikube-hostpath microk8s.io/hostpath docker.io/hostpath rancher.io/local-path".split(" "),
+);
+
 /**
  * Who makes disks in the clouds, and in the clusters for one machine, that courses are written for: their classes get
  * disks of this cloud.
  */
-export const OTHERS: ReadonlySet<string> = new Set(
-  (
+export const OTHERS: ReadonlySet<string> = new Set([
+  ...(
     "ebs.csi.aws.com disk.csi.azure.com pd.csi.storage.gke.io cinder.csi.openstack.org csi.vsphere.vmware.com " +
     "dobs.csi.digitalocean.com linodebs.csi.linode.com csi.hetzner.cloud block.csi.vultr.com " +
-    "vpc.block.csi.ibm.io blockvolume.csi.oraclecloud.com diskplugin.csi.alibabacloud.com " +
-    "k8s.io/minikube-hostpath microk8s.io/hostpath docker.io/hostpath rancher.io/local-path"
+    "vpc.block.csi.ibm.io blockvolume.csi.oraclecloud.com diskplugin.csi.alibabacloud.com"
   ).split(" "),
-);
+  ...OF_FOLDERS,
+]);
