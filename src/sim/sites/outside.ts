@@ -19,6 +19,10 @@ const MIRRORS: readonly (readonly [RegExp, string])[] = [
   // Its first version is built in another way than later ones.
   [/(\/nginx-gateway-fabric\/v1\.[\d.]+\/deploy\/)(?=nodeport\/)/, "$1v1/"],
   [
+    /^(?:docs\.projectcalico\.org|(?:projectcalico\.)?docs\.tigera\.io)\/(?:archive\/)?v3\.\d+\/(?=manifests\/)/,
+    "docs.projectcalico.org/",
+  ],
+  [
     /^docs\.projectcalico\.org\/(?=manifests\/(?:tigera-operator|custom-resources))/,
     "raw.githubusercontent.com/projectcalico/calico/master/",
   ],
