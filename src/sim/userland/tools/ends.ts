@@ -194,7 +194,7 @@ function* tac(io: ShellIo): Task<number> {
   return lines.failed ? 1 : 0;
 }
 
-/** `more` and `less`: whoever reads here can go back by himself. */
+/** `more`, `less` and Debian's `pager`: whoever reads here can go back by himself. */
 function* pager(io: ShellIo): Task<number> {
   const names = io.args.filter((arg, i) => !/^[-+]./.test(arg) && io.args[i - 1] !== "-p");
   return yield* io.run(["cat", ...names]);
@@ -207,4 +207,5 @@ export const ends: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProg
   ["tac", tac],
   ["more", pager],
   ["less", pager],
+  ["pager", pager],
 ]);

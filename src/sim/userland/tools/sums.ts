@@ -21,11 +21,11 @@ function* textOf(io: ShellIo, name: string): Task<string | undefined> {
   return text;
 }
 
-/** Lines of `SUM  FILE`: whether each file still has its sum. */
+/** Lines of `SUM  FILE`, or with one space: whether each file still has its sum. */
 function* check(io: ShellIo, sum: Sum, text: string, isQuiet: boolean): Task<number> {
   let [wrong, seen] = [0, 0];
   for (const line of text.split("\n")) {
-    const [, wanted, name] = /^([\da-f]{32,}) [ *](.+)$/i.exec(line) ?? [];
+    const [, wanted, name] = /^([\da-f]{32,}) [ *]?(.+)$/i.exec(line) ?? [];
     if (wanted === undefined || name === undefined) continue;
     seen++;
     const found = yield* textOf(io, name);
