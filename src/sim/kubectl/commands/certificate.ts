@@ -73,7 +73,7 @@ function* decide(context: Context, decision: Decision): Task<number> {
     throw fail("one or more CSRs must be specified as <name> or -f <filename>");
   let found = 0;
   const selection = {
-    args: args.length === 0 ? [] : ["certificatesigningrequests", ...args],
+    args: args.map((name) => (name.includes("/") ? name : `certificatesigningrequests/${name}`)),
     files,
     namespace: context.namespace,
     continueOnError: true,
