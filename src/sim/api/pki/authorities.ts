@@ -51,17 +51,18 @@ interface Issued {
 /** By who has signed them, for as long as it is there. Clusters have the same ones, and to write one takes a while. */
 const issued = new WeakMap<Authority, Map<string, Issued>>();
 
-/** A key and its certificate: good for a year, `since` the cluster was made or later. */
+/** A key and its certificate: good for a year or so many `seconds`, `since` the cluster was made or later. */
 export function issue(
   authority: Authority,
   subject: Subject,
   usages: readonly string[] = ["client auth"],
   names: AltNames = NO_NAMES,
   since = EPOCH_SECONDS,
+  seconds = YEAR,
 ): Issued {
-  const what = JSON.stringify([subject, usages, names, since]);
+  const what = JSON.stringify([subject, usages, names, since, seconds]);
   const known = issued.get(authority) ?? new Map<string, Issued>();
-  const made = known.get(what) ?? write(authority, subject, usages, names, since);
+  const made = known.get(what) ?? write(authority, subject, usages, names, [since, since + seconds]);
   issued.set(authority, known.set(what, made));
   return made;
 }
@@ -71,7 +72,7 @@ function write(
   subject: Subject,
   usages: readonly string[],
   names: AltNames,
-  since: number,
+  [since, notAfter]: readonly [number, number],
 ): Issued {
   const holder = subject.map(([, value]) => value).join("/");
   const key = newKey("rsa:2048", since === EPOCH_SECONDS ? holder : `${holder} ${since}`);
@@ -81,7 +82,7 @@ function write(
       issuer,
       subject,
       notBefore: since,
-      notAfter: since + YEAR,
+      notAfter,
       publicKey: key.publicKey,
       isAuthority: false,
       usages: ["digital signature", "key encipherment", ...usages],

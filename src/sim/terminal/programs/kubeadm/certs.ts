@@ -1,5 +1,6 @@
 /** `kubeadm certs`: how long the certificates on a master are good, and new ones in their place. */
 import { resolvePath } from "../../../../shared/path";
+import { textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
 import { MONTH_NAMES } from "../../../api/notation/civil";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
@@ -10,8 +11,10 @@ import { requestText } from "../../../api/pki/request";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
+import { parseGoDuration } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell-io";
 import { goOptions } from "../../../userland/tools/options";
+import { givenConfiguration } from "./cluster-configuration";
 
 export const PKI = "/etc/kubernetes/pki";
 const CONFIGS = "/etc/kubernetes";
@@ -169,9 +172,21 @@ export function* userConfig(io: ShellIo): Task<number> {
   if (name === undefined) return io.complain('required flag(s) "client-name" not set');
   const groups = (given.value("o") ?? "").split(",").filter((one) => one !== "");
   const subject = [...groups.map((group) => ["O", group] as const), ["CN", name] as const];
-  const { certificate, key } = issue(KUBERNETES, subject, ["client auth"], undefined, nowOf(io));
+  const period = parseGoDuration(given.value("v") ?? "8760h");
+  if (typeof period === "string")
+    return io.complain(
+      `invalid argument ${JSON.stringify(given.value("v"))} for "--validity-period" flag: ${period}`,
+    );
+  const seconds = Math.floor(period / SECOND);
+  const { certificate, key } = issue(KUBERNETES, subject, ["client auth"], undefined, nowOf(io), seconds);
+  const configuration = givenConfiguration(io);
+  const cluster = textIn(configuration, "clusterName") || "kubernetes";
+  const endpoint = textIn(configuration, "controlPlaneEndpoint");
   const token = given.value("t");
-  const server = yield* io.output("kubectl config view -o jsonpath='{.clusters[0].cluster.server}'");
+  const server =
+    endpoint === ""
+      ? yield* io.output("kubectl config view -o jsonpath='{.clusters[0].cluster.server}'")
+      : `https://${endpoint}${/:\d+$/.test(endpoint) ? "" : ":6443"}`;
   const proof =
     token === undefined
       ? `    client-certificate-data: ${encodeBase64(certificate)}\n    client-key-data: ${encodeBase64(key)}`
@@ -182,13 +197,13 @@ clusters:
 - cluster:
     certificate-authority-data: ${encodeBase64(KUBERNETES.certificate)}
     server: ${server}
-  name: kubernetes
+  name: ${cluster}
 contexts:
 - context:
-    cluster: kubernetes
+    cluster: ${cluster}
     user: ${name}
-  name: ${name}@kubernetes
-current-context: ${name}@kubernetes
+  name: ${name}@${cluster}
+current-context: ${name}@${cluster}
 kind: Config
 users:
 - name: ${name}
