@@ -22,7 +22,7 @@ const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
   ["programs", 311],
-  ["machines", 46],
+  ["machines", 47],
   ["guards", 20],
   ["docker", 18],
   ["expressions", 48],

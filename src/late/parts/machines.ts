@@ -5,6 +5,8 @@ import { init, validate } from "../../sim/cluster/kubeadm/init";
 import { join } from "../../sim/cluster/kubeadm/join";
 import { reset } from "../../sim/cluster/kubeadm/reset";
 import { helpOf } from "../../sim/cluster/component-help";
+import { servingCertificate } from "../../sim/node/kubelet/kubelet";
+import { requestServingCertificate } from "../../sim/node/kubelet/server/serving-certificate";
 import { componentHelp } from "../../sim/node/runtime/image-catalog";
 import { ipcalc } from "../../sim/terminal/programs/ipcalc";
 import { convert } from "../../sim/terminal/programs/convert";
@@ -52,5 +54,6 @@ machinePrograms.provide(
     ["systemctl", systemctl],
   ]),
 );
+servingCertificate.provide(requestServingCertificate);
 knownFlags.provide(isFlag);
 componentHelp.provide(helpOf);

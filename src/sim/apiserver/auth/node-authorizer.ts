@@ -32,6 +32,11 @@ const NODE_RULES: readonly PolicyRule[] = [
   { verbs: ["create"], apiGroups: [""], resources: ["pods/eviction"] },
   { verbs: ["get"], apiGroups: [""], resources: ["endpoints"] },
   { verbs: READ, apiGroups: ["node.k8s.io"], resources: ["runtimeclasses"] },
+  {
+    verbs: ["create", ...READ],
+    apiGroups: ["certificates.k8s.io"],
+    resources: ["certificatesigningrequests"],
+  },
 ];
 
 export class NodeAuthorizer {

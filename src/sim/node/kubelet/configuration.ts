@@ -94,6 +94,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     // Without a folder it has no static pods.
     manifestDirectory: textOr(staticPodPath, ""),
     reserved,
+    asksForCertificate: found["serverTLSBootstrap"] === true,
     unsafeSysctls: textsIn(found["allowedUnsafeSysctls"]),
   };
 }

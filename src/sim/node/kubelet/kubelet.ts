@@ -1,3 +1,4 @@
+import { Late } from "../../../shared/late";
 import { err } from "../../../shared/result";
 import { klogS } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
@@ -62,6 +63,11 @@ export function kubeletProgram(options: KubeletOptions): Program {
     } else yield* new Kubelet(process, told).run();
   };
 }
+
+/** Only a configuration that somebody has written asks for it. */
+export const servingCertificate = new Late<(process: Process, client: RestClient, node: string) => Task>(
+  "a kubelet's request for a certificate",
+);
 
 const NO_VOLUMES: readonly string[] = [];
 
@@ -189,6 +195,8 @@ class Kubelet {
     watchNetwork(process, () => process.spawn("runtime config", this.#configureNetwork()));
     this.#watchPods();
     const uid = yield* this.#nodeAgent.registered;
+    if (this.#options.asksForCertificate === true)
+      process.spawn("certificate", servingCertificate.get()(process, this.#client, this.#nodeName));
     this.#recorder.event(
       ref,
       "Normal",

@@ -40,6 +40,8 @@ export interface KubeletOptions {
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
   /** Of its own server; default 10250. */
   readonly port?: number;
+  /** `serverTLSBootstrap`: it asks the cluster for the certificate of its server. */
+  readonly asksForCertificate?: boolean;
   readonly maxPods?: number;
   /** Names that pods may set beside the safe ones; `*` at the end stands for any rest. */
   readonly unsafeSysctls?: readonly string[];
