@@ -1,7 +1,7 @@
 /** kind, as tutorials begin with it: the cluster is there, and a context of kind's name leads to it. */
 import type { Task } from "../kernel/task";
 import type { ShellIo } from "../userland/shell-io";
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
+import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import { resolvePath } from "../../shared/path";
 import { quotedForShell } from "../userland/printing";
 import { readJson } from "../../shared/read-json";
@@ -51,6 +51,38 @@ function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
         textIn(at(node, "metadata"), "name"),
         textIn(one, "containerPath"),
       );
+}
+
+/** What `kubeadm init phase control-plane` calls the parts of a ClusterConfiguration. */
+const COMPONENTS = {
+  apiServer: "apiserver",
+  controllerManager: "controller-manager",
+  scheduler: "scheduler",
+};
+const PATCHED = "/etc/kubernetes/kind.yaml";
+/** Kubelets need some seconds to replace a static pod. */
+const AWAIT_API =
+  "sleep 25; timeout 90 sh -c 'until kubectl get --raw /readyz; do sleep 2; done' 2> /dev/null";
+
+/** The masters' kubeadm writes the static pods anew of which patches speak. False: no API server answers then. */
+function* patchControlPlane(io: ShellIo, config: unknown, masters: readonly unknown[]): Task<boolean> {
+  const { read, write } = programs.get().yaml;
+  const patches = [config, ...recordsIn(at(config, "nodes"))]
+    .flatMap((part) => textsIn(at(part, "kubeadmConfigPatches")).map((text) => read(text)))
+    .flatMap((patch) => (patch.ok && isRecord(patch.value) ? [patch.value] : []))
+    .filter((patch) => patch["kind"] === "ClusterConfiguration");
+  const merged = Object.fromEntries(patches.flatMap((patch) => Object.entries(patch)));
+  const phases = Object.entries(COMPONENTS)
+    .filter(([field]) => at(merged, field) !== undefined)
+    .map(([, name]) => `kubeadm init phase control-plane ${name} --config ${PATCHED} > /dev/null`);
+  if (phases.length === 0) return true;
+  const line = [`cat > ${PATCHED}`, ...phases].join(" && ");
+  for (const master of masters)
+    if (
+      (yield* io.run(["ssh", textIn(at(master, "metadata"), "name"), line], { stdin: write(merged) })) !== 0
+    )
+      return false;
+  return (yield* io.output(AWAIT_API)).startsWith("ok");
 }
 
 /** Does what a configuration says to the machines that are there: labels, files, and the ports that lead to them. */
@@ -112,8 +144,13 @@ function* create(io: ShellIo, given: string | undefined, file: string | undefine
     return misused(io, `node(s) already exist for a cluster with the name "${name}"`);
   const done =
     file === undefined ? "" : yield* configure(io, file === "-" ? "the configuration" : file, config.value);
-  const { host, now } = io.process;
   const nodes = yield* nodesOf(io);
+  if (!(yield* patchControlPlane(io, config.value, withRole(nodes, "control-plane"))))
+    return misused(
+      io,
+      "the control plane does not start with these patches: see /etc/kubernetes/manifests on a master",
+    );
+  const { host, now } = io.process;
   const named = ROLES.flatMap((role) =>
     withRole(nodes, role).map((node, i) => ({
       name: `${name}-${role}${i === 0 ? "" : i + 1}`,

@@ -70,6 +70,7 @@ export const simulated: Words["simulated"] = {
         "stimmt, wie schnell die Zeit auch läuft; die Seite zeigt die des Clusters, die 2026 beginnen. " +
         "Vergisst der Cluster eine Liste, während sie sie seitenweise lesen, bekommen sie den Rest, wie er jetzt ist.",
       "Schlüssel und Zertifikate haben ihre echte Form, aber ihre Zahlen sind Rauschen: nichts ist verschlüsselt.",
+      "kubectl ignoriert HTTPS_PROXY und proxy-url, und ssh öffnet keinen SOCKS-Proxy.",
       "Die Probes, die kubeadm den Pods der Control Plane gibt, fehlen: Einen Absturz bemerkt das Kubelet, ein " +
         "Hängen nicht.",
       "Prioritätsstufen des API-Servers leihen einander keine Plätze, und faire Warteschlangen zählen alle " +
@@ -119,8 +120,8 @@ export const simulated: Words["simulated"] = {
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
         "die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und Volumes sowie die " +
-        "Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen keine Zertifikate und " +
-        "erneuern keine.",
+        "Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen ein Zertifikat nur " +
+        "mit serverTLSBootstrap, antworten auch ohne es und erneuern keines.",
       "Profile von seccomp halten einen Container nur auf, wenn sie nichts erlauben, und protokollieren keine " +
         "Aufrufe. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
@@ -158,7 +159,8 @@ export const simulated: Words["simulated"] = {
         "aufrufen, gelten als getan, und ein Ersatz läuft für das, was sie machten. Es gibt keine Netzwerke und " +
         "keine Compose-Dateien.",
       "minikube und kind erzeugen keine Cluster: Ihre Befehle wirken auf den vorhandenen, und Löschen nimmt ihm nur " +
-        "den Namen. Die extraMounts von kind werden einmal kopiert.",
+        "den Namen. Die extraMounts von kind werden einmal kopiert; von seinen Patches für kubeadm zählen " +
+        "Node-Labels sowie zusätzliche Flags und Volumes der Control Plane.",
       "Vom Internet gibt es die Manifeste, die die Dokumentation nennt (k8s.io/examples/…), in unseren Worten, " +
         "für kubectl, curl und wget auf Maschinen und in Pods.",
       "Große Cluster (über 200 Worker am Anfang) bekommen die Adressen der Pods aus 10.128.0.0/10.",

@@ -64,6 +64,7 @@ export const simulated = {
         "whatever the pace; the page shows the cluster’s own, which begin in 2026. If the cluster forgets a list " +
         "while they read it page by page, they get the rest as it is now.",
       "Keys and certificates have their real forms, but their numbers are noise: nothing is encrypted.",
+      "kubectl ignores HTTPS_PROXY and proxy-url, and ssh opens no SOCKS proxy.",
       "The probes that kubeadm gives to the control plane’s own pods are left out: a crash is " +
         "noticed by the kubelet, a hang is not.",
       "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
@@ -108,8 +109,8 @@ export const simulated = {
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
         "Flannel and Weave add only their file to that. " +
         "Of a configuration file, init reads the subnets, the version, the addresses, extra flags, variables " +
-        "and volumes, and the kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for no " +
-        "certificates, and renew none.",
+        "and volumes, and the kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a " +
+        "certificate only with serverTLSBootstrap, answer without it too, and renew none.",
       "Profiles of seccomp stop a container only if they allow nothing, and log no calls. " +
         "containerd is the only runtime that a kubelet can use.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
@@ -146,7 +147,8 @@ export const simulated = {
         "kind load brings them to its machines. Steps that call unknown programs are taken as done, " +
         "and a stand-in runs for what they made. There are no networks, no compose files.",
       "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
-        "its name away. The extraMounts of kind are copied once.",
+        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels and " +
+        "the control plane’s extra flags and volumes count.",
       "The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words. " +
         "kubectl, curl and wget can fetch them, on machines and in pods.",
       "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
