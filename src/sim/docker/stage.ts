@@ -2,7 +2,7 @@
 import type { ImageRecord } from "../node/runtime/cri/types";
 import { imageOf, keepBuilt, textsOf, type Image, type Tools } from "../node/runtime/image-catalog";
 import { parseImageReference } from "../../shared/image-reference";
-import { PACKAGES } from "../userland/tools/packages";
+import { toolsIn } from "../userland/tools/packages";
 import { longHash } from "../../shared/hash";
 
 /** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
@@ -76,8 +76,8 @@ export class Stage {
 
   /** Brings the programs of a package. */
   install(name: string): void {
-    const tools = PACKAGES[name] ?? "";
-    this.installed = [...this.installed, ...(tools === "" ? [name] : tools.split(" "))];
+    const tools = toolsIn(name);
+    this.installed = [...this.installed, ...(tools.length === 0 ? [name] : tools)];
   }
 
   /** Whom its programs can run as, by the arguments of `useradd` or `adduser`. */

@@ -1,4 +1,5 @@
 /** The world outside, as far as names and requests go there. What lies at its addresses (`outside`) comes late. */
+import { ipNumber, ipText } from "../../shared/ipv4";
 import { Late } from "../../shared/late";
 
 /** Of no network (RFC 5737; the cloud has others of these): who asks for a name and who asks for a text agree by it. */
@@ -24,8 +25,10 @@ export const sites = new Late<Sites>("the world outside");
 /** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */
 export function outsideAddress(name: string): string | undefined {
   // Two services answer with the address that a name has in it: `shop.10.0.1.1.nip.io`.
-  const own = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:nip|sslip)\.io$/.exec(name)?.[1];
-  if (own !== undefined) return own.replaceAll("-", ".");
+  const own = /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:nip|sslip)\.io$/
+    .exec(name)?.[1]
+    ?.replaceAll("-", ".");
+  if (own !== undefined && ipText(ipNumber(own)) === own) return own;
   const at = sites.get().hosts.indexOf(name);
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }

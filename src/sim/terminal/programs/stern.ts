@@ -41,7 +41,7 @@ export function* stern(io: ShellIo): Task<number> {
   const round = `for one in $(${pods}); do case $seen in *$one*) ;; *) seen="$seen $one"; ${follow} ;; esac; done`;
   const script = given.has("F")
     ? `${round}; wait`
-    : `trap 'kill $(jobs -p); exit' INT; while :; do ${round}; sleep ${LOOKS_AFTER}; done`;
+    : `trap 'kill $(jobs -p) 2> /dev/null; exit' INT; while :; do ${round}; sleep ${LOOKS_AFTER}; done`;
   // `[pod/web/nginx] GET /` is `web nginx GET /` to it.
   return yield* io.runLine(`sh -c ${quoted(script)} | sed -E 's#^\\[pod/([^/]*)/([^]]*)\\]#\\1 \\2#'`);
 }

@@ -9,7 +9,8 @@ import { options } from "./options";
 export function* httping(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "G", values: "cgit" });
   const url = parseUrl(given.value("g") ?? given.rest[0] ?? "");
-  if (given.problem !== undefined || url === undefined)
+  const isOdd = ["c", "i", "t"].some((flag) => !/^\d{0,9}(?:\.\d+)?$/.test(given.value(flag) ?? ""));
+  if (given.problem !== undefined || url === undefined || isOdd)
     return misused(io, given.problem ?? "Here: httping [-c COUNT] [-i SECONDS] [-t SECONDS] [-G] URL");
   const { process } = io;
   const count = Number(given.value("c")) || Infinity;

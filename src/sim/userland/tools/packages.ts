@@ -1,4 +1,5 @@
 /** Packages bring the tools that are modelled into a system that lacks them; Alpine's manager of them. */
+import { own } from "../../../shared/own";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { INSTALLED } from "../files";
@@ -65,7 +66,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   ),
 };
 
-export const toolsIn = (name: string): readonly string[] => PACKAGES[name]?.match(/\S+/g) ?? [];
+export const toolsIn = (name: string): readonly string[] => own(PACKAGES, name)?.match(/\S+/g) ?? [];
 
 /** Writes the list of what there is; images come without one. */
 export function refresh(io: ShellIo, list: string): void {
