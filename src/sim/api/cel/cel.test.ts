@@ -26,6 +26,10 @@ it.each([
   ["'app' in object.metadata.labels && object.metadata.labels['app'] == \"web\"", true],
   ["has(object.spec.paused) ? object.spec.paused : 'no'", "no"],
   ["object.spec.template.spec.containers.all(c, c.image.startsWith('registry.example.com/'))", false],
+  ["{'a': 1, 'b': 2}.all(k, v, v > 0 && k != '')", true],
+  ["[5, 1].exists(i, v, i == v) && [5, 1].existsOne(i, v, v > i)", true],
+  ["[5, 6].transformList(i, v, i > 0, v + i) == [7]", true],
+  ["{'a': 1}.transformMap(k, v, v + 1) == {'a': 2}", true],
   ["object.spec.template.spec.containers.exists(c, c.name == 'log')", true],
   ["object.spec.template.spec.containers.filter(c, has(c.resources)).map(c, c.name)", ["web"]],
   [
@@ -73,6 +77,7 @@ it.each([
   ["object.spec.replicas <= 5", undefined],
   ["object.items.all(i, i > 1)", undefined],
   ["objekt.spec", "undeclared reference to 'objekt' (in container '')"],
+  ["object.items.all(i, v, v > i)", undefined],
   ["i.all(i, i > 1)", "undeclared reference to 'i'"],
   ["object.spec.replicas <=", "Syntax error: mismatched input '<EOF>' expecting an expression"],
   ["object.spec = 1", "Syntax error: token recognition error at: '='"],

@@ -1,7 +1,7 @@
 /** Expressions as policies and the schemas of custom kinds have them: read once, asked for each object. */
 import { own } from "../../../shared/own";
 import { err, ok, type Result } from "../../../shared/result";
-import { evaluate, MACROS, TYPES, type Scope } from "./evaluate";
+import { evaluate, TYPES, variablesOf, type Scope } from "./evaluate";
 import { FUNCTIONS, METHODS, SPACES } from "./functions";
 import { CelSyntaxError, parseCel, type Node } from "./syntax";
 import { CelError } from "./values";
@@ -74,9 +74,9 @@ function undeclared(node: Node, known: ReadonlySet<string>): string | undefined 
       const { name, target, args } = node;
       if (target === undefined) return name === "has" || own(FUNCTIONS, name) ? first(args) : name;
       if (target.kind === "name" && own(SPACES, `${target.name}.${name}`)) return first(args);
-      const [variable, ...bodies] = args;
-      if (MACROS.has(name) && variable?.kind === "name")
-        return first([target]) ?? first(bodies, new Set([...known, variable.name]));
+      const variables = variablesOf(name, args);
+      if (variables.length > 0)
+        return first([target]) ?? first(args.slice(variables.length), new Set([...known, ...variables]));
       return own(METHODS, name) ? first([target, ...args]) : name;
     }
   }

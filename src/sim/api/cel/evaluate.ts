@@ -36,10 +36,22 @@ export const TYPES: ReadonlySet<string> = new Set([
 ]);
 /** Called on a list or map with a name, and what is to be said of each. */
 export const MACROS = new Set(["all", "exists", "exists_one", "map", "filter"]);
+/** Those that take two names: of an index or key, and of its value. */
+const OF_PAIRS = new Set(["all", "exists", "exists_one", "existsOne", "transformList", "transformMap"]);
+
+/** The variables that a call declares; none: it is no macro. */
+export function variablesOf(name: string, args: readonly Node[]): readonly string[] {
+  const [first, second] = args;
+  if (first?.kind !== "name" || second === undefined) return [];
+  if (OF_PAIRS.has(name) && second.kind === "name" && args.length > 2) return [first.name, second.name];
+  return MACROS.has(name) ? [first.name] : [];
+}
 
 export function evaluate(node: Node, scope: Scope): unknown {
   return new Evaluation().of(node, scope);
 }
+
+type Pair = readonly [key: string | number, value: unknown];
 
 class Evaluation {
   #steps = 0;
@@ -135,9 +147,10 @@ class Evaluation {
     }
     const space = target.kind === "name" ? own(SPACES, `${target.name}.${name}`) : undefined;
     if (space !== undefined) return space(...args.map((arg) => this.of(arg, scope)));
-    const [variable, body, last] = args;
-    if (MACROS.has(name) && variable?.kind === "name" && body !== undefined)
-      return this.#each(name, this.of(target, scope), variable.name, [body, last], scope);
+    const variables = variablesOf(name, args);
+    const [body, last] = args.slice(variables.length);
+    if (variables.length > 0 && body !== undefined)
+      return this.#each(name, this.of(target, scope), variables, [body, last], scope);
     return (own(METHODS, name) ?? noOverload)(
       this.of(target, scope),
       ...args.map((arg) => this.of(arg, scope)),
@@ -152,29 +165,40 @@ class Evaluation {
   #each(
     macro: string,
     of: unknown,
-    name: string,
+    variables: readonly string[],
     [body, last]: readonly [Node, Node | undefined],
     scope: Scope,
   ): unknown {
-    const items = Array.isArray(of) ? listIn(of) : isRecord(of) ? Object.keys(of) : noOverload();
+    const isList = Array.isArray(of);
+    const pairs: readonly Pair[] = isList
+      ? [...listIn(of).entries()]
+      : isRecord(of)
+        ? Object.entries(of)
+        : noOverload();
+    // One variable stands for an item of a list, and for a key of a map.
+    const skipped = isList && variables.length === 1 ? 1 : 0;
     const within =
-      (item: unknown): Scope =>
+      (pair: Pair): Scope =>
       (asked) =>
-        asked === name ? item : scope(asked);
-    const fits = (item: unknown): boolean => this.#truth(body, within(item));
+        variables.includes(asked) ? pair[variables.indexOf(asked) + skipped] : scope(asked);
+    const fits = (pair: Pair): boolean => this.#truth(body, within(pair));
     switch (macro) {
       case "all":
-        return items.every(fits);
+        return pairs.every(fits);
       case "exists":
-        return items.some(fits);
+        return pairs.some(fits);
       case "exists_one":
-        return items.filter(fits).length === 1;
+      case "existsOne":
+        return pairs.filter(fits).length === 1;
       case "filter":
-        return items.filter(fits);
-      default:
-        return last === undefined
-          ? items.map((item) => this.of(body, within(item)))
-          : items.filter(fits).map((item) => this.of(last, within(item)));
+        return pairs.filter(fits).map((pair) => pair[skipped]);
+      default: {
+        const made = (last === undefined ? pairs : pairs.filter(fits)).map((pair): Pair => [
+          pair[0],
+          this.of(last ?? body, within(pair)),
+        ]);
+        return macro === "transformMap" ? Object.fromEntries(made) : made.map(([, value]) => value);
+      }
     }
   }
 }
