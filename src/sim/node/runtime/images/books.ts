@@ -7,7 +7,7 @@ import { question } from "../../../userland/resolver";
 import { recordsOf } from "../../../wire/dns";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call, Executable } from "../programs/call";
+import { namesOf, type Call, type Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { bodyOf, html, JSON_TYPE, later, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
@@ -100,14 +100,14 @@ function pet(request: Asked, call: Call): Answer {
 
 /** Finds the other pets by the SRV records of their Service, and asks each. */
 function* peers(call: Call): Task<Answer> {
-  const { process, context, files } = call;
+  const { process, context } = call;
   const { dns } = context.sandbox;
   const name = "kubia.default.svc.cluster.local";
   const found = yield* question(process, { name, type: "SRV" }, dns.servers, process.now + 5 * SECOND);
   let text = `You've hit ${podOf(call)}\nData stored in the cluster:\n`;
   if (found?.code !== "NOERROR")
     return plain(`${text}Could not look up DNS SRV records: Error: querySrv ENOTFOUND ${name}`);
-  const names = { hosts: () => files.read("/etc/hosts"), dns };
+  const names = namesOf(call);
   for (const { data } of recordsOf(found, name).filter(({ type }) => type === "SRV")) {
     const host = data.replace(/^.* |\.$/g, "");
     const url = { scheme: "http", host, port: 8080, path: "/data" } as const;

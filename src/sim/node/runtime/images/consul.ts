@@ -8,11 +8,11 @@ import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { inColumns } from "../../../userland/columns";
 import { fetchUrl } from "../../../userland/http";
-import { resolve, type Names } from "../../../userland/resolver";
+import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import { versionOf } from "../image-version";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call, Executable } from "../programs/call";
+import { namesOf, type Call, type Executable } from "../programs/call";
 import { flagOf } from "./agnhost";
 import { json, later, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
@@ -34,11 +34,6 @@ interface Member {
 const isMember = (one: unknown): one is Member =>
   isRecord(one) && ["Name", "Addr", "Status", "Type", "Build"].every((key) => typeof one[key] === "string");
 const membersIn = (said: unknown): readonly Member[] => listIn(said).filter(isMember);
-
-const namesOf = ({ files, context }: Call): Names => ({
-  hosts: () => files.read("/etc/hosts"),
-  dns: context.sandbox.dns,
-});
 
 class Agent {
   readonly #call: Call;

@@ -10,7 +10,7 @@ import { fetchUrl } from "../../../userland/http";
 import { MIB } from "../image-catalog";
 import { versionOf } from "../image-version";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call } from "../programs/call";
+import { namesOf, type Call } from "../programs/call";
 import { bodyOf, html, JSON_TYPE, newId, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
@@ -57,8 +57,8 @@ function webui({ path }: Asked, { process }: Call): Answer {
 
 /** Works until somebody does not answer. @returns who */
 function* mine(call: Call): Task<string> {
-  const { process, files, context } = call;
-  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  const { process, context } = call;
+  const names = namesOf(call);
   function* ask(host: string, path: string, body?: string): Task<string | undefined> {
     const request = {
       url: { scheme: "http", host, port: 80, path },

@@ -10,7 +10,7 @@ import { FileError } from "../../../userland/files";
 import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call } from "../programs/call";
+import { namesOf, type Call } from "../programs/call";
 import { bodyOf, html, json, JSON_TYPE, later, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
@@ -151,18 +151,11 @@ function delayed({ path }: Asked, { process, variables, context }: Call): Answer
 }
 
 /** Why no connection comes about, in Python's words; undefined: one does. */
-function* obstacleTo(
-  { process, files, context }: Call,
-  host: string,
-  port: number,
-): Task<string | undefined> {
-  const found = yield* resolve(process, host, {
-    hosts: () => files.read("/etc/hosts"),
-    dns: context.sandbox.dns,
-  });
+function* obstacleTo(call: Call, host: string, port: number): Task<string | undefined> {
+  const found = yield* resolve(call.process, host, namesOf(call));
   if (!found.ok)
     return found.error === "no-dns" ? "[Errno -3] Try again" : "[Errno -2] Name does not resolve";
-  const [problem, connection] = yield* dialled(process, found.value.address, port, 2 * SECOND);
+  const [problem, connection] = yield* dialled(call.process, found.value.address, port, 2 * SECOND);
   connection?.close();
   if (problem === undefined) return undefined;
   return problem === "refused" ? "[Errno 111] Connection refused" : "timed out";

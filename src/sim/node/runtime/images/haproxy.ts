@@ -4,7 +4,7 @@ import { MS } from "../../../kernel/time";
 import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call } from "../programs/call";
+import { namesOf, type Call } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { html } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
@@ -39,7 +39,7 @@ const unavailable = (): Answer =>
   );
 
 function* haproxy(call: Call): Task<number> {
-  const { words, files, context } = call;
+  const { words, files } = call;
   const path = words.includes("-f") ? (words[words.indexOf("-f") + 1] ?? "") : CONFIG;
   const text = files.read(path);
   if (text === undefined) {
@@ -49,7 +49,7 @@ function* haproxy(call: Call): Task<number> {
     return 1;
   }
   const sections = sectionsOf(text);
-  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  const names = namesOf(call);
   // Names are looked up when it starts, unless it is told to do so later.
   for (const line of sections.flatMap((section) => linesOf(section, "server"))) {
     const [, name = "", address = ""] = line;

@@ -4,7 +4,7 @@ import { MS, SECOND } from "../../../kernel/time";
 import { fetchUrl, parseUrl } from "../../../userland/http";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call, Executable } from "../programs/call";
+import { namesOf, type Call, type Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { takeMemory } from "../programs/usage";
 import { html, json, plain } from "./answers";
@@ -56,13 +56,13 @@ const allocator: Executable = (call) => {
 };
 
 const webPing: Executable = (call) => {
-  const { process, variables, context, files } = call;
+  const { process, variables } = call;
   const [target = "", method = "", interval] = ["TARGET", "METHOD", "INTERVAL"].map((name) =>
     variables.get(name),
   );
   call.out(`** web-ping ** Pinging: ${target}; method: ${method}; ${interval}ms intervals\n`);
   const url = parseUrl(`https://${target}/`);
-  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  const names = namesOf(call);
   return repeating(call, Math.max(100, Number(interval) || 0) * MS, function* ping(count) {
     const from = process.now;
     call.out(`Making request number: ${count}\n`);

@@ -6,7 +6,7 @@ import { FileError } from "../../../userland/files";
 import { fetchUrl } from "../../../userland/http";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
-import type { Call, Executable } from "../programs/call";
+import { namesOf, type Call, type Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { NO_HTTP, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
@@ -283,11 +283,11 @@ const NO_REDIS = 'Error: Protocol error, got "H" as reply type byte';
 
 function* send(
   process: Process,
-  { files, context }: Call,
+  call: Call,
   { host, port, password }: { readonly host: string; readonly port: number; readonly password: string },
   words: readonly string[],
 ): Task<readonly [reply: Reply, problem?: string]> {
-  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  const names = namesOf(call);
   const { method, headers, body } = command(host, words, password);
   const url = { scheme: "http", host, port, path: "/" } as const;
   const outcome = yield* fetchUrl(process, { url, method, headers, body }, { names, timeout: 10 * SECOND });

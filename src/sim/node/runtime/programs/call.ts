@@ -2,6 +2,7 @@ import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { ProgramFile, type Folders } from "../../../userland/files";
 import type { Input } from "../../../userland/io";
+import type { Names } from "../../../userland/resolver";
 import type { ContainerContext } from "../container-context";
 import type { Output } from "./shell/io";
 
@@ -36,3 +37,9 @@ export class PortableProgram extends ProgramFile {
     this.run = run;
   }
 }
+
+/** Where a program looks names up. */
+export const namesOf = ({ files, context }: Call): Names => ({
+  hosts: () => files.read("/etc/hosts"),
+  dns: context.sandbox.dns,
+});

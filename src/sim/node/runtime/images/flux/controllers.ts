@@ -10,7 +10,7 @@ import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
 import { MINUTE, type Micros } from "../../../../kernel/time";
 import { download } from "../../../../userland/download";
-import type { Call } from "../../programs/call";
+import { namesOf, type Call } from "../../programs/call";
 import { healthOf } from "../argocd/applications";
 import { fetched, KUSTOMIZATIONS, objectsIn, printed } from "../argocd/repository";
 import { textAt, type Custom } from "../operators/crew";
@@ -61,13 +61,8 @@ class Flux {
   }
 
   *charts({ spec }: Custom): Task<Outcome> {
-    const { process, files, context } = this.#call;
     const address = `${textIn(spec, "url").replace(/^oci:/, "https:").replace(/\/$/, "")}/index.yaml`;
-    const found = yield* download(
-      process,
-      { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns },
-      address,
-    );
+    const found = yield* download(this.#call.process, namesOf(this.#call), address);
     if ("body" in found && found.status === "200 OK")
       return stored(`sha256:${sha256(bytesOfText(found.body))}`);
     const why = "problem" in found ? found.problem : found.status;

@@ -6,7 +6,7 @@ import type { Task } from "../../../../kernel/task";
 import { MS, SECOND } from "../../../../kernel/time";
 import { resolve } from "../../../../userland/resolver";
 import type { Answer, Asked } from "../../programs/behaviour";
-import type { Call, Executable } from "../../programs/call";
+import { namesOf, type Call, type Executable } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
 import type { Voice } from "../../programs/log-lines";
 import { flagOf } from "../agnhost";
@@ -59,10 +59,10 @@ class Envoy {
 
   /** Asks its controller, again and again when the connection breaks. What it was told last stays in force. */
   *follow(): Task {
-    const { process, words, context, files } = this.#call;
+    const { process, words } = this.#call;
     const gateway = flagOf(words, "service-cluster") ?? "";
     const [host = "", port] = (flagOf(words, "xds-server") ?? `127.0.0.1:${XDS_PORT}`).split(":");
-    const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+    const names = namesOf(this.#call);
     process.kernel.setQuiet(true);
     for (;;) {
       const found = yield* resolve(process, host, names, 5 * SECOND);

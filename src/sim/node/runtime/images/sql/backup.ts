@@ -6,7 +6,7 @@ import { SECOND } from "../../../../kernel/time";
 import { fetchUrl } from "../../../../userland/http";
 import { options } from "../../../../userland/tools/options";
 import { MIB } from "../../image-catalog";
-import type { Executable } from "../../programs/call";
+import { namesOf, type Executable } from "../../programs/call";
 import { debian, type Entry } from "../entry";
 import { plain } from "../answers";
 import { mysql } from "./mysql";
@@ -46,7 +46,7 @@ const SPOKEN = "/tmp/ncat";
 
 /** `ncat HOST PORT` shows what is said there; `ncat --listen PORT -c COMMAND` says what a command writes. */
 const ncat: Executable = function* (call) {
-  const { process, words, files, context } = call;
+  const { process, words, files } = call;
   const long = {
     listen: "l",
     "keep-open": "k",
@@ -71,7 +71,7 @@ const ncat: Executable = function* (call) {
     for (;;) yield 3600 * SECOND;
   }
   const [host = ""] = given.rest;
-  const names = { hosts: () => files.read("/etc/hosts"), dns: context.sandbox.dns };
+  const names = namesOf(call);
   const url = { scheme: "http", host, port, path: "/" } as const;
   const outcome = yield* fetchUrl(process, { url }, { names, timeout: 60 * SECOND });
   if (!outcome.ok) {
