@@ -10,6 +10,9 @@ type Subset = NonNullable<Endpoints["subsets"]>[number];
 /** Endpoints shown before `+ N more...`. */
 const SHOWN_MAX = 3;
 
+/** The label of those of which no EndpointSlices are made. */
+export const SKIP_MIRROR = "endpointslice.kubernetes.io/skip-mirror";
+
 const DEPRECATED = "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice";
 
 function endpointsCell(endpoints: Endpoints): string {

@@ -6,7 +6,7 @@
  * addresses of all that are held into Endpoints and EndpointSlice.
  */
 import { deepEqual } from "../../api/deep-equal";
-import { endpoints } from "../../api/kinds/endpoints";
+import { endpoints, SKIP_MIRROR } from "../../api/kinds/endpoints";
 import { endpointSlices, SERVICE_NAME_LABEL } from "../../api/kinds/endpoint-slice";
 import { services } from "../../api/kinds/service";
 import type { ResourceDefinition } from "../../api/resource";
@@ -24,7 +24,7 @@ const LEASE_SECONDS = 15;
 const LEASES = "/registry/masterleases/";
 const NAMESPACE = "default";
 const NAME = "kubernetes";
-const LABELS = { "endpointslice.kubernetes.io/skip-mirror": "true" };
+const LABELS = { [SKIP_MIRROR]: "true" };
 const SLICE_LABELS = { [SERVICE_NAME_LABEL]: NAME };
 
 /** Where this API server can be reached. */

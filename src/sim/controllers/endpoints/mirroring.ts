@@ -5,7 +5,7 @@
 import { longHash } from "../../../shared/hash";
 import { deepEqual } from "../../api/deep-equal";
 import { endpointSlices, SERVICE_NAME_LABEL } from "../../api/kinds/endpoint-slice";
-import { endpoints } from "../../api/kinds/endpoints";
+import { endpoints, SKIP_MIRROR } from "../../api/kinds/endpoints";
 import { services } from "../../api/kinds/service";
 import { controllerRef, isDeleting, objectKey, splitKey } from "../../api/objects/meta";
 import type { ApiObject, Draft, Endpoints, EndpointSlice } from "../../api/types";
@@ -20,7 +20,6 @@ import { serviceEngine } from "./service-engine";
 
 const NAME = "endpointslice-mirroring-controller";
 const MANAGER = "endpointslicemirroring-controller.k8s.io";
-const SKIP_LABEL = "endpointslice.kubernetes.io/skip-mirror";
 const BY_ENDPOINTS = "mirrored";
 /** `--mirroring-max-endpoints-per-subset` */
 const MOST = 1000;
@@ -68,7 +67,7 @@ export function mirroringController(context: ControllerContext): Controller {
     const [source, service] = [sources.get(key), owners.get(key)];
     if (source === undefined || service === undefined) return [];
     const selects = Object.keys(service.spec.selector ?? {}).length > 0;
-    return selects || source.metadata.labels?.[SKIP_LABEL] === "true" ? [] : slicesOf(source);
+    return selects || source.metadata.labels?.[SKIP_MIRROR] === "true" ? [] : slicesOf(source);
   }
 
   function* write(draft: Draft<EndpointSlice>, namespace: string, known?: EndpointSlice): Task<SyncError> {
