@@ -73,7 +73,7 @@ export function claimsOf(pod: Pod, { claims, classes }: Stores): PodClaims | str
   return isWaiting ? "pod has unbound immediate PersistentVolumeClaims" : { bound, open };
 }
 
-const CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
+export const CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
 const NOTHING_FREE = "node(s) didn't find available persistent volumes to bind";
 const GONE = "node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)";
 

@@ -322,7 +322,11 @@ const volumes: Look = (cluster) => {
       (claim) => compareQuantities(requestedStorage(claim), claim.status.capacity?.["storage"] ?? "0") > 0,
     )
     .map((claim) => `claim ${objectKey(claim)} has less than it asks for`);
-  return [...claimed, ...orphans, ...waiting, ...idle, ...tight];
+  // A disk grows for nobody, too: after an outage, once its driver tries again.
+  const growing = [...persistentVolumeClaims.values()]
+    .filter(({ status }) => conditionStatus(status.conditions, "Resizing") === "True")
+    .map((claim) => `the disk of claim ${objectKey(claim)} has not grown`);
+  return [...claimed, ...orphans, ...waiting, ...idle, ...tight, ...growing];
 };
 
 /** Nothing is left of what had an owner, and no namespace or Service is half gone. */

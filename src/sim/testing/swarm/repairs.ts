@@ -20,6 +20,7 @@ import type {
   StatefulSet,
 } from "../../api/types";
 import type { Cluster } from "../../cluster/cluster";
+import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./deeds";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
@@ -194,7 +195,7 @@ function podRepairs(cluster: Cluster): string[] {
  */
 function lostClaims(pod: Pod, { recorded, config }: Cluster): string[] {
   const why = podCondition(pod, "PodScheduled")?.message ?? "";
-  const isOutOfReach = !config.cloud && /volume node affinity|volume.*not found/.test(why);
+  const isOutOfReach = !config.cloud && (why.includes(CONFLICT) || /volume.*not found/.test(why));
   return (pod.spec.volumes ?? [])
     .flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? [])
     .filter((claim) => {
