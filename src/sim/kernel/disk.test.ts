@@ -35,6 +35,19 @@ describe("disk", () => {
     expect(a.disk.list("")).toEqual(["state", "gone"]);
   });
 
+  it("writes back by itself what has been changed for half a minute", () => {
+    const { kernel, a } = world();
+    a.disk.provision("gone", 1);
+    a.disk.remove("gone");
+    for (const name of ["old", "changed again"]) a.disk.write(name, 1);
+    kernel.runUntil(31 * SECOND);
+    for (const name of ["new", "changed again"]) a.disk.write(name, 2);
+    kernel.runUntil(60 * SECOND);
+    a.powerOff();
+    const names = ["gone", "old", "changed again", "new"];
+    expect(names.map((name) => a.disk.read(name))).toEqual([undefined, 1, 1, undefined]);
+  });
+
   it("takes 1 to 2 ms for an fsync, and more when it is slow", () => {
     const { kernel, a } = world();
     const times: number[] = [];

@@ -60,7 +60,8 @@ export class Disk {
   readonly #files = new Map<string, unknown>();
   readonly #durable = new Map<string, unknown>();
   readonly #rng: Rng;
-  #dirty = new Set<string>();
+  /** Files that are other than on the disk, and since when. */
+  #dirty = new Map<string, Micros>();
   /** Fsyncs under way that write files. */
   readonly #flushes = new Set<Flush>();
   /** Who is told when files change, by how their names begin. */
@@ -91,11 +92,30 @@ export class Disk {
     return this.#logs.get(name);
   }
 
-  /** Writes a small file as a whole. Not durable before an fsync. */
+  /** Writes a small file as a whole. Not durable before an fsync, or half a minute. */
   write(name: string, content: unknown): void {
+    this.#changes(name);
     this.#files.set(name, content);
-    this.#dirty.add(name);
     this.#tell(name);
+  }
+
+  /** A file is about to change. */
+  #changes(name: string): void {
+    this.#writeBack(name);
+    if (!this.#dirty.has(name)) this.#dirty.set(name, this.#host.kernel.now);
+  }
+
+  /** Does what the system has done by itself meanwhile, if a file has been changed for long enough. */
+  #writeBack(name: string): void {
+    const { now } = this.#host.kernel;
+    if (now - (this.#dirty.get(name) ?? now) < WRITE_BACK) return;
+    this.#dirty.delete(name);
+    this.#keep(name, this.#files.get(name));
+  }
+
+  #keep(name: string, content: unknown): void {
+    if (content === undefined) this.#durable.delete(name);
+    else this.#durable.set(name, content);
   }
 
   /** Tells of each change of a file whose name begins so, as inotify does. */
@@ -116,8 +136,8 @@ export class Disk {
   }
 
   remove(name: string): void {
+    this.#changes(name);
     this.#files.delete(name);
-    this.#dirty.add(name);
     this.#tell(name);
   }
 
@@ -149,7 +169,8 @@ export class Disk {
     if (has) this.#files.set(to, this.#files.get(from));
     this.#tell(to);
     if (this.#durable.has(from)) this.#durable.set(to, this.#durable.get(from));
-    if (this.#dirty.has(from)) this.#dirty.add(to);
+    const since = this.#dirty.get(from);
+    if (since !== undefined) this.#dirty.set(to, since);
     for (const { files } of this.#flushes) if (files.has(from)) files.set(to, files.get(from));
     this.unlink(from);
   }
@@ -200,13 +221,14 @@ export class Disk {
   #takeDirty(): Map<string, unknown> {
     if (this.#dirty.size === 0) return NO_FILES;
     const files = new Map<string, unknown>();
-    for (const name of this.#dirty) files.set(name, this.#files.get(name));
-    this.#dirty = new Set();
+    for (const name of this.#dirty.keys()) files.set(name, this.#files.get(name));
+    this.#dirty = new Map();
     return files;
   }
 
-  /** The power went: what was not fsynced is gone. Called by the host. */
+  /** The power went: what was neither fsynced nor written back is gone. Called by the host. */
   powerCut(): void {
+    for (const name of this.#dirty.keys()) this.#writeBack(name);
     for (const log of this.#logs.values()) log.records.length = Math.max(0, log.durable - log.base);
     this.#files.clear();
     const safe = Math.max(this.#safe, this.#host.kernel.now - WRITE_BACK);
@@ -225,10 +247,7 @@ export class Disk {
     if (flush.boot !== this.#host.boots || !this.#host.powered) return;
     this.#safe = Math.max(this.#safe, flush.asked);
     for (const { log, end } of flush.logs) log.durable = Math.max(log.durable, end);
-    for (const [name, content] of flush.files) {
-      if (content === undefined) this.#durable.delete(name);
-      else this.#durable.set(name, content);
-    }
+    for (const [name, content] of flush.files) this.#keep(name, content);
     flush.done.resolve();
   }
 }
