@@ -11,7 +11,16 @@ import { conversed } from "../kubectl/commands/conversed";
 import type { Folders } from "../userland/files";
 import type { ShellIo } from "../userland/shell-io";
 import { goOptions } from "../userland/tools/options";
-import { keepKnown, knownOn, portProblem, refreshPorts, removed, statusOf, type Known } from "./engine";
+import {
+  configOf,
+  keepKnown,
+  knownOn,
+  portProblem,
+  refreshPorts,
+  removed,
+  statusOf,
+  type Known,
+} from "./engine";
 import { filterOf } from "./filters";
 import { imageNamed, isMadeOf, shortName } from "./images";
 import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
@@ -184,7 +193,7 @@ export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly 
  */
 function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefined> {
   const { host } = io.process;
-  const config = shimsOf(host).containers.get(known.id)?.config ?? known.config;
+  const config = configOf(host, known);
   if (config === undefined || (yield* statusOf(cri, known))?.state === "RUNNING") return undefined;
   const problem = yield* portProblem(cri, host, known.ports);
   if (problem !== undefined) return problem;
@@ -224,25 +233,7 @@ export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): T
   return code;
 }
 
-export function* inspect(io: ShellIo, cri: CriClient, known: Known): Task<object> {
-  const status = yield* statusOf(cri, known);
-  const ip = shimsOf(io.process.host).sandboxes.get(known.sandboxId)?.ip ?? "";
-  const state = {
-    Status: stateOf(status),
-    Running: status?.state === "RUNNING",
-    ExitCode: status?.exitCode ?? 0,
-  };
-  const config = { Image: shortName(status?.image ?? "").replace(/:latest$/, "") };
-  return {
-    Id: known.id,
-    Name: `/${known.name}`,
-    State: state,
-    Config: config,
-    NetworkSettings: { IPAddress: ip },
-  };
-}
-
-const stateOf = (status: ContainerStatus | undefined): string =>
+export const stateOf = (status: ContainerStatus | undefined): string =>
   status?.state === "RUNNING" ? "running" : status?.state === "CREATED" ? "created" : "exited";
 
 /** Folders that a kernel fills. */

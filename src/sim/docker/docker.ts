@@ -1,17 +1,17 @@
 /** docker and podman on the workstation: images are built there, run there, and pushed to where clusters find them. */
 import { own } from "../../shared/own";
-import { at } from "../../shared/record";
 import type { Task } from "../kernel/task";
 import type { CriClient } from "../node/runtime/cri/client";
 import type { ShellIo } from "../userland/shell-io";
-import { goOptions } from "../userland/tools/options";
 import { build } from "./build";
 import * as containers from "./containers";
-import { knownOn, runtimeOf, swept } from "./engine";
+import { runtimeOf, swept } from "./engine";
 import * as images from "./images";
+import { inspect } from "./inspect";
 import { atNode } from "./kind-nodes";
 import { canPrune, prune } from "./prune";
 import { run } from "./run";
+import { volume } from "./volumes";
 
 type Verb = (io: ShellIo, cri: CriClient, args: readonly string[]) => Task<number>;
 
@@ -45,6 +45,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
   push: (io, _, args) => images.push(io, args),
   login: (io, _, args) => images.login(io, args),
   inspect,
+  volume: atOnce(volume),
   version: atOnce((io) => (io.out(`${NAMES[io.name]}\n`), 0)),
 };
 
@@ -59,35 +60,6 @@ const NAMES: Readonly<Record<string, string>> = {
   docker: "Docker version 29.1.3, build f52814d",
   podman: "podman version 5.7.1",
 };
-
-/** What a template's path leads to. */
-function shownAt(value: unknown, path: string): string {
-  const found = at(value, path);
-  return typeof found === "string" ? found : (JSON.stringify(found) ?? "<no value>");
-}
-
-function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const found: object[] = [];
-  const given = goOptions(args, { flags: "", values: "f", long: { format: "f", type: "f" } });
-  for (const name of given.rest) {
-    const known = knownOn(io.process.host).find((one) => one.name === name || one.id.startsWith(name));
-    const image = images.imageNamed(io.process.host, name);
-    if (known !== undefined) found.push(yield* containers.inspect(io, cri, known));
-    else if (image !== undefined) found.push(images.inspected(image));
-    else {
-      io.err(`error: no such object: ${name}\n`);
-      return 1;
-    }
-  }
-  const template = given.value("f");
-  if (template === undefined) io.out(`${JSON.stringify(found, null, 4)}\n`);
-  else
-    for (const one of found)
-      io.out(
-        `${template.replaceAll(/\{\{\s*\.([\w.]+)\s*\}\}/g, (_, path: string) => shownAt(one, path))}\n`,
-      );
-  return 0;
-}
 
 export function* docker(io: ShellIo): Task<number> {
   const [first = "", ...rest] = io.args;
@@ -106,7 +78,7 @@ export function* docker(io: ShellIo): Task<number> {
   }
   const text =
     `Here: ${io.name} ${Object.keys(VERBS).join(", ")}, system prune. ` +
-    "Networks, volumes and compose files are not simulated.\n";
+    "Networks and compose files are not simulated.\n";
   if (first === "" || first === "--help") {
     io.out(text);
     return 0;

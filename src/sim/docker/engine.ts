@@ -6,6 +6,7 @@ import { MS, SECOND } from "../kernel/time";
 import { containerdProgram } from "../node/runtime/containerd";
 import { CriClient } from "../node/runtime/cri/client";
 import type { ContainerConfig, ContainerStatus } from "../node/runtime/cri/types";
+import { shimsOf } from "../node/runtime/shims";
 import { longHash } from "../../shared/hash";
 import type { ShellIo } from "../userland/shell-io";
 
@@ -57,6 +58,18 @@ export function knownOn({ disk }: Host): readonly Known[] {
   const known = disk.read(CONTAINERS);
   return Array.isArray(known) ? known.filter(isKnown) : [];
 }
+
+/** What the runtime was told of a container. */
+export const configOf = (host: Host, known: Known): ContainerConfig | undefined =>
+  shimsOf(host).containers.get(known.id)?.config ?? known.config;
+
+export const VOLUMES = "/var/lib/docker/volumes";
+
+export const pathOfVolume = (name: string): string => `${VOLUMES}/${name}/_data`;
+
+/** The name of the volume that a folder is. */
+export const volumeAt = (path: string): string | undefined =>
+  path.startsWith(`${VOLUMES}/`) ? /\/([^/]+)\/_data$/.exec(path)?.[1] : undefined;
 
 /** Keeps what is known of containers, and where the machine's ports lead. */
 export function keepKnown(host: Host, known: readonly Known[]): void {

@@ -8,7 +8,9 @@ import type { Host } from "../kernel/host";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { CriClient } from "../node/runtime/cri/client";
-import type { ImageRecord } from "../node/runtime/cri/types";
+import type { ContainerConfig, ImageRecord } from "../node/runtime/cri/types";
+import { imageOf, type Image } from "../node/runtime/image-catalog";
+import { PATH } from "../node/runtime/programs/shell/environment";
 import { parseImageReference } from "../../shared/image-reference";
 import { imagesOn, loadImage, pushImage } from "../node/runtime/image-store";
 import { credentials } from "../userland/http";
@@ -334,9 +336,27 @@ export function loadOnNodes(io: ShellIo, names: readonly string[]): number {
   return 0;
 }
 
+/** What an image says of how it is run, and what a container of it was told instead. */
+export function settingsOf(image: Image | undefined, told?: ContainerConfig): object {
+  const given = (told?.env ?? []).map(({ name, value }) => [name, value] as const);
+  const variables = new Map([["PATH", PATH], ...Object.entries(image?.env ?? {}), ...given]);
+  const [hasOwn, hasArguments] = [told?.command, told?.args].map(
+    (words) => words !== undefined && words.length > 0,
+  );
+  return {
+    User: String(told?.user?.uid ?? image?.user ?? ""),
+    ExposedPorts: Object.fromEntries((image?.exposes ?? []).map((port) => [`${port}/tcp`, {}])),
+    Env: Array.from(variables, (pair) => pair.join("=")),
+    Entrypoint: (hasOwn === true ? told?.command : image?.entrypoint) ?? null,
+    Cmd: (hasOwn === true || hasArguments === true ? told?.args : image?.cmd) ?? null,
+    WorkingDir: told?.workingDir ?? image?.folder ?? "",
+  };
+}
+
 export const inspected = (image: ImageRecord): object => ({
   Id: `sha256:${image.id.replace(/^.*sha256:/, "")}`,
   RepoTags: [shortName(image.reference)],
+  Config: settingsOf(imageOf({ ...image, image: image.reference })),
   Size: image.size,
   Architecture: "amd64",
   Os: "linux",

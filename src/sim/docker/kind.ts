@@ -1,4 +1,5 @@
 /** kind, as tutorials begin with it: the cluster is there, and a context of kind's name leads to it. */
+import { applyMergePatch } from "../../shared/merge-patch";
 import type { Task } from "../kernel/task";
 import type { ShellIo } from "../userland/shell-io";
 import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
@@ -71,7 +72,7 @@ function* patchControlPlane(io: ShellIo, config: unknown, masters: readonly unkn
     .flatMap((part) => textsIn(at(part, "kubeadmConfigPatches")).map((text) => read(text)))
     .flatMap((patch) => (patch.ok && isRecord(patch.value) ? [patch.value] : []))
     .filter((patch) => patch["kind"] === "ClusterConfiguration");
-  const merged = Object.fromEntries(patches.flatMap((patch) => Object.entries(patch)));
+  const merged = patches.reduce(applyMergePatch, {});
   const phases = Object.entries(COMPONENTS)
     .filter(([field]) => at(merged, field) !== undefined)
     .map(([, name]) => `kubeadm init phase control-plane ${name} --config ${PATCHED} > /dev/null`);

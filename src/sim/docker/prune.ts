@@ -8,7 +8,7 @@ import { goOptions } from "../userland/tools/options";
 import { knownOn, removed, statusOf } from "./engine";
 import { isDangling, shortName, sizeText, userOf } from "./images";
 
-/** What each takes, as its warning says; nothing here has volumes, networks or a cache of builds. */
+/** What each takes, as its warning says; nothing here has nameless volumes, networks or a cache of builds. */
 const TAKEN: Readonly<Record<string, (all: boolean) => readonly string[]>> = {
   container: () => ["all stopped containers"],
   image: (all) => [

@@ -7,7 +7,17 @@ import { imageOf } from "../node/runtime/image-catalog";
 import { argvOf } from "../node/runtime/programs/shell/environment";
 import type { ShellIo } from "../userland/shell-io";
 import { goOptions, type Options } from "../userland/tools/options";
-import { knownOn, PLAIN, portProblem, refreshPorts, removed, started, statusOf, type Port } from "./engine";
+import {
+  knownOn,
+  pathOfVolume,
+  PLAIN,
+  portProblem,
+  refreshPorts,
+  removed,
+  started,
+  statusOf,
+  type Port,
+} from "./engine";
 import { conversed } from "../kubectl/commands/conversed";
 import { shown } from "./containers";
 import { imageNamed, pulled } from "./images";
@@ -155,9 +165,7 @@ function configOf(
   );
   const mounts = given.all("v").map((text) => {
     const [from = "", to = from, mode] = text.split(":");
-    const hostPath = /^[./~]/.test(from)
-      ? resolvePath(io.cwd, from)
-      : `/var/lib/docker/volumes/${from}/_data`;
+    const hostPath = /^[./~]/.test(from) ? resolvePath(io.cwd, from) : pathOfVolume(from);
     if (!io.files.isFile(hostPath) && !io.files.isFolder(hostPath)) io.files.mkdir(hostPath);
     return { containerPath: to, hostPath, readOnly: mode === "ro" };
   });

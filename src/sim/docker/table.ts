@@ -7,6 +7,7 @@ const TITLES: Readonly<Record<string, string>> = {
   ContainerID: "CONTAINER ID",
   CreatedSince: "CREATED",
   RunningFor: "CREATED",
+  VolumeName: "VOLUME NAME",
 };
 
 /** A table under its titles, all or those that a template names (`table {{.Names}}`); else each row as that says. */

@@ -4,7 +4,7 @@
 import { isRecord } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
-import { applyMergePatch } from "../../api/patch/merge-patch";
+import { applyMergePatch } from "../../../shared/merge-patch";
 import { PatchError, type JsonObject } from "../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../api/patch/strategic-merge-patch";
 import {

@@ -1,7 +1,7 @@
 /** `--overrides`: changes to what `run` and `expose` make (kubectl `pkg/cmd/util/override_options.go`). */
 import { applyJsonPatch } from "../../api/patch/json-patch";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
-import { applyMergePatch } from "../../api/patch/merge-patch";
+import { applyMergePatch } from "../../../shared/merge-patch";
 import { PatchError, type JsonObject } from "../../api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../api/patch/strategic-merge-patch";
 import type { Flag } from "../cli/command";

@@ -2,7 +2,7 @@
 import { compareText } from "../../../shared/compare";
 import { isRecord, textsIn } from "../../../shared/record";
 import { ok } from "../../../shared/result";
-import { applyMergePatch } from "../../api/patch/merge-patch";
+import { applyMergePatch } from "../../../shared/merge-patch";
 import { isPortNumber } from "../../api/validation/names";
 import type { Disk } from "../../kernel/disk";
 import type { Process } from "../../kernel/process";
@@ -95,6 +95,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
     manifestDirectory: textOr(staticPodPath, ""),
     reserved,
     asksForCertificate: found["serverTLSBootstrap"] === true,
+    seccompDefault: found["seccompDefault"] === true,
     unsafeSysctls: textsIn(found["allowedUnsafeSysctls"]),
   };
 }

@@ -45,6 +45,8 @@ export interface KubeletOptions {
   readonly maxPods?: number;
   /** Names that pods may set beside the safe ones; `*` at the end stands for any rest. */
   readonly unsafeSysctls?: readonly string[];
+  /** Containers that name no profile of seccomp have the runtime's. */
+  readonly seccompDefault?: boolean;
   /** What is kept from pods; default: what has to be free. */
   readonly reserved?: Reserved;
   /** What device plugins offer, such as `nvidia.com/gpu: 2`. */

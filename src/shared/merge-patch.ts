@@ -1,13 +1,12 @@
 /**
  * JSON merge patch (RFC 7396), copying only what changes.
  */
-import { isRecord } from "../../../shared/record";
-import type { JsonObject } from "./patch-error";
+import { isRecord } from "./record";
 
 /** `target` with the patch applied; the same reference if the patch changes nothing. */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
   if (!isRecord(patch)) return patch;
-  const base: JsonObject = isRecord(target) ? target : {};
+  const base = isRecord(target) ? target : {};
   let result: Record<string, unknown> | undefined = base === target ? undefined : {};
   for (const key of Object.keys(patch)) {
     const change = patch[key];

@@ -1,0 +1,88 @@
+/** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
+import type { Task } from "../kernel/task";
+import { runTemplate } from "../kubectl/print/template/execute";
+import { FUNCTIONS, type Fn } from "../kubectl/print/template/functions";
+import { parseTemplates, TemplateError } from "../kubectl/print/template/parse";
+import type { CriClient } from "../node/runtime/cri/client";
+import { imageOf } from "../node/runtime/image-catalog";
+import { shimsOf } from "../node/runtime/shims";
+import type { ShellIo } from "../userland/shell-io";
+import { goOptions } from "../userland/tools/options";
+import { stateOf } from "./containers";
+import { configOf, knownOn, statusOf, volumeAt, type Known } from "./engine";
+import { imageNamed, inspected, settingsOf, shortName } from "./images";
+
+/** What docker's templates have beside Go's own. */
+const DOCKERS: Readonly<Record<string, Fn>> = {
+  ...FUNCTIONS,
+  json: ([value]) => JSON.stringify(value ?? null),
+  join: ([list, between]) => (Array.isArray(list) ? list.join(String(between)) : ""),
+  lower: ([text]) => String(text).toLowerCase(),
+  upper: ([text]) => String(text).toUpperCase(),
+};
+
+/** Writes what was found: all as one list of JSON, or a line for each as a template says. */
+export function printFound(io: ShellIo, found: readonly object[], template: string | undefined): number {
+  if (template === undefined || template === "json") {
+    io.out(`${JSON.stringify(found, null, template === undefined ? 4 : 0)}\n`);
+    return 0;
+  }
+  try {
+    const parsed = parseTemplates(template, new Set(Object.keys(DOCKERS)));
+    const templates = new Map(parsed.map((one) => [one.name, one]));
+    const spent = { steps: 0, depth: 0 };
+    for (const one of found)
+      io.out(`${runTemplate("output", one, { functions: DOCKERS, templates, missing: "default", spent })}\n`);
+    return 0;
+  } catch (e) {
+    if (!(e instanceof TemplateError)) throw e;
+    return io.complain(`template parsing error: ${e.message}`, 64);
+  }
+}
+
+function* container(io: ShellIo, cri: CriClient, known: Known): Task<object> {
+  const { host } = io.process;
+  const status = yield* statusOf(cri, known);
+  const config = configOf(host, known);
+  const ip = shimsOf(host).sandboxes.get(known.sandboxId)?.ip ?? "";
+  const ports = (address: string): object =>
+    Object.fromEntries(
+      known.ports.map((one) => [`${one.container}/tcp`, [{ HostIp: address, HostPort: `${one.host}` }]]),
+    );
+  return {
+    Id: known.id,
+    Name: `/${known.name}`,
+    State: { Status: stateOf(status), Running: status?.state === "RUNNING", ExitCode: status?.exitCode ?? 0 },
+    HostConfig: {
+      PortBindings: ports(""),
+      Memory: config?.resources.memoryLimit ?? 0,
+      ReadonlyRootfs: config?.readOnlyRoot === true,
+    },
+    Mounts: config?.mounts.map(({ hostPath, containerPath, readOnly }) => ({
+      Type: volumeAt(hostPath) === undefined ? "bind" : "volume",
+      Name: volumeAt(hostPath),
+      Source: hostPath,
+      Destination: containerPath,
+      RW: readOnly !== true,
+    })),
+    Config: {
+      ...settingsOf(config && imageOf(config), config),
+      Image: shortName(status?.image ?? "").replace(/:latest$/, ""),
+    },
+    NetworkSettings: { IPAddress: ip, Ports: ports("0.0.0.0"), Networks: { bridge: { IPAddress: ip } } },
+  };
+}
+
+export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
+  const found: object[] = [];
+  const given = goOptions(args, { flags: "", values: "ft", long: { format: "f", type: "t" } });
+  const { host } = io.process;
+  for (const name of given.rest) {
+    const known = knownOn(host).find((one) => one.name === name || one.id.startsWith(name));
+    const image = imageNamed(host, name);
+    if (known !== undefined) found.push(yield* container(io, cri, known));
+    else if (image !== undefined) found.push(inspected(image));
+    else return io.complain(`error: no such object: ${name}`);
+  }
+  return printFound(io, found, given.value("f"));
+}

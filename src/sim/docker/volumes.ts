@@ -1,0 +1,59 @@
+/** `docker volume`: folders with names, which outlive containers. */
+import { longHash } from "../../shared/hash";
+import type { ShellIo } from "../userland/shell-io";
+import { goOptions } from "../userland/tools/options";
+import { configOf, knownOn, pathOfVolume, VOLUMES } from "./engine";
+import { printFound } from "./inspect";
+import { printTable } from "./table";
+
+const NAME = /^[a-zA-Z0-9][\w.-]+$/;
+
+const refuse = (io: ShellIo, why: string): number => io.complain(`Error response from daemon: ${why}`);
+const namesOn = ({ files }: ShellIo): readonly string[] =>
+  (files.list(VOLUMES) ?? []).map((one) => one.slice(0, -1));
+
+function remove(io: ShellIo, name: string): number {
+  const { host } = io.process;
+  const users = knownOn(host).filter((one) =>
+    configOf(host, one)?.mounts.some(({ hostPath }) => hostPath === pathOfVolume(name)),
+  );
+  if (users.length > 0)
+    return refuse(io, `remove ${name}: volume is in use - [${users.map(({ id }) => id).join(", ")}]`);
+  io.files.rmdir(`${VOLUMES}/${name}`);
+  io.out(`${name}\n`);
+  return 0;
+}
+
+export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
+  const given = goOptions(args, {
+    flags: "q",
+    values: verb === "rm" ? "" : "f",
+    long: { quiet: "q", format: "f" },
+  });
+  const names = namesOn(io);
+  if (verb === "create") {
+    const [name = longHash(`volume ${io.process.now}`, 8)] = given.rest;
+    if (!NAME.test(name))
+      return refuse(io, `create ${name}: "${name}" includes invalid characters for a local volume name`);
+    io.files.mkdir(pathOfVolume(name));
+    io.out(`${name}\n`);
+    return 0;
+  }
+  if (verb === "ls" || verb === "list") {
+    const rows = names.map((name) => ["local", name]);
+    printTable(io, ["Driver", "VolumeName"], rows, given.has("q") ? "{{.Name}}" : given.value("f"));
+    return 0;
+  }
+  if (verb !== "inspect" && verb !== "rm")
+    return io.complain(`Here: ${io.name} volume create, inspect, ls, rm`);
+  const missing = given.rest.find((name) => !names.includes(name));
+  if (missing !== undefined) return refuse(io, `get ${missing}: no such volume`);
+  if (verb === "rm") return Math.max(0, ...given.rest.map((name) => remove(io, name)));
+  const found = given.rest.map((Name) => ({
+    Driver: "local",
+    Mountpoint: pathOfVolume(Name),
+    Name,
+    Scope: "local",
+  }));
+  return printFound(io, found, given.value("f"));
+}
