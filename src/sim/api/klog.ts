@@ -22,6 +22,11 @@ export function klog(to: LogTarget, severity: Severity, where: string, text: str
   to.print(() => klogLine(now, severity, where, text));
 }
 
+/** What a component says when its port is open. */
+export function klogServing(to: LogTarget, port: number, isLocal = false): void {
+  klog(to, "I", "secure_serving.go:211", `Serving securely on ${isLocal ? "127.0.0.1" : "[::]"}:${port}`);
+}
+
 export function klogLine(now: number, severity: Severity, where: string, text: string): string {
   return `${severity}${stamp(now)}       1 ${where}] ${text}`;
 }

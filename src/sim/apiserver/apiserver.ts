@@ -3,7 +3,7 @@
  */
 import { PORTS } from "../api/ports";
 import type { ServerCertificate } from "../api/requests/http";
-import { klog } from "../api/klog";
+import { klog, klogServing } from "../api/klog";
 import { CLUSTER_CA } from "../api/pki/authorities";
 import { clusterKey } from "../api/pki/signed-claims";
 import { versionOf } from "../api/version";
@@ -83,7 +83,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     const port = options.port ?? PORTS.apiServer.port;
     const serve = (exchange: Exchange): void => void process.spawn("request", chain.handle(exchange));
     process.listen(port, serve, servingCertificate(server, options));
-    klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${port}`);
+    klogServing(process, port);
     inBackground(process, "watch etcd", server.feed.run());
     yield* server.feed.synced;
     yield* bootstrap(server);
@@ -91,7 +91,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     while (!(yield* ensureFlowControl(server))) yield RETRY;
     health.bootstrapped = true;
     inBackground(process, "compact", compactor(server.storage.etcd));
-    inBackground(process, "namespaces", keepNamespaces(server));
+    inBackground(process, "namespaces", keepNamespaces(server, ensureServiceCidr));
     inBackground(process, "flow control", keepFlowControl(server));
     inBackground(process, "custom kinds", keepCustomKinds(server));
     inBackground(

@@ -1,6 +1,6 @@
 import { PORTS } from "../api/ports";
 import { SELF_SIGNED, type ApiResponse, type ClientCertificate } from "../api/requests/http";
-import { klog, klogS } from "../api/klog";
+import { klog, klogS, klogServing } from "../api/klog";
 import { nodes } from "../api/kinds/node";
 import { services } from "../api/kinds/service";
 import { versionOf } from "../api/version";
@@ -67,7 +67,7 @@ export function cloudControllerManagerProgram(options: CloudControllerManagerOpt
     });
     const healthy: ApiResponse = { status: 200, headers: {}, body: "ok" };
     process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED);
-    klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${HEALTH_PORT}`);
+    klogServing(process, HEALTH_PORT);
     const queues: { readonly name: string; readonly length: number }[] = [];
     const electing = client.sibling({ userAgent: `${NAME}/leader-election`, timeout: 5 * SECOND });
     const elector = new LeaderElector(process, electing, {

@@ -36,6 +36,8 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
     const told = isRestored ? undefined : flagOf(context, flag);
     return told !== undefined && parseCidr(told) !== undefined ? told : usual;
   };
+  const isLocal = (context: ContainerContext): boolean =>
+    !isRestored && flagOf(context, "bind-address") === "127.0.0.1";
   const api = { ip: host.ip, port: ADDRESSES.apiPort };
   // As pods find the API server: through the node's packet rules.
   const inside = { ip: network.api, port: 443 };
@@ -61,10 +63,14 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
         apiPort: api.port,
         clusterCidr: range(context, "cluster-cidr", network.pods),
         controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
+        isLocal: isLocal(context),
       }),
     ),
     [`${REGISTRY}/kube-scheduler`]: checked((context) =>
-      schedulerProgram(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),
+      schedulerProgram({
+        ...(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),
+        isLocal: isLocal(context),
+      }),
     ),
     [`${REGISTRY}/cloud-controller-manager`]: () =>
       cloudControllerManagerProgram({ ...api, cloudIp: ADDRESSES.cloud }),

@@ -4,7 +4,7 @@
  */
 import { PORTS } from "../api/ports";
 import { SELF_SIGNED, type ApiResponse, type ClientCertificate } from "../api/requests/http";
-import { klog, klogS } from "../api/klog";
+import { klogS, klogServing } from "../api/klog";
 import { versionOf } from "../api/version";
 import { EventRecorder } from "../client/event-recorder";
 import { candidateName, LeaderElector } from "../client/leader-election";
@@ -28,6 +28,8 @@ export interface ControllerManagerOptions extends ContextOptions {
   /** The controllers to run; default: all. */
   readonly controllers?: readonly ControllerEntry[] | undefined;
   readonly identity?: ClientCertificate | undefined;
+  /** Does it answer health checks at 127.0.0.1 alone? */
+  readonly isLocal?: boolean;
 }
 
 /** What the manager shows of itself (`process.view`). */
@@ -72,8 +74,8 @@ export function controllerManagerProgram(options: ControllerManagerOptions = {})
       qps: CONTROLLER_QPS,
       burst: CONTROLLER_BURST,
     });
-    process.listen(MANAGER_PORT, serveHealth, SELF_SIGNED);
-    klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${MANAGER_PORT}`);
+    process.listen(MANAGER_PORT, serveHealth, SELF_SIGNED, options.isLocal);
+    klogServing(process, MANAGER_PORT, options.isLocal);
     const identity = candidateName(process);
     const electing = base.sibling({ userAgent: `${AGENT}/leader-election`, timeout: 5 * SECOND });
     const running: Controller[] = [];

@@ -85,7 +85,8 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   late("resourceclaim-controller", { def: pods, when: claimsDevices }, { def: resourceClaims }),
   late("service-cidr-controller", {
     def: serviceCidrs,
-    when: ({ metadata }) => metadata.name !== DEFAULT_SERVICE_CIDR,
+    when: ({ metadata }) =>
+      metadata.name !== DEFAULT_SERVICE_CIDR || metadata.deletionTimestamp !== undefined,
   }),
   late("endpointslice-mirroring-controller", { def: services, when: isLeftToPeople }),
 ];

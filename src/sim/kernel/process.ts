@@ -223,10 +223,10 @@ export class Process {
 
   /**
    * Serves requests on a port of this process's address, behind TLS if there is a certificate. A port that is taken
-   * ends the process with code 1.
+   * ends the process with code 1. `local`: only those to 127.0.0.1.
    */
-  listen(port: number | string, onRequest: RequestHandler, certificate?: unknown): void {
-    this.#listen({ process: this, port, onRequest: this.own(onRequest), certificate });
+  listen(port: number | string, onRequest: RequestHandler, certificate?: unknown, local = false): void {
+    this.#listen({ process: this, port, onRequest: this.own(onRequest), certificate, local });
   }
 
   /** Serves a port no more; connections that there are stay. */

@@ -1,7 +1,7 @@
 import { PORTS } from "../api/ports";
 import { SELF_SIGNED, type ClientCertificate } from "../api/requests/http";
 import type { Pod } from "../api/types";
-import { klog, klogS } from "../api/klog";
+import { klogS, klogServing } from "../api/klog";
 import { objectKey } from "../api/objects/meta";
 import { versionOf } from "../api/version";
 import { EventRecorder } from "../client/event-recorder";
@@ -46,6 +46,8 @@ export interface SchedulerOptions {
   readonly token?: () => string | undefined;
   /** What pods call it, and the lease that it holds; default: the cluster's own. */
   readonly name?: string;
+  /** Does it answer health checks at 127.0.0.1 alone? */
+  readonly isLocal?: boolean;
 }
 
 const IDENTITY: ClientCertificate = { commonName: "system:kube-scheduler", organizations: [] };
@@ -78,8 +80,8 @@ export function schedulerProgram(options: SchedulerOptions = {}): Program {
     const made = new Scheduler(process, options);
     process.view = made.view;
     const healthy = { status: 200, headers: {}, body: "ok" };
-    process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED);
-    klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${HEALTH_PORT}`);
+    process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED, options.isLocal);
+    klogServing(process, HEALTH_PORT, options.isLocal);
     yield* made.run();
     klogS(process, "E", "server.go:301", "Leaderelection lost");
     process.exit(1, "Error");

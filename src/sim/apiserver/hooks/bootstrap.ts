@@ -67,11 +67,12 @@ export function inOwnOrder<T>({ kernel, process }: Server, list: readonly T[]): 
   return list.map(() => rest.splice(rng.below(rest.length), 1)[0] as T);
 }
 
-/** Keeps the system namespaces there. */
-export function* keepNamespaces(server: Server): Task {
+/** Keeps the system namespaces there, and what else is to be looked after as seldom. */
+export function* keepNamespaces(server: Server, more: (server: Server) => Task<unknown>): Task {
   for (;;) {
     yield NAMESPACE_CHECK;
     for (const wanted of namespacesWanted()) yield* ensure(server, wanted);
+    yield* more(server);
   }
 }
 

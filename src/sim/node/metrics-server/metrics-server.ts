@@ -1,6 +1,6 @@
 import { PORTS } from "../../api/ports";
 import type { ApiRequest, ApiResponse, ClientCertificate } from "../../api/requests/http";
-import { klog, klogS } from "../../api/klog";
+import { klogS, klogServing } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
 import { Informer } from "../../client/informer";
@@ -76,7 +76,7 @@ class MetricsServer {
     const process = this.#process;
     this.#nodes.start(process);
     process.listen(this.#port, (exchange) => void process.spawn("request", this.#serve(exchange)));
-    klog(process, "I", "secure_serving.go:211", `Serving securely on [::]:${this.#port}`);
+    klogServing(process, this.#port);
     yield* this.#nodes.synced;
     process.kernel.setQuiet(true);
     for (;;) {
