@@ -1,4 +1,5 @@
 /** How webhooks are asked (apiserver `pkg/admission/plugin/webhook`). */
+import { klog } from "../../api/klog";
 import { isRecord, textsIn } from "../../../shared/record";
 import { decodeBase64 } from "../../api/notation/base64";
 import { endpoints } from "../../api/kinds/endpoints";
@@ -37,10 +38,17 @@ export function* callWebhooks(
       if (!concerns(webhook, attributes, environment)) continue;
       const answer = yield* ask(webhook, attributes, environment);
       if (typeof answer === "string") {
-        if (webhook.failurePolicy === "Ignore") continue;
-        return internalError(
-          `failed calling webhook ${JSON.stringify(webhook.name)}: failed to call webhook: ${answer}`,
+        const { name, failurePolicy } = webhook;
+        const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${answer}`;
+        const how = failurePolicy === "Ignore" ? "open" : "closed";
+        klog(
+          environment.process,
+          "W",
+          "dispatcher.go:210",
+          `Failed calling webhook, failing ${how} ${name}: ${why}`,
         );
+        if (how === "open") continue;
+        return internalError(why);
       }
       attributes.notes?.warnings.push(...textsIn(answer?.["warnings"]));
       if (answer?.["allowed"] === false) return denial(webhook, answer["status"]);

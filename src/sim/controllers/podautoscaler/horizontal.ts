@@ -36,7 +36,14 @@ class Autoscaling implements Controller {
     const podInformer = informers.informer(pods);
     indexByNamespace(podInformer);
     this.engine = new Engine(process, { name: NAME, workers: 1, sync: (key) => this.#sync(key) });
-    this.#tools = { process, client, recorder, engine: this.engine, pods: podInformer };
+    this.#tools = {
+      process,
+      client,
+      recorder,
+      engine: this.engine,
+      pods: podInformer,
+      memories: this.#memories,
+    };
     this.#informer.addHandler({
       onAdd: (hpa) => this.engine.queue.addAfter(objectKey(hpa), SYNC_PERIOD),
       onDelete: (hpa) => this.#memories.delete(objectKey(hpa)),

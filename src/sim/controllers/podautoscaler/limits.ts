@@ -12,6 +12,8 @@ const SCALE_UP_MINIMUM = 4;
 
 /** What is remembered of one autoscaler. */
 export interface Memory {
+  /** Of its target's pods, once it has been looked at. */
+  selector?: string;
   /** What the metrics asked for. */
   recommendations: { readonly at: Micros; readonly replicas: number }[];
   /** Replicas that were added, and taken away. */

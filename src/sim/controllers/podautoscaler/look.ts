@@ -2,11 +2,13 @@
  * One look at one autoscaler: what its metrics ask for, and what is done of it
  * (`pkg/controller/podautoscaler/horizontal.go` reconcileAutoscaler).
  */
+import { compareText } from "../../../shared/compare";
 import { deepEqual } from "../../api/deep-equal";
 import { klogS } from "../../api/klog";
 import { horizontalPodAutoscalers } from "../../api/kinds/horizontal-pod-autoscaler";
 import { objectKey, setCondition } from "../../api/objects/meta";
 import { formatTime } from "../../api/notation/time";
+import { parseLabelSelector } from "../../api/requests/selector";
 import type { HorizontalPodAutoscaler, HpaCondition, HpaMetricStatus, Pod, Scale } from "../../api/types";
 import { objectRef, type EventRecorder } from "../../client/event-recorder";
 import type { Informer } from "../../client/informer";
@@ -43,6 +45,13 @@ export interface AutoscalerTools {
   readonly recorder: EventRecorder;
   readonly engine: Engine;
   readonly pods: Informer<Pod>;
+  /** Of all autoscalers, by their keys. */
+  readonly memories: ReadonlyMap<string, Memory>;
+}
+
+function selectedBy(selector: string, pods: readonly Pod[]): readonly Pod[] {
+  const matching = parseLabelSelector(selector);
+  return selector === "" ? [] : pods.filter(({ metadata }) => matching.matches(metadata.labels));
 }
 
 export class AutoscalerLook {
@@ -128,6 +137,8 @@ export class AutoscalerLook {
     if (current < minReplicas) {
       return { replicas: minReplicas, reason: "Current number of replicas below Spec.MinReplicas" };
     }
+    memory.selector = scale.status?.selector ?? "";
+    if (this.#isAmbiguous(draft, memory.selector)) return undefined;
     const computed = yield* this.#computeMetrics(draft, scale, current);
     if (computed === undefined) return undefined;
     draft.status = { ...draft.status, currentMetrics: computed.statuses };
@@ -135,6 +146,24 @@ export class AutoscalerLook {
     for (const { type, status, reason, message } of findings) this.#set(draft, type, status, reason, message);
     const reason = replicas > current ? `${computed.name} above target` : "All metrics below target";
     return { replicas, reason };
+  }
+
+  /** Of several autoscalers that select one pod, none goes by its metrics. */
+  #isAmbiguous(draft: Draft, selector: string): boolean {
+    const { hpa } = draft;
+    const { namespace } = hpa.metadata;
+    const near = [...this.#tools.memories].filter(([key]) => key.startsWith(`${namespace}/`));
+    if (near.length < 2) return false;
+    const mine = selectedBy(selector, [...this.#tools.pods.byIndex(BY_NAMESPACE, namespace)]);
+    const all = near
+      .filter(([, other]) => selectedBy(other.selector ?? "", mine).length > 0)
+      .map(([key]) => key);
+    if (all.length < 2) return false;
+    const text = `pods by selector ${selector} are controlled by multiple HPAs: [${all.sort(compareText).join(" ")}]`;
+    this.#warn(hpa, "AmbiguousSelector", text);
+    this.#warn(hpa, "FailedComputeMetricsReplicas", text);
+    this.#set(draft, "ScalingActive", "False", "AmbiguousSelector", text);
+    return true;
   }
 
   /** The largest of what the metrics ask for; a metric that fails keeps replicas from being taken away. */

@@ -42,7 +42,11 @@ export function standardsOf(labels: Labels): Asked {
   // What cannot be read is enforced as strictly as can be, but warned of by nobody.
   const enforce = standard("enforce", "restricted");
   standard("audit", "privileged");
-  return { enforce, warn: standard("warn", "privileged"), errors };
+  const warn = standard("warn", "privileged");
+  const says = (label: string): boolean => own(labels, PREFIX + label) !== undefined;
+  // Who says nothing of warnings is warned of what is enforced.
+  if (says("warn") || own(labels, `${PREFIX}enforce`) !== enforce.level) return { enforce, warn, errors };
+  return { enforce, warn: says("warn-version") ? { ...warn, level: enforce.level } : enforce, errors };
 }
 
 /** As messages name it, e.g. `restricted:latest`. */
