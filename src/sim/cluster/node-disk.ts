@@ -3,6 +3,7 @@ import { programText } from "../../shared/program-text";
 import { CLUSTER_CA, issue, KUBERNETES } from "../api/pki/authorities";
 import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
+import { KUBELET_PAIR } from "../node/kubelet/launch";
 import { MACHINE_FILES, machineFile } from "../terminal/files";
 import { ReleasedFile } from "../userland/files";
 import type { Machine } from "../terminal/machine-system";
@@ -10,15 +11,15 @@ import { MANIFEST_DIRECTORY } from "./manifests";
 import { ADDRESSES } from "./topology";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
 
-export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-/** What a workstation has to make clusters, images and releases no other machine has before somebody installs it. */
-const isElsewhere = ({ disk }: Host, name: string): boolean =>
-  ["minikube", "kind", "docker", "podman", "argocd", "helm", "stern"].includes(name) &&
+/** What a workstation has to make clusters and images no other machine has before somebody installs it. */
+const isElsewhere = ({ disk, kind }: Host, name: string): boolean =>
+  (["minikube", "kind", "docker", "podman", "argocd", "stern"].includes(name) ||
+    (kind !== "master" && FOR_MASTERS.has(name))) &&
   disk.read(`/usr/local/bin/${name}`) === undefined;
 const FOLDERS =
   "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
-/** Only masters have these. */
-const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
+/** Only masters have these: in labs people work there. */
+const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl", "helm"]);
 
 /** What the kubelet of a node is known by: made when somebody looks. */
 export function kubeletPair(name: string): string {
@@ -53,7 +54,7 @@ export function furnishNode(
   for (const folder of [MANIFEST_DIRECTORY, ...FOLDERS]) disk.provision(`${folder}/`, "");
   if (!isMaster) {
     disk.provision(`${PKI}/ca.crt`, CLUSTER_CA);
-    return { host, variables: {}, has: (name) => !FOR_MASTERS.has(name) && !isElsewhere(host, name) };
+    return { host, variables: {}, has: (name) => !isElsewhere(host, name) };
   }
   const admin = kubeconfig();
   for (const path of [ADMIN_CONF, "/root/.kube/config"]) disk.provision(path, admin);

@@ -1,8 +1,5 @@
-import { DEFAULT_STORAGE_CLASS, DISK_DRIVER } from "../api/kinds/storage-class";
+import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, FOLDERS } from "../api/kinds/storage-class";
 import type { HttpRequestSpec } from "./commands";
-
-/** Makes volumes of folders on nodes. */
-const FOLDERS = "rancher.io/local-path";
 
 /**
  * The class for claims that name none: disks of the cloud, or folders on nodes where there is none. Folders are also

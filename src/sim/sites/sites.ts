@@ -33,8 +33,12 @@ export function outsideAddress(name: string): string | undefined {
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }
 
+/** The name server of the machines' network: it knows the world outside. */
+export const RESOLVER = "10.255.0.53";
+
 /** Name servers of the world. People also ping them, to see whether that is there. */
 export const NAME_SERVERS: ReadonlySet<string> = new Set([
+  RESOLVER,
   "1.1.1.1",
   "1.0.0.1",
   "8.8.8.8",

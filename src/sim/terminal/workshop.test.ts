@@ -47,11 +47,11 @@ describe("what exercises call now and then", () => {
     expect(on("master-1", "lsof -i :4")).toMatchObject({ screen: "", code: 1 });
   });
 
-  it("machines of the cluster have no helm before somebody installs it", () => {
-    expect(on("master-1", "helm version")).toMatchObject({ code: 127 });
-    const script = "https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4";
-    expect(on("master-1", `curl -fsSL ${script} | bash && helm version --short`).screen).toMatch(/\nv\d/);
+  it("masters have helm, and workers when somebody installs it", () => {
+    expect(on("master-1", "helm version")).toMatchObject({ code: 0 });
     expect(on("worker-1", "helm version")).toMatchObject({ code: 127 });
+    const script = "https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4";
+    expect(on("worker-1", `curl -fsSL ${script} | bash && helm version --short`).screen).toMatch(/\nv\d/);
   });
 
   it("tcpdump says what helps instead", () => {

@@ -1,4 +1,5 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
+import { filled } from "./pipe";
 import { baseName, resolvePath } from "../../shared/path";
 import { FAULT, type Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -11,6 +12,7 @@ import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
 import { expandText, placesIn, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
+import { refusal } from "./dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
 import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
@@ -18,7 +20,7 @@ import { UnknownFlag } from "./tools/options";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
-import { filled, redirect } from "./streams";
+import { redirect } from "./streams";
 import { LONGEST_VALUE, STEP } from "./surroundings";
 
 /** Functions may call functions so deep. */
@@ -217,7 +219,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
     if (e instanceof BrokenPipe) return BROKEN_PIPE;
     if (e instanceof FileError) {
       const typed = io.args.find((arg) => resolvePath(io.cwd, arg) === e.path) ?? e.path;
-      return io.complain(`${name}: ${typed}: ${e.message}`);
+      return io.complain(refusal(name, io.args, typed, e.message));
     }
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
     if (e instanceof UnknownFlag) return io.complain(`${name}: ${e.message}`);

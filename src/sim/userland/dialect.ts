@@ -2,6 +2,7 @@
  * How shells and tools put what is wrong. All of them speak as bash and GNU's do; what dash and busybox say instead is
  * made of that here, and nowhere else.
  */
+import { own } from "../../shared/own";
 
 /** What can be wrong for the shell itself, each with what it is about and why. */
 export type Trouble = "command" | "program" | "read" | "write" | "source" | "cd" | "unset" | "other";
@@ -61,12 +62,41 @@ const ASH: typeof BASH = {
       .replace(/^kill: \((\d+)\) - /, "can't kill pid $1: "),
 };
 
+/** How tools name the file that they may not have (`%s`; `%t` is their last argument). Others just name it. */
+const REFUSED: Readonly<Record<string, string>> = {
+  chmod: "changing permissions of '%s'",
+  chown: "changing ownership of '%s'",
+  cp: "cannot create regular file '%s'",
+  head: "cannot open '%s' for reading",
+  ln: "failed to create symbolic link '%s'",
+  ls: "cannot open directory '%s'",
+  mkdir: "cannot create directory '%s'",
+  mv: "cannot move '%s' to '%t'",
+  rm: "cannot remove '%s'",
+  rmdir: "failed to remove '%s'",
+  tail: "cannot open '%s' for reading",
+  touch: "cannot touch '%s'",
+};
+
+/** What a tool says of a file that it may not read or change. */
+export function refusal(tool: string, args: readonly string[], path: string, why: string): string {
+  const [source = path, target = path] = args.filter((arg) => !arg.startsWith("-")).slice(-2);
+  const isSource = tool === "cp" && source === path;
+  const form = isSource ? "cannot open '%s' for reading" : (own(REFUSED, tool) ?? "%s");
+  const named = tool === "mv" ? source : path;
+  return `${tool}: ${form.replaceAll(/%[st]/g, (place) => (place === "%s" ? named : target))}: ${why}`;
+}
+
 /** What busybox's tools say where GNU's say the first. */
 const BUSYBOX: readonly (readonly [RegExp, string])[] = [
   [/^(ls|touch): cannot (?:access|touch) '(.*)': /, "$1: $2: "],
   [/^cat: (.*): Is a directory$/, "cat: read error: Is a directory"],
-  [/^cat: (.*): (No such file .*)$/s, "cat: can't open '$1': $2"],
-  [/^tail: cannot open '(.*)' for reading/s, "tail: can't open '$1'"],
+  [/^cat: (.*): (No such file .*|Permission denied)$/s, "cat: can't open '$1': $2"],
+  [/^(tail|cp|ls): cannot open (?:directory )?'(.*)'(?: for reading)?/s, "$1: can't open '$2'"],
+  [/^(chmod|chown|ln): (?:changing \w+ of|failed to create symbolic link) '(.*)': /s, "$1: $2: "],
+  [/^cp: cannot create regular file /, "cp: can't create "],
+  [/^mv: cannot move ('.*') to '.*': /s, "mv: can't rename $1: "],
+  [/^rmdir: failed to remove /, "rmdir: "],
   [/^head: cannot open '(.*)' for reading/s, "head: $1"],
   [/^(sort|sed): can(?:not|'t) read:? /, "$1: "],
   [/^(mv|cp|rm|mkdir|rmdir|chmod|chown|ln|stat): cannot /, "$1: can't "],
@@ -101,7 +131,7 @@ export const BUSYBOX_WORDS: Dialect = {
   trouble: (_isBash, trouble, what, why) => ASH[trouble](what, why),
   prefix: () => "",
   tool(text) {
-    for (const [gnu, own] of BUSYBOX) if (gnu.test(text)) return text.replace(gnu, own);
+    for (const [gnu, instead] of BUSYBOX) if (gnu.test(text)) return text.replace(gnu, instead);
     return text;
   },
 };

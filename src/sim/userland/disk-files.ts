@@ -1,6 +1,7 @@
 import { compareText } from "../../shared/compare";
 import { own } from "../../shared/own";
 import { isRecord } from "../../shared/record";
+import { FOLDERS_HOME } from "../api/kinds/storage-class";
 import type { Disk } from "../kernel/disk";
 import { ProgramFile, statedSize, type Folders } from "./files";
 import { programs } from "./programs";
@@ -19,6 +20,10 @@ const FOR_ROOT = /^\/etc\/kubernetes\/(?:manifests\/.|.*\.(?:conf|key)$)|^\/var\
 
 const inside = (path: string): string => (path === "/" ? "/" : `${path}/`);
 const plain = (name: string): string => name.replace(/\/$/, "");
+
+/** Of the folders that everybody may write. */
+const openMode = (path: string): number | undefined =>
+  path === "/tmp" ? 0o1777 : path.slice(0, path.lastIndexOf("/")) === FOLDERS_HOME ? 0o777 : undefined;
 
 interface Rights {
   modeOf(path: string): number | undefined;
@@ -98,7 +103,7 @@ export function diskFiles(disk: Disk): Folders {
       const kind = text === undefined ? "folder" : "file";
       const isPlain = kind === "file" && !(content(path) instanceof ProgramFile);
       const usual = (isPlain ? 0o644 : 0o755) & (FOR_ROOT.test(path) ? 0o700 : 0o777);
-      const mode = modeOf(path) ?? (path === "/tmp" ? 0o1777 : usual);
+      const mode = modeOf(path) ?? openMode(path) ?? usual;
       const [uid = 0, gid = 0] = [modeOf(OWNER + path), modeOf(GROUP + path)];
       return { kind, mode, uid, gid, size: statedSize(content(path)) ?? text?.length ?? 4096 };
     },

@@ -1,6 +1,6 @@
 /** What devices give to whoever reads them, without an end. */
 import type { Kernel } from "../kernel/kernel";
-import { Pipe } from "./pipe";
+import { filled, Pipe } from "./pipe";
 
 const DEVICES: Readonly<Record<string, (kernel: Kernel, reader: string) => string>> = {
   "/dev/zero": () => "\0".repeat(1024),
@@ -14,10 +14,19 @@ function noise(kernel: Kernel, reader: string): string {
   return String.fromCharCode(...Array.from({ length: 256 }, () => rng.below(128)));
 }
 
+/** Whoever reads it has another one. */
+const UUID = "/proc/sys/kernel/random/uuid";
+
+function uuid(kernel: Kernel, reader: string): string {
+  const rng = kernel.rng(`noise ${reader}`);
+  return "xxxxxxxx-xxxx-4xxx-axxx-xxxxxxxxxxxx\n".replaceAll("x", () => rng.below(16).toString(16));
+}
+
 export const isEndless = (path: string): boolean => Object.hasOwn(DEVICES, path);
 
 /** undefined: no such device lies at the path. */
 export function endless(kernel: Kernel, path: string, reader: string): Pipe | undefined {
+  if (path === UUID) return filled(kernel, uuid(kernel, reader));
   const device = DEVICES[path];
   if (device === undefined) return undefined;
   const pipe: Pipe = new Pipe(kernel, true, () => void pipe.write(device(kernel, reader)));

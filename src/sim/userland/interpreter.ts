@@ -11,15 +11,15 @@ import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
 import { expandNumber, expandPattern, expandText, ExpansionError, type Surroundings } from "./values";
 import { matches } from "./glob";
-import { Pipe } from "./pipe";
+import { filled, Pipe } from "./pipe";
 import type { Departure, Place, ShellState } from "./shell-io";
 import type { ShellArray } from "./arrays";
 import { labourOf, meansOf, type Labour } from "./busy";
-import { neverEnds } from "../shell/walk";
+import { commandsOf, literal, neverEnds } from "../shell/walk";
 import { comparison } from "./comparison";
 import { forkState } from "./shell-state";
 import { Child, Group, INTERRUPTED } from "./signals";
-import { filled, redirect, type Streams, type Write } from "./streams";
+import { redirect, type Streams, type Write } from "./streams";
 import { LONGEST_VALUE, STEP, surroundings } from "./surroundings";
 
 /** Steps of work that a command is at least. */
@@ -207,10 +207,11 @@ export class Interpreter {
     // With them each job would hold on to those before it, and none would ever be forgotten.
     own.state.jobs = [];
     const thread = process.spawn("job", own.#whole(own.#pipeline({ ...pipeline, background: false })));
-    // A job of one program is that program.
-    const [only] =
-      pipeline.commands.length === 1 && pipeline.commands[0]?.kind === "simple" ? group.running : [];
-    const command = only?.command ?? state.name;
+    const [first, ...more] = commandsOf([pipeline]);
+    const words = first?.kind === "simple" ? first.words.map((word) => literal(word) ?? "…") : [state.name];
+    // A job of one program is that program. With `$(…)` in it, what runs by now is another.
+    const [only] = first?.kind === "simple" && more.length === 0 ? group.running : [];
+    const command = only?.command ?? (pipeline.commands.length === 1 ? words.join(" ") : state.name);
     const end = (code: number): void => group.end(code === 137 ? "KILL" : "TERM");
     const child = only ?? new Child(kernel, { pid: system.newPid(), command, end });
     if (only === undefined) thread.done.addWaiter({ settled: (code) => child.done.resolve(code as number) });

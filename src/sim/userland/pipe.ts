@@ -258,9 +258,13 @@ export class Pipe implements RowInput {
   }
 }
 
-/** An input in which nothing is, and nothing comes. */
-export function emptyPipe(kernel: Kernel): Pipe {
+/** An input with this text in it, and no more. */
+export function filled(kernel: Kernel, text: string): Pipe {
   const pipe = new Pipe(kernel, true);
+  pipe.write(text);
   pipe.end();
   return pipe;
 }
+
+/** An input in which nothing is, and nothing comes. */
+export const emptyPipe = (kernel: Kernel): Pipe => filled(kernel, "");

@@ -4,7 +4,7 @@ import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
 import { askServer } from "../sites/far";
-import { outsideAddress } from "../sites/sites";
+import { outsideAddress, RESOLVER } from "../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
 
 /** resolv.conf's `timeout` and `attempts`. */
@@ -40,6 +40,12 @@ export function candidates(name: string, { searches, ndots }: Names["dns"]): str
   const searched = searches.map((domain) => `${name}.${domain}`);
   return name.split(".").length > ndots ? [name, ...searched] : [...searched, name];
 }
+
+export { RESOLVER };
+
+/** Who has none of a cluster's has that of the machines. */
+export const serversOf = ({ dns }: Pick<Names, "dns">): readonly string[] =>
+  dns.servers.length === 0 ? [RESOLVER] : dns.servers;
 
 /** Finds an address, asking name servers for as long as `limit`; nothing is remembered. */
 export function* resolve(

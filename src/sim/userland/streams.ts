@@ -8,7 +8,7 @@ import { endless } from "./endless";
 import { expandText, type Surroundings } from "./values";
 import { FileError, type Folders } from "./files";
 import type { ObjectRef } from "./io";
-import { Pipe } from "./pipe";
+import { filled, Pipe } from "./pipe";
 
 /** Most characters of one file. */
 export const LONGEST_FILE = 4_000_000;
@@ -24,14 +24,6 @@ export interface Streams {
   readonly terminal: boolean;
   /** Standard output is a pipe: waits until there is room in it. */
   readonly room?: (() => Task) | undefined;
-}
-
-/** An input with this text in it, and no more. */
-export function filled(kernel: Kernel, text: string): Pipe {
-  const pipe = new Pipe(kernel, true);
-  pipe.write(text);
-  pipe.end();
-  return pipe;
 }
 
 /** Why a redirection cannot be done. */

@@ -4,6 +4,10 @@ import { youngest } from "../objects/meta";
 import { defineResource } from "../resource";
 import type { StorageClass } from "../types";
 
+/** Makes volumes of folders on nodes, each in this one and open to all. */
+export const FOLDERS = "rancher.io/local-path";
+export const FOLDERS_HOME = "/opt/local-path-provisioner";
+
 /** The driver of this cloud's disks. */
 export const DISK_DRIVER = "disk.csi.kubarium.dev";
 

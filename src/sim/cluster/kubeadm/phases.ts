@@ -4,12 +4,12 @@ import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
 import { MINUTE, SECOND, type Micros } from "../../kernel/time";
 import { CONFIG_FILE } from "../../node/kubelet/configuration";
-import { KUBECONFIG } from "../../node/kubelet/launch";
+import { KUBECONFIG, KUBELET_PAIR } from "../../node/kubelet/launch";
 import { CriClient } from "../../node/runtime/cri/client";
 import { MACHINE_FILES, machineFile } from "../../terminal/files";
 import type { ShellIo } from "../../userland/shell-io";
 import type { HttpRequestSpec } from "../commands";
-import { KUBELET_PAIR, kubeletPair } from "../node-disk";
+import { kubeletPair } from "../node-disk";
 
 const FLAGS_FILE = "/var/lib/kubelet/kubeadm-flags.env";
 const FORWARDS = "/proc/sys/net/ipv4/ip_forward";

@@ -2,6 +2,7 @@
  * Volumes for clusters without a cloud: folders on the node where the first pod runs that uses them (Rancher's
  * local-path-provisioner, which kind and k3s install). Such a volume is never anywhere else.
  */
+import { FOLDERS, FOLDERS_HOME } from "../../api/kinds/storage-class";
 import { requestedStorage } from "../../api/objects/volume-binding";
 import { candidateName } from "../../client/leader-election";
 import { Provisioner, type Order, type VolumeMaker } from "../../client/provisioner";
@@ -9,8 +10,6 @@ import type { ControllerContext } from "../framework/context";
 import type { Controller } from "../table";
 import { err, ok } from "../../../shared/result";
 
-export const FOLDERS = "rancher.io/local-path";
-const BASE = "/opt/local-path-provisioner";
 const MODES: ReadonlySet<string> = new Set(["ReadWriteOnce", "ReadWriteOncePod"]);
 
 const maker: VolumeMaker = {
@@ -23,7 +22,7 @@ const maker: VolumeMaker = {
       });
     if (claim.spec.selector !== undefined) return err({ message: "claim.Spec.Selector is not supported" });
     if (node === undefined) return err({ message: "configuration error, no node was specified" });
-    const path = `${BASE}/${name}_${claim.metadata.namespace}_${claim.metadata.name}`;
+    const path = `${FOLDERS_HOME}/${name}_${claim.metadata.namespace}_${claim.metadata.name}`;
     const values = [node.metadata.labels?.["kubernetes.io/hostname"] ?? node.metadata.name];
     const matchExpressions = [{ key: "kubernetes.io/hostname", operator: "In", values }];
     return ok({

@@ -5,6 +5,8 @@ import type { KubeletOptions } from "./options";
 import { DROP_IN, flagFiles } from "./reserved";
 
 export const KUBECONFIG = "/etc/kubernetes/kubelet.conf";
+export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
+const BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
 const PROGRAM = "/usr/bin/kubelet";
 
 export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): string =>
@@ -33,11 +35,10 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   const configFile = valueOf("config") ?? options.configFile;
   const kubeconfig = disk.read(path);
   // A kubelet that lacks both complains of its configuration.
-  if (kubeconfig === undefined && disk.read(configFile ?? DROP_IN) !== undefined)
-    return (
-      "failed to run Kubelet: unable to load bootstrap kubeconfig: " +
-      "stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"
-    );
+  if (!isUsable(disk, kubeconfig) && disk.read(configFile ?? DROP_IN) !== undefined)
+    return disk.read(BOOTSTRAP) === undefined
+      ? `failed to run Kubelet: unable to load bootstrap kubeconfig: stat ${BOOTSTRAP}: no such file or directory`
+      : "failed to run Kubelet: in Kubarium only kubeadm reset and kubeadm join give a kubelet a new certificate";
   const [, ip, port] =
     (typeof kubeconfig === "string" && /^\s*server: https:\/\/([^:/\s]+):(\d+)/m.exec(kubeconfig)) || [];
   return {
@@ -45,6 +46,15 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
     ...(configFile !== undefined && { configFile }),
     ...(ip !== undefined && { apiServer: { ip, port: Number(port) } }),
   };
+}
+
+/** Is there a kubeconfig, and the certificate that kubeadm's names? */
+function isUsable(disk: Disk, kubeconfig: unknown): boolean {
+  if (typeof kubeconfig === "string" && !kubeconfig.includes(KUBELET_PAIR)) return true;
+  const pair = disk.read(KUBELET_PAIR);
+  return (
+    kubeconfig !== undefined && (typeof pair === "string" ? pair.includes("CERTIFICATE") : pair !== undefined)
+  );
 }
 
 /** The flags in a file; one that kubeadm has written is no text before somebody looks. */

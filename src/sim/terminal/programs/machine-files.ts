@@ -1,4 +1,5 @@
 /** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
+import { RESOLVER } from "../../userland/resolver";
 import { longHash } from "../../../shared/hash";
 import { programText } from "../../../shared/program-text";
 import { issue, makeAuthority } from "../../api/pki/authorities";
@@ -112,7 +113,7 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
     "root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\n" +
     "nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
   "/etc/group": () => "root:x:0:\ndaemon:x:1:\nnogroup:x:65534:\n",
-  "/etc/resolv.conf": () => "nameserver 10.0.0.2\n",
+  "/etc/resolv.conf": () => `nameserver ${RESOLVER}\n`,
   "/etc/shadow": () => ["root", "daemon", "nobody"].map((name) => `${name}:*:20454:0:99999:7:::\n`).join(""),
   "/etc/ssl/certs/ca-certificates.crt": () => "",
   "/etc/crictl.yaml": () =>

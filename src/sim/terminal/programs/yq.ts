@@ -5,7 +5,7 @@ import { readYaml, splitDocuments } from "../../api/text/yaml";
 import type { Task } from "../../kernel/task";
 import { toYaml } from "../../kubectl/print/yaml";
 import type { ShellIo } from "../../userland/shell-io";
-import { filled } from "../../userland/streams";
+import { filled } from "../../userland/pipe";
 import { misused, readNamed } from "../../userland/tools/inputs";
 import { jq } from "../../userland/tools/jq/jq";
 import { goOptions } from "../../userland/tools/options";

@@ -3,7 +3,7 @@ import { formatTime } from "../../api/notation/time";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import { recordsOf, type DnsAnswer, type DnsRecord, type DnsType } from "../../wire/dns";
-import { candidates, question, resolve } from "../resolver";
+import { candidates, question, resolve, serversOf } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused } from "./inputs";
 
@@ -44,7 +44,7 @@ function* ask(io: ShellIo, { name, type, server, searches }: Question): Task<Ask
   const whole = given ? reversed(name) : name.toLowerCase();
   const tried = searches && !given ? candidates(whole, names.dns) : [whole.replace(/\.$/, "")];
   const found = server === undefined ? undefined : yield* resolve(io.process, server, names, PATIENCE);
-  const servers = found === undefined ? names.dns.servers : found.ok ? [found.value.address] : [];
+  const servers = found === undefined ? serversOf(names) : found.ok ? [found.value.address] : [];
   const [first = ""] = servers;
   let last: Asked = { name: whole, type: wanted, server: first, answer: undefined };
   for (const candidate of tried) {
@@ -75,7 +75,7 @@ function* nslookup(io: ShellIo): Task<number> {
   }
   const isBind = io.place.system.find("dig") !== undefined;
   const dot = isBind ? "." : "";
-  const address = asked.server || (names.dns.servers[0] ?? "");
+  const address = asked.server || (serversOf(names)[0] ?? "");
   io.out(`Server:\t\t${address}\nAddress:\t${address}${isBind ? "#" : ":"}53\n\n`);
   if (answer.code !== "NOERROR") {
     io.out(`** server can't find ${isAddress(name) ? asked.name : name}: ${answer.code}\n\n`);
@@ -114,7 +114,7 @@ function* oldNslookup(io: ShellIo, name: string, asked: string | undefined): Tas
     io.out(`${NO_SERVERS}\n`);
     return 1;
   }
-  const server = names.dns.servers[0] ?? "";
+  const [server = ""] = serversOf(names);
   const dns = yield* resolve(io.process, DNS_SERVICE, own);
   const called = dns.ok && dns.value.address === server ? ` ${DNS_SERVICE}` : "";
   io.out(`Server:    ${server}\nAddress 1: ${server}${called}\n\n`);

@@ -42,7 +42,7 @@ function* ls(io: ShellIo): Task<number> {
       (entry) => /[aA]/.test(all(given)) || !entry.startsWith("."),
     );
     if (names.length > 1 || given.has("R")) io.out(`${i > 0 || files.length > 0 ? "\n" : ""}${name}:\n`);
-    listNames(io, path, found, given, true);
+    listNames(io, path, given.has("a") ? [".", "..", ...found] : found, given, true);
     if (!given.has("R") || folders.length > MOST_FOLDERS) continue;
     const inner = found
       .filter((entry) => entry.endsWith("/"))

@@ -1,9 +1,9 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { endless } from "../endless";
-import type { Pipe, Row } from "../pipe";
+import { filled, type Pipe, type Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
-import { absence, filled } from "../streams";
+import { absence } from "../streams";
 
 /** Most characters that a program keeps of what it reads. */
 const MOST = 16_000_000;

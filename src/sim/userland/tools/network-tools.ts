@@ -1,4 +1,5 @@
 /** What speaks to addresses on the simulated network, beside curl: wget, nc, getent, ping. */
+import { quotedForShell } from "../printing";
 import { resolvePath } from "../../../shared/path";
 import type { Connection, Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
@@ -120,13 +121,15 @@ function* getent(io: ShellIo): Task<number> {
 
 /** `nc HOST PORT` says what it reads and shows what comes back; `-z`: is anybody there? `-l`: answers one. */
 export function* nc(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "zvnlkuNq", values: "wpe" });
+  // All behind `-e` is a program that answers.
+  const end = io.args.includes("-e") ? io.args.indexOf("-e") : io.args.length;
+  const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpe" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const [first = "", second] = given.rest;
   const port = Number(given.has("l") ? (given.value("p") ?? second ?? first) : second);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
     return misused(io, second === undefined ? "missing port number" : `bad port '${second}'`);
-  if (given.has("l")) return yield* served(io, port, given.has("k"));
+  if (given.has("l")) return yield* served(io, port, given.has("k"), io.args.slice(end + 1));
   const found = yield* resolve(io.process, first, io.place.system.names);
   if (!found.ok) return misused(io, `bad address '${first}'`);
   const { address } = found.value;
@@ -223,20 +226,23 @@ type Answering = (exchange: Exchange) => void;
 /** Who answers on a port that some `nc -l` has opened; a process keeps its ports. */
 const answering = new WeakMap<Process, Map<number, Answering | undefined>>();
 
-function* served(io: ShellIo, port: number, again: boolean): Task<number> {
+function* served(io: ShellIo, port: number, again: boolean, program: readonly string[]): Task<number> {
   const { process } = io;
   const ports = answering.get(process) ?? new Map<number, Answering | undefined>();
   answering.set(process, ports);
   const mine = ports.has(port);
   if (mine ? ports.get(port) !== undefined : process.host.listener(process.ip, port) !== undefined)
     return misused(io, "bind: Address already in use");
-  const text = io.input.piped ? yield* io.input.rest() : "";
+  const text = io.input.piped && program.length === 0 ? yield* io.input.rest() : "";
   const done = new Future<void>(process.kernel);
-  ports.set(port, (exchange) => {
-    io.out(rawTextOf(exchange.request) ?? requestText(exchange.request));
-    answerWith(exchange, text);
+  function* respond(exchange: Exchange): Task {
+    const heard = rawTextOf(exchange.request) ?? requestText(exchange.request);
+    if (program.length === 0) io.out(heard);
+    const line = `printf %s ${quotedForShell(heard)} | ${program.map(quotedForShell).join(" ")}`;
+    answerWith(exchange, program.length === 0 ? text : yield* io.output(line));
     if (!again) done.resolve();
-  });
+  }
+  ports.set(port, (exchange) => void process.spawn("nc", respond(exchange)));
   if (!mine)
     process.listen(port, (exchange) => {
       const answer = ports.get(port);
@@ -251,16 +257,23 @@ function* served(io: ShellIo, port: number, again: boolean): Task<number> {
   return 0;
 }
 
+const MTU = 1500;
+/** Of IP and ICMP, in bytes. */
+const HEADERS = 28;
+
 /** A machine that is there refuses a connection to a port where nobody listens; one that is not says nothing. */
 function* ping(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "q46n", values: "cWiws" });
+  const given = options(io.args, { flags: "q46n", values: "cWiwsM" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const [name] = given.rest;
   if (name === undefined) return misused(io, "usage error: Destination address required");
   const found = yield* resolve(io.process, name, io.place.system.names);
   if (!found.ok) return misused(io, `bad address '${name}'`);
   const { address } = found.value;
-  io.out(`PING ${name} (${address}): 56 data bytes\n`);
+  const size = Number(given.value("s") ?? 56);
+  io.out(`PING ${name} (${address}): ${size} data bytes\n`);
+  if (given.value("M") === "do" && size + HEADERS > MTU && !address.startsWith("127."))
+    return misused(io, `local error: message too long, mtu=${MTU}`);
   const count = Number(given.value("c") ?? Number.POSITIVE_INFINITY);
   const interval = limitOf(given.value("i")) || SECOND;
   let received = 0;
@@ -271,7 +284,7 @@ function* ping(io: ShellIo): Task<number> {
     const taken = io.process.now - began;
     if (error === undefined || error === "refused") {
       received++;
-      io.out(`64 bytes from ${address}: seq=${seq} ttl=64 time=${(taken / MS).toFixed(3)} ms\n`);
+      io.out(`${size + 8} bytes from ${address}: seq=${seq} ttl=64 time=${(taken / MS).toFixed(3)} ms\n`);
     }
     if (seq + 1 < count) yield Math.max(0, interval - taken);
   }

@@ -1,5 +1,4 @@
 /** What a system says of itself: df, free, top. */
-import { baseName } from "../../../shared/path";
 import { isBelow, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -8,6 +7,7 @@ import { table } from "./columns";
 import { misused } from "./inputs";
 import { interfaceTools } from "./interfaces";
 import { options } from "./options";
+import { processTools } from "./processes";
 import { ss } from "./sockets";
 
 const KIB = 1024;
@@ -147,30 +147,8 @@ function* top(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** pgrep, pkill, killall and pidof: processes by what they are called. */
-const byName: ShellProgram = function* byName(io) {
-  yield* [];
-  const signal = io.args.find((word) => /^-([A-Z]+|\d+)$/.test(word))?.slice(1) ?? "TERM";
-  const name = io.args.find((word) => !word.startsWith("-"));
-  if (name === undefined) return io.complain(`${io.name}: no matching criteria specified`, 2);
-  const isWhole = io.name === "killall" || io.name === "pidof";
-  const found = io.place.system.processes.filter(({ command, pid }) => {
-    if (pid === io.child?.pid) return false;
-    const [program = ""] = command.split(" ");
-    const called = io.args.includes("-f") ? command : baseName(program);
-    return isWhole ? called === name : called.includes(name);
-  });
-  const pids = found.map(({ pid }) => pid);
-  if (io.name.endsWith("kill") || isWhole)
-    for (const one of io.name === "pidof" ? [] : found) one.signal(signal);
-  if (io.name === "pgrep") for (const pid of pids) io.out(`${pid}\n`);
-  if (io.name === "pidof" && pids.length > 0) io.out(`${pids.join(" ")}\n`);
-  if (io.name === "killall" && pids.length === 0) io.err(`${name}: no process found\n`);
-  return pids.length === 0 ? 1 : 0;
-};
-
 export const statusTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
-  ...["killall", "pgrep", "pidof", "pkill"].map((name) => [name, byName] as const),
+  ...processTools,
   ["df", df],
   ["free", free],
   ["top", top],

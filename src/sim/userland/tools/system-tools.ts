@@ -218,7 +218,12 @@ const GVISOR = ["Starting gVisor...", "Creating process schedule...", "Setting u
 function* dmesg(io: ShellIo): Task<number> {
   yield* [];
   const lines = io.place.system.isSandboxed === true ? GVISOR : BOOT;
-  for (const [i, line] of lines.entries()) io.out(`[${(i * 0.37).toFixed(6).padStart(12)}] ${line}\n`);
+  const say = (seconds: number, line: string): void =>
+    io.out(`[${seconds.toFixed(6).padStart(12)}] ${line}\n`);
+  for (const [i, line] of lines.entries()) say(i * 0.37, line);
+  const { journal, bootedAt } = io.process.host;
+  for (const { at, text } of lines === BOOT ? journal.entries("kernel") : [])
+    if (at >= bootedAt) say((at - bootedAt) / SECOND, typeof text === "string" ? text : text());
   return 0;
 }
 

@@ -10,7 +10,7 @@ export function clusterDomainOf({ clusterDomain }: KubeletOptions): string {
   return clusterDomain ?? "cluster.local";
 }
 
-/** resolv.conf of a pod (`pkg/kubelet/network/dns/dns.go` GetPodDNS). The host itself has no name server here. */
+/** resolv.conf of a pod (`pkg/kubelet/network/dns/dns.go` GetPodDNS). No servers: those of its machine. */
 export function dnsConfigOf(pod: Pod, options: KubeletOptions): DnsConfig {
   const { dnsPolicy, dnsConfig, hostNetwork } = pod.spec;
   const policy = dnsPolicy ?? "ClusterFirst";

@@ -1,3 +1,4 @@
+import { serversOf } from "../../../userland/resolver";
 import type { Host } from "../../../kernel/host";
 import { fileTree, makeFolders, type FileTree } from "../cri/file-tree";
 import type { SandboxConfig } from "../cri/types";
@@ -68,10 +69,14 @@ function namesOf(place: ContainerPlace): Record<string, string> {
   const { dns, hosts = [], fullName } = sandbox;
   const name = hostnameOf(place);
   const own = fullName === undefined ? name : `${fullName}\t${shortName(sandbox)}`;
+  const told = [
+    ...(dns.ndots === 1 && dns.servers.length === 0 ? [] : [`ndots:${dns.ndots}`]),
+    ...(dns.options ?? []),
+  ];
   const resolv = [
     ...(dns.searches.length > 0 ? [`search ${dns.searches.join(" ")}`] : []),
-    ...dns.servers.map((server) => `nameserver ${server}`),
-    `options ${[`ndots:${dns.ndots}`, ...(dns.options ?? [])].join(" ")}`,
+    ...serversOf(sandbox).map((server) => `nameserver ${server}`),
+    ...(told.length > 0 ? [`options ${told.join(" ")}`] : []),
   ];
   const known = [
     ...(sandbox.hostNetwork ? hostsOf(host) : [...HOSTS, `${ip}\t${own}`]),

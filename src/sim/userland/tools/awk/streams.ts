@@ -1,8 +1,7 @@
 import { resolvePath } from "../../../../shared/path";
 import type { Task } from "../../../kernel/task";
-import type { Pipe, Row } from "../../pipe";
+import { filled, type Pipe, type Row } from "../../pipe";
 import type { ShellIo } from "../../shell-io";
-import { filled } from "../../streams";
 import { opened, rowsIn } from "../inputs";
 import { AwkError, read, type Memory } from "./memory";
 import { numberOf } from "./values";

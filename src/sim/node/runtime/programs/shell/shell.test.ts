@@ -5,7 +5,7 @@ import { idle, world } from "../../../../kernel/test-world";
 import type { ContainerContext } from "../../container-context";
 import { containerFiles } from "../../files/container-files";
 import { emptyPipe } from "../../../../userland/pipe";
-import { filled } from "../../../../userland/streams";
+import { filled } from "../../../../userland/pipe";
 import { obstacle } from "./launch";
 import { runCommand, type Streams } from "./session";
 import { Terminal } from "./terminal";
