@@ -12,7 +12,8 @@ import { ipcalc } from "../../sim/terminal/programs/ipcalc";
 import { convert } from "../../sim/terminal/programs/convert";
 import { aaStatus, apparmorParser } from "../../sim/terminal/programs/apparmor";
 import { crictl } from "../../sim/terminal/programs/crictl/crictl";
-import { iptables, iptablesSave } from "../../sim/terminal/programs/iptables";
+import { iptables, iptablesSave } from "../../sim/terminal/programs/firewall/iptables";
+import { ufw } from "../../sim/terminal/programs/firewall/ufw";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
@@ -52,6 +53,7 @@ machinePrograms.provide(
     ["swapoff", swapoff],
     ["swapon", swapoff],
     ["systemctl", systemctl],
+    ["ufw", ufw],
   ]),
 );
 servingCertificate.provide(requestServingCertificate);

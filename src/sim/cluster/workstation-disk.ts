@@ -22,6 +22,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "ctr",
   "iptables",
   "iptables-save",
+  "ufw",
   "kubeadm",
   "lsmod",
   "modprobe",

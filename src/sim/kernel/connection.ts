@@ -6,7 +6,7 @@ import type { Host, Protocol } from "./host";
 import type { Kernel } from "./kernel";
 import { Lane } from "./lane";
 import { RETRANSMIT } from "./links";
-import type { Listener } from "./listener";
+import { ANY_PORT, type Listener } from "./listener";
 import { Message, type MessageKind } from "./message";
 import type { Network } from "./network";
 import type { ConnectOptions, Process } from "./process";
@@ -60,6 +60,8 @@ export class Connection {
   #gone = false;
   /** It was shut in the middle: nothing gets through any more. */
   #severed = false;
+  /** The own rules of a host drop what it carries: to both ends that is like a cut. */
+  #barred = false;
   #watchdog: KernelEvent | undefined;
   #closed: Future<void> | undefined;
   #opened: Future<TransportError | undefined> | undefined;
@@ -192,7 +194,7 @@ export class Connection {
     if (this.#severed) {
       message.dropped = true;
       message.id = this.#kernel.newId();
-    } else if (this.#network.passable(route)) this.#launch(lane, message, this.#network.delay(route, true));
+    } else if (this.#passes(route)) this.#launch(lane, message, this.#network.delay(route, true));
     else {
       message.id = this.#kernel.newId();
       this.#hold(lane, message);
@@ -278,8 +280,8 @@ export class Connection {
     if (this.#state !== "open") return;
     const there = this.#there as Lane;
     const back = this.#back as Lane;
-    const thereOpen = this.#network.passable(there.route);
-    const backOpen = this.#network.passable(back.route);
+    const thereOpen = this.#passes(there.route);
+    const backOpen = this.#passes(back.route);
     if (this.#gone) {
       // Whoever is left sends something at last, and learns from the answer that nobody knows it any more.
       const far = this.#watchdog !== undefined && this.#watchdog.at > this.#kernel.now + RESET_AFTER;
@@ -296,6 +298,23 @@ export class Connection {
     }
   }
 
+  /** The own rules of a host have changed. */
+  filtersChanged(): void {
+    const { server, protocol } = this;
+    const last = this.#listener?.port;
+    if (this.#state !== "open" || server === undefined || typeof last !== "number") return;
+    const ends = [this.client, ...this.#proxies, server];
+    const verdicts = ends.slice(1).flatMap((to, i) => {
+      const from = ends[i] ?? to;
+      const port = to === server && last !== ANY_PORT ? last : Number(this.port);
+      const packet = { protocol, source: i === 0 ? this.source : from.ip, ip: to.ip, port };
+      return [from, to].map(({ host }) => host.ownFilter?.(packet, true));
+    });
+    this.#barred = verdicts.includes("drop");
+    if (verdicts.includes("reject")) this.abort();
+    else this.pathChanged();
+  }
+
   /** Called when a message reaches the end of its route. */
   arrived(message: Message): void {
     if (this.#state !== "open" || this.#severed || !message.to?.alive) {
@@ -303,7 +322,7 @@ export class Connection {
       return;
     }
     const lane = (isForth(message.kind) ? this.#there : this.#back) as Lane;
-    if (!this.#network.passable(message.route)) {
+    if (!this.#passes(message.route)) {
       this.#hold(lane, message);
       return;
     }
@@ -316,6 +335,10 @@ export class Connection {
     const exchange = message.exchange as Exchange;
     if (message.kind === "request") this.#listener?.onRequest?.(exchange);
     else exchange.deliver(message.kind, message.payload);
+  }
+
+  #passes(route: readonly Host[]): boolean {
+    return !this.#barred && this.#network.passable(route);
   }
 
   #note(exchange: Exchange): void {

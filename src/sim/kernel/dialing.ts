@@ -1,5 +1,5 @@
 import type { Connection } from "./connection";
-import type { Host } from "./host";
+import type { Host, Translation } from "./host";
 import type { Listener } from "./listener";
 import { Message } from "./message";
 import type { Network } from "./network";
@@ -64,7 +64,7 @@ export class Dial {
   /** The SYN goes on from the last host of the route so far. `incoming`: it has just come in there. */
   #seek(to: Address, incoming: boolean, wait: Micros): void {
     const here = this.route[this.route.length - 1] as Host;
-    const translated = this.#network.translate(here, to.ip, to.port, incoming, this.#source);
+    const translated = this.#translate(here, to, incoming);
     if (translated === "reject") {
       this.#refuse();
       return;
@@ -82,6 +82,19 @@ export class Dial {
       if (isMasked && host !== here) this.#masquerade = here.ip;
       this.#hop(here, host, target, wait);
     }
+  }
+
+  /** Where a host sends the SYN, unless its own rules stop it. */
+  #translate(here: Host, to: Address, incoming: boolean): Translation | undefined {
+    const source = this.#source;
+    const translated = this.#network.translate(here, to.ip, to.port, incoming, source);
+    if (here.ownFilter === undefined || typeof translated === "string") return translated;
+    const { ip, port } = translated ?? to;
+    const { protocol } = this.#connection;
+    return (
+      (typeof port === "number" ? here.ownFilter({ protocol, source, ip, port }, false) : undefined) ??
+      translated
+    );
   }
 
   #hop(here: Host, host: Host, to: Address, wait: Micros): void {

@@ -52,6 +52,12 @@ export interface Packet {
  */
 export type PacketFilter = (packet: Packet, incoming: boolean) => unknown;
 
+/**
+ * The rules that somebody has given a machine itself: asked for all that leaves it, reaches it or passes through, after
+ * translation, and for what is open (`isOpen`) when they change. undefined: it passes, and so do its answers.
+ */
+export type OwnFilter = (packet: Packet, isOpen: boolean) => "drop" | "reject" | undefined;
+
 export interface HostOptions {
   readonly name: string;
   readonly ip: string;
@@ -94,6 +100,8 @@ export class Host {
   readonly forwards = new Map<number, { readonly ip: string; readonly port: number }>();
   /** As the packet rules. */
   packetFilter: PacketFilter | undefined;
+  /** As the packet rules. Who changes what it says tells the connections. */
+  ownFilter: OwnFilter | undefined;
   /** CPU time of those processes that have ended. */
   #cpuOfEnded: Micros = 0;
   readonly #units: Unit[] = [];
@@ -187,6 +195,7 @@ export class Host {
     this.packetRules = undefined;
     this.forwards.clear();
     this.packetFilter = undefined;
+    this.ownFilter = undefined;
     this.disk.powerCut();
     this.kernel.network.hostChanged(this);
   }

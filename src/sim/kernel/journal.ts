@@ -5,7 +5,7 @@ import type { Micros } from "./time";
 export interface JournalEntry {
   readonly at: Micros;
   readonly unit: string;
-  /** Who said it: the service's process, or 1 for the system. */
+  /** Who said it: the service's process, 1 for the system, 0 for the kernel. */
   readonly pid: number;
   readonly text: Line;
 }

@@ -22,7 +22,8 @@ export function* reachOutside(
   protocol: Protocol = "TCP",
 ): Task<boolean | undefined> {
   if (!isOutside(ip)) return undefined;
-  const isStopped = host.packetFilter?.({ protocol, source, ip, port }, false) !== undefined;
+  const packet = { protocol, source, ip, port };
+  const isStopped = (host.packetFilter?.(packet, false) ?? host.ownFilter?.(packet, false)) !== undefined;
   yield isStopped ? patience : FAR;
   return !isStopped;
 }

@@ -9,10 +9,10 @@ import type { ServicePortInfo, Spoken } from "./service-ports";
 /** One rule, as the arguments by which `iptables -A` adds it. */
 export interface ChainRule {
   readonly chain: string;
-  readonly source?: string;
-  readonly destination?: string;
-  readonly protocol?: string;
-  readonly comment?: string;
+  readonly source?: string | undefined;
+  readonly destination?: string | undefined;
+  readonly protocol?: string | undefined;
+  readonly comment?: string | undefined;
   /** Further conditions. */
   readonly when?: string;
   /** The target, and what it is told. */

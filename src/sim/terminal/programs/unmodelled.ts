@@ -14,7 +14,7 @@ const INSTEAD: Readonly<Record<string, string>> = {
     "Kubarium's files have no capabilities: /proc/1/status has those of a container, capsh --decode names them",
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
   strace:
-    "Kubarium's programs make no system calls: falco tells which programs start, and which files they open",
+    "Kubarium's programs make few system calls: seccomp logs these, and falco tells which files they open",
   k3d: MACHINES,
   k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
   tcpdump:
@@ -22,7 +22,6 @@ const INSTEAD: Readonly<Record<string, string>> = {
   pstree: "Kubarium's processes have no parents: ps -ef lists them, crictl ps says whose they are",
   "ssh-copy-id": "Kubarium's machines let you in without a key: go on with ssh",
   tmux: "Kubarium's terminal has no panes: a command with & behind it runs beside the next one",
-  ufw: "Kubarium's machines have no firewall of their own: NetworkPolicies stop what goes to pods and comes from them",
   multipass: MACHINES,
   vagrant: MACHINES,
 };

@@ -1,0 +1,114 @@
+/** What `iptables` does to the rules of a machine's own: -A, -I, -D, -C, -N, -X, -P, -F. */
+import { deepEqual } from "../../../api/deep-equal";
+import type { Host } from "../../../kernel/host";
+import { tablesOn } from "../../../node/kube-proxy/chains";
+import { emptyChain, type Chain, type Chains } from "./own-rules";
+import { readRule, type Rule } from "./rule";
+
+/** Why it is not done, and the exit code. */
+export type Refusal = readonly [why: string, code: number];
+
+export const NO_CHAIN: Refusal = ["No chain/target/match by that name.", 1];
+const NO_RULE: Refusal = ["Bad rule (does a matching rule exist in that chain?).", 1];
+const MOST_RULES = 1000;
+const TARGETS = /^(?:ACCEPT|DROP|REJECT|RETURN|LOG)$/;
+
+interface Wish {
+  readonly host: Host;
+  readonly chains: Chains;
+  /** Of a chain; "": none is named. */
+  readonly name: string;
+  readonly words: readonly string[];
+}
+
+type Change = (wish: Wish) => Refusal | undefined;
+
+/** How many of a chain's rules are kube-proxy's. */
+const ofProxy = ({ host, name }: Wish): number =>
+  tablesOn(host)?.filter.filter(({ chain }) => chain === name).length ?? 0;
+
+/** A change that takes a rule, behind a number perhaps. */
+const withRule =
+  (
+    change: (chain: Chain, rule: Rule, number: number | undefined, wish: Wish) => Refusal | undefined,
+  ): Change =>
+  (wish) => {
+    const { chains, name, words } = wish;
+    const number = /^\d+$/.test(words[0] ?? "") ? Number(words[0]) : undefined;
+    const rule = readRule(words.slice(number === undefined ? 0 : 1));
+    if (!rule.ok) return [rule.error, 2];
+    const chain = chains.get(name);
+    const [target = "RETURN"] = rule.value.jump;
+    const isKnown = TARGETS.test(target) || (chains.has(target) && chains.get(target)?.policy === undefined);
+    return chain === undefined || !isKnown ? NO_CHAIN : change(chain, rule.value, number, wish);
+  };
+
+const isFull = (chains: Chains): boolean =>
+  Array.from(chains.values()).reduce((sum, { rules }) => sum + rules.length + 1, 0) >= MOST_RULES;
+const FULL: Refusal = [`Kubarium keeps ${MOST_RULES} rules and chains of your own on a machine.`, 1];
+
+function insert(chain: Chain, rule: Rule, number: number, wish: Wish): Refusal | undefined {
+  const between = ofProxy(wish);
+  if (number < 1 || number > chain.rules.length + between + 1) return ["Index of insertion too big.", 1];
+  if (isFull(wish.chains)) return FULL;
+  const isEarly = number <= chain.early + 1;
+  chain.rules.splice(isEarly ? number - 1 : Math.max(chain.early, number - 1 - between), 0, rule);
+  if (isEarly) chain.early++;
+  return undefined;
+}
+
+function remove(chain: Chain, rule: Rule, number: number | undefined, wish: Wish): Refusal | undefined {
+  const between = ofProxy(wish);
+  // kube-proxy writes its own again at once.
+  if (number !== undefined && number > chain.early && number <= chain.early + between) return undefined;
+  const at =
+    number === undefined
+      ? chain.rules.findIndex((one) => deepEqual(one, rule))
+      : number - 1 - (number > chain.early ? between : 0);
+  if (chain.rules[at] === undefined)
+    return number === undefined ? NO_RULE : ["Index of deletion too big.", 1];
+  chain.rules.splice(at, 1);
+  if (at < chain.early) chain.early--;
+  return undefined;
+}
+
+function removeChains({ chains, name }: Wish): Refusal | undefined {
+  const named = Array.from(chains).filter(
+    ([one, { policy }]) => policy === undefined && [one, ""].includes(name),
+  );
+  if (name !== "" && named.length === 0) return NO_CHAIN;
+  const targets = new Set(
+    Array.from(chains.values()).flatMap(({ rules }) => rules.map(({ jump }) => jump[0])),
+  );
+  if (named.some(([one]) => targets.has(one))) return ["Too many links.", 1];
+  if (named.some(([, { rules }]) => rules.length > 0)) return ["Directory not empty.", 1];
+  for (const [one] of named) chains.delete(one);
+  return undefined;
+}
+
+/** By the letters that ask for them. */
+export const CHANGES: Readonly<Record<string, Change>> = {
+  A: withRule((chain, rule, _, wish) => insert(chain, rule, chain.rules.length + ofProxy(wish) + 1, wish)),
+  I: withRule((chain, rule, number, wish) => insert(chain, rule, number ?? 1, wish)),
+  D: withRule(remove),
+  C: withRule(({ rules }, rule) => (rules.some((one) => deepEqual(one, rule)) ? undefined : NO_RULE)),
+  N({ chains, name }) {
+    if (name === "") return ['option "-N" requires an argument', 2];
+    if (chains.has(name) || TARGETS.test(name)) return ["Chain already exists.", 1];
+    return isFull(chains) ? FULL : void chains.set(name, emptyChain());
+  },
+  X: removeChains,
+  P({ chains, name, words: [policy] }) {
+    const chain = chains.get(name);
+    if (chain?.policy === undefined) return ["Bad built-in chain name.", 1];
+    if (policy !== "ACCEPT" && policy !== "DROP") return ["Bad policy name.", 1];
+    chain.policy = policy;
+    return undefined;
+  },
+  F({ chains, name }) {
+    if (name !== "" && !chains.has(name) && !name.startsWith("KUBE-")) return NO_CHAIN;
+    for (const [one, { policy }] of chains) if ([one, ""].includes(name)) chains.set(one, emptyChain(policy));
+    return undefined;
+  },
+  Z: () => undefined,
+};

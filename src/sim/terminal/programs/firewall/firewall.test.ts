@@ -1,0 +1,93 @@
+import { describe, expect, it } from "vitest";
+import { Cluster } from "../../../cluster/cluster";
+import { SECOND } from "../../../kernel/time";
+import { PageTerminal } from "../../../testing/page-terminal";
+import { readRule } from "./rule";
+import { readUfwRule } from "./ufw-rules";
+
+it.each([
+  ["--dport 80 -j DROP", 'unknown option "--dport"'],
+  ["-p tcp --dport 70000 -j DROP", "invalid port/service `70000' specified"],
+  ["-s 10.0.0.300 -j DROP", "host/network `10.0.0.300' not found"],
+  ["-p gre -j DROP", 'unknown protocol "gre" specified'],
+  ["-m state --state OLD -j DROP", 'Bad ctstate "OLD"'],
+  ["-m owner --uid-owner 0 -j DROP", "Kubarium's rules ask for addresses, ports and states: no -m owner"],
+  ["-j", 'option "-j" requires an argument'],
+  ["DROP", "Bad argument `DROP'"],
+])("iptables refuses %s", (text, error) => {
+  expect(readRule(text.split(" "))).toEqual({ ok: false, error });
+});
+
+it.each([
+  ["allow", "Wrong number of arguments"],
+  ["allow 1000:2000", "Must specify 'tcp' or 'udp' with multiple ports"],
+  ["allow 22/sctp", "Unsupported protocol"],
+  ["deny from nowhere", "Bad source address"],
+  ["deny port 22", "Invalid token 'port'"],
+])("ufw refuses %s", (text, error) => {
+  expect(readUfwRule(text.split(" "))).toEqual({ ok: false, error });
+});
+
+describe("on the machines of a cluster", () => {
+  const cluster = new Cluster({
+    seed: 1,
+    masters: 3,
+    workers: 1,
+    cloud: false,
+    workload: "none",
+    traffic: 0,
+  });
+  cluster.boot();
+  const terminal = new PageTerminal(cluster, "firewall");
+  const pass = (seconds: number) => cluster.kernel.runUntil(cluster.kernel.now + seconds * SECOND);
+  const ask = (line: string) => {
+    const typed = terminal.type(line);
+    typed.finish(60);
+    return typed.screen;
+  };
+  const health = () => ask("curl -s -m 2 -o /dev/null worker-1:10256/healthz; echo $?").trim();
+  const reboot = () => {
+    pass(30);
+    for (const type of ["power-off", "power-on"] as const) cluster.apply({ type, host: "worker-1" });
+    pass(30);
+  };
+
+  it("rules of iptables go with the power, and those of ufw come back", () => {
+    ask("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j DROP");
+    expect(health()).toBe("28");
+    reboot();
+    expect(health()).toBe("0");
+    ask("ssh worker-1 'ufw default allow; ufw reject 10256/tcp; ufw --force enable'");
+    reboot();
+    expect(health()).toBe("7");
+    ask("ssh worker-1 ufw disable");
+    reboot();
+    expect(health()).toBe("0");
+  });
+
+  it("answers are packets, too: a policy drops them unless what is open is let in", () => {
+    const line = "ssh worker-1 'curl -sk -m 2 -o /dev/null https://10.0.0.11:6443/healthz; echo $?'";
+    ask("ssh worker-1 'iptables -A INPUT -p tcp --dport ssh -j ACCEPT; iptables -P INPUT DROP'");
+    expect(ask(line)).toBe("28\n");
+    ask("ssh worker-1 iptables -I INPUT -m state --state ESTABLISHED,RELATED -j ACCEPT");
+    expect(ask(line)).toBe("0\n");
+    reboot();
+  });
+
+  it("chains that lead to each other end", () => {
+    ask(
+      "ssh worker-1 'iptables -N A; iptables -N B; iptables -A A -j B; iptables -A B -j A; iptables -A INPUT -j A'",
+    );
+    expect(health()).toBe("0");
+  });
+
+  it("a member of etcd that hears no peer falls out, and comes back", () => {
+    const members = () => ask("source etcd.env; etcdctl endpoint health --endpoints 10.0.0.13:2379");
+    ask("ssh master-3 iptables -I INPUT -p tcp --dport 2380 -j DROP");
+    pass(10);
+    expect(members()).toContain("is unhealthy");
+    ask("ssh master-3 iptables -D INPUT 1");
+    pass(10);
+    expect(members()).toContain("is healthy");
+  });
+});

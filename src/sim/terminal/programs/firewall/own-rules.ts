@@ -1,0 +1,85 @@
+/** The rules that people have put into a machine's table `filter`. They go with the power. */
+import type { Host, OwnFilter, Packet } from "../../../kernel/host";
+import { isAbout, type Asked, type Rule } from "./rule";
+
+export const FILTER_CHAINS: readonly string[] = ["INPUT", "FORWARD", "OUTPUT"];
+/** Clients have no ports here: this one is of the range that Linux gives them. */
+const CLIENT_PORT = "45678";
+
+export interface Chain {
+  readonly rules: Rule[];
+  /** So many of them stand before kube-proxy's. */
+  early: number;
+  /** What becomes of all else; undefined: it is somebody's own chain. */
+  policy: "ACCEPT" | "DROP" | undefined;
+}
+
+export const emptyChain = (policy?: Chain["policy"]): Chain => ({ rules: [], early: 0, policy });
+
+type Verdict = "ACCEPT" | "DROP" | "REJECT" | undefined;
+export type Chains = Map<string, Chain>;
+
+const tables = new WeakMap<OwnFilter, Chains>();
+
+export function chainsOn({ ownFilter }: Host): Chains {
+  return (
+    (ownFilter && tables.get(ownFilter)) ?? new Map(FILTER_CHAINS.map((name) => [name, emptyChain("ACCEPT")]))
+  );
+}
+
+/** From now on a machine goes by these, also for what is open. */
+export function enforce(host: Host, chains: Chains): void {
+  host.ownFilter = (packet, isOpen) => judge(host, chains, packet, isOpen);
+  tables.set(host.ownFilter, chains);
+  for (const connection of Array.from(host.kernel.network.connections))
+    if (connection.touches(host)) connection.filtersChanged();
+}
+
+function judge(
+  host: Host,
+  chains: Chains,
+  { source, ip, ...packet }: Packet,
+  isOpen: boolean,
+): ReturnType<OwnFilter> {
+  const [protocol, port] = [packet.protocol.toLowerCase(), String(packet.port)];
+  const ctstate = isOpen ? "ESTABLISHED" : "NEW";
+  const forth = { source, destination: ip, protocol, sport: CLIENT_PORT, dport: port, ctstate };
+  const back = {
+    source: ip,
+    destination: source,
+    protocol,
+    sport: port,
+    dport: CLIENT_PORT,
+    ctstate: "ESTABLISHED",
+  };
+  const verdict = stop(host, chains, forth);
+  if (verdict === "REJECT") return "reject";
+  return (verdict ?? stop(host, chains, back)) && "drop";
+}
+
+/** What stops a packet in the chains that it passes. */
+function stop(host: Host, chains: Chains, packet: Omit<Asked, "in" | "out">): Verdict {
+  const { source, destination } = packet;
+  const link = (ip: string): string => (ip === host.ip ? "lo" : host.ownsAddress(ip) ? "cni0" : "eth0");
+  const asked = { ...packet, in: link(source), out: link(destination) };
+  const own = [...(source === host.ip ? ["OUTPUT"] : []), ...(destination === host.ip ? ["INPUT"] : [])];
+  return (own.length === 0 ? ["FORWARD"] : own)
+    .map((name) => through(chains, name, asked, new Set()) ?? chains.get(name)?.policy)
+    .find((verdict) => verdict !== "ACCEPT");
+}
+
+/** @param passed chains that have said nothing of this packet, or are about to say it */
+function through(chains: Chains, name: string, packet: Asked, passed: Set<string>): Verdict {
+  if (passed.has(name)) return undefined;
+  passed.add(name);
+  for (const rule of chains.get(name)?.rules ?? []) {
+    const [target = ""] = isAbout(rule, packet) ? rule.jump : [];
+    if (target === "RETURN") break;
+    const verdict =
+      target === "ACCEPT" || target === "DROP" || target === "REJECT"
+        ? target
+        : through(chains, target, packet, passed);
+    if (verdict !== undefined) return verdict;
+  }
+  return undefined;
+}

@@ -1,0 +1,164 @@
+/** A rule of iptables that somebody has typed: how it is read, which packets it is about, and how it is written. */
+import { own } from "../../../../shared/own";
+import { err, ok, type Result } from "../../../../shared/result";
+import { addressBits, isWithin, parseCidr } from "../../../api/notation/cidr";
+import type { ChainRule } from "../../../node/kube-proxy/chains";
+
+/** A packet, by the names of what rules can ask of it. */
+export interface Asked {
+  readonly source: string;
+  readonly destination: string;
+  readonly protocol: string;
+  readonly in: string;
+  readonly out: string;
+  readonly sport: string;
+  readonly dport: string;
+  readonly ctstate: string;
+}
+
+interface Condition {
+  readonly about: keyof Asked;
+  /** As iptables-save writes it. */
+  readonly value: string;
+  readonly isNegated: boolean;
+}
+
+export interface Rule {
+  readonly conditions: readonly Condition[];
+  readonly comment: string | undefined;
+  /** The target, and what it is told. */
+  readonly jump: readonly string[];
+}
+
+const FLAGS: Readonly<Record<keyof Asked, string>> = {
+  source: "-s --source --src",
+  destination: "-d --destination --dst",
+  in: "-i --in-interface",
+  out: "-o --out-interface",
+  protocol: "-p --protocol",
+  sport: "--sport --sports --source-port",
+  dport: "--dport --dports --destination-port",
+  ctstate: "--ctstate --state",
+};
+// The keys of a record of them.
+const ABOUT = Object.keys(FLAGS) as (keyof Asked)[];
+const MATCHES = /^(?:tcp|udp|multiport|conntrack|state|comment)$/;
+const TOLD = /^--(?:reject-with|log-prefix|log-level)$/;
+const SERVICES: Readonly<Record<string, string>> = { ssh: "22", domain: "53", http: "80", https: "443" };
+
+/** `22`, `ssh`, `80,443`, `30000:32767`, in numbers. undefined: no ports. */
+export function portsIn(text: string): string | undefined {
+  const ranges = text.split(",").map((range) => range.split(":").map((one) => own(SERVICES, one) ?? one));
+  const isPort = (one: string): boolean => /^\d{1,5}$/.test(one) && Number(one) <= 65_535;
+  return ranges.every((ends) => ends.length <= 2 && ends.every(isPort))
+    ? ranges.map((ends) => ends.join(":")).join(",")
+    : undefined;
+}
+
+/** An address is a block of one. undefined: neither. */
+export function blockIn(text: string): string | undefined {
+  const block = text === "0/0" ? "0.0.0.0/0" : text.includes("/") ? text : `${text}/32`;
+  return parseCidr(block)?.width === 32 ? block : undefined;
+}
+
+function valueOf(about: keyof Asked, text: string): Result<string, string> {
+  const given = (value: string | undefined, why: string): Result<string, string> =>
+    value === undefined ? err(why) : ok(value);
+  const word = (known: RegExp, value: string): string | undefined => known.exec(value)?.[0];
+  switch (about) {
+    case "source":
+    case "destination":
+      return given(blockIn(text), `host/network \`${text}' not found`);
+    case "sport":
+    case "dport":
+      return given(portsIn(text), `invalid port/service \`${text}' specified`);
+    case "protocol":
+      return given(
+        word(/^(?:tcp|udp|icmp|all)$/, text.toLowerCase()),
+        `unknown protocol "${text}" specified`,
+      );
+    case "ctstate":
+      return given(
+        word(/^(?:(?:NEW|ESTABLISHED|RELATED|INVALID)(?:,(?!$)|$))+$/, text.toUpperCase()),
+        `Bad ctstate "${text}"`,
+      );
+    case "in":
+    case "out":
+      return ok(text);
+  }
+}
+
+/** Reads what follows the name of a chain. */
+export function readRule(words: readonly string[]): Result<Rule, string> {
+  const conditions: Condition[] = [];
+  const jump: string[] = [];
+  let comment: string | undefined;
+  for (let i = 0; i < words.length; i += 2) {
+    const isNegated = words[i] === "!";
+    if (isNegated) i++;
+    const [flag = "", text] = words.slice(i);
+    const about = ABOUT.find((one) => FLAGS[one].split(" ").includes(flag));
+    if (!flag.startsWith("-")) return err(`Bad argument \`${flag}'`);
+    if (text === undefined) return err(`option "${flag}" requires an argument`);
+    if (about !== undefined) {
+      const value = valueOf(about, text);
+      if (!value.ok) return value;
+      conditions.push({ about, value: value.value, isNegated });
+    } else if (/^(?:-j|--jump)$/.test(flag)) jump.unshift(text);
+    else if (TOLD.test(flag)) jump.push(flag, text);
+    else if (flag === "--comment") comment = text;
+    else if (!/^(?:-m|--match)$/.test(flag)) return err(`unknown option "${flag}"`);
+    else if (!MATCHES.test(text))
+      return err(`Kubarium's rules ask for addresses, ports and states: no -m ${text}`);
+  }
+  const port = conditions.find(({ about }) => about.endsWith("port"));
+  if (
+    port !== undefined &&
+    !conditions.some(({ about, value }) => about === "protocol" && /tcp|udp/.test(value))
+  )
+    return err(`unknown option "--${port.about}"`);
+  if (jump.join(" ") === "REJECT") jump.push("--reject-with", "icmp-port-unreachable");
+  return ok({
+    conditions: ABOUT.flatMap((one) => conditions.filter(({ about }) => about === one)),
+    comment,
+    jump,
+  });
+}
+
+function holds({ about, value }: Condition, packet: Asked): boolean {
+  const given = packet[about];
+  if (about === "source" || about === "destination") {
+    const block = parseCidr(value);
+    return block !== undefined && isWithin(addressBits(given) ?? "", block);
+  }
+  if (about === "sport" || about === "dport")
+    return value.split(",").some((range) => {
+      const [from = 0, to = from] = range.split(":").map(Number);
+      return from <= Number(given) && Number(given) <= to;
+    });
+  if (value.endsWith("+")) return given.startsWith(value.slice(0, -1));
+  return value === "all" || value.split(",").includes(given);
+}
+
+export const isAbout = ({ conditions }: Rule, packet: Asked): boolean =>
+  conditions.every((one) => holds(one, packet) !== one.isNegated);
+
+/** In the form of kube-proxy's, beside which it is listed. */
+export function asListed(chain: string, { conditions, comment, jump }: Rule): ChainRule {
+  const said = (name: keyof Asked): string | undefined => {
+    const found = conditions.find(({ about }) => about === name);
+    return found && (found.isNegated ? `! ${found.value}` : found.value);
+  };
+  const protocol = said("protocol");
+  const when = conditions.flatMap(({ about, value, isNegated }) => {
+    const not = isNegated ? "! " : "";
+    if (about === "in" || about === "out") return `${not}-${about.charAt(0)} ${value}`;
+    if (about === "ctstate") return `-m conntrack ${not}--ctstate ${value}`;
+    if (!about.endsWith("port")) return [];
+    return value.includes(",")
+      ? `-m multiport ${not}--${about}s ${value}`
+      : `-m ${protocol} ${not}--${about} ${value}`;
+  });
+  const [source, destination] = [said("source"), said("destination")];
+  return { chain, source, destination, protocol, comment, when: when.join(" "), jump: jump.join(" ") };
+}

@@ -1,0 +1,110 @@
+/** The rules of ufw: as people type them, as its file keeps them, and as `ufw status` shows them. */
+import { err, ok, type Result } from "../../../../shared/result";
+import { blockIn, portsIn } from "./rule";
+
+export const TARGETS = { allow: "ACCEPT", limit: "ACCEPT", deny: "DROP", reject: "REJECT" } as const;
+const ANYWHERE = "0.0.0.0/0";
+const ANY = "any";
+
+/** In the order of its file. */
+export type UfwRule = readonly [
+  action: string,
+  protocol: string,
+  port: string,
+  to: string,
+  sourcePort: string,
+  from: string,
+  way: string,
+];
+
+const MARK = "### tuple ### ";
+
+export const lineOf = (rule: UfwRule): string => `${MARK}${rule.join(" ")}\n`;
+
+export const rulesIn = (text: string): UfwRule[] =>
+  text.split("\n").flatMap((line) => {
+    const [action = "", protocol = "", port = "", to = "", sourcePort = "", from = "", way] = line
+      .slice(MARK.length)
+      .split(" ");
+    return line.startsWith(MARK) && way !== undefined
+      ? [[action, protocol, port, to, sourcePort, from, way]]
+      : [];
+  });
+
+/** `22/tcp`, `ssh` and `OpenSSH` in the words of the long form. */
+function spelledOut(word: string): readonly string[] {
+  const [port = "", protocol = /^[a-z]/i.test(word) ? "tcp" : ANY] = word
+    .replace(/^OpenSSH$/, "ssh")
+    .split("/");
+  return ["to", ANY, "port", port, "proto", protocol];
+}
+
+/** `allow 22/tcp`, `deny out from 10.0.0.0/8 to any port 80 proto tcp`. */
+export function readUfwRule([action = "", ...all]: readonly string[]): Result<UfwRule, string> {
+  const said = all.includes("comment") ? all.slice(0, all.indexOf("comment")) : all;
+  const way = said[0] === "out" ? "out" : "in";
+  const rest = said.slice(Number(said[0] === way));
+  const words = rest.length === 1 ? spelledOut(rest[0] ?? "") : rest;
+  if (!Object.hasOwn(TARGETS, action) || words.length === 0 || words.length % 2 > 0)
+    return err("Wrong number of arguments");
+  const found = new Map<string, string | undefined>();
+  let end = "";
+  for (let i = 0; i < words.length; i += 2) {
+    const [key = "", text = ""] = words.slice(i);
+    if (key === "from" || key === "to") found.set((end = key), text === ANY ? ANYWHERE : blockIn(text));
+    else if (key === "port" && end !== "") found.set(`${end} port`, portsIn(text));
+    else if (key === "proto") found.set(key, /^(?:tcp|udp|any)$/.exec(text)?.[0]);
+    else return err(`Invalid token '${key}'`);
+  }
+  const [wrong] = Array.from(found).find(([, value]) => value === undefined) ?? [];
+  if (wrong === "proto") return err("Unsupported protocol");
+  if (wrong?.endsWith("port") === true) return err("Bad port");
+  if (wrong !== undefined) return err(`Bad ${wrong === "from" ? "source" : "destination"} address`);
+  const of = (key: string, usual = ANY): string => found.get(key) ?? usual;
+  if (of("proto") === ANY && /[:,]/.test(of("to port") + of("from port")))
+    return err("Must specify 'tcp' or 'udp' with multiple ports");
+  return ok([
+    action,
+    of("proto"),
+    of("to port"),
+    of("to", ANYWHERE),
+    of("from port"),
+    of("from", ANYWHERE),
+    way,
+  ]);
+}
+
+/** The arguments of iptables for a rule, but for its target: one list for each protocol that it is about. */
+export function conditionsOf([
+  ,
+  protocol,
+  port,
+  to,
+  sourcePort,
+  from,
+]: UfwRule): readonly (readonly string[])[] {
+  const ports = [
+    ...(port === ANY ? [] : ["--dport", port]),
+    ...(sourcePort === ANY ? [] : ["--sport", sourcePort]),
+  ];
+  const ends = [...(from === ANYWHERE ? [] : ["-s", from]), ...(to === ANYWHERE ? [] : ["-d", to])];
+  if (protocol === ANY && ports.length === 0) return [ends];
+  return (protocol === ANY ? ["tcp", "udp"] : [protocol]).map((one) => [...ends, "-p", one, ...ports]);
+}
+
+/** To, Action and From. `hasWay`: also where it is the usual one. */
+export function cellsOf(rule: UfwRule, hasWay: boolean): readonly string[] {
+  const [action, protocol, port, to, sourcePort, from, way] = rule;
+  const end = (block: string, ports: string): string =>
+    [
+      block === ANYWHERE ? "" : block.replace(/\/32$/, ""),
+      ports === ANY ? "" : protocol === ANY ? ports : `${ports}/${protocol}`,
+    ]
+      .join(" ")
+      .trim() || "Anywhere";
+  return [
+    end(to, port),
+    (hasWay || way === "out" ? `${action} ${way}` : action).toUpperCase(),
+    end(from, sourcePort),
+  ];
+}
