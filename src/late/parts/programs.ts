@@ -21,6 +21,8 @@ import { withNames } from "../../sim/userland/with-names";
 import { kubectlWithPlugins } from "../../sim/terminal/programs/kubectl-plugins";
 import { help } from "../../sim/terminal/programs/help";
 import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
+import { tunnels } from "../../sim/terminal/sshd";
+import { forwarding } from "../../sim/terminal/programs/tunnels";
 import { su, sudo } from "../../sim/terminal/programs/sudo";
 
 /** Programs that are parts of their own. */
@@ -62,3 +64,4 @@ programs.provide({
   ]),
 });
 lines.provide({ ...completion, ...reading });
+tunnels.provide(forwarding);

@@ -67,7 +67,9 @@ function plainWords(words: readonly string[]): string[] {
 
 /** What `ssh` runs on the other machine; `""`: whatever is typed there. */
 function remoteCommand(words: readonly string[]): string {
-  const at = words.findIndex((word, i) => !word.startsWith("-") && !/^-[plioFEJ]$/.test(words[i - 1] ?? ""));
+  const at = words.findIndex(
+    (word, i) => !word.startsWith("-") && !/^-[plioFEJLD]$/.test(words[i - 1] ?? ""),
+  );
   return at < 0 ? "" : words.slice(at + 1).join(" ");
 }
 
@@ -155,7 +157,7 @@ function endless(command: Command): boolean {
   if (command.kind !== "simple") return false;
   const [program = "", ...rest] = command.words.map((w) => literal(w) ?? "?");
   if (program === "watch") return true;
-  if (program === "ssh") return goesOn(remoteCommand(rest));
+  if (program === "ssh") return (rest.includes("-N") && !rest.includes("-f")) || goesOn(remoteCommand(rest));
   if (program === "etcdctl") return plainWords(rest)[0] === "watch";
   if (program !== "kubectl" && program !== "k") return false;
   const verb = plainWords(rest)[0];

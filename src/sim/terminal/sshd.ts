@@ -3,8 +3,10 @@
  * machine; what it prints goes to the client as it is printed, and a line is asked for when something reads the
  * keyboard, so that the client's terminal knows whether anybody waits for it.
  */
+import { Late } from "../../shared/late";
 import { resolvePath } from "../../shared/path";
 import { PORTS } from "../api/ports";
+import type { Destination } from "../api/requests/socks";
 import { STREAM_END, type Exchange } from "../kernel/connection";
 import { Future } from "../kernel/future";
 import type { Process, Program } from "../kernel/process";
@@ -13,6 +15,7 @@ import { diskFiles } from "../userland/disk-files";
 import { programs } from "../userland/programs";
 import type { ObjectRef } from "../userland/io";
 import { Pipe } from "../userland/pipe";
+import type { Names } from "../userland/resolver";
 import { newState } from "../userland/shell-state";
 import { Group } from "../userland/signals";
 import type { Screen } from "../userland/system";
@@ -32,7 +35,20 @@ export type SshRequest =
       readonly width: number;
     }
   | { readonly method: "put"; readonly path: string; readonly name: string; readonly content: unknown }
-  | { readonly method: "get"; readonly path: string };
+  | { readonly method: "get"; readonly path: string }
+  /** Nothing runs (`ssh -N`): the answer lasts as long as the way does. */
+  | { readonly method: "stay" }
+  /** All that follows on this connection goes there. */
+  | { readonly method: "forward"; readonly destination: Destination };
+
+/** What sshd does for tunnels. */
+export interface Forwarding {
+  forward(process: Process, names: Names, exchange: Exchange, to: Destination): Task;
+  /** Passes a request on. @returns false: its connection leads nowhere */
+  isPassedOn(process: Process, exchange: Exchange): boolean;
+}
+
+export const tunnels = new Late<Forwarding>("the tunnels of ssh");
 
 /** What a session says. */
 export type SshNews =
@@ -61,9 +77,21 @@ export interface SshFile {
 /** The program of the service. */
 export function sshdProgram(machine: Machine): Program {
   return function* sshd(process): Task {
+    let forwarding: Forwarding | undefined;
     process.listen(PORTS.ssh.port, (exchange) => {
+      if (forwarding?.isPassedOn(process, exchange) === true) return;
       const request = exchange.request as SshRequest;
       switch (request.method) {
+        case "stay":
+          exchange.begin({ ok: true });
+          break;
+        case "forward":
+          forwarding = tunnels.get();
+          process.spawn(
+            "tunnel",
+            forwarding.forward(process, machineSystem(machine).names, exchange, request.destination),
+          );
+          break;
         case "session":
           new Session(machine, process, exchange, request).begin();
           break;
@@ -80,7 +108,7 @@ export function sshdProgram(machine: Machine): Program {
   };
 }
 
-function transferred(machine: Machine, request: Exclude<SshRequest, { method: "session" }>): SshFile {
+function transferred(machine: Machine, request: Extract<SshRequest, { path: string }>): SshFile {
   const files = diskFiles(machine.host.disk);
   const path = resolvePath(HOME, request.path === "" ? "." : request.path);
   if (request.method === "get") {

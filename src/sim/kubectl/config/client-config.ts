@@ -2,6 +2,7 @@
  * What a command needs to know to speak to a cluster: address, credentials, namespace. Flags come before the
  * kubeconfig (client-go `clientcmd/client_config.go`).
  */
+import type { Destination } from "../../api/requests/socks";
 import type { ClientCertificate } from "../../api/requests/http";
 import type { ProgramIo } from "../../userland/io";
 import { fail, Failure } from "../cli/failure";
@@ -20,10 +21,12 @@ import {
   type UserEntry,
 } from "./kubeconfig";
 import { resolvePath } from "./paths";
+import { proxyOf } from "./proxy";
 
 export interface ClientConfig {
   /** Address as configured, e.g. `https://10.0.0.10:6443`. */
   readonly server: string;
+  readonly proxy?: Destination | undefined;
   readonly identity: ClientCertificate | undefined;
   /** Headers that carry credentials and impersonation. */
   readonly headers: Readonly<Record<string, string>>;
@@ -63,8 +66,10 @@ export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
   const identity = identityOf(io, userName, user, wrong);
   const server = given || own?.cluster.server || "";
   if (wrong.length > 0) throw new Failure({ type: "config", messages: wrong });
+  const address = server === "" ? DEFAULT_SERVER : withScheme(server);
   return {
-    server: server === "" ? DEFAULT_SERVER : withScheme(server),
+    server: address,
+    proxy: proxyOf(io, address, cluster["proxy-url"]),
     identity,
     headers: headersOf(io, flags, user),
     namespace: flags.string("namespace") || context.namespace || "default",

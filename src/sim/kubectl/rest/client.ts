@@ -2,6 +2,7 @@
  * Requests of kubectl to the API server: one connection a command, credentials of the kubeconfig, failures in Go's
  * words, warnings to standard error.
  */
+import type { Destination, SocksAnswer, SocksRequest } from "../../api/requests/socks";
 import { isRecord } from "../../../shared/record";
 import { trimEnd } from "../../../shared/trim";
 import type { ApiRequest, ApiResponse, HttpMethod, WatchEvent } from "../../api/requests/http";
@@ -198,9 +199,7 @@ export class Rest {
     path: string,
     extras: CallExtras,
   ): Task<{ response: ApiResponse; exchange: Exchange }> {
-    const { port, base } = this.#endpoint;
-    const ip = this.#endpoint.ip ?? (yield* this.#io.resolve?.(hostName(this.host)) ?? []);
-    this.#endpoint = { ...this.#endpoint, ip };
+    const { base } = this.#endpoint;
     const request: ApiRequest = {
       method,
       path: base + path,
@@ -209,10 +208,9 @@ export class Rest {
       headers: this.#headers(extras),
       body: this.#cause === undefined ? extras.body : withCause(extras.body, this.#cause),
     };
-    if (ip === undefined) throw this.#lost(request, `dial tcp: lookup ${hostName(this.host)}: no such host`);
     if (this.#connection === undefined || this.#connection.state === "closed") {
-      const options = { identity: this.#config.identity, dialTimeout: DIAL_TIMEOUT };
-      this.#connection = this.#io.process.connect(ip, port, options);
+      const { proxy } = this.#config;
+      this.#connection = yield* proxy === undefined ? this.#connect(request) : this.#through(proxy, request);
     }
     const connection = this.#connection;
     const { verbosity } = this.#config;
@@ -224,6 +222,35 @@ export class Rest {
     ended?.(response);
     this.#warn(response.headers["warning"]);
     return { response, exchange };
+  }
+
+  *#connect(request: ApiRequest): Task<Connection> {
+    const name = hostName(this.host);
+    const ip = this.#endpoint.ip ?? (yield* this.#io.resolve?.(name) ?? []);
+    this.#endpoint = { ...this.#endpoint, ip };
+    if (ip === undefined) throw this.#lost(request, `dial tcp: lookup ${name}: no such host`);
+    return this.#connectTo(ip, this.#endpoint.port);
+  }
+
+  #connectTo(ip: string, port: number): Connection {
+    return this.#io.process.connect(ip, port, { identity: this.#config.identity, dialTimeout: DIAL_TIMEOUT });
+  }
+
+  /** A connection to a SOCKS proxy, which leads on to the server. */
+  *#through({ host, port }: Destination, request: ApiRequest): Task<Connection> {
+    const ip = addressIn(host) ?? (yield* this.#io.resolve?.(host) ?? []);
+    if (ip === undefined)
+      throw this.#lost(request, `proxyconnect tcp: dial tcp: lookup ${host}: no such host`);
+    const connection = this.#connectTo(ip, port);
+    const socks = { host: hostName(this.host), port: this.#endpoint.port };
+    const answer = yield* connection.call({ socks } satisfies SocksRequest, { timeout: 0, quiet: false });
+    // Whoever else listens there says something without a problem, and fails with the next request.
+    if (answer.ok && (answer.value as SocksAnswer | undefined)?.problem === undefined) return connection;
+    connection.close();
+    if (answer.ok || connection.server !== undefined)
+      throw this.#lost(request, `socks connect tcp ${host}:${port}->${this.host}: EOF`);
+    const why = answer.error === "refused" ? "connect: connection refused" : "i/o timeout";
+    throw this.#lost(request, `proxyconnect tcp: dial tcp ${ip}:${port}: ${why}`);
   }
 
   #headers(extras: CallExtras): Record<string, string> {
@@ -318,6 +345,10 @@ function hostName(host: string): string {
   return host.replace(/:\d+$/, "");
 }
 
+/** The address that a name is without asking anybody. */
+const addressIn = (name: string): string | undefined =>
+  name === "localhost" ? "127.0.0.1" : /^\d+\.\d+\.\d+\.\d+$/.test(name) ? name : undefined;
+
 function endpointOf(server: string): Endpoint {
   const parts = /^(https?):\/\/([^/?#]*)([^?#]*)/.exec(server);
   if (parts === null) {
@@ -328,9 +359,8 @@ function endpointOf(server: string): Endpoint {
   }
   const [, scheme, authority, path] = parts as unknown as [string, string, string, string];
   const host = authority.replace(/^.*@/, "");
-  const name = hostName(host);
   const port = /:(\d+)$/.exec(host)?.[1];
-  const ip = name === "localhost" ? "127.0.0.1" : /^\d+\.\d+\.\d+\.\d+$/.test(name) ? name : undefined;
+  const ip = addressIn(hostName(host));
   const base = trimEnd(path, "/");
   return {
     host,

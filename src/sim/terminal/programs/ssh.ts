@@ -1,9 +1,12 @@
 /** ssh and scp: the way to the machines of the cluster. Messages are OpenSSH's. */
 import { labHint } from "./lab-names";
 import { sshKeygen } from "./ssh-keygen";
+import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
 import { baseName, resolvePath } from "../../../shared/path";
 import { PORTS } from "../../api/ports";
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../kernel/connection";
+import { Future } from "../../kernel/future";
+import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -23,7 +26,7 @@ const SYN_TIMEOUT: Micros = 127 * SECOND;
 /** A machine that is silent for so long is given up (ServerAliveInterval 15, ServerAliveCountMax 3). */
 const SILENCE: Micros = 45 * SECOND;
 
-const RULES: OptionRules = { flags: "tTqvAxXnN46C", values: "plioFEJ", strict: true };
+const RULES: OptionRules = { flags: "tTqvAxXnN46Cf", values: "plioFEJLD", strict: true };
 
 /** A way to the sshd of a machine. */
 interface Way {
@@ -87,11 +90,19 @@ function* ssh(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem, FAILED);
   const [destination, ...words] = given.rest;
   if (destination === undefined) {
-    io.err("usage: ssh [-tT] [-l user] [-o option] [-p port] destination [command [argument ...]]\n");
+    io.err(
+      "usage: ssh [-fNtT] [-D port] [-L address] [-l user] [-o option] [-p port] destination [command]\n",
+    );
     return FAILED;
   }
+  const tunnels = tunnelsIn(given);
+  if (!tunnels.ok) return io.complain(tunnels.error, FAILED);
   const way = yield* wayTo(io, destination, given, "p");
   if (typeof way === "number") return way;
+  if (given.has("N")) return yield* stay(io, given, way, tunnels.value);
+  if (given.has("f") && words.length === 0)
+    return io.complain("Cannot fork into background without a command to execute.", FAILED);
+  if (!areOpen(io, io.process, given, way, tunnels.value)) return FAILED;
   const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
   const wanted = command === undefined || given.has("t");
   if (wanted && io.input.piped)
@@ -106,6 +117,39 @@ function* ssh(io: ShellIo): Task<number> {
   if (end === "lost") io.err(`Timeout, server ${way.host} not responding.\n`);
   else io.err(`Connection to ${way.host} closed by remote host.\n`);
   return FAILED;
+}
+
+/** Opens the ports of tunnels. @returns false: one is taken, and ssh was told to end then */
+function areOpen(
+  io: ShellIo,
+  process: Process,
+  given: Options,
+  way: Way,
+  tunnels: readonly Tunnel[],
+): boolean {
+  const taken = tunnels.filter((one) => !openTunnel(process, one, way.connection, (text) => io.err(text)));
+  if (taken.length > 0) io.err("Could not request local forwarding.\n");
+  return taken.length === 0 || !given.all("o").some((one) => /^ExitOnForwardFailure[= ]yes$/i.test(one));
+}
+
+/** `ssh -N`: its tunnels alone, while the machine is there; with `-f` in the background, once they are open. */
+function* stay(io: ShellIo, given: Options, way: Way, tunnels: readonly Tunnel[]): Task<number> {
+  const opened = new Future<number>(io.process.kernel);
+  function* keepOpen(process: Process): Task<number> {
+    const connection = process === io.process ? way.connection : process.connect(way.connection.ip, way.port);
+    const exchange = connection.start({ method: "stay" } satisfies SshRequest, { timeout: 0, quiet: false });
+    const begun = yield* exchange.response;
+    if (!begun.ok) return unreachable(io, way, begun.error);
+    if (!areOpen(io, process, given, way, tunnels)) return FAILED;
+    opened.resolve(0);
+    yield* exchange.inbox.receive();
+    io.err(`Connection to ${way.host} closed by remote host.\n`);
+    return FAILED;
+  }
+  if (!given.has("f")) return yield* keepOpen(io.process);
+  const { done } = io.place.system.start([io.name, ...io.args], keepOpen);
+  done.addWaiter({ settled: () => opened.resolve(FAILED) });
+  return yield* opened;
 }
 
 interface Ended {

@@ -1,0 +1,143 @@
+/** `ssh -L` and `-D`: connections to a port here go on from the other machine. Both ends of that. */
+import { err, ok, type Result } from "../../../shared/result";
+import { isSocksRequest, type Destination, type SocksAnswer } from "../../api/requests/socks";
+import { STREAM_END, type Connection, type Exchange } from "../../kernel/connection";
+import type { Process } from "../../kernel/process";
+import type { Task } from "../../kernel/task";
+import { resolve, type Names } from "../../userland/resolver";
+import type { Options } from "../../userland/tools/options";
+import type { Forwarding, SshRequest } from "../sshd";
+
+export interface Tunnel {
+  readonly port: number;
+  /** Is it there for this machine's own programs alone? */
+  readonly local: boolean;
+  /** undefined: each client says it, by SOCKS. */
+  readonly to: Destination | undefined;
+}
+
+interface Opened extends SocksAnswer {
+  readonly certificate?: unknown;
+}
+
+/** Where what is asked over a connection goes. */
+const onward = new WeakMap<Connection, Connection>();
+
+function join(near: Connection, far: Connection): void {
+  onward.set(near, far);
+  near.closed.addWaiter({ settled: () => far.close() });
+  far.closed.addWaiter({ settled: () => near.abort() });
+}
+
+function* passInput(from: Exchange, to: Exchange): Task {
+  for (let item = yield* from.input.receive(); item !== STREAM_END; item = yield* from.input.receive())
+    to.send(item);
+}
+
+function* relay(process: Process, asked: Exchange, far: Connection): Task {
+  const passed = far.start(asked.request, { timeout: 0 });
+  asked.closed.addWaiter({ settled: () => passed.cancel() });
+  const answer = yield* passed.response;
+  if (!answer.ok) return;
+  if (!passed.streaming) {
+    asked.respond(answer.value);
+    return;
+  }
+  asked.begin(answer.value);
+  process.spawn("tunnel", passInput(asked, passed));
+  yield* passed.passOn(asked);
+  if (passed.endError === undefined) asked.end();
+}
+
+/** Passes a request on. @returns false: its connection leads nowhere */
+function isPassedOn(process: Process, exchange: Exchange): boolean {
+  const far = onward.get(exchange.connection);
+  if (far !== undefined) process.spawn("tunnel", relay(process, exchange, far));
+  return far !== undefined;
+}
+
+function* forward(process: Process, names: Names, exchange: Exchange, { host, port }: Destination): Task {
+  const found = yield* resolve(process, host, names);
+  // A client's certificate travels inside the tunnel.
+  const { identity } = exchange.connection;
+  const far = found.ok ? process.connect(found.value.address, port, { identity }) : undefined;
+  const error = yield* far?.open() ?? [];
+  if (far !== undefined && error === undefined) {
+    join(exchange.connection, far);
+    exchange.respond({ certificate: far.certificate } satisfies Opened);
+    return;
+  }
+  const how = error === "refused" ? "Connection refused" : "Connection timed out";
+  exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies Opened);
+}
+
+/** sshd's end. */
+export const forwarding: Forwarding = { isPassedOn, forward };
+
+/** The tunnels that are asked for: `[ADDRESS:]PORT:HOST:PORT` behind -L, `[ADDRESS:]PORT` behind -D. */
+export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {
+  const tunnels: Tunnel[] = [];
+  const isPort = (text: string | undefined): boolean => Number(text) >= 1 && Number(text) <= 65_535;
+  for (const [flag, form, kind] of [
+    ["L", /^(?:([^:]*):)?(\d+):([^:]+):(\d+)$/, "local"],
+    ["D", /^(?:([^:]*):)?(\d+)$/, "dynamic"],
+  ] as const)
+    for (const text of given.all(flag)) {
+      const [, address = "localhost", port, host, remote] = form.exec(text) ?? [];
+      if (!isPort(port) || !isPort(remote ?? port))
+        return err(`Bad ${kind} forwarding specification '${text}'`);
+      const to = host === undefined ? undefined : { host, port: Number(remote) };
+      tunnels.push({ port: Number(port), local: /^(?:localhost$|127\.)/.test(address), to });
+    }
+  return ok(tunnels);
+}
+
+/**
+ * The client's end: opens a port, unless it is taken.
+ * @param way leads to the other machine's sshd
+ */
+export function openTunnel(
+  process: Process,
+  { port, local, to }: Tunnel,
+  way: Pick<Connection, "ip" | "port">,
+  complain: (text: string) => void,
+): boolean {
+  if (process.host.isTaken(process.ip, port)) {
+    complain(`bind [${local ? "127.0.0.1" : "0.0.0.0"}]:${port}: Address already in use\n`);
+    return false;
+  }
+  function* open(near: Connection, destination: Destination, then: (opened: Opened) => void): Task {
+    const far = process.connect(way.ip, way.port, { identity: near.identity });
+    const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
+    // sshd answers so.
+    const opened = answer.ok ? (answer.value as Opened) : { problem: "Connection reset by peer" };
+    if (opened.problem === undefined) join(near, far);
+    else {
+      far.close();
+      complain(`channel 2: open failed: connect failed: ${opened.problem}\n`);
+    }
+    then(opened);
+  }
+  process.listenFor(port, {
+    local,
+    onConnect(near, answer) {
+      const go = ({ problem, certificate }: Opened): void => {
+        answer(certificate);
+        if (problem !== undefined) near.abort();
+      };
+      if (to === undefined) answer();
+      else process.spawn("tunnel", open(near, to, go));
+    },
+    onRequest(exchange) {
+      const { connection, request } = exchange;
+      if (isPassedOn(process, exchange)) return;
+      if (!isSocksRequest(request)) connection.abort();
+      else
+        process.spawn(
+          "tunnel",
+          open(connection, request.socks, (opened) => exchange.respond(opened)),
+        );
+    },
+  });
+  return true;
+}
