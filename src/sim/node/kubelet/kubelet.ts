@@ -351,6 +351,7 @@ class Kubelet {
       dns: (pod): DnsConfig => dnsConfigOf(pod, this.#options),
       clusterDomain: clusterDomainOf(this.#options),
       hasAll: this.#options.cast !== undefined,
+      seccompDefault: this.#options.seccompDefault === true,
       services: new ServiceVariables(this.#process, this.#client),
       place,
       placeOf: (uid, volume) => this.#volumes.lasting?.placeOf(uid, volume),

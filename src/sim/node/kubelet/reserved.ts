@@ -40,6 +40,7 @@ const FLAGS = new Map<string, readonly [field: string, read: (text: string) => u
   ["reserved-cpus", ["reservedSystemCPUs", String]],
   ["cpu-manager-policy", ["cpuManagerPolicy", String]],
   ["allowed-unsafe-sysctls", ["allowedUnsafeSysctls", items]],
+  ["seccomp-default", ["seccompDefault", (text) => text !== "false"]],
   ["cluster-dns", ["clusterDNS", items]],
   ["cluster-domain", ["clusterDomain", String]],
   ["pod-manifest-path", ["staticPodPath", String]],
@@ -61,7 +62,7 @@ export function flagged(disk: Disk): Settings {
   const found: Record<string, unknown> = {};
   for (const text of flagFiles(disk)) {
     if (typeof text !== "string") continue;
-    for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)[= ]"?([^\s"']+)/g)) {
+    for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)(?:[= ]"?(?!--)([^\s"']+))?/g)) {
       const [field, read] = FLAGS.get(name) ?? [];
       if (field !== undefined) found[field] = read?.(list);
     }

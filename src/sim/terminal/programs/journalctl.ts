@@ -47,10 +47,8 @@ const priorityOf = ({ pid, text }: JournalEntry): number =>
 /** `Jan 01 00:00:07 worker-1 kubelet[12]: …` */
 export function lineOf(host: string, { at, unit, pid, text }: JournalEntry, isBare: boolean): string {
   const said = typeof text === "string" ? text : text();
-  const who = pid === 1 ? "systemd" : unit;
-  return isBare
-    ? `${said}\n`
-    : `${dateText(unixTime(at), "%b %d %H:%M:%S")} ${host} ${who}[${pid}]: ${said}\n`;
+  const who = pid === 0 ? unit : `${pid === 1 ? "systemd" : unit}[${pid}]`;
+  return isBare ? `${said}\n` : `${dateText(unixTime(at), "%b %d %H:%M:%S")} ${host} ${who}: ${said}\n`;
 }
 
 /** `10 min ago`, `-5m`, or a date: in seconds since 1970. */
@@ -76,7 +74,7 @@ function filterOf(given: Options, now: number): ((entry: JournalEntry) => boolea
   const search = readPattern(wanted, { perl: true, ignoreCase: wanted === wanted.toLowerCase() });
   if (!search.ok) return `Bad pattern "${wanted}": ${search.error}`;
   return (entry) =>
-    !given.has("k") &&
+    (!given.has("k") || entry.pid === 0) &&
     (units.length === 0 || units.some((one) => matches(entry.unit, one))) &&
     unixTime(entry.at) >= since &&
     unixTime(entry.at) <= until &&

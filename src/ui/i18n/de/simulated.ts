@@ -70,7 +70,8 @@ export const simulated: Words["simulated"] = {
         "stimmt, wie schnell die Zeit auch läuft; die Seite zeigt die des Clusters, die 2026 beginnen. " +
         "Vergisst der Cluster eine Liste, während sie sie seitenweise lesen, bekommen sie den Rest, wie er jetzt ist.",
       "Schlüssel und Zertifikate haben ihre echte Form, aber ihre Zahlen sind Rauschen: nichts ist verschlüsselt.",
-      "kubectl ignoriert HTTPS_PROXY und proxy-url, und ssh öffnet keinen SOCKS-Proxy.",
+      "Von Proxys nutzt kubectl nur solche mit SOCKS, wie ssh -D sie öffnet; andere Programme nutzen keine. " +
+        "ssh -R gibt es nicht.",
       "Die Probes, die kubeadm den Pods der Control Plane gibt, fehlen: Einen Absturz bemerkt das Kubelet, ein " +
         "Hängen nicht.",
       "Prioritätsstufen des API-Servers leihen einander keine Plätze, und faire Warteschlangen zählen alle " +
@@ -121,9 +122,11 @@ export const simulated: Words["simulated"] = {
         "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
         "die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und Volumes sowie die " +
         "Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen ein Zertifikat nur " +
-        "mit serverTLSBootstrap, antworten auch ohne es und erneuern keines.",
-      "Profile von seccomp halten einen Container nur auf, wenn sie nichts erlauben, und protokollieren keine " +
-        "Aufrufe. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
+        "mit serverTLSBootstrap, antworten auch ohne es und erneuern keines. Das für die API gibt ihnen nur " +
+        "kubeadm join.",
+      "Profile von seccomp verbieten oder protokollieren nur diese Aufrufe: execve, accept, mkdir, rmdir, unlink, " +
+        "rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der " +
+        "Maschine des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
       "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
@@ -204,7 +207,10 @@ export const simulated: Words["simulated"] = {
       "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +
         "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration. " +
         "Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und " +
-        "starten neu, sooft sie auch scheitern; Timer gibt es nicht. Maschinen haben keine Firewall (ufw).",
+        "starten neu, sooft sie auch scheitern; Timer gibt es nicht.",
+      "iptables nimmt eigene Regeln in der Tabelle filter einer Maschine, nach Adressen, Ports, Schnittstellen und " +
+        "Zuständen. Es zählt und protokolliert keine Pakete; ufw begrenzt keine Raten. Die Bühne zeigt, was aus " +
+        "so einer Regel folgt, nennt sie aber nicht als Grund.",
       "ssh erreicht die Maschinen des Clusters als root, ohne Schlüssel oder Passwörter. Es gibt Dateien der " +
         "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete; eine " +
         "Shell dort hat weder Tab noch Verlauf. Falco hat fünf seiner Regeln und sieht, welche Programme Container " +

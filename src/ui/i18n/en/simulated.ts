@@ -64,7 +64,7 @@ export const simulated = {
         "whatever the pace; the page shows the cluster’s own, which begin in 2026. If the cluster forgets a list " +
         "while they read it page by page, they get the rest as it is now.",
       "Keys and certificates have their real forms, but their numbers are noise: nothing is encrypted.",
-      "kubectl ignores HTTPS_PROXY and proxy-url, and ssh opens no SOCKS proxy.",
+      "Of proxies kubectl uses those of SOCKS alone, which ssh -D opens; other programs use none. There is no ssh -R.",
       "The probes that kubeadm gives to the control plane’s own pods are left out: a crash is " +
         "noticed by the kubelet, a hang is not.",
       "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
@@ -110,8 +110,10 @@ export const simulated = {
         "Flannel and Weave add only their file to that. " +
         "Of a configuration file, init reads the subnets, the version, the addresses, extra flags, variables " +
         "and volumes, and the kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a " +
-        "certificate only with serverTLSBootstrap, answer without it too, and renew none.",
-      "Profiles of seccomp stop a container only if they allow nothing, and log no calls. " +
+        "certificate only with serverTLSBootstrap, answer without it too, and renew none. Only kubeadm join gives " +
+        "them the one for the API.",
+      "Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod " +
+        "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
         "containerd is the only runtime that a kubelet can use.",
       "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
@@ -188,7 +190,10 @@ export const simulated = {
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
         "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +
         "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +
-        "start again however often they fail; there are no timers. Machines have no firewall (ufw).",
+        "start again however often they fail; there are no timers.",
+      "iptables takes rules of your own in the table filter of a machine, by addresses, ports, links and states. " +
+        "It counts and logs no packets; ufw limits no rates. The stage shows what follows from such a rule, " +
+        "but does not name it as the reason.",
       "ssh reaches the cluster’s machines as root, without keys or passwords to keep. There are files of the " +
         "control plane, logs and etcd’s data, and the services of packages; a shell there has " +
         "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +

@@ -81,7 +81,10 @@ export function containerConfig(
   container: Container,
   attempt: number,
   env: readonly EnvVar[],
-  placeOf: LastingVolumes["placeOf"],
+  {
+    placeOf,
+    seccompDefault,
+  }: { readonly placeOf: LastingVolumes["placeOf"]; readonly seccompDefault: boolean },
 ): Result<ContainerConfig, string> {
   const mounts = containerMounts(pod, container, env, placeOf);
   if (!mounts.ok) return mounts;
@@ -108,10 +111,10 @@ export function containerConfig(
   const apparmor = profileOf(pod, container, "appArmorProfile");
   if (apparmor !== undefined) extras.apparmor = apparmor;
   const seccomp = profileOf(pod, container, "seccompProfile");
-  if (seccomp !== undefined) extras.seccomp = seccomp;
+  if (seccomp !== undefined) extras.seccomp = `/var/lib/kubelet/seccomp/${seccomp}`;
   const { type } =
     container.securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile ?? {};
-  if (type === "RuntimeDefault") extras.seccompDefault = true;
+  if (type === undefined ? seccompDefault : type === "RuntimeDefault") extras.seccompDefault = true;
   if (container.stdinOnce === true) extras.stdinOnce = true;
   if (workingDir !== undefined && workingDir !== "") extras.workingDir = workingDir;
   if (securityContext?.readOnlyRootFilesystem === true) extras.readOnlyRoot = true;

@@ -63,6 +63,7 @@ export interface PodRuntimeParts {
   readonly clusterDomain: string;
   /** Has the node whatever runtime a class names? */
   readonly hasAll: boolean;
+  readonly seccompDefault: boolean;
   readonly services: ServiceVariables;
   readonly place: PodPlace;
   readonly placeOf: LastingVolumes["placeOf"];
@@ -223,13 +224,13 @@ export class PodRuntime {
     attempt: number,
     podIp: string,
   ): Task<Result<ContainerConfig, string>> {
-    const { client, cri, place, placeOf, process, services } = this.#parts;
+    const { client, cri, place, process, services } = this.#parts;
     const { host } = process;
     const refused = yield* rootProblem(cri, pod, container);
     if (refused !== undefined) return err(refused);
     const context = { ...place, podIp: podIp === "" ? place.hostIp : podIp, client, host, pod };
     const env = yield* containerEnv(container, { ...context, services: yield* services.of(pod) });
-    return env.ok ? containerConfig(pod, container, attempt, env.value, placeOf) : env;
+    return env.ok ? containerConfig(pod, container, attempt, env.value, this.#parts) : env;
   }
 
   *#createAndStart(

@@ -2,16 +2,20 @@
 import { Late } from "../../../../shared/late";
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig } from "../cri/types";
+import { imageOf } from "../image-catalog";
+import { argvOf } from "../programs/shell/environment";
 
 /** Where the kernel keeps the profiles of AppArmor that somebody has loaded, by their names. */
 export const POLICIES = "/sys/kernel/security/apparmor/policy/profiles/";
-const SECCOMP = "/var/lib/kubelet/seccomp/";
+
+/** What programs here ask of the kernel, as far as profiles are asked about it. */
+export type SystemCall = "execve" | "accept" | "mkdir" | "rmdir" | "unlink" | "rename" | "chmod" | "chown";
 
 export interface Confinement {
   /** Does a profile forbid to write there? */
   deniesWrite(profile: string, path: string): boolean;
-  /** Does a profile let no program do anything at all? */
-  deniesAll(profile: string): boolean;
+  /** Does a container's profile of seccomp let a call through? What it asks to be logged, the kernel logs. */
+  allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
 }
 
 export const confinement = new Late<Confinement>("what reads profiles of AppArmor and seccomp");
@@ -27,18 +31,25 @@ const FAILED = "failed to get container spec opts: failed to generate ";
 export function profileProblem(host: Host, { apparmor, seccomp }: ContainerConfig): string | undefined {
   if (apparmor !== undefined && textAt(host, POLICIES + apparmor) === undefined)
     return `${FAILED}apparmor spec opts: apparmor profile not found ${apparmor}`;
-  if (seccomp === undefined || textAt(host, SECCOMP + seccomp) !== undefined) return undefined;
-  const path = SECCOMP + seccomp;
+  if (seccomp === undefined || textAt(host, seccomp) !== undefined) return undefined;
   return (
     `${FAILED}seccomp spec opts: ` +
-    `cannot load seccomp profile "${path}": open ${path}: no such file or directory`
+    `cannot load seccomp profile "${seccomp}": open ${seccomp}: no such file or directory`
   );
 }
 
-/** Why its program does not start: it may not ask the kernel for anything. */
-export function startProblem(host: Host, { seccomp }: ContainerConfig): string | undefined {
-  const text = seccomp === undefined ? undefined : textAt(host, SECCOMP + seccomp);
-  if (text === undefined || !confinement.get().deniesAll(text)) return undefined;
+/** The text of a container's own profile of seccomp. */
+export const seccompOf = (host: Host, { seccomp = "" }: ContainerConfig): string =>
+  textAt(host, seccomp) ?? "";
+
+/** @param program who calls; default: whoever was started last */
+export const mayCall = (host: Host, config: ContainerConfig, call: SystemCall, program?: string): boolean =>
+  config.seccomp === undefined || confinement.get().allows(host, config, call, program);
+
+/** Why its program does not start: it may not ask the kernel for that. */
+export function startProblem(host: Host, config: ContainerConfig): string | undefined {
+  if (config.seccomp === undefined || mayCall(host, config, "execve", argvOf(config, imageOf(config))[0]))
+    return undefined;
   return (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: " +
     "unable to start container process: error during container init: operation not permitted: unknown"

@@ -11,7 +11,7 @@ import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from
 import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types";
 import { imageOf, textsOf } from "../image-catalog";
 import { PortableProgram } from "../programs/call";
-import { deniesWrite } from "./confinement";
+import { deniesWrite, mayCall, type SystemCall } from "./confinement";
 import { containerRoot, imageRoot, type ContainerPlace } from "./container-root";
 import { userOf } from "./container-user";
 import { kernelSettings, SETTINGS } from "./kernel-settings";
@@ -189,22 +189,26 @@ class ContainerFiles implements OwnFiles {
 
   mkdir(path: string): void {
     if (this.isFolder(path)) return;
+    this.#call("mkdir", path);
     const place = this.#writable(path);
     place.files.mkdir(place.path);
   }
 
   remove(path: string): boolean {
     if (!this.isFile(path)) return false;
+    this.#call("unlink", path);
     const place = this.#changeable(path);
     return place.files.remove(place.path);
   }
 
   rmdir(path: string): void {
+    this.#call("rmdir", path);
     const place = this.#changeable(path);
     place.files.rmdir(place.path);
   }
 
   move(from: string, to: string): void {
+    this.#call("rename", from);
     const source = this.#changeable(from);
     const target = this.#writable(to);
     if (source.files === target.files) {
@@ -244,11 +248,13 @@ class ContainerFiles implements OwnFiles {
   }
 
   chmod(path: string, mode: number): void {
+    this.#call("chmod", path);
     const place = this.#owned(path);
     place.files.chmod?.(place.path, mode);
   }
 
   chown(path: string, uid: number | undefined, gid: number | undefined): void {
+    this.#call("chown", path);
     const place = this.#owned(path);
     const was = place.files.stat(place.path);
     const changes = was !== undefined && ((uid ?? was.uid) !== was.uid || (gid ?? was.gid) !== was.gid);
@@ -263,6 +269,10 @@ class ContainerFiles implements OwnFiles {
     if (this.#profile !== undefined && deniesWrite(this.#host, this.#profile, path))
       throw new FileError(path, "Permission denied");
     return place;
+  }
+
+  #call(call: SystemCall, path: string): void {
+    if (!mayCall(this.#host, this.#config, call)) throw new FileError(path, "Operation not permitted");
   }
 
   #tell(kind: "read" | "write", path: string): void {

@@ -1,7 +1,6 @@
-/** Profiles of AppArmor and of seccomp, as far as they forbid what programs here do: to write files, and to start. */
-import { readJson } from "../../../../shared/read-json";
-import { isRecord, listIn } from "../../../../shared/record";
+/** Profiles of AppArmor, as far as they forbid to write files; and those of seccomp. */
 import type { Confinement } from "./confinement";
+import { allows } from "./seccomp";
 
 /** `/tmp/**` as an expression: one star stops at a slash. */
 function patternOf(glob: string): RegExp {
@@ -18,9 +17,5 @@ export const profiles: Confinement = {
     Array.from(profile.matchAll(DENIED)).some(
       ([, glob = "", rights = ""]) => /[wa]/.test(rights) && patternOf(glob).test(path),
     ),
-  deniesAll(profile) {
-    const read = readJson(profile);
-    if (!isRecord(read)) return true;
-    return /ERRNO|KILL/.test(String(read["defaultAction"])) && listIn(read["syscalls"]).length === 0;
-  },
+  allows,
 };

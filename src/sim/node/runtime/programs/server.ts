@@ -6,6 +6,7 @@ import type { Task } from "../../../kernel/task";
 import { MS, SECOND, type Micros } from "../../../kernel/time";
 import { FileError } from "../../../userland/files";
 import { fetchUrl, parseUrl, type HttpOutcome } from "../../../userland/http";
+import { mayCall } from "../files/confinement";
 import type { Answer, Asked, Behaviour, Passed, Serving } from "./behaviour";
 import type { Call } from "./call";
 import { httpGuards } from "./http-guard";
@@ -80,6 +81,8 @@ export class RequestServer {
   }
 
   #accept(exchange: Exchange, port: number): void {
+    const { context, words } = this.#call;
+    if (!mayCall(context.host, context.container, "accept", words[0])) return;
     const { cpuPerRequest, latency } = this.#serving;
     const now = this.#process.now;
     const asked = askedOf(exchange, port);

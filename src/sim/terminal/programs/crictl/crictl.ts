@@ -247,9 +247,7 @@ function* inspect(call: Call): Task {
   const known = yield* call.ask("ContainerDetails", {});
   for (const one of yield* namedContainers(call)) {
     const details = known.find(({ id }) => id === one.container.id);
-    const told = (file: string): readonly string[] | undefined =>
-      call.io.files.read(`/proc/${details?.pid}/${file}`)?.split("\0").slice(0, -1);
-    written(call, () => containerDetails(one, details, told), "json");
+    written(call, () => containerDetails(one, details, (path) => call.io.files.read(path)), "json");
   }
 }
 

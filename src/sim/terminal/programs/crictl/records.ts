@@ -1,4 +1,5 @@
 /** What crictl writes as JSON: the messages of the CRI (cri-api `pkg/apis/runtime/v1/api.proto`). */
+import { readJson } from "../../../../shared/read-json";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { ContainerDetails, ImageRecord, RunAs, SandboxStatus } from "../../../node/runtime/cri/types";
 import type { Micros } from "../../../kernel/time";
@@ -35,9 +36,20 @@ export function containerRecord(found: Found): object {
   };
 }
 
-/** What the runtime was told to start. `told`: a list of that process in `/proc`, while it runs. */
-function runtimeSpec({ config }: ContainerDetails, user: RunAs, told: Told): object {
+/** containerd's own profile, without the some hundred calls that it lets through. */
+const USUAL_PROFILE = {
+  defaultAction: "SCMP_ACT_ERRNO",
+  architectures: ["SCMP_ARCH_X86_64", "SCMP_ARCH_X86", "SCMP_ARCH_X32"],
+  syscalls: [{ names: ["..."], action: "SCMP_ACT_ALLOW" }],
+};
+
+/** What the runtime was told to start. */
+function runtimeSpec({ config, pid }: ContainerDetails, user: RunAs, read: Read): object {
+  const told = (file: string): readonly string[] | undefined =>
+    read(`/proc/${pid}/${file}`)?.split("\0").slice(0, -1);
+  const usual = config.seccompDefault === true ? USUAL_PROFILE : undefined;
   return {
+    linux: { seccomp: config.seccomp === undefined ? usual : readJson(read(config.seccomp) ?? "") },
     process: {
       args: told("cmdline") ?? [...config.command, ...config.args],
       cwd: config.workingDir ?? "/",
@@ -55,9 +67,10 @@ function runtimeSpec({ config }: ContainerDetails, user: RunAs, told: Told): obj
   };
 }
 
-type Told = (file: "cmdline" | "environ") => readonly string[] | undefined;
+/** Gives a file of the machine. */
+type Read = (path: string) => string | undefined;
 
-function infoOf(details: ContainerDetails, user: RunAs, told: Told): object {
+function infoOf(details: ContainerDetails, user: RunAs, read: Read): object {
   const { args, command, env, capabilities, privileged = false } = details.config;
   return {
     config: {
@@ -72,17 +85,17 @@ function infoOf(details: ContainerDetails, user: RunAs, told: Told): object {
       },
     },
     pid: details.pid,
-    runtimeSpec: runtimeSpec(details, user, told),
+    runtimeSpec: runtimeSpec(details, user, read),
   };
 }
 
-export function containerDetails(found: Found, details: ContainerDetails | undefined, told: Told): object {
+export function containerDetails(found: Found, details: ContainerDetails | undefined, read: Read): object {
   const { container: c } = found;
   const config = sandboxOf(found)?.config;
   const { cpuLimit, cpuRequest, memoryLimit } = c.resources;
   const runtimeType = config?.runtimeHandler === "runsc" ? "io.containerd.runsc.v1" : RUNTIME;
   return {
-    info: { ...(details && infoOf(details, c.user, told)), sandboxID: c.sandboxId, runtimeType },
+    info: { ...(details && infoOf(details, c.user, read)), sandboxID: c.sandboxId, runtimeType },
     status: {
       ...containerRecord(found),
       mounts: details?.config.mounts.map(({ containerPath, hostPath, readOnly = false }) => ({

@@ -1,11 +1,13 @@
 import type { Process } from "../../../../kernel/process";
 import { MS } from "../../../../kernel/time";
 import { nameOf } from "../../../../userland/files";
-import { programs, workshopPrograms } from "../../../../userland/programs";
+import { machinePrograms, programs, workshopPrograms } from "../../../../userland/programs";
+import type { ShellProgram } from "../../../../userland/shell-io";
 import { Child } from "../../../../userland/signals";
 import type { System } from "../../../../userland/system";
 import type { ContainerContext } from "../../container-context";
 import { tellOf } from "../../cri/deeds";
+import { mayCall } from "../../files/confinement";
 import { hostnameOf } from "../../files/container-root";
 import { controlGroup } from "../../files/control-group";
 import { containersOn } from "../../shims";
@@ -122,6 +124,23 @@ function addMain(
   return main;
 }
 
+/** The program of this name, or the one that lies at a path. */
+function programIn(
+  context: ContainerContext,
+  name: string,
+  path: string | undefined,
+): ShellProgram | undefined {
+  const { tools } = programs.get();
+  const released = releasedAt(context.files, path);
+  if (released !== undefined) return tools.get(released);
+  const program = portableAt(context.files, path) ?? programOf(context, name);
+  if (program !== undefined)
+    return ({ env: variables, args, ...io }) =>
+      program({ ...io, context, variables, words: [name, ...args] });
+  if (!hasTool(context, name)) return undefined;
+  return tools.get(name) ?? workshopPrograms.get().get(name) ?? machinePrograms.get().get(name);
+}
+
 /** A container as shells see it. In its main program's eyes the first program that is started is that. */
 export function containerSystem(process: Process, context: ContainerContext, tty: boolean): System {
   const { kernel } = process;
@@ -145,17 +164,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     folder: dialect.busybox ? "/bin" : "/usr/bin",
     aliases: new Map(),
     console: context.write,
-    find(name, path) {
-      const released = releasedAt(files, path);
-      if (released !== undefined) return programs.get().tools.get(released);
-      const program = portableAt(files, path) ?? programOf(context, name);
-      if (program === undefined)
-        return hasTool(context, name)
-          ? (programs.get().tools.get(name) ?? workshopPrograms.get().get(name))
-          : undefined;
-      return ({ env: variables, args, ...io }) =>
-        program({ ...io, context, variables, words: [name, ...args] });
-    },
+    find: (name, path) => programIn(context, name, path),
     known: () => [...toolsOf(context)],
     newPid,
     get processes() {
@@ -181,6 +190,8 @@ export function containerSystem(process: Process, context: ContainerContext, tty
         new Child(kernel, { pid: newPid(), command, end });
       processes.all.set(child.pid, { child, of: process });
       const { container, host } = context;
+      // For its profile's log: a container that may start nothing does not run.
+      if (child !== main) mayCall(host, container, "execve", words[0]);
       const isOver = (): boolean => child.done.settled;
       tellOf(host, () => ({ kind: "start", command, tty, isOver, sandbox, container, uid: user.uid }));
       const thread = process.spawn(

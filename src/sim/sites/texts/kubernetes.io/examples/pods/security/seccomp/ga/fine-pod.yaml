@@ -9,5 +9,5 @@ spec:
   containers:
     - name: test-container
       image: hashicorp/http-echo:1.0
-      args: ["-text=just made some more syscalls!"]
+      args: ["-text=just made some syscalls!"]
       securityContext: { allowPrivilegeEscalation: false }
