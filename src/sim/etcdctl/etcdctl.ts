@@ -124,7 +124,7 @@ export const etcdctl: WorkstationProgram = (io) =>
       return yield* etcdutl({ ...io, args: [...folder, ...withoutConnection(io.args)] });
     }
     const flags = parseFlags(io.args, io.env);
-    const [first, second] = flags.words;
+    const [first] = flags.words;
     if (first === undefined || first === "help" || flags.has("help")) {
       io.out(helpText());
       return 0;
@@ -133,11 +133,14 @@ export const etcdctl: WorkstationProgram = (io) =>
       io.out(versionText("etcdctl"));
       return 0;
     }
-    const pair = `${first} ${second ?? ""}`;
-    const [found, used] = own(COMMANDS, pair) === undefined ? [own(COMMANDS, first), 1] : [COMMANDS[pair], 2];
-    if (found === undefined)
+    // The beginning of a word is enough, where one command alone has it.
+    const [found, other] = Object.entries(COMMANDS).filter(([name]) =>
+      name.split(" ").every((word, i) => word.startsWith(flags.words[i] || " ")),
+    );
+    if (found === undefined || other !== undefined)
       throw new CommandFailure(`unknown command "${flags.words.join(" ")}" for "etcdctl"`, EXIT.error);
-    return yield* found[0](new Session(io, flags), flags.words.slice(used));
+    const [name, [command]] = found;
+    return yield* command(new Session(io, flags), flags.words.slice(name.split(" ").length));
   });
 
 /** The part of etcd's tools that works on files. */

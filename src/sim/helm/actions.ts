@@ -98,6 +98,12 @@ export function* renderFor(
 export const debugOf = (context: Context): ((text: string) => void) | undefined =>
   context.flags.bool("debug") ? (text) => context.out(text) : undefined;
 
+/** The charts that one names and has not fetched. */
+export const missingIn = (chart: Chart): readonly unknown[] =>
+  recordsIn(chart.metadata["dependencies"])
+    .map((one) => one["name"])
+    .filter((wanted) => !chart.charts.some((inner) => nameOf(inner) === wanted));
+
 /** @throws Failure for a template that cannot be carried out, or that makes no YAML */
 export function renderRelease(
   chart: Chart,
@@ -107,9 +113,7 @@ export function renderRelease(
   event: Event = "install",
   show?: (text: string) => void,
 ): Rendered {
-  const missing = recordsIn(chart.metadata["dependencies"])
-    .map((one) => one["name"])
-    .filter((wanted) => !chart.charts.some((inner) => nameOf(inner) === wanted));
+  const missing = missingIn(chart);
   if (missing.length > 0)
     throw fail(
       "an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to " +

@@ -62,6 +62,9 @@ function readChart(io: ProgramIo, folder: string): Chart {
   const metadata = isRecord(read.value) ? read.value : {};
   for (const key of ["name", "version"])
     if (metadata[key] === undefined) throw fail(`validation: chart.metadata.${key} is required`);
+  const version = String(metadata["version"]);
+  if (!/^v?\d+(?:\.\d+){0,2}(?:-[\da-z.-]+)?(?:\+[\da-z.-]+)?$/i.test(version))
+    throw fail(`validation: chart.metadata.version ${JSON.stringify(version)} is invalid`);
   const all = filesOf(io, folder)
     .filter((name) => !name.startsWith("charts/"))
     .map((name) => ({ name, text: io.files.read(`${folder}/${name}`) ?? "" }));

@@ -8,7 +8,7 @@ import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import { fetchDependencies } from "./dependencies";
-import { ANY_CLUSTER, debugOf, renderFor, renderRelease } from "./actions";
+import { ANY_CLUSTER, debugOf, renderFor, missingIn, renderRelease } from "./actions";
 import { chartFolder, loadChart } from "./chart";
 import { OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";
@@ -155,7 +155,7 @@ export const lint: Command = {
   usage: "lint PATH",
   flags: [
     ...VALUE_FLAGS,
-    { name: "strict", type: "bool", help: "Makes no difference: here are no warnings." },
+    { name: "strict", type: "bool", help: "A warning fails, too." },
     {
       name: "with-subcharts",
       type: "bool",
@@ -170,9 +170,8 @@ export const lint: Command = {
       const problem = yield* problemOf(context, path);
       if (problem === undefined && context.flags.bool("quiet")) continue;
       context.out(`==> Linting ${path}\n`);
-      if (problem === undefined) context.out("[INFO] Chart.yaml: icon is recommended\n\n");
-      else context.out(`[ERROR] ${problem}\n\n`);
-      if (problem !== undefined) failed++;
+      context.out(`${problem ?? "[INFO] Chart.yaml: icon is recommended"}\n\n`);
+      if (problem?.startsWith(context.flags.bool("strict") ? "[" : "[ERROR]") === true) failed++;
     }
     const sum = `${paths.length} chart(s) linted, ${failed} chart(s) failed`;
     if (failed > 0) throw fail(sum);
@@ -185,10 +184,15 @@ function* problemOf(context: Context, path: string): Task<string | undefined> {
   try {
     const cluster = { ...ANY_CLUSTER, skipsSchemas: context.flags.bool("skip-schema-validation") };
     const release = { name: "test-release", namespace: context.namespace, version: 1 };
-    renderRelease(loadChart(context.io, path), yield* givenValues(context), cluster, release);
-    return undefined;
+    const chart = loadChart(context.io, path);
+    const missing = missingIn(chart);
+    const alone =
+      missing.length === 0 ? chart : { ...chart, metadata: { ...chart.metadata, dependencies: [] } };
+    renderRelease(alone, yield* givenValues(context), cluster, release);
+    if (missing.length === 0) return undefined;
+    return `[WARNING] ${path}: chart directory is missing these dependencies: ${missing.join(",")}`;
   } catch (e) {
-    if (e instanceof Failure) return `templates/: ${e.message.split("\n\nUse")[0]}`;
+    if (e instanceof Failure) return `[ERROR] templates/: ${e.message.split("\n\nUse")[0]}`;
     throw e;
   }
 }

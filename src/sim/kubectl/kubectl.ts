@@ -1,5 +1,6 @@
 /** kubectl as a program of the workstation: from its arguments to its exit code. */
 import type { Task } from "../kernel/task";
+import { MS, type Micros } from "../kernel/time";
 import type { ProgramIo, WorkstationProgram } from "../userland/io";
 import { fail, Failure, failureText, usageFailure } from "./cli/failure";
 import { helpText } from "./cli/help";
@@ -10,7 +11,14 @@ import { complete } from "./complete/complete";
 import { withPreferences } from "./config/preferences";
 import { Context } from "./context";
 
+/**
+ * A real one takes this long to start, and scripts count on it: by then controllers have seen what the command before
+ * has made. From the workstation the way to the server takes as long.
+ */
+const START: Micros = 50 * MS;
+
 export const kubectl: WorkstationProgram = function* (io: ProgramIo): Task<number> {
+  if (io.process.host.kind !== "workstation") yield START;
   try {
     return yield* execute(io);
   } catch (e) {

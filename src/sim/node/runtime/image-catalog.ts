@@ -153,7 +153,7 @@ const IMAGES: Readonly<Record<string, Image>> = {
   "registry.k8s.io/kube-apiserver": asked("kube-apiserver", 27),
   "registry.k8s.io/kube-controller-manager": asked("kube-controller-manager", 22),
   "registry.k8s.io/kube-scheduler": asked("kube-scheduler", 17),
-  "registry.k8s.io/kube-proxy": component(25),
+  "registry.k8s.io/kube-proxy": { ...component(25), more: ["iptables", "iptables-save"] },
   "registry.k8s.io/coredns/coredns": component(22),
   "registry.k8s.io/cloud-controller-manager": component(19),
   "registry.k8s.io/metrics-server/metrics-server": component(21),

@@ -27,6 +27,7 @@ const SWITCHES = new Set([
   "y",
   "cascade",
   "prune",
+  "dry-run",
   "auto-prune",
   "self-heal",
   "upsert",
@@ -79,13 +80,16 @@ function* applicationsIn(io: ShellIo): Task<readonly Readonly<Record<string, unk
   return recordsIn(at(found, "items"));
 }
 
+/** Says what the server has refused; gives the exit code. */
+function fatal(io: ShellIo, code: string, why: string): number {
+  io.err(`${JSON.stringify({ level: "fatal", msg: `rpc error: code = ${code} desc = ${why}` })}\n`);
+  return 20;
+}
+
 function* application(io: ShellIo, name: string): Task<Readonly<Record<string, unknown>> | undefined> {
   const all = yield* applicationsIn(io);
   const found = all.find((one) => textIn(one["metadata"], "name") === name.replace(/^.*\//, ""));
-  if (found === undefined)
-    io.err(
-      `{"level":"fatal","msg":"rpc error: code = NotFound desc = applications.argoproj.io \\"${name}\\" not found"}\n`,
-    );
+  if (found === undefined) fatal(io, "NotFound", `applications.argoproj.io "${name}" not found`);
   return found;
 }
 
@@ -203,8 +207,14 @@ const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>>
   *sync(io, { flags, rest: [name = ""] }) {
     const app = yield* application(io, name);
     if (app === undefined) return 20;
+    const trouble = recordsIn(at(app, "status.conditions")).find(({ type }) => type === "ComparisonError");
+    if (trouble !== undefined) return fatal(io, "FailedPrecondition", textIn(trouble, "message"));
+    if (flags.get("dry-run") === "true") {
+      show(io, app);
+      return 0;
+    }
     const before = textIn(at(app, "status.operationState"), "startedAt");
-    const code = yield* patch(io, name, { operation: { sync: { prune: flags.has("prune") } } });
+    const code = yield* patch(io, name, { operation: { sync: { prune: flags.get("prune") === "true" } } });
     if (code !== 0) return code;
     return yield* settle(
       io,
@@ -241,8 +251,8 @@ const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>>
     };
     return yield* patch(io, name, { spec: { ...automated, source } });
   },
-  *delete(io, { rest: [name = ""] }) {
-    const finalizers = ["resources-finalizer.argocd.argoproj.io"];
+  *delete(io, { flags, rest: [name = ""] }) {
+    const finalizers = flags.get("cascade") === "false" ? [] : ["resources-finalizer.argocd.argoproj.io"];
     yield* patch(io, name, { metadata: { finalizers } });
     const code = yield* change(io, "delete", name);
     if (code === 0) io.out(`application '${name}' deleted\n`);
@@ -276,14 +286,10 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     } = wordsOf(io.args);
     const password = decodeBase64(yield* io.output(secret)) ?? "";
     const given = flags.get("password");
-    if (!flags.has("core") && given !== password) {
-      io.err(
-        given === undefined
-          ? "Here: argocd login SERVER --username admin --password PASSWORD\n"
-          : '{"level":"fatal","msg":"rpc error: code = Unauthenticated desc = Invalid username or password"}\n',
-      );
-      return 20;
-    }
+    if (!flags.has("core") && given !== password)
+      return given === undefined
+        ? io.complain("Here: argocd login SERVER --username admin --password PASSWORD", 20)
+        : fatal(io, "Unauthenticated", "Invalid username or password");
     io.out(`'admin:login' logged in successfully\nContext '${server}' updated\n`);
     return 0;
   },

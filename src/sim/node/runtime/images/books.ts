@@ -74,7 +74,7 @@ const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): E
     size: 250,
     tools: "debian with curl",
     more: { voice: kubiaVoice },
-    image: { more: ["ping", "ps", "wget"] },
+    image: { more: ["ping", "ps", "wget"], title: "node app.js" },
     answer,
   });
 

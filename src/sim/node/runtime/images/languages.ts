@@ -10,7 +10,8 @@ import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { flagOf } from "./agnhost";
 import { HTML, html } from "./answers";
-import { debian, ordinary, type Entry } from "./entry";
+import { busybox, debian, ordinary, type Entry } from "./entry";
+import { NEWEST_NODE } from "./own/node";
 import { runOwn } from "./own/program";
 import { findPage } from "./site";
 import { standIn } from "./stand-in";
@@ -157,7 +158,7 @@ const node: Executable = (call) => {
     .map((name) => resolvePath(call.cwd, name))
     .find((one) => first !== "" && call.files.isFile(one));
   const text = /^(?:-e|--eval)$/.test(first) ? second : path && call.files.read(path);
-  if (text === undefined) return runner("v", "24.12.0")(call);
+  if (text === undefined) return runner("v", NEWEST_NODE)(call);
   return runOwn(call, {
     text,
     path: path ?? `${call.cwd}/-`,
@@ -194,6 +195,12 @@ const installed: Executable = function* ({ words, err }) {
   return 0;
 };
 
+const BARE = ["static", "base", "cc"]
+  .flatMap((kind) =>
+    ["", "-debian11", "-debian12", "-debian13"].map((base) => `gcr.io/distroless/${kind}${base}`),
+  )
+  .join(" ");
+
 export const LANGUAGES: readonly Entry[] = [
   language("perl", "5.18-44", 316, { perl }),
   language(
@@ -208,7 +215,7 @@ export const LANGUAGES: readonly Entry[] = [
     "0.10-12 4-26",
     360,
     { node, npm, yarn: npm },
-    { variable: "NODE_VERSION", newest: "24.12.0" },
+    { variable: "NODE_VERSION", newest: NEWEST_NODE },
   ),
   language("golang", "1.3-27", 280, { go }, { variable: "GOLANG_VERSION", newest: "1.25.5" }),
   language("ruby", "2.0-7 3.0-5 4.0", 330, { irb: runner("irb ", "3.4.8"), ruby: runner("ruby ", "3.4.8") }),
@@ -228,5 +235,15 @@ export const LANGUAGES: readonly Entry[] = [
     entrypoint: [program],
     programs: { [program]: program === "node" ? node : python },
   })),
+  // Nothing at all, but for busybox in the variants for debugging.
+  { names: BARE, tags: "=latest nonroot", base: [], size: 2 * MIB, tools: "none" },
+  {
+    names: BARE,
+    tags: "=debug debug-nonroot",
+    base: [busybox],
+    size: 2 * MIB,
+    tools: "busybox",
+    entrypoint: ["sh"],
+  },
   language("openjdk", "*", 300, { jshell: java, java }),
 ];

@@ -125,7 +125,7 @@ export const SYSTEMS: readonly Entry[] = [
     base: [alpine],
     size: 40 * MIB,
     tools: "teaching",
-    more: ["openssl", "socat"],
+    more: ["iptables", "iptables-save", "openssl", "socat"],
     cmd: ["sh"],
     anything: standIn,
   },

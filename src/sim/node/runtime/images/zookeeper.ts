@@ -19,6 +19,7 @@ import { timestamp } from "./voices";
 const CLIENTS = 2181;
 const HOME = "/opt/zookeeper";
 const PROGRAMS = `${HOME}/bin`;
+const MAIN_CLASS = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 /** It does not speak HTTP: the method of requests that are its own. */
 const METHOD = "ZOOKEEPER";
 const LOGGING =
@@ -180,7 +181,11 @@ const server: Executable = function* server(call) {
   const answer = (asked: Asked): Answer => nodes.answer(asked);
   const serving = { ports: [CLIENTS, 2888, 3888], latency: [300, 1000], cpuPerRequest: 100, answer } as const;
   const memoryBytes = 120 * MIB;
-  return yield* behave(ordinary({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice }), call);
+  const onTerm = { kind: "exit", code: 143 } as const;
+  return yield* behave(
+    ordinary({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice, onTerm }),
+    call,
+  );
 };
 
 const client: Executable = function* client(call) {
@@ -205,6 +210,8 @@ export const ZOOKEEPERS: readonly Entry[] = [
     size: 250 * MIB,
     tools: "busybox",
     home: HOME,
+    cmd: ["start-zookeeper"],
+    title: `/usr/bin/java -Dzookeeper.root.logger=INFO,CONSOLE ${MAIN_CLASS} ${HOME}/conf/zoo.cfg`,
     env: { PATH: `${PROGRAMS}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin` },
     files: { "/usr/etc/zookeeper/log4j.properties": LOGGING },
     programs: { "start-zookeeper": server, "zkCli.sh": client },

@@ -19,10 +19,12 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
+    - { name: v1alpha3, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -40,10 +42,12 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
+    - { name: v1alpha3, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -61,10 +65,12 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
+    - { name: v1alpha3, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -82,10 +88,12 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
+    - { name: v1alpha3, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -103,10 +111,12 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
+    - { name: v1alpha3, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -124,10 +134,11 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -145,10 +156,11 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -166,10 +178,11 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1beta1, served: true, storage: false, schema: *any }
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -187,10 +200,11 @@ spec:
     - name: v1
       served: true
       storage: true
-      schema:
+      schema: &any
         openAPIV3Schema:
           type: object
           x-kubernetes-preserve-unknown-fields: true
+    - { name: v1alpha1, served: true, storage: false, schema: *any }
 ---
 apiVersion: v1
 kind: ServiceAccount

@@ -118,7 +118,8 @@ function* createToken(io: ShellIo): Task<number> {
   const given = goOptions(io.args, {
     flags: "p",
     values: "td",
-    long: { "print-join-command": "p", ttl: "t", description: "d" },
+    optional: "D",
+    long: { "print-join-command": "p", ttl: "t", description: "d", "dry-run": "D" },
   });
   if (given.problem !== undefined) return io.complain(given.problem);
   const token = given.rest[0] ?? newToken(io);
@@ -148,7 +149,8 @@ function* createToken(io: ShellIo): Task<number> {
   };
   const stdin = JSON.stringify(made);
   // What kubectl says of it is no part of what kubeadm says.
-  const code = yield* io.run(["sh", "-c", "kubectl create -f - > /dev/null"], { stdin });
+  const dry = given.has("D") && given.value("D") !== "false" ? "client" : "none";
+  const code = yield* io.run(["sh", "-c", `kubectl create --dry-run=${dry} -f - > /dev/null`], { stdin });
   if (code !== 0) return code;
   if (!given.has("p")) io.out(`${token}\n`);
   else {

@@ -39,6 +39,8 @@ interface Spec {
   readonly emailAddresses?: readonly string[];
   readonly uris?: readonly string[];
   readonly duration?: string;
+  readonly renewBefore?: string;
+  readonly renewBeforePercentage?: number;
   readonly isCA?: boolean;
   readonly usages?: readonly string[];
   readonly privateKey?: { readonly algorithm?: string; readonly size?: number };
@@ -98,6 +100,12 @@ function secondsIn(duration: string): number {
   const units: Readonly<Record<string, number>> = { h: HOUR, m: 60, s: 1 };
   const parts = [...duration.matchAll(/(\d+)([hms])/g)];
   return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (units[unit] ?? 0), 0);
+}
+
+/** Seconds until a certificate is renewed: two thirds of its time, unless it says what can be done. */
+function renewedAfter({ renewBefore, renewBeforePercentage = 0 }: Spec, lasts: number): number {
+  const before = renewBefore === undefined ? (lasts * renewBeforePercentage) / 100 : secondsIn(renewBefore);
+  return Math.floor(before > 0 && before < lasts ? lasts - before : (lasts * 2) / 3);
 }
 
 function subjectOf({ subject = {}, commonName }: Wanted["spec"]): Subject {
@@ -244,7 +252,7 @@ export class CertManager {
       conditions: setCondition(status.conditions, this.#ready(wanted, true, "Ready", message)),
       notBefore: at(from),
       notAfter: at(from + lasts),
-      renewalTime: at(from + Math.floor((lasts * 2) / 3)),
+      renewalTime: at(from + renewedAfter(spec, lasts)),
       revision,
     });
     this.#recorder.event(wanted, "Normal", "Issuing", "The certificate has been successfully issued");

@@ -1,6 +1,8 @@
 /** What Node gives a small program: its own modules, and Express. */
 import { own } from "../../../../../shared/own";
 import { resolvePath } from "../../../../../shared/path";
+import { queryOf } from "../../../../api/requests/http";
+import { SECOND } from "../../../../kernel/time";
 import { unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html, JSON_TYPE } from "../answers";
@@ -25,6 +27,7 @@ import {
 } from "./values";
 import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
+export const NEWEST_NODE = "24.12.0";
 const HTML = "text/html; charset=utf-8";
 
 /** Has a handler answer a request; one that leaves it open is not understood. */
@@ -131,6 +134,26 @@ function express(world: World): Thing {
   });
 }
 
+/** What `new URL` and `url.parse` say of the path and the query of a request. */
+function address(text: Value, isQueryRead?: Value): Thing {
+  const [, pathname, search = ""] = /^(?:\w+:\/\/[^/]*)?(\/[^?#]*)(?:\?([^#]*))?/.exec(textOf(text)) ?? [];
+  if (pathname === undefined) throw BEYOND;
+  const query = data(Object.entries(queryOf(search).query));
+  return thing({
+    pathname,
+    query: isQueryRead === true ? query : search || null,
+    searchParams: thing({
+      get: ([name]) => query.fields.get(textOf(name)) ?? null,
+      has: ([name]) => query.fields.has(textOf(name)),
+    }),
+  });
+}
+
+const rounding =
+  (round: (value: number) => number): Act =>
+  ([value]) =>
+    round(Number(textOf(value)));
+
 function moduleOf(world: World, name: string): Thing {
   const modules: Readonly<Record<string, () => Thing>> = {
     http: () =>
@@ -149,6 +172,7 @@ function moduleOf(world: World, name: string): Thing {
           ),
       }),
     fs: () => nodeFiles(world),
+    url: () => thing({ URL: ([text]) => address(text), parse: ([text, isRead]) => address(text, isRead) }),
     express: () =>
       thing({ static: ([folder]) => world.path(folder), json: () => null, urlencoded: () => null }, () =>
         express(world),
@@ -178,6 +202,8 @@ export function nodeNames(world: World, folder: string): Thing {
     env: data(variables),
     argv: words,
     platform: "linux",
+    version: `v${variables.get("NODE_VERSION") ?? NEWEST_NODE}`,
+    uptime: () => (world.now - world.begun) / SECOND,
     on: ([signal, handler]) => void (signal === "SIGTERM" && (world.onTerm = handler)),
     exit,
   });
@@ -201,6 +227,8 @@ export function nodeNames(world: World, folder: string): Thing {
       world.turns.push({ first: turn(), turn });
       throw SERVES;
     },
+    Math: thing({ floor: rounding(Math.floor), ceil: rounding(Math.ceil), round: rounding(Math.round) }),
+    URL: ([text]) => address(text),
     Number: ([value]) => Number(textOf(value)),
     parseInt: ([value]) => Number.parseInt(textOf(value), 10),
     Buffer: thing({ alloc: ([size]) => new Bulk(size) }),

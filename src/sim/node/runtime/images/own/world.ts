@@ -23,6 +23,7 @@ export const SERVES = new Error("the program serves");
 
 export class World {
   readonly call: Call;
+  readonly begun: Micros;
   /** Where what is printed goes. */
   out: (text: string) => void;
   /** Where it listens, once it does. `isLocal`: for its own pod alone. */
@@ -42,6 +43,7 @@ export class World {
 
   constructor(call: Call, out: (text: string) => void) {
     this.call = call;
+    this.begun = call.process.now;
     this.out = out;
   }
 

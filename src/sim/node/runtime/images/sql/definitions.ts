@@ -36,6 +36,7 @@ function typeOf(reader: Reader): string {
     type += `(${sizes.join(",")})`;
   }
   if (reader.takes("unsigned")) type += " unsigned";
+  reader.takes("without time zone");
   if (reader.takes("with time zone")) type = type.replace("without", "with");
   return type.replace("character varying", "varchar");
 }

@@ -35,6 +35,9 @@ export interface Statement {
   readonly vertical: boolean;
 }
 
+/** Nothing, or comments alone. */
+const isBlank = (text: string): boolean => text.replaceAll(new RegExp(COMMENT, "g"), "").trim() === "";
+
 /** The statements of a text, and what follows them without an end. */
 export function statementsIn(source: string): {
   readonly whole: readonly Statement[];
@@ -46,7 +49,7 @@ export function statementsIn(source: string): {
   for (const [part] of source.matchAll(PARTS)) {
     if (/^(?:;|\\[gG])$/.test(part)) {
       const begin = lines - text.trimStart().split("\n").length + 1;
-      if (text.trim() !== "") whole.push({ text: text.trim(), line: begin, vertical: part === "\\G" });
+      if (!isBlank(text)) whole.push({ text: text.trim(), line: begin, vertical: part === "\\G" });
       text = "";
     } else {
       text += part;

@@ -33,9 +33,9 @@ export function firstProcessOf(container: ContainerConfig, image: Image | undefi
 }
 
 /** Whether a container runs its image's own program, with other flags perhaps. */
-function runsOwnProgram({ command, args }: ContainerConfig, image: Image | undefined): boolean {
-  const [first = "-"] = args;
-  return command.length === 0 && (first.startsWith("-") || first === image?.cmd?.[0]);
+function runsOwnProgram(config: ContainerConfig, image: Image | undefined): boolean {
+  const [first = "-"] = config.command.length === 0 ? config.args : firstProcessOf(config, image);
+  return first.startsWith("-") || baseName(first) === image?.cmd?.[0];
 }
 
 /** What `ps` shows of its main program. */

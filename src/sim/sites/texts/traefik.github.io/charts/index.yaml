@@ -5,7 +5,10 @@ entries:
       version: 37.4.0
       appVersion: v3.6.2
       description: Traefik, which obeys Ingresses and IngressRoutes.
-      defaults: { service: { type: LoadBalancer }, ingressClass: { isDefaultClass: true } }
+      defaults:
+        service: { type: LoadBalancer }
+        ingressClass: { isDefaultClass: true }
+        ports: { web: { exposedPort: 80 }, websecure: { exposedPort: 443 } }
 ---
 # {{ range list "IngressRoute" "IngressRouteTCP" "IngressRouteUDP" "Middleware" "MiddlewareTCP" "ServersTransport" "ServersTransportTCP" "TLSOption" "TLSStore" "TraefikService" }}
 apiVersion: apiextensions.k8s.io/v1
@@ -101,8 +104,11 @@ spec:
     app.kubernetes.io/name: traefik
     app.kubernetes.io/instance: "{{ .Release.Name }}-{{ .Release.Namespace }}"
   ports:
-    - { name: web, port: 80, targetPort: web }
-    - { name: websecure, port: 443, targetPort: websecure }
+    # {{ range $name := list "web" "websecure" }}{{ $port := index $.Values.ports $name }}
+    - name: "{{ $name }}"
+      targetPort: "{{ $name }}"
+      # {{ printf "\n      port: %v\n      nodePort: %v" $port.exposedPort ($port.nodePort | default 0) }}
+    # {{ end }}
 ---
 apiVersion: apps/v1
 kind: Deployment
