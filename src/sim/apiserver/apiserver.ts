@@ -2,7 +2,7 @@
  * kube-apiserver as a process: the only door to etcd. It keeps nothing that it could not read again.
  */
 import { PORTS } from "../api/ports";
-import type { ServerCertificate } from "../api/requests/http";
+import { httpOnly, type ServerCertificate } from "../api/requests/http";
 import { klog, klogServing } from "../api/klog";
 import { CLUSTER_CA } from "../api/pki/authorities";
 import { clusterKey } from "../api/pki/signed-claims";
@@ -82,7 +82,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     yield START_TIME;
     const port = options.port ?? PORTS.apiServer.port;
     const serve = (exchange: Exchange): void => void process.spawn("request", chain.handle(exchange));
-    process.listen(port, serve, servingCertificate(server, options));
+    process.listen(port, httpOnly(serve), servingCertificate(server, options));
     klogServing(process, port);
     inBackground(process, "watch etcd", server.feed.run());
     yield* server.feed.synced;

@@ -1,6 +1,6 @@
 import { assert } from "../../shared/assert";
 import { PORTS } from "../api/ports";
-import type { ApiRequest, ApiResponse } from "../api/requests/http";
+import { httpOnly, type ApiRequest, type ApiResponse } from "../api/requests/http";
 import type { Exchange } from "../kernel/connection";
 import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
@@ -103,9 +103,12 @@ export class Cloud {
 
   *#serve(process: Process): Task {
     process.view = this.#view();
-    process.listen(PORTS.cloud.port, (exchange) => {
-      if (!this.outage) process.spawn("request", this.#answer(process, exchange));
-    });
+    process.listen(
+      PORTS.cloud.port,
+      httpOnly((exchange) => {
+        if (!this.outage) process.spawn("request", this.#answer(process, exchange));
+      }),
+    );
     for (const balancer of this.#balancers.values()) this.#supervise(process, balancer);
     for (;;) yield 60 * MINUTE;
   }

@@ -7,6 +7,8 @@
  * conversation: `StreamOutput`s from the server, `StreamInput`s from the client. A refusal is an answer as any other.
  */
 
+import { isRecord, textIn } from "../../../shared/record";
+
 export type HttpMethod = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 
 export interface ApiRequest {
@@ -141,3 +143,19 @@ export function isGoodFor({ names }: ServerCertificate, host: string): boolean {
   const name = host.toLowerCase();
   return names.includes(name) || names.includes(`*${name.slice(name.indexOf("."))}`);
 }
+
+/** Is this request or answer one of HTTP? */
+export const isHttp = (said: unknown): boolean => isRecord(said) && isRecord(said["headers"]);
+
+interface Arrival {
+  readonly request: unknown;
+  readonly connection: { abort(): void };
+}
+
+/** A server that hangs up on whoever speaks something else than HTTP to it: ssh, say. */
+export const httpOnly =
+  <E extends Arrival>(serve: (exchange: E) => void) =>
+  (exchange: E): void => {
+    if (isHttp(exchange.request) && textIn(exchange.request, "path") !== undefined) serve(exchange);
+    else exchange.connection.abort();
+  };

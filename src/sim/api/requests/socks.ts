@@ -13,7 +13,12 @@ export interface SocksRequest {
 export interface SocksAnswer {
   /** Why the destination was not reached. */
   readonly problem?: string;
+  /** It was reached, and proves to be this. */
+  readonly certificate?: unknown;
 }
 
 export const isSocksRequest = (request: unknown): request is SocksRequest =>
   isRecord(request) && isRecord(request["socks"]);
+
+/** Does this answer come from a proxy that has reached the destination? */
+export const isOpened = (answer: unknown): boolean => isRecord(answer) && "certificate" in answer;

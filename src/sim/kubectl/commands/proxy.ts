@@ -1,5 +1,5 @@
 /** `kubectl proxy` (kubectl `pkg/cmd/proxy/proxy.go`, `pkg/proxy`): the API at a port of this machine. */
-import type { ApiRequest, ApiResponse } from "../../api/requests/http";
+import { httpOnly, type ApiRequest, type ApiResponse } from "../../api/requests/http";
 import { compileExpression, type Expression } from "../../../shared/expression";
 import { type Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
@@ -61,11 +61,7 @@ export const proxy: Command = {
     process.listenFor(port, {
       local: address === LOCALHOST || address === "localhost",
       onConnect: (_connection, answer) => answer(),
-      onRequest(exchange) {
-        // Somebody may speak something else than HTTP.
-        if (typeof (exchange.request as Partial<ApiRequest>).path !== "string") exchange.connection.abort();
-        else process.spawn("request", server.serve(exchange));
-      },
+      onRequest: httpOnly((exchange) => void process.spawn("request", server.serve(exchange))),
     });
     context.out(`Starting to serve on ${address === "0.0.0.0" ? "[::]" : address}:${port}\n`);
     yield* new Future<void>(kernel);

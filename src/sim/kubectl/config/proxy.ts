@@ -21,6 +21,6 @@ function fromEnvironment({ env }: ProgramIo, server: string): string | undefined
 /** undefined: there is none, or one of HTTP, as none of these runs here. */
 export function proxyOf(io: ProgramIo, server: string, given: string | undefined): Destination | undefined {
   const [, host, port = "1080"] =
-    /^socks5h?:\/\/([^:/]+)(?::(\d+))?/.exec(given || fromEnvironment(io, server) || "") ?? [];
+    /^socks5h?:\/\/(?:[^/@]*@)?([^:/]+)(?::(\d+))?/.exec(given || fromEnvironment(io, server) || "") ?? [];
   return host === undefined ? undefined : { host, port: Number(port) };
 }

@@ -2,10 +2,16 @@
  * Requests of kubectl to the API server: one connection a command, credentials of the kubeconfig, failures in Go's
  * words, warnings to standard error.
  */
-import type { Destination, SocksAnswer, SocksRequest } from "../../api/requests/socks";
+import { isOpened, type Destination, type SocksRequest } from "../../api/requests/socks";
 import { isRecord } from "../../../shared/record";
 import { trimEnd } from "../../../shared/trim";
-import type { ApiRequest, ApiResponse, HttpMethod, WatchEvent } from "../../api/requests/http";
+import {
+  isHttp,
+  type ApiRequest,
+  type ApiResponse,
+  type HttpMethod,
+  type WatchEvent,
+} from "../../api/requests/http";
 import type { Status } from "../../api/types";
 import { versionOf } from "../../api/version";
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../kernel/connection";
@@ -218,6 +224,7 @@ export class Rest {
     const exchange = connection.start(request, { timeout: this.#config.timeout, quiet: false });
     const answer = yield* exchange.response;
     if (!answer.ok) throw this.#lost(request, this.#explain(answer.error, connection.server !== undefined));
+    if (!isHttp(answer.value)) throw this.#lost(request, "malformed HTTP response");
     const response = answer.value as ApiResponse;
     ended?.(response);
     this.#warn(response.headers["warning"]);
@@ -244,8 +251,7 @@ export class Rest {
     const connection = this.#connectTo(ip, port);
     const socks = { host: hostName(this.host), port: this.#endpoint.port };
     const answer = yield* connection.call({ socks } satisfies SocksRequest, { timeout: 0, quiet: false });
-    // Whoever else listens there says something without a problem, and fails with the next request.
-    if (answer.ok && (answer.value as SocksAnswer | undefined)?.problem === undefined) return connection;
+    if (answer.ok && isOpened(answer.value)) return connection;
     connection.close();
     if (answer.ok || connection.server !== undefined)
       throw this.#lost(request, `socks connect tcp ${host}:${port}->${this.host}: EOF`);

@@ -1,5 +1,5 @@
 import { PORTS } from "../../api/ports";
-import type { ApiRequest, ApiResponse, ClientCertificate } from "../../api/requests/http";
+import { httpOnly, type ApiRequest, type ApiResponse, type ClientCertificate } from "../../api/requests/http";
 import { klogS, klogServing } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
@@ -75,7 +75,10 @@ class MetricsServer {
   *run(): Task {
     const process = this.#process;
     this.#nodes.start(process);
-    process.listen(this.#port, (exchange) => void process.spawn("request", this.#serve(exchange)));
+    process.listen(
+      this.#port,
+      httpOnly((exchange) => void process.spawn("request", this.#serve(exchange))),
+    );
     klogServing(process, this.#port);
     yield* this.#nodes.synced;
     process.kernel.setQuiet(true);

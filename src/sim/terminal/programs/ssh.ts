@@ -3,6 +3,7 @@ import { labHint } from "./lab-names";
 import { sshKeygen } from "./ssh-keygen";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
 import { baseName, resolvePath } from "../../../shared/path";
+import { isRecord } from "../../../shared/record";
 import { PORTS } from "../../api/ports";
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
@@ -10,6 +11,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
 import { SECOND, type Micros } from "../../kernel/time";
+import { emptyPipe } from "../../userland/pipe";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { type SshFile, type SshInput, type SshNews, type SshRequest } from "../sshd";
@@ -99,11 +101,13 @@ function* ssh(io: ShellIo): Task<number> {
   if (!tunnels.ok) return io.complain(tunnels.error, FAILED);
   const way = yield* wayTo(io, destination, given, "p");
   if (typeof way === "number") return way;
-  if (given.has("N")) return yield* stay(io, given, way, tunnels.value);
-  if (given.has("f") && words.length === 0)
-    return io.complain("Cannot fork into background without a command to execute.", FAILED);
-  if (!areOpen(io, io.process, given, way, tunnels.value)) return FAILED;
   const command = words.slice(words[0] === "--" ? 1 : 0).join(" ") || undefined;
+  if (given.has("N")) return yield* stay(io, given, way, tunnels.value);
+  if (given.has("f"))
+    return command === undefined
+      ? io.complain("Cannot fork into background without a command to execute.", FAILED)
+      : yield* stay(io, given, way, tunnels.value, command);
+  if (!areOpen(io, io.process, given, way, tunnels.value)) return FAILED;
   const wanted = command === undefined || given.has("t");
   if (wanted && io.input.piped)
     io.err("Pseudo-terminal will not be allocated because stdin is not a terminal.\n");
@@ -132,16 +136,26 @@ function areOpen(
   return taken.length === 0 || !given.all("o").some((one) => /^ExitOnForwardFailure[= ]yes$/i.test(one));
 }
 
-/** `ssh -N`: its tunnels alone, while the machine is there; with `-f` in the background, once they are open. */
-function* stay(io: ShellIo, given: Options, way: Way, tunnels: readonly Tunnel[]): Task<number> {
+/** Keeps tunnels while the machine is there, or while a command runs; with `-f` in the background, once they are open. */
+function* stay(
+  io: ShellIo,
+  given: Options,
+  way: Way,
+  tunnels: readonly Tunnel[],
+  command?: string,
+): Task<number> {
   const opened = new Future<number>(io.process.kernel);
   function* keepOpen(process: Process): Task<number> {
     const connection = process === io.process ? way.connection : process.connect(way.connection.ip, way.port);
     const exchange = connection.start({ method: "stay" } satisfies SshRequest, { timeout: 0, quiet: false });
     const begun = yield* exchange.response;
-    if (!begun.ok) return unreachable(io, way, begun.error);
+    if (!begun.ok || !exchange.streaming) return unreachable(io, way, begun.ok ? "reset" : begun.error);
     if (!areOpen(io, process, given, way, tunnels)) return FAILED;
     opened.resolve(0);
+    if (command !== undefined) {
+      const alone = { ...io, process, input: emptyPipe(process.kernel) };
+      return (yield* session(alone, connection, command, false)).code ?? FAILED;
+    }
     yield* exchange.inbox.receive();
     io.err(`Connection to ${way.host} closed by remote host.\n`);
     return FAILED;
@@ -170,7 +184,8 @@ function* session(
   const request: SshRequest = { method: "session", command, tty, width: io.width };
   const exchange = connection.start(request, { timeout: 0, quiet: false });
   const begun = yield* exchange.response;
-  if (!begun.ok) return { begun: begun.error };
+  // Whoever answers without a stream is no sshd.
+  if (!begun.ok || !exchange.streaming) return { begun: begun.ok ? "reset" : begun.error };
   const say = (input: SshInput): void => exchange.send(input, false);
   const code = yield* follow(io, exchange, say, tty);
   connection.close();
@@ -384,6 +399,9 @@ function* copied(io: ShellIo, given: Options, from: Place, to: Place): Task<bool
   return false;
 }
 
+const isSshFile = (answer: unknown): answer is SshFile =>
+  isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
+
 /** What sshd answers; undefined when nothing does, which is said. */
 function* asked(
   io: ShellIo,
@@ -395,8 +413,8 @@ function* asked(
   if (typeof way !== "number") {
     const result = yield* way.connection.call(request, { timeout: 0, quiet: false });
     way.connection.close();
-    if (result.ok) return result.value as SshFile;
-    unreachable(io, way, result.error);
+    if (result.ok && isSshFile(result.value)) return result.value;
+    unreachable(io, way, result.ok ? "reset" : result.error);
   }
   io.err("scp: Connection closed\n");
   return undefined;

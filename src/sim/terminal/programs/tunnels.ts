@@ -16,10 +16,6 @@ export interface Tunnel {
   readonly to: Destination | undefined;
 }
 
-interface Opened extends SocksAnswer {
-  readonly certificate?: unknown;
-}
-
 /** Where what is asked over a connection goes. */
 const onward = new WeakMap<Connection, Connection>();
 
@@ -64,11 +60,11 @@ function* forward(process: Process, names: Names, exchange: Exchange, { host, po
   const error = yield* far?.open() ?? [];
   if (far !== undefined && error === undefined) {
     join(exchange.connection, far);
-    exchange.respond({ certificate: far.certificate } satisfies Opened);
+    exchange.respond({ certificate: far.certificate } satisfies SocksAnswer);
     return;
   }
   const how = error === "refused" ? "Connection refused" : "Connection timed out";
-  exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies Opened);
+  exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies SocksAnswer);
 }
 
 /** sshd's end. */
@@ -106,11 +102,11 @@ export function openTunnel(
     complain(`bind [${local ? "127.0.0.1" : "0.0.0.0"}]:${port}: Address already in use\n`);
     return false;
   }
-  function* open(near: Connection, destination: Destination, then: (opened: Opened) => void): Task {
+  function* open(near: Connection, destination: Destination, then: (opened: SocksAnswer) => void): Task {
     const far = process.connect(way.ip, way.port, { identity: near.identity });
     const answer = yield* far.call({ method: "forward", destination } satisfies SshRequest, { timeout: 0 });
     // sshd answers so.
-    const opened = answer.ok ? (answer.value as Opened) : { problem: "Connection reset by peer" };
+    const opened = answer.ok ? (answer.value as SocksAnswer) : { problem: "Connection reset by peer" };
     if (opened.problem === undefined) join(near, far);
     else {
       far.close();
@@ -121,7 +117,7 @@ export function openTunnel(
   process.listenFor(port, {
     local,
     onConnect(near, answer) {
-      const go = ({ problem, certificate }: Opened): void => {
+      const go = ({ problem, certificate }: SocksAnswer): void => {
         answer(certificate);
         if (problem !== undefined) near.abort();
       };

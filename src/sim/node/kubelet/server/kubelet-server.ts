@@ -4,7 +4,7 @@
  */
 import { Late } from "../../../../shared/late";
 import { PORTS } from "../../../api/ports";
-import { SELF_SIGNED, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
+import { httpOnly, SELF_SIGNED, type ApiRequest, type ApiResponse } from "../../../api/requests/http";
 import type { Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";
 import type { answerPeople } from "./people";
@@ -24,7 +24,7 @@ export function serveKubelet(parts: ServerParts): void {
   const doorman = new Doorman(parts.process, parts.client, parts.options.answers);
   parts.process.listen(
     parts.options.port ?? PORTS.kubelet.port,
-    (exchange) => {
+    httpOnly((exchange) => {
       const { path, headers } = exchange.request as ApiRequest;
       // What is asked all the time is answered at once.
       if (
@@ -36,7 +36,7 @@ export function serveKubelet(parts: ServerParts): void {
         return;
       }
       parts.process.spawn("kubelet request", serve(parts, doorman, exchange));
-    },
+    }),
     SELF_SIGNED,
   );
   parts.process.listen(PORTS.kubeletHealth.port, (exchange) => exchange.respond(text(200, "ok")));
@@ -46,7 +46,7 @@ export function serveKubelet(parts: ServerParts): void {
   if (port > 0 && !parts.process.host.isTaken(parts.process.ip, port))
     parts.process.listen(
       port,
-      (exchange) => void parts.process.spawn("kubelet request", show(parts, exchange)),
+      httpOnly((exchange) => void parts.process.spawn("kubelet request", show(parts, exchange))),
     );
 }
 
