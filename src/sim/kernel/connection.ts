@@ -310,8 +310,9 @@ export class Connection {
       const packet = { protocol, source: i === 0 ? this.source : from.ip, ip: to.ip, port };
       return [from, to].map(({ host }) => host.ownFilter?.(packet, true));
     });
-    this.#barred = verdicts.includes("drop");
-    if (verdicts.includes("reject")) this.abort();
+    const said = new Set(verdicts);
+    this.#barred = said.has("drop");
+    if (said.has("reject")) this.abort();
     else this.pathChanged();
   }
 

@@ -17,3 +17,6 @@ export function* dialled(
   const error = yield* connection.open();
   return error === undefined ? [undefined, connection] : [error];
 }
+
+/** The network has no ICMP: a ping is a connection to this port. */
+export const ECHO_PORT = 7;

@@ -7,7 +7,7 @@ import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { sites } from "../../sites/sites";
-import { dialled } from "../dial";
+import { dialled, ECHO_PORT } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
 import { wgetFailure } from "../http-words";
@@ -113,6 +113,12 @@ function* download(io: ShellIo, given: ReturnType<typeof options>, text: string)
 
 function* getent(io: ShellIo): Task<number> {
   const [table, name = ""] = io.args;
+  if (table === "passwd" || table === "group") {
+    const lines = (io.files.read(`/etc/${table}`) ?? "").split("\n").filter((line) => line !== "");
+    const named = lines.filter((line) => name === "" || line.split(":")[/^\d+$/.test(name) ? 2 : 0] === name);
+    for (const line of named) io.out(`${line}\n`);
+    return named.length === 0 ? 2 : 0;
+  }
   const found = table === "hosts" ? yield* resolve(io.process, name, io.place.system.names) : undefined;
   if (found?.ok !== true) return 2;
   io.out(`${found.value.address.padEnd(15)} ${found.value.name}\n`);
@@ -121,8 +127,9 @@ function* getent(io: ShellIo): Task<number> {
 
 /** `nc HOST PORT` says what it reads and shows what comes back; `-z`: is anybody there? `-l`: answers one. */
 export function* nc(io: ShellIo): Task<number> {
-  // All behind `-e` is a program that answers.
-  const end = io.args.includes("-e") ? io.args.indexOf("-e") : io.args.length;
+  // All behind `-e` is a program that answers, unless the port is still to come.
+  const at = io.args.indexOf("-e");
+  const end = at > 0 && /\d/.test(io.args.slice(0, at).join()) ? at : io.args.length;
   const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpe" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const [first = "", second] = given.rest;
@@ -271,6 +278,7 @@ function* ping(io: ShellIo): Task<number> {
   if (!found.ok) return misused(io, `bad address '${name}'`);
   const { address } = found.value;
   const size = Number(given.value("s") ?? 56);
+  if (!Number.isInteger(size) || size < 0) return misused(io, `invalid argument: '${given.value("s")}'`);
   io.out(`PING ${name} (${address}): ${size} data bytes\n`);
   if (given.value("M") === "do" && size + HEADERS > MTU && !address.startsWith("127."))
     return misused(io, `local error: message too long, mtu=${MTU}`);
@@ -279,7 +287,7 @@ function* ping(io: ShellIo): Task<number> {
   let received = 0;
   for (let seq = 0; seq < count; seq++) {
     const began = io.process.now;
-    const [error, connection] = yield* dialled(io.process, address, 7, SECOND);
+    const [error, connection] = yield* dialled(io.process, address, ECHO_PORT, SECOND);
     connection?.close();
     const taken = io.process.now - began;
     if (error === undefined || error === "refused") {

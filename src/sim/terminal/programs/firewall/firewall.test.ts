@@ -23,6 +23,8 @@ it.each([
   ["allow 1000:2000", "Must specify 'tcp' or 'udp' with multiple ports"],
   ["allow 22/sctp", "Unsupported protocol"],
   ["deny from nowhere", "Bad source address"],
+  ["allow 0", "Bad port"],
+  ["allow 90:80/tcp", "Bad port"],
   ["deny port 22", "Invalid token 'port'"],
 ])("ufw refuses %s", (text, error) => {
   expect(readUfwRule(text.split(" "))).toEqual({ ok: false, error });
@@ -72,6 +74,34 @@ describe("on the machines of a cluster", () => {
     ask("ssh worker-1 iptables -I INPUT -m state --state ESTABLISHED,RELATED -j ACCEPT");
     expect(ask(line)).toBe("0\n");
     reboot();
+  });
+
+  it("a ping is ICMP", () => {
+    const ping = () => ask("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?");
+    ask("ssh worker-1 iptables -w 5 -A INPUT -p icmp --icmp-type echo-request -j REJECT");
+    expect(ping()).toBe("1\n");
+    ask("ssh worker-1 'iptables -F INPUT; iptables -v -A INPUT -p tcp --syn ! --dport 22 -j DROP'");
+    expect([ping(), health()]).toEqual(["0\n", "28"]);
+    reboot();
+  });
+
+  it("an address in a block means the block", () => {
+    const rule = (letter: string, block: string) => `iptables -${letter} INPUT -s ${block} -j DROP`;
+    expect(ask(`ssh worker-1 '${rule("A", "1.2.3.4/8")}; ${rule("D", "1.0.0.0/8")}'; echo $?`)).toBe("0\n");
+  });
+
+  it("ufw lets pings and others' rules pass, and goes with its unit", () => {
+    ask("ssh worker-1 'ufw --force reset; ufw allow 22; ufw --force enable'");
+    expect([ask("ssh master-1 ping -c1 worker-1 > /dev/null; echo $?"), health()]).toEqual(["0\n", "28"]);
+    ask("ssh worker-1 systemctl stop ufw");
+    expect([ask("ssh worker-1 ufw status"), health()]).toEqual(["Status: inactive\n", "0"]);
+    ask("ssh worker-1 systemctl start ufw");
+    expect(health()).toBe("28");
+    ask("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j ACCEPT");
+    expect(health()).toBe("0");
+    ask("ssh worker-1 'ufw default deny outgoing; ufw allow out domain'");
+    expect(ask("ssh worker-1 nslookup kubernetes.io")).toContain("Name:");
+    ask("ssh worker-1 ufw --force reset");
   });
 
   it("chains that lead to each other end", () => {

@@ -122,6 +122,11 @@ const LETTERS: Readonly<Record<string, string>> = {
 };
 const letterOf = (word: string): string => own(LETTERS, word) ?? /^-([A-Z])$/.exec(word)?.[1] ?? "";
 
+/** Words that make no difference to a change: `-v`, and `-w` with its seconds. */
+const isIdle = (args: readonly string[], i: number): boolean =>
+  /^(?:-[vw]|--wait|--verbose)$/.test(args[i] ?? "") ||
+  /^(?:-w|--wait) \d+$/.test(`${args[i - 1]} ${args[i]}`);
+
 export function* iptables(io: ShellIo): Task<number> {
   const refused = refusalOf(io);
   if (refused !== undefined) return refused;
@@ -130,7 +135,9 @@ export function* iptables(io: ShellIo): Task<number> {
   const table = own({ filter: "filter", nat: "nat" } as const, name);
   if (table === undefined)
     return misused(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);
-  const words = io.args.filter((word, i) => !isTable(word) && !isTable(io.args[i - 1]) && word !== "-w");
+  const words = io.args
+    .filter((word, i) => !isTable(word) && !isTable(io.args[i - 1]) && !isIdle(io.args, i))
+    .flatMap((word) => (word === "--syn" ? ["--ctstate", "NEW"] : word));
   const at = words.findIndex((word) => Object.hasOwn(CHANGES, letterOf(word)));
   if (at < 0) return yield* list(io, table);
   const letter = letterOf(words[at] ?? "");

@@ -1,5 +1,6 @@
 /** The rules that people have put into a machine's table `filter`. They go with the power. */
 import type { Host, OwnFilter, Packet } from "../../../kernel/host";
+import { ECHO_PORT } from "../../../userland/dial";
 import { isAbout, type Asked, type Rule } from "./rule";
 
 export const FILTER_CHAINS: readonly string[] = ["INPUT", "FORWARD", "OUTPUT"];
@@ -41,9 +42,10 @@ function judge(
   { source, ip, ...packet }: Packet,
   isOpen: boolean,
 ): ReturnType<OwnFilter> {
-  const [protocol, port] = [packet.protocol.toLowerCase(), String(packet.port)];
+  const isPing = packet.port === ECHO_PORT;
+  const [protocol, port] = [isPing ? "icmp" : packet.protocol.toLowerCase(), String(packet.port)];
   const ctstate = isOpen ? "ESTABLISHED" : "NEW";
-  const forth = { source, destination: ip, protocol, sport: CLIENT_PORT, dport: port, ctstate };
+  const forth = { source, destination: ip, protocol, sport: CLIENT_PORT, dport: port, ctstate, icmp: "8" };
   const back = {
     source: ip,
     destination: source,
@@ -51,9 +53,10 @@ function judge(
     sport: port,
     dport: CLIENT_PORT,
     ctstate: "ESTABLISHED",
+    icmp: "0",
   };
   const verdict = stop(host, chains, forth);
-  if (verdict === "REJECT") return "reject";
+  if (verdict === "REJECT" && !isPing) return "reject";
   return (verdict ?? stop(host, chains, back)) && "drop";
 }
 

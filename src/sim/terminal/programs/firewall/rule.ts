@@ -14,6 +14,8 @@ export interface Asked {
   readonly sport: string;
   readonly dport: string;
   readonly ctstate: string;
+  /** The number of its type. */
+  readonly icmp: string;
 }
 
 interface Condition {
@@ -38,27 +40,32 @@ const FLAGS: Readonly<Record<keyof Asked, string>> = {
   protocol: "-p --protocol",
   sport: "--sport --sports --source-port",
   dport: "--dport --dports --destination-port",
+  icmp: "--icmp-type",
   ctstate: "--ctstate --state",
 };
 // The keys of a record of them.
 const ABOUT = Object.keys(FLAGS) as (keyof Asked)[];
-const MATCHES = /^(?:tcp|udp|multiport|conntrack|state|comment)$/;
+const MATCHES = /^(?:tcp|udp|icmp|multiport|conntrack|state|comment)$/;
 const TOLD = /^--(?:reject-with|log-prefix|log-level)$/;
 const SERVICES: Readonly<Record<string, string>> = { ssh: "22", domain: "53", http: "80", https: "443" };
+const ICMP_TYPES: Readonly<Record<string, string>> = { "echo-reply": "0", "echo-request": "8", ping: "8" };
 
 /** `22`, `ssh`, `80,443`, `30000:32767`, in numbers. undefined: no ports. */
 export function portsIn(text: string): string | undefined {
   const ranges = text.split(",").map((range) => range.split(":").map((one) => own(SERVICES, one) ?? one));
   const isPort = (one: string): boolean => /^\d{1,5}$/.test(one) && Number(one) <= 65_535;
-  return ranges.every((ends) => ends.length <= 2 && ends.every(isPort))
-    ? ranges.map((ends) => ends.join(":")).join(",")
-    : undefined;
+  const isRange = ([from = "", to = from, more]: readonly string[]): boolean =>
+    more === undefined && isPort(from) && isPort(to) && Number(from) <= Number(to);
+  return ranges.every(isRange) ? ranges.map((ends) => ends.join(":")).join(",") : undefined;
 }
 
 /** An address is a block of one. undefined: neither. */
 export function blockIn(text: string): string | undefined {
   const block = text === "0/0" ? "0.0.0.0/0" : text.includes("/") ? text : `${text}/32`;
-  return parseCidr(block)?.width === 32 ? block : undefined;
+  if (parseCidr(block)?.width !== 32) return undefined;
+  const [address = "", length] = block.split("/");
+  const bytes = (addressBits(address) ?? "").slice(0, Number(length)).padEnd(32, "0").match(/.{8}/g) ?? [];
+  return `${bytes.map((bits) => Number.parseInt(bits, 2)).join(".")}/${length}`;
 }
 
 function valueOf(about: keyof Asked, text: string): Result<string, string> {
@@ -82,6 +89,8 @@ function valueOf(about: keyof Asked, text: string): Result<string, string> {
         word(/^(?:(?:NEW|ESTABLISHED|RELATED|INVALID)(?:,(?!$)|$))+$/, text.toUpperCase()),
         `Bad ctstate "${text}"`,
       );
+    case "icmp":
+      return given(own(ICMP_TYPES, text) ?? word(/^\d+$/, text), `Invalid ICMP type \`${text}'`);
     case "in":
     case "out":
       return ok(text);
@@ -154,6 +163,7 @@ export function asListed(chain: string, { conditions, comment, jump }: Rule): Ch
     const not = isNegated ? "! " : "";
     if (about === "in" || about === "out") return `${not}-${about.charAt(0)} ${value}`;
     if (about === "ctstate") return `-m conntrack ${not}--ctstate ${value}`;
+    if (about === "icmp") return `-m icmp ${not}--icmp-type ${value}`;
     if (!about.endsWith("port")) return [];
     return value.includes(",")
       ? `-m multiport ${not}--${about}s ${value}`

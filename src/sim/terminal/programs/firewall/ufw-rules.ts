@@ -33,7 +33,7 @@ export const rulesIn = (text: string): UfwRule[] =>
 
 /** `22/tcp`, `ssh` and `OpenSSH` in the words of the long form. */
 function spelledOut(word: string): readonly string[] {
-  const [port = "", protocol = /^[a-z]/i.test(word) ? "tcp" : ANY] = word
+  const [port = "", protocol = /^(?!domain)[a-z]/i.test(word) ? "tcp" : ANY] = word
     .replace(/^OpenSSH$/, "ssh")
     .split("/");
   return ["to", ANY, "port", port, "proto", protocol];
@@ -52,7 +52,7 @@ export function readUfwRule([action = "", ...all]: readonly string[]): Result<Uf
   for (let i = 0; i < words.length; i += 2) {
     const [key = "", text = ""] = words.slice(i);
     if (key === "from" || key === "to") found.set((end = key), text === ANY ? ANYWHERE : blockIn(text));
-    else if (key === "port" && end !== "") found.set(`${end} port`, portsIn(text));
+    else if (key === "port" && end !== "") found.set(`${end} port`, text === "0" ? undefined : portsIn(text));
     else if (key === "proto") found.set(key, /^(?:tcp|udp|any)$/.exec(text)?.[0]);
     else return err(`Invalid token '${key}'`);
   }

@@ -28,24 +28,33 @@ const policyOf = (host: Host, { chain, usual }: Way): string =>
   new RegExp(`^DEFAULT_${chain}_POLICY="?(ACCEPT|DROP|REJECT)`, "m").exec(textAt(host, DEFAULTS))?.[1] ??
   usual;
 
-/** Makes the machine's rules what the files say. */
-function apply(host: Host): void {
+const chainOf = ({ chain }: Way): string => `ufw-user-${chain.toLowerCase()}`;
+const isActive = (host: Host): boolean => chainsOn(host).has(chainOf(WAYS[0]));
+
+/** Makes the machine's rules what the files say, or takes ufw's away. Rules of others keep their places. */
+function apply(host: Host, isOn = isActive(host)): void {
+  if (!isOn && !isActive(host)) return;
   const chains = chainsOn(host);
   const change = (letter: string, name: string, ...words: readonly string[]): unknown =>
     CHANGES[letter]?.({ host, chains, name, words });
   for (const one of WAYS) {
-    const name = `ufw-user-${one.chain.toLowerCase()}`;
-    change("D", one.chain, "-j", name);
+    const name = chainOf(one);
+    const policy = isOn ? policyOf(host, one) : "ACCEPT";
+    change("P", one.chain, policy === "ACCEPT" ? policy : "DROP");
     change("F", name);
-    change("X", name);
-    if (!isEnabled(host)) continue;
+    if (!isOn) {
+      change("D", one.chain, "-j", name);
+      change("X", name);
+      continue;
+    }
     change("N", name);
     change("A", name, one.way === "in" ? "-i" : "-o", "lo", "-j", "ACCEPT");
     change("A", name, "--ctstate", "RELATED,ESTABLISHED", "-j", "ACCEPT");
+    if (one.way === "in") change("A", name, "-p", "icmp", "-j", "ACCEPT");
     for (const rule of rulesOn(host).filter((each) => each[6] === one.way))
       for (const words of conditionsOf(rule)) change("A", name, ...words, "-j", own(TARGETS, rule[0]) ?? "");
-    change("A", name, "-j", policyOf(host, one));
-    change("A", one.chain, "-j", name);
+    if (policy === "REJECT") change("A", name, "-j", policy);
+    if (change("C", one.chain, "-j", name) !== undefined) change("A", one.chain, "-j", name);
   }
   enforce(host, chains);
 }
@@ -58,7 +67,8 @@ function fail(io: ShellIo, why: string): number {
 /** Changes a file, does what it says from then on, and tells that. */
 function keep(io: ShellIo, path: string, text: string, told: string): number {
   io.files.write(path, text);
-  apply(io.process.host);
+  const { host } = io.process;
+  apply(host, path === CONFIGURATION ? isEnabled(host) : isActive(host));
   io.out(`${told}\n`);
   return 0;
 }
@@ -78,8 +88,9 @@ function* enable(io: ShellIo): Task<number> {
     host.addUnit({
       name: UNIT,
       restartDelay: SECOND,
-      *program({ kernel }) {
-        apply(host);
+      *program({ kernel, exited }) {
+        apply(host, isEnabled(host));
+        exited.addWaiter({ settled: () => apply(host, false) });
         yield* new Future<void>(kernel);
       },
     });
@@ -117,7 +128,7 @@ function add(io: ShellIo, words: readonly string[], number?: number): number {
 }
 
 const keepRules = (io: ShellIo, rules: readonly UfwRule[], done: string): number =>
-  keep(io, RULES, rules.map(lineOf).join(""), isEnabled(io.process.host) ? `Rule ${done}` : "Rules updated");
+  keep(io, RULES, rules.map(lineOf).join(""), isActive(io.process.host) ? `Rule ${done}` : "Rules updated");
 
 function* remove(io: ShellIo, words: readonly string[]): Task<number> {
   const rules = rulesOn(io.process.host);
@@ -142,8 +153,8 @@ function* remove(io: ShellIo, words: readonly string[]): Task<number> {
 
 function status(io: ShellIo, how: string | undefined): number {
   const { host } = io.process;
-  io.out(`Status: ${isEnabled(host) ? "active" : "inactive"}\n`);
-  if (!isEnabled(host)) return 0;
+  io.out(`Status: ${isActive(host) ? "active" : "inactive"}\n`);
+  if (!isActive(host)) return 0;
   const wordOf = (one: Way): string =>
     `${Object.entries(TARGETS).find(([, target]) => target === policyOf(host, one))?.[0]} (${one.word})`;
   if (how === "verbose") io.out(`Default: ${WAYS.map(wordOf).join(", ")}, disabled (routed)\n`);
@@ -175,7 +186,7 @@ export function* ufw(io: ShellIo): Task<number> {
       return keep(io, CONFIGURATION, "ENABLED=no\n", "Firewall stopped and disabled on system startup");
     case "reload":
       apply(host);
-      io.out(isEnabled(host) ? "Firewall reloaded\n" : "Firewall not enabled (skipping reload)\n");
+      io.out(isActive(host) ? "Firewall reloaded\n" : "Firewall not enabled (skipping reload)\n");
       return 0;
     case "reset":
       return yield* reset(io);
