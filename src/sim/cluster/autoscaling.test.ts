@@ -132,6 +132,17 @@ describe("an autoscaler", () => {
     });
   });
 
+  it("forgets a value that it can read no more", () => {
+    const path = "/apis/apps/v1/namespaces/kube-system/deployments/metrics-server";
+    expect(world.request({ method: "DELETE", path }).status).toBe(200);
+    world.until(
+      "it misses it",
+      () => condition(get(world), "ScalingActive")?.status === "False",
+      120 * SECOND,
+    );
+    expect(get(world).status.currentMetrics).toEqual([{ type: "" }]);
+  });
+
   it.each([
     [{ maxReplicas: 0 }, "spec.maxReplicas: Invalid value: 0: must be greater than 0"],
     [

@@ -206,7 +206,7 @@ export class AutoscalerLook {
     );
     const invalid = metrics.length - answers.length;
     if (failure !== undefined && (best === undefined || best.replicas < current)) {
-      if (best !== undefined) draft.status = { ...draft.status, currentMetrics: statuses };
+      draft.status = { ...draft.status, currentMetrics: statuses };
       const first = failure.of + failure.message;
       const text = `invalid metrics (${invalid} invalid out of ${metrics.length}), first error is: ${first}`;
       this.#warn(hpa, "FailedComputeMetricsReplicas", text);
