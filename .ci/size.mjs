@@ -21,10 +21,10 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 311],
-  ["machines", 47],
+  ["programs", 314],
+  ["machines", 53],
   ["guards", 20],
-  ["docker", 18],
+  ["docker", 19],
   ["expressions", 48],
   ["kinds", 114],
   ["requests", 25],

@@ -1,7 +1,7 @@
 /** `docker volume`: folders with names, which outlive containers. */
 import { longHash } from "../../shared/hash";
 import type { ShellIo } from "../userland/shell-io";
-import { goOptions } from "../userland/tools/options";
+import { goOptions, type Options } from "../userland/tools/options";
 import { configOf, knownOn, pathOfVolume, VOLUMES } from "./engine";
 import { printFound } from "./inspect";
 import { printTable } from "./table";
@@ -12,11 +12,27 @@ const refuse = (io: ShellIo, why: string): number => io.complain(`Error response
 const namesOn = ({ files }: ShellIo): readonly string[] =>
   (files.list(VOLUMES) ?? []).map((one) => one.slice(0, -1));
 
-function remove(io: ShellIo, name: string): number {
-  const { host } = io.process;
-  const users = knownOn(host).filter((one) =>
+const usersOf = ({ process: { host } }: ShellIo, name: string): readonly { readonly id: string }[] =>
+  knownOn(host).filter((one) =>
     configOf(host, one)?.mounts.some(({ hostPath }) => hostPath === pathOfVolume(name)),
   );
+
+function list(io: ShellIo, given: Options): number {
+  let names = namesOn(io);
+  for (const filter of given.all("f")) {
+    const [key, value = ""] = filter.split("=");
+    if (key === "name") names = names.filter((name) => name.includes(value));
+    else if (key === "dangling")
+      names = names.filter((name) => (usersOf(io, name).length === 0) === /^(?:true|1)$/.test(value));
+    else return refuse(io, `invalid filter '${key}'`);
+  }
+  const rows = names.map((name) => ["local", name]);
+  printTable(io, ["Driver", "VolumeName"], rows, given.has("q") ? "{{.Name}}" : given.value("F"));
+  return 0;
+}
+
+function remove(io: ShellIo, name: string): number {
+  const users = usersOf(io, name);
   if (users.length > 0)
     return refuse(io, `remove ${name}: volume is in use - [${users.map(({ id }) => id).join(", ")}]`);
   io.files.rmdir(`${VOLUMES}/${name}`);
@@ -25,10 +41,11 @@ function remove(io: ShellIo, name: string): number {
 }
 
 export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
+  // `-f` is a filter, a format or force.
   const given = goOptions(args, {
-    flags: "q",
-    values: verb === "rm" ? "" : "f",
-    long: { quiet: "q", format: "f" },
+    flags: verb === "rm" ? "f" : "q",
+    values: verb === "rm" ? "" : "fF",
+    long: { quiet: "q", format: "F", filter: "f", force: "f" },
   });
   const names = namesOn(io);
   if (verb === "create") {
@@ -39,15 +56,12 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
     io.out(`${name}\n`);
     return 0;
   }
-  if (verb === "ls" || verb === "list") {
-    const rows = names.map((name) => ["local", name]);
-    printTable(io, ["Driver", "VolumeName"], rows, given.has("q") ? "{{.Name}}" : given.value("f"));
-    return 0;
-  }
+  if (verb === "ls" || verb === "list") return list(io, given);
   if (verb !== "inspect" && verb !== "rm")
     return io.complain(`Here: ${io.name} volume create, inspect, ls, rm`);
   const missing = given.rest.find((name) => !names.includes(name));
-  if (missing !== undefined) return refuse(io, `get ${missing}: no such volume`);
+  if (missing !== undefined && !(verb === "rm" && given.has("f")))
+    return refuse(io, `get ${missing}: no such volume`);
   if (verb === "rm") return Math.max(0, ...given.rest.map((name) => remove(io, name)));
   const found = given.rest.map((Name) => ({
     Driver: "local",
@@ -55,5 +69,5 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
     Name,
     Scope: "local",
   }));
-  return printFound(io, found, given.value("f"));
+  return printFound(io, found, given.value("f") ?? given.value("F"));
 }

@@ -26,6 +26,8 @@ const MIRRORS: readonly (readonly [RegExp, string])[] = [
     /^docs\.projectcalico\.org\/(?=manifests\/(?:tigera-operator|custom-resources))/,
     "raw.githubusercontent.com/projectcalico/calico/master/",
   ],
+  // Before 3.30 its operator came with its definitions.
+  [/(\/calico\/v3\.2\d\.\d+\/manifests\/)(?=tigera-operator)/, "$1v3.2/"],
   [/^(raw\.githubusercontent\.com\/[^/]+\/[^/]+\/)(?:refs\/(?:heads|tags)\/)?[^/]+\//, "$1"],
   [/^(github\.com\/[^/]+\/[^/]+\/releases\/)(?:latest\/download|download\/[^/]+)\//, "$1"],
   [/^github\.com\/([^/]+\/[^/]+\/)raw\/[^/]+\//, "raw.githubusercontent.com/$1"],

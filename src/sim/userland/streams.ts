@@ -8,7 +8,7 @@ import { endless } from "./endless";
 import { expandText, type Surroundings } from "./values";
 import { FileError, type Folders } from "./files";
 import type { ObjectRef } from "./io";
-import { filled, Pipe } from "./pipe";
+import { filled, type Pipe } from "./pipe";
 
 /** Most characters of one file. */
 export const LONGEST_FILE = 4_000_000;

@@ -140,8 +140,10 @@ function strategyOf(
     applyDefaults: (obj) => withDefaults(obj, schema) as ApiObject,
     prepareForCreate(obj) {
       const made: Whole = { ...obj, metadata: { ...obj.metadata, generation: 1 } };
-      if (hasStatus) delete made.status;
-      return made;
+      if (!hasStatus) return made;
+      delete made.status;
+      // Upstream gives it its default whenever it reads it.
+      return withDefaults(made, schema) as ApiObject;
     },
     prepareForUpdate(next, prev) {
       const made = base.prepareForUpdate(next, prev) as Whole;

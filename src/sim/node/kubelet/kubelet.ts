@@ -7,7 +7,6 @@ import { setCondition } from "../../api/objects/meta";
 import { toResources } from "../../api/objects/pod-requests";
 import { formatTime } from "../../api/notation/time";
 import type { Node, Pod, PodCondition, PodStatus } from "../../api/types";
-import { versionOf } from "../../api/version";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
@@ -18,14 +17,15 @@ import type { NodeRoom } from "./pods/admission";
 import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri/types";
 import { Allocations } from "./resize/allocations";
 import { configured, MANIFESTS } from "./configuration";
-import { API_BURST, API_QPS, HOUSEKEEPING_PERIOD, MAX_PODS } from "./defaults";
+import { API_BURST, API_QPS, HOUSEKEEPING_PERIOD } from "./defaults";
 import { EvictionManager } from "./machine/eviction";
 import { ImageManager } from "./containers/image-manager";
 import { clusterDomainOf, dnsConfigOf } from "./containers/dns-config";
 import { MirrorPods } from "./pods/mirror-pods";
 import { NodeAgent } from "./machine/node-agent";
 import { NodeLease } from "./machine/node-lease";
-import { nodeLabels, allocatableOf, type NodeFacts } from "./machine/node-object";
+import { factsOf } from "./machine/facts";
+import { allocatableOf, type NodeFacts } from "./machine/node-object";
 import type { KubeletOptions } from "./options";
 import { Pleg } from "./pleg";
 import type { PodPlace } from "./containers/pod-fields";
@@ -462,21 +462,4 @@ class Kubelet {
 
 function housekeep(kubelet: Kubelet): void {
   kubelet.housekeep();
-}
-
-function factsOf(process: Process, options: KubeletOptions, nodeName: string): NodeFacts {
-  const facts: NodeFacts = {
-    nodeName,
-    host: process.host,
-    version: versionOf(process),
-    port: options.port,
-    maxPods: options.maxPods ?? MAX_PODS,
-    reserved: options.reserved,
-    labels: {},
-    taints: options.taints ?? [],
-    externalCloudProvider: options.externalCloudProvider === true,
-    resources: options.resources ?? {},
-    size: options.size,
-  };
-  return { ...facts, labels: nodeLabels(facts, options.labels ?? {}) };
 }

@@ -108,11 +108,12 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/localtime": () => `${ZONE}${ZONE}\nUTC0\n`,
   "/etc/machine-id": (name) => `${longHash(name, 4)}\n`,
   "/etc/os-release": () =>
-    'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\nID=debian\n',
+    'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\n' +
+    'VERSION="13 (trixie)"\nVERSION_CODENAME=trixie\nID=debian\n',
   "/etc/passwd": () =>
     "root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\n" +
     "nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
-  "/etc/group": () => "root:x:0:\ndaemon:x:1:\nnogroup:x:65534:\n",
+  "/etc/group": () => "root:x:0:\ndaemon:x:1:\nsudo:x:27:\nnogroup:x:65534:\n",
   "/etc/resolv.conf": () => `nameserver ${RESOLVER}\n`,
   "/etc/shadow": () => ["root", "daemon", "nobody"].map((name) => `${name}:*:20454:0:99999:7:::\n`).join(""),
   "/etc/ssl/certs/ca-certificates.crt": () => "",

@@ -60,6 +60,8 @@ const LONG = {
   "tlsv1.3": "0",
   ssl: "0",
   "location-trusted": "L",
+  noproxy: "P",
+  "data-urlencode": "Z",
   proto: "P",
   "proto-redir": "P",
   ciphers: "P",
@@ -80,7 +82,7 @@ export const limitOf = (text: string | undefined): Micros =>
 export function* curl(io: ShellIo): Task<number> {
   const given = options(io.args, {
     flags: "sSkivLfIOQgG0N46#",
-    values: "omHXwAduTCEKRryUJPMbcDe",
+    values: "omHXwAduTCEKRryUJPMbcDeZ",
     long: LONG,
   });
   if (given.problem !== undefined)
@@ -222,7 +224,11 @@ function writeFacts(io: ShellIo, given: Options, status: number, began: Micros):
 /** @param sends does it send the data that it was given? */
 function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<HttpOutcome> {
   const json = sends ? given.value("J") : undefined;
-  const parts = sends ? given.all("d").map((data) => dataOf(io, data)) : [];
+  const encoded = given.all("Z").map((data) => {
+    const at = data.indexOf("=") + 1;
+    return data.slice(0, at) + encodeURIComponent(data.slice(at).replace(/\p{Surrogate}/gu, "?"));
+  });
+  const parts = sends ? [...given.all("d").map((data) => dataOf(io, data)), ...encoded] : [];
   const body = json ?? (parts.length > 0 && !given.has("G") ? parts.join("&") : undefined);
   const type = json === undefined ? "application/x-www-form-urlencoded" : "application/json";
   const headers: Record<string, string> = { "user-agent": given.value("A") ?? "curl/8.14.1", accept: "*/*" };

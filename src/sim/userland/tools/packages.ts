@@ -51,7 +51,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     (
       "apparmor apparmor-utils apt-transport-https ipcalc build-base build-essential " +
-      "ca-certificates coreutils cowsay " +
+      "ca-certificates coreutils cowsay ipset " +
       "bash-completion conntrack docker.io ebtables etcd-client ethtool nfs-common openssh-server psmisc runc sysdig " +
       "clang dialog dkms linux-headers-6.12.48 llvm " +
       "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +

@@ -36,11 +36,14 @@ const othersOf = ({ place, child }: ShellIo): readonly Child[] =>
 /** `-9` and `-HUP` are no options of getopt's. */
 function optionsOf({ name, args }: ShellIo): Options {
   const isSignal = (word: string): boolean =>
-    name.includes("kill") && /^-[A-Z\d]/.test(word) && signalName(word.slice(1)) !== undefined;
-  return options(
-    args.map((word) => (isSignal(word) ? `--signal=${word.slice(1)}` : word)),
-    RULES,
-  );
+    name.includes("kill") && word.startsWith("-") && signalName(word.slice(1)) !== undefined;
+  const spelled = (word: string): string =>
+    name === "killall" && word === "-s" ? "--signal" : isSignal(word) ? `--signal=${word.slice(1)}` : word;
+  const given = options(args.map(spelled), RULES);
+  const signal = given.value("S");
+  return signal === undefined || signalName(signal) !== undefined
+    ? given
+    : { ...given, problem: `Unknown signal "${signal}".` };
 }
 
 const signalOf = (given: Options): string => signalName(given.value("S") ?? "") ?? "TERM";

@@ -218,6 +218,8 @@ const GVISOR = ["Starting gVisor...", "Creating process schedule...", "Setting u
 function* dmesg(io: ShellIo): Task<number> {
   yield* [];
   const lines = io.place.system.isSandboxed === true ? GVISOR : BOOT;
+  // kernel.dmesg_restrict
+  if (lines === BOOT && !isCapableOf(io, "SYSLOG")) return misused(io, "klogctl: Operation not permitted");
   const say = (seconds: number, line: string): void =>
     io.out(`[${seconds.toFixed(6).padStart(12)}] ${line}\n`);
   for (const [i, line] of lines.entries()) say(i * 0.37, line);

@@ -53,7 +53,7 @@ export const simulated: Words["simulated"] = {
         "tun; dafür läuft kein Pod.",
       "Calico und Cilium lassen sich neben dem vorhandenen Netz installieren und fügen nur ihre eigenen Policies " +
         "hinzu. Die von Calico sind hier eigene Arten, alle in einem Tier, und brauchen seinen Operator. Die von " +
-        "Cilium kennen keine Namen (toFQDNs) und keine Services und prüfen nur eingehendes HTTP. Whisker und " +
+        "Cilium kennen keine Namen (toFQDNs, dns) und keine Services und prüfen nur eingehendes HTTP. Whisker und " +
         "Hubble zeigen keine Flows.",
       "Flux wendet an, was die simulierte Welt hat (podinfo, kleine Charts). Ein Bootstrap geht nicht, weil niemand " +
         "auf GitHub schreiben kann; Abhängigkeiten, Alarme und Updates von Images kennt es nicht.",

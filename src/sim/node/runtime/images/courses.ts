@@ -183,9 +183,10 @@ export const COURSES: readonly Entry[] = [
     port: 5000,
     tools: "debian with curl",
     answer: ({ path }, { variables }) => {
-      const backend = `http://${variables.get("BACKEND_HOST") ?? "backend"}:${variables.get("BACKEND_PORT") ?? 5000}`;
+      const backend = `http://${variables.get("BACKEND_HOST")}:${variables.get("BACKEND_PORT") ?? 5000}`;
       if (path === "/health") return plain("healthy");
-      return { ...html(page("Quotes", "A quote a day")), asks: [`${backend}/health`] };
+      const quotes = html(page("Quotes", "A quote a day"));
+      return variables.has("BACKEND_HOST") ? { ...quotes, asks: [`${backend}/health`] } : quotes;
     },
   }),
   hello("ghcr.io/eficode-academy/quotes-flask-backend", "*", {

@@ -46,7 +46,7 @@ const official: readonly Entry[] = OFFICIAL.split(" ").map((text) => {
 });
 /** Names that say that there is nothing behind them, and those that documents use for a registry of one's own. */
 const NOTHINGS =
-  "does-?not-?exist|doesnt-?exist|not-?existing|non-?exist(?:ent|ing|ant)|no-?such|not-?found|invalid|wrong|bad";
+  "does-?not-?exist|doesnt-?exist|not-?existing|non-?exist(?:ent|ing|ant)|no-?such|not-?found|invalid|wrong|bad|nope";
 const IS_NOTHING = new RegExp(`\\b(?:${NOTHINGS})(?:-?(?:image|repo|tag|app|name))?(?=[/:]|$)`);
 const IS_ANYBODY =
   /^docker\.io\/(?:my|your|some)-?(?:docker-?(?:hub)?-?)?(?:account|company|id|name|org|repo|user(?:-?name)?)\//;

@@ -63,6 +63,7 @@ export function* planUpgrade(io: ShellIo): Task<number> {
     minorOf(target) === minorOf(current) ? `version in the v${minorOf(current)} series` : "stable version";
   io.out(`\nUpgrade to the latest ${kind}:\n\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
   for (const { name, version } of parts) io.out(`${row(name, io.place.system.hostname, version, target)}\n`);
+  io.out(`${row("kube-proxy", "", current.slice(1), target)}\n`);
   io.out(
     `\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`,
   );
@@ -155,13 +156,16 @@ export function* diffUpgrade(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** The kubelet gets the configuration that the cluster keeps for all. A cluster that was made otherwise has none. */
+/** A configuration that the cluster keeps for all its nodes. A cluster that was made otherwise has none. */
+const keptFor = (io: ShellIo, name: string, key: string): Task<string> =>
+  io.output(
+    `kubectl --kubeconfig /etc/kubernetes/kubelet.conf get configmap ${name} -n kube-system ` +
+      `-o jsonpath='{.data.${key}}' 2> /dev/null`,
+  );
+
 function* fetchConfiguration(io: ShellIo): Task {
   const path = "/var/lib/kubelet/config.yaml";
-  const text = yield* io.output(
-    "kubectl --kubeconfig /etc/kubernetes/kubelet.conf get configmap kubelet-config -n kube-system " +
-      "-o jsonpath='{.data.kubelet}' 2> /dev/null",
-  );
+  const text = yield* keptFor(io, "kubelet-config", "kubelet");
   if (text === "") return;
   io.files.write(path, `${text.trimEnd()}\n`);
   io.out(`[kubelet-start] Writing kubelet configuration to file "${path}"\n`);
@@ -174,7 +178,9 @@ export function* upgradeNode(io: ShellIo): Task<number> {
   const isDry = isDryRun(given);
   const phase = given.rest[1];
   const isOwn = phase === undefined || phase === "control-plane";
-  const code = isOwn ? yield* upgrade(io, versionOf(io.process), isDry) : 0;
+  const configuration = yield* keptFor(io, "kubeadm-config", "ClusterConfiguration");
+  const target = /^kubernetesVersion: (v\S+)/m.exec(configuration)?.[1] ?? versionOf(io.process);
+  const code = isOwn ? yield* upgrade(io, target, isDry) : 0;
   if (code === 0 && !isDry && (phase === undefined || phase === "kubelet-config"))
     yield* fetchConfiguration(io);
   if (code === 0 && !isDry) io.out("[upgrade] The configuration for this node was successfully upgraded!\n");

@@ -1,0 +1,23 @@
+/** What a kubelet knows of its node when it starts. */
+import { versionOf } from "../../../api/version";
+import type { Process } from "../../../kernel/process";
+import { MAX_PODS } from "../defaults";
+import type { KubeletOptions } from "../options";
+import { nodeLabels, type NodeFacts } from "./node-object";
+
+export function factsOf(process: Process, options: KubeletOptions, nodeName: string): NodeFacts {
+  const facts: NodeFacts = {
+    nodeName,
+    host: process.host,
+    version: versionOf(process),
+    port: options.port,
+    maxPods: options.maxPods ?? MAX_PODS,
+    reserved: options.reserved,
+    labels: {},
+    taints: options.taints ?? [],
+    externalCloudProvider: options.externalCloudProvider === true,
+    resources: options.resources ?? {},
+    size: options.size,
+  };
+  return { ...facts, labels: nodeLabels(facts, options.labels ?? {}) };
+}

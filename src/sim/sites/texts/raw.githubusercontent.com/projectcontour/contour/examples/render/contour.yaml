@@ -1,0 +1,1 @@
+#include projectcontour.io/quickstart/contour.yaml
