@@ -113,10 +113,11 @@ describe("kubeadm", () => {
     onMaster(`apt-get install -y kubeadm='${NEXT.slice(1)}-*'`);
     expect(onMaster("kubeadm version -o short").screen).toBe(`${NEXT}\n`);
     const flags = "--etcd-upgrade=false --certificate-renewal=false --ignore-preflight-errors=all";
-    for (const command of [`apply ${NEXT}`, "node"])
-      expect(onMaster(`kubeadm upgrade ${command} --dry-run ${flags}`).screen).toContain(
-        `[dryrun] Would upgrade kube-apiserver: ${KUBERNETES_VERSION} to ${NEXT}\n`,
-      );
+    expect(onMaster(`kubeadm upgrade apply ${NEXT} --dry-run ${flags}`).screen).toContain(
+      `[dryrun] Would upgrade kube-apiserver: ${KUBERNETES_VERSION} to ${NEXT}\n`,
+    );
+    // A node follows the cluster, which is not upgraded yet.
+    expect(onMaster(`kubeadm upgrade node --dry-run ${flags}`)).toMatchObject({ code: 0, screen: "" });
     expect(onMaster("kubeadm upgrade plan").screen).toMatch(
       new RegExp(`\nkube-apiserver +master-1 +${KUBERNETES_VERSION} +${NEXT}\n`),
     );
@@ -125,6 +126,10 @@ describe("kubeadm", () => {
     );
     expect(operator.type("kubectl version").screen).toContain(`Server Version: ${NEXT}`);
     operator.until("kubectl get ds -n kube-system -o wide", `kube-proxy:${NEXT}`);
+    onMaster(`sed -i s/:${NEXT}/:${KUBERNETES_VERSION}/ /etc/kubernetes/manifests/kube-scheduler.yaml`);
+    expect(onMaster("kubeadm upgrade node").screen).toContain(
+      `Upgrading kube-scheduler: ${KUBERNETES_VERSION} to ${NEXT}\n`,
+    );
     onMaster(`apt-get install -y kubelet=${NEXT.slice(1)}-1.1 kubectl=${NEXT.slice(1)}-1.1`);
     onMaster("systemctl daemon-reload; systemctl restart kubelet");
     operator.until("kubectl get node master-1", NEXT);

@@ -136,7 +136,7 @@ function areOpen(
   return taken.length === 0 || !given.all("o").some((one) => /^ExitOnForwardFailure[= ]yes$/i.test(one));
 }
 
-/** Keeps tunnels while the machine is there, or while a command runs; with `-f` in the background, once they are open. */
+/** Keeps tunnels while the machine is there or a command runs; with `-f` in the background, once they are open. */
 function* stay(
   io: ShellIo,
   given: Options,

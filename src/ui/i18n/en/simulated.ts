@@ -50,8 +50,8 @@ export const simulated = {
       "On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. " +
         "An open connection stays open when a new policy forbids it.",
       "Calico and Cilium can be installed beside the network that is there, and add only their own policies. " +
-        "Calico’s are custom kinds here, all of one tier, and need its operator. Cilium’s know no names (toFQDNs, dns) " +
-        "and no Services, and look only at HTTP that comes in. Whisker and Hubble show no flows.",
+        "Calico’s are custom kinds here, all of one tier, and need its operator. Cilium’s know no names " +
+        "(toFQDNs, dns) and no Services, and look only at HTTP that comes in. Whisker and Hubble show no flows.",
       "Flux applies what the simulated world has (podinfo, small charts). It cannot bootstrap, as nobody can write " +
         "to GitHub, and knows no dependencies, alerts or updates of images.",
       "The control plane’s pods log only what matters, in upstream’s words.",
