@@ -44,9 +44,10 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
   // `-f` is a filter, a format or force.
   const given = goOptions(args, {
     flags: verb === "rm" ? "f" : "q",
-    values: verb === "rm" ? "" : "fF",
-    long: { quiet: "q", format: "F", filter: "f", force: "f" },
+    values: verb === "rm" ? "" : "fFdl",
+    long: { quiet: "q", format: "F", filter: "f", force: "f", driver: "d", label: "l" },
   });
+  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const names = namesOn(io);
   if (verb === "create") {
     const [name = longHash(`volume ${io.process.now}`, 8)] = given.rest;
@@ -62,7 +63,8 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
   const missing = given.rest.find((name) => !names.includes(name));
   if (missing !== undefined && !(verb === "rm" && given.has("f")))
     return refuse(io, `get ${missing}: no such volume`);
-  if (verb === "rm") return Math.max(0, ...given.rest.map((name) => remove(io, name)));
+  if (verb === "rm")
+    return Math.max(0, ...given.rest.filter((name) => names.includes(name)).map((name) => remove(io, name)));
   const found = given.rest.map((Name) => ({
     Driver: "local",
     Mountpoint: pathOfVolume(Name),
