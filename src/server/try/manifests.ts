@@ -3,6 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { compareText } from "../../shared/compare";
 import { isRecord } from "../../shared/record";
+import { readYaml, splitDocuments } from "../../sim/api/text/yaml";
 import { documentsOf } from "../../twin/reading/documents";
 import type { Fields } from "../../twin/reading/objects";
 import { textOf } from "../../twin/reading/text";
@@ -57,14 +58,22 @@ export function objectsIn(manifests: readonly Manifest[]): readonly Fields[] {
     const { items } = value;
     return Array.isArray(items) ? items.flatMap(all) : [value];
   };
-  return manifests.flatMap(({ text }) =>
-    [
-      ...documentsOf(
-        text,
-        () => true,
-        () => undefined,
-      ),
-    ].flatMap(all),
+  return manifests
+    .flatMap(({ text }) => splitDocuments(text))
+    .flatMap(valuesIn)
+    .flatMap(all);
+}
+
+/** A document that begins with a brace may be YAML, too. What is no YAML may be several values of JSON. */
+function valuesIn(document: string): readonly unknown[] {
+  const read = readYaml(document);
+  if (read.ok) return [read.value];
+  return Array.from(
+    documentsOf(
+      document,
+      () => true,
+      () => undefined,
+    ),
   );
 }
 

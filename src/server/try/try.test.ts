@@ -5,7 +5,7 @@ import process from "node:process";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
 import { readSession } from "../../sim/cluster/read-session";
 import { madeUpFor } from "./made-up";
-import { readManifests } from "./manifests";
+import { objectsIn, readManifests } from "./manifests";
 import { parseTryOptions } from "./options";
 import { tried, tryProgram } from "./program";
 import { junitOf, tableOf, type Report } from "./report";
@@ -286,6 +286,16 @@ describe("what never works", () => {
 });
 
 describe("manifests", () => {
+  it.each([
+    ["YAML in braces", "{kind: A}\n---\n{kind: B}"],
+    ["KYAML", '{\n  kind: "A",\n}\n---\n{\n  kind: "B",\n}\n'],
+    ["JSON, then YAML", '{"kind": "A"}\n---\nkind: B\n'],
+    ["a stream of JSON", '{"kind": "A"}\n{"kind": "B"}\n'],
+    ["a list", "# both\r\nitems:\r\n- kind: A\r\n- kind: B\r\n"],
+  ])("are judged whole, as kubectl applies them: %s", (_, text) => {
+    expect(objectsIn([{ place: "a.yaml", text }])).toEqual([{ kind: "A" }, { kind: "B" }]);
+  });
+
   it("are read as Windows writes them, and not in pieces", async () => {
     const place = path.join(folder, "shop");
     const file = path.join(place, "shop.yaml");
