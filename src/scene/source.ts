@@ -22,6 +22,10 @@ const TABLES = {
   PersistentVolume: "persistentVolumes",
 } as const;
 
+/** As facts name the objects of a table. */
+const resourceOf = (table: string): string =>
+  table === TABLES.Gateway ? "gateways.gateway.networking.k8s.io" : table.toLowerCase();
+
 /** What is looked at: a cluster as it stands, or as it was at an earlier time. */
 export interface Source extends Records {
   readonly cluster: Cluster;
@@ -33,13 +37,13 @@ export interface Source extends Records {
 /** `Deployment/default/web` as facts name it: `deployments/default/web`. */
 export function subjectOf(kind: string, namespace: string, name: string): string {
   const table = Object.hasOwn(TABLES, kind) ? TABLES[kind as keyof typeof TABLES] : "";
-  return `${table.toLowerCase()}/${namespace}/${name}`;
+  return `${resourceOf(table)}/${namespace}/${name}`;
 }
 
 function sourceOfNow(cluster: Cluster): Source {
   const { recorded } = cluster;
   recorded.refresh();
-  const tables = Object.values(TABLES).map((table) => [table.toLowerCase(), recorded[table]] as const);
+  const tables = Object.values(TABLES).map((table) => [resourceOf(table), recorded[table]] as const);
   return {
     cluster,
     time: cluster.kernel.now,

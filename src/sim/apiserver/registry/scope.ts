@@ -76,6 +76,10 @@ export function groupResource({ def }: Scope): GroupResource {
   return def;
 }
 
+/** Custom kinds say their group: Knative has `services` too, and Longhorn `nodes`. */
+const subjectKind = ({ custom, resource, group }: ResourceDefinition): string =>
+  custom === undefined ? resource : `${resource}.${group}`;
+
 /** The record of a write, for the trace. */
 export function newWrite(
   server: Server,
@@ -89,7 +93,7 @@ export function newWrite(
   return {
     verb: scope.verb,
     type,
-    subject: quiet ? "" : `${scope.hub.resource}/${joinKey(scope.namespace, name)}`,
+    subject: quiet ? "" : `${subjectKind(scope.hub)}/${joinKey(scope.namespace, name)}`,
     user: scope.user.name,
     host: process.host.name,
     process: process.name,

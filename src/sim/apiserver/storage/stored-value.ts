@@ -26,7 +26,7 @@ export interface ObjectFact {
 export interface Write {
   readonly verb: string;
   readonly type: WriteType;
-  /** `pods/default/web-1`. */
+  /** `pods/default/web-1`; of a custom kind `shirts.example.com/default/blue`. */
   readonly subject: string;
   readonly user: string;
   readonly host: string;

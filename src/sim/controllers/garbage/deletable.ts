@@ -2,7 +2,7 @@ import type { ResourceDefinition } from "../../api/resource";
 
 /** Kinds that the garbage collector leaves alone: Events expire by themselves. */
 function isIgnored(def: ResourceDefinition): boolean {
-  return def.resource === "events";
+  return def.resource === "events" && def.custom === undefined;
 }
 
 /** Every kind whose objects can be listed, watched and deleted, but for Events. */
