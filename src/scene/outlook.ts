@@ -3,7 +3,7 @@ import type { Cluster } from "../sim/cluster/cluster";
 import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
-import { hasQuorum, type Standing } from "./standing";
+import { isKeptFromApi, hasQuorum, type Standing } from "./standing";
 import type { PodView, TimerView, WorkloadView } from "./types";
 
 /** What is to be expected if nobody does anything. */
@@ -24,7 +24,10 @@ export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): 
   const renewed = recorded.leases.get(`kube-node-lease/${host.name}`)?.spec.renewTime;
   if (ready?.status !== "True" || renewed === undefined) return undefined;
   const speaks =
-    host.powered && host.processes.get("kubelet")?.alive === true && !standing.cutOff.has(host.name);
+    host.powered &&
+    host.processes.get("kubelet")?.alive === true &&
+    !standing.cutOff.has(host.name) &&
+    !isKeptFromApi(host);
   if (speaks) return undefined;
   const start = parseTime(renewed);
   return { name: "node-monitor-grace-period", start, end: start + MONITOR_GRACE };

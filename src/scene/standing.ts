@@ -1,7 +1,8 @@
+import { PORTS } from "../sim/api/ports";
 import type { Cluster } from "../sim/cluster/cluster";
 import { memberOf } from "../sim/cluster/member-of";
 import type { Host } from "../sim/kernel/host";
-import type { Network } from "../sim/kernel/network";
+import { isBarred, type Network } from "../sim/kernel/network";
 import { say, type Sentence } from "./captions/say";
 
 /** What no single component knows, and everybody should: whether anything can be written, asked, or reached. */
@@ -34,7 +35,7 @@ function etcdOf(up: readonly Host[], network: Network): Pick<Standing, "members"
   });
   const newest = running.toSorted((a, b) => b.member.applied - a.member.applied)[0];
   const voters = running.filter(({ member }) => newest?.member.voters.includes(member.id) === true);
-  const hear = (a: Host, b: Host): boolean => a === b || !isCut(network, a, b);
+  const hear = (a: Host, b: Host): boolean => a === b || !(isCut(network, a, b) || arePeersBarred(a, b));
   const groups = voters.map(({ host }) => voters.filter((other) => hear(host, other.host)).length);
   return { members: newest?.member.voters.length ?? 0, together: Math.max(0, ...groups) };
 }
@@ -42,6 +43,15 @@ function etcdOf(up: readonly Host[], network: Network): Pick<Standing, "members"
 /** In one direction at least. */
 const isCut = (network: Network, a: Host, b: Host): boolean =>
   network.fault(a, b)?.cut === true || network.fault(b, a)?.cut === true;
+
+const arePeersBarred = (a: Host, b: Host): boolean =>
+  isBarred(a, a.ip, b, b.ip, PORTS.etcdPeers.port) || isBarred(b, b.ip, a, a.ip, PORTS.etcdPeers.port);
+
+/** Does its own firewall keep a machine from the load balancer before the API servers? */
+export function isKeptFromApi(host: Host): boolean {
+  const door = host.ownFilter && host.kernel.network.hosts.get("load-balancer");
+  return door !== undefined && isBarred(host, host.ip, door, door.ip, PORTS.loadBalancer.port);
+}
 
 function cutOff(up: readonly Host[], network: Network): ReadonlySet<string> {
   if (!network.faulty || up.length < 3) return new Set();

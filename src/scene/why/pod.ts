@@ -5,6 +5,7 @@ import type { ContainerStatus, Deployment, Node, Pod } from "../../sim/api/types
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { LogFile, logPath } from "../../sim/node/runtime/cri/log-file";
+import { SCHEDULER_NAME } from "../../sim/scheduler/config";
 import type { Decision } from "../../sim/scheduler/decision";
 import { plainMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
@@ -242,11 +243,17 @@ function unplaced(asked: Asked): Reason[] {
   const { source, decision } = asked;
   const standing = standingTroubles(source);
   if (standing.length > 0) return standing;
-  if (decision === undefined) return [because("not-looked-at", {})];
+  if (decision === undefined) return [unseen(asked.pod)];
   if (decision.node !== "") return [];
   // It says at length that it would not help to end other pods.
   const message = decision.message.replace(/ (?:no new claims to deallocate, .*|not found)$/, "");
   return [tooBig(asked, decision) ?? because("fits-nowhere", { message })];
+}
+
+function unseen({ spec: { schedulingGates = [], schedulerName: name = SCHEDULER_NAME } }: Pod): Reason {
+  const [gate] = schedulingGates;
+  if (gate !== undefined) return because("gated", gate);
+  return name === SCHEDULER_NAME ? because("not-looked-at", {}) : because("other-scheduler", { name });
 }
 
 /** By which resource it misses the node that has the most of it to give. */

@@ -20,7 +20,7 @@ export function whyProcess(source: Source, host: string, name: string): Why {
 
 function downOf(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
-  const off = hostTroubles(source, host).filter(({ key }) => key !== "process-down");
+  const off = hostTroubles(source, host).filter(({ key }) => key !== "process-down" && key !== "barred");
   if (off.length > 0 || machine === undefined) return off;
   return machine.processes.get(process)?.alive === true ? [] : [because("process-down", { host, process })];
 }

@@ -30,6 +30,7 @@ export interface Reasons {
   // What really is so, though the control plane is not told.
   "no-power": OfHost;
   "cut-off": OfHost;
+  barred: OfHost;
   "process-down": OfHost & { readonly process: string };
 
   // The cluster as a whole.
@@ -49,6 +50,8 @@ export interface Reasons {
   };
   "fits-nowhere": { readonly message: string };
   "not-looked-at": object;
+  "other-scheduler": { readonly name: string };
+  gated: { readonly name: string };
   tolerates: OfHost & { readonly seconds: number };
   "no-image": Retried & { readonly image: string };
   "image-fails": Retried & { readonly image: string; readonly message: string };

@@ -1,5 +1,5 @@
 import type { Source } from "../source";
-import { hasQuorum } from "../standing";
+import { hasQuorum, isKeptFromApi } from "../standing";
 import { because, type Reason } from "./reasons";
 
 /** Without a majority of etcd, or without an API server, nothing is decided. */
@@ -16,6 +16,7 @@ export function hostTroubles({ cluster, standing }: Source, name: string): Reaso
   if (host === undefined) return [];
   if (!host.powered) return [because("no-power", { host: name })];
   if (standing?.cutOff.has(name) === true) return [because("cut-off", { host: name })];
+  if (isKeptFromApi(host)) return [because("barred", { host: name })];
   const process = "kubelet";
   return host.processes.get(process)?.alive === true
     ? []

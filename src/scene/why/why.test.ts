@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { milliValue } from "../../sim/api/notation/quantity";
 import type { Pod } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
+import { PageTerminal } from "../../sim/testing/page-terminal";
 import { World } from "../../sim/testing/world";
 import { inspect } from "../inspect";
 import type { InspectTarget } from "../inspect-types";
@@ -40,6 +41,46 @@ describe("why", () => {
     const reasons = why(world, DEPLOYMENT).reasons;
     expect(reasons[0]).toMatchObject(expected);
     expect(reasons[1]).toMatchObject({ key: "rolling", values: { minAvailable: 3, held: "both" } });
+  });
+
+  it("names the scheduler that a pod waits for, and its gate", () => {
+    const world = new World({ masters: 1, workers: 1, workload: "none" });
+    const reasonOf = (name: string, more: object): Reason | undefined => {
+      const body = { metadata: { name }, spec: { containers: [{ name, image: "nginx" }], ...more } };
+      const headers = { "content-type": "application/json" };
+      world.request({ method: "POST", path: "/api/v1/namespaces/default/pods", headers, body });
+      world.run(5 * SECOND);
+      const uid = world.cluster.recorded.pods.get(`default/${name}`)?.metadata.uid ?? "";
+      return first(world, { kind: "pod", uid });
+    };
+    expect(reasonOf("a", { schedulerName: "mine" })).toEqual({
+      key: "other-scheduler",
+      values: { name: "mine" },
+    });
+    expect(reasonOf("b", { schedulingGates: [{ name: "wait" }] })).toEqual({
+      key: "gated",
+      values: { name: "wait" },
+    });
+  });
+
+  it("names a firewall that keeps a machine from the API, and counts members of etcd that others keep apart", () => {
+    const world = new World({ workers: 1, workload: "none" });
+    const terminal = new PageTerminal(world.cluster, "a");
+    const worker: InspectTarget = { kind: "host", host: "worker-1" };
+    terminal.type("ssh worker-1 iptables -A OUTPUT -p tcp --dport 6443 -j DROP").finish(5);
+    expect(why(world, worker)).toMatchObject({
+      really: [{ key: "barred" }],
+      reasons: [{ key: "believed-ready" }],
+    });
+    world.run(60 * SECOND);
+    expect(why(world, worker)).toMatchObject({ really: [{ key: "barred" }], reasons: [{ key: "silent" }] });
+    terminal
+      .type("for m in 1 2; do ssh master-$m iptables -A INPUT -p tcp --dport 2380 -j DROP; done")
+      .finish(5);
+    expect(first(world, { kind: "host", host: "master-3" })).toMatchObject({
+      key: "no-quorum",
+      values: { alive: 1 },
+    });
   });
 
   it("gives the words of a probe that fails, on the stage as well", () => {

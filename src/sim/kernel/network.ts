@@ -157,7 +157,7 @@ export class Network {
     const to = this.hostOf(targetIp, from.host);
     if (to === undefined) return;
     const path = this.#path(from, to);
-    const passes = this.passable(path.route) && !isBarred(from, to, targetIp, targetPort);
+    const passes = this.passable(path.route) && !isBarred(from.host, from.ip, to, targetIp, targetPort);
     const delay = passes ? this.delay(path.route, false) : -1;
     const now = this.kernel.now;
     const arrival = delay < 0 ? now : Math.max(now + delay, path.lastArrival);
@@ -225,8 +225,8 @@ function deliver(datagram: Datagram): void {
   datagram.to.kernel.network.datagramArrived(datagram);
 }
 
-/** Do the own rules of either host stop a datagram? Datagrams stand for streams that are open. */
-function isBarred({ host, ip: source }: Process, to: Host, ip: string, port: number): boolean {
+/** Do the own rules of either host stop a stream that is open? Datagrams stand for such. */
+export function isBarred(host: Host, source: string, to: Host, ip: string, port: number): boolean {
   if (host.ownFilter === undefined && to.ownFilter === undefined) return false;
   const packet = { protocol: "TCP", source, ip, port } as const;
   return (host.ownFilter?.(packet, true) ?? to.ownFilter?.(packet, true)) !== undefined;

@@ -25,6 +25,7 @@ function peerText({ pods, namespaces, block, except = [] }: PeerWords): string {
 const reasons: WhyWords["reasons"] = {
   "no-power": ({ host }) => `${host} hat keinen Strom.`,
   "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
+  barred: ({ host }) => `Die Firewall von ${host} lässt die Maschine nicht zur API.`,
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
@@ -44,6 +45,9 @@ const reasons: WhyWords["reasons"] = {
   },
   "fits-nowhere": ({ message }) => `Kein Node passt${because(message)}`,
   "not-looked-at": () => "Der Scheduler hat den Pod noch nicht angesehen.",
+  "other-scheduler": ({ name }) =>
+    `Der Pod verlangt den Scheduler ${name}. Keiner dieses Namens hat ihn angesehen.`,
+  gated: ({ name }) => `Kein Scheduler sieht den Pod an, bis jemand sein Gate ${name} entfernt.`,
   tolerates: ({ host, seconds }) =>
     seconds > 0
       ? `${host} schweigt. Der Node hat noch ${seconds} s, um zurückzukommen, dann wird der Pod entfernt.`

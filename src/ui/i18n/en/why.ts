@@ -49,6 +49,7 @@ const peersText = (peers: readonly PeerWords[]): string => and(peers.map(peerTex
 const reasons: WhyWords["reasons"] = {
   "no-power": ({ host }) => `${host} has no power.`,
   "cut-off": ({ host }) => `${host} is cut off from all others.`,
+  barred: ({ host }) => `The firewall of ${host} does not let it reach the API.`,
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
@@ -68,6 +69,8 @@ const reasons: WhyWords["reasons"] = {
   },
   "fits-nowhere": ({ message }) => `No node fits${because(message)}`,
   "not-looked-at": () => "The scheduler has not looked at it yet.",
+  "other-scheduler": ({ name }) => `It asks for the scheduler ${name}. None of that name has looked at it.`,
+  gated: ({ name }) => `No scheduler looks at it until somebody removes its gate ${name}.`,
   tolerates: ({ host, seconds }) =>
     seconds > 0
       ? `${host} is silent. If it does not come back within ${seconds} s, this pod is evicted.`
