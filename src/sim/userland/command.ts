@@ -21,7 +21,7 @@ import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
 import { redirect } from "./streams";
-import { LONGEST_VALUE, STEP } from "./surroundings";
+import { isTakenByShell, LONGEST_VALUE, STEP } from "./surroundings";
 
 /** Functions may call functions so deep. */
 const DEEPEST_CALL = 100;
@@ -96,6 +96,7 @@ function* assign(
   }
   const whole = append ? (at.variable(name) ?? "") + text : text;
   if (whole.length > LONGEST_VALUE) return false;
+  if (given === undefined && isTakenByShell(shell, name, whole)) return true;
   (given ?? variables).set(name, whole);
   if (given === undefined && shell.state.options.has("a")) shell.state.exported.add(name);
   return true;

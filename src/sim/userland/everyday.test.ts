@@ -27,6 +27,8 @@ const SCRIPTS: readonly Case[] = [
     "hi\nhi\n126\n",
     0,
   ],
+  ["counts seconds from where it is told", "bash", "sleep 5; SECONDS=10; sleep 2; echo $SECONDS", "12\n", 0],
+  ["seeds its numbers", "bash", 'RANDOM=x; [ "$RANDOM" -ge 0 ] && echo drawn', "drawn\n", 0],
   ["reads a file alone", "bash", 'echo 1 > f; echo "$(<f)$(< "f")"', "11\n", 0],
   [
     "finds its ordinal, as the documentation's MySQL does",

@@ -38,6 +38,8 @@ export interface ShellState {
   jobs: readonly Job[];
   /** `$!` */
   lastJob: number | undefined;
+  /** When `SECONDS` was 0, once somebody has set it. */
+  secondZero?: number;
   cwd: string;
   /** Exit code of the last pipeline. */
   status: number;

@@ -76,7 +76,7 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
     case "LINENO":
       return String(frame.line);
     case "SECONDS":
-      return String(Math.floor((process.now - place.begun) / SECOND));
+      return String(Math.floor((process.now - (state.secondZero ?? place.begun)) / SECOND));
     case "RANDOM":
       return String(process.kernel.rng(`random ${process.host.name}`).below(32_768));
     case "UID":
@@ -91,4 +91,11 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
     default:
       return undefined;
   }
+}
+
+/** `RANDOM` takes a value as its seed, and bash's `SECONDS` counts on from one: neither keeps it. */
+export function isTakenByShell({ state, place }: Interpreter, name: string, value: string): boolean {
+  if (name !== "SECONDS" || !state.isBash) return name === "RANDOM";
+  state.secondZero = place.process.now - (Number.parseInt(value, 10) || 0) * SECOND;
+  return true;
 }
