@@ -25,18 +25,34 @@ interface Hello {
   readonly image?: Partial<Image>;
   /** A variable that says another port. */
   readonly portVariable?: string;
+  /** Another port, where something else says it. */
+  readonly portOf?: (call: Call) => number | undefined;
+  /** What else manifests call to start it. */
+  readonly commands?: readonly string[];
 }
 
 export function hello(names: string, tags: string, given: Hello): Entry {
-  const { port, answer, size = 10, tools = "alpine", more, image, portVariable = "" } = given;
+  const {
+    port,
+    answer,
+    size = 10,
+    tools = "alpine",
+    more,
+    image,
+    portVariable = "",
+    portOf,
+    commands = [],
+  } = given;
   const server: Executable = (call) => {
-    const ports = [Number(flagOf(call.words, "port") ?? call.variables.get(portVariable)) || port];
+    const ports = [
+      Number(flagOf(call.words, "port") ?? call.variables.get(portVariable) ?? portOf?.(call)) || port,
+    ];
     const serving = { ports, onlyTcp: true, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
     return behave(ordinary({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
   };
   const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
   // Manifests call it by the image's name, too.
-  const called = names.split(" ").map((name) => [baseName(name), server] as const);
+  const called = [...names.split(" ").map(baseName), ...commands].map((name) => [name, server] as const);
   const programs = { server, ...Object.fromEntries(called), ...image?.programs };
   return { names, tags, base, size: size * MIB, tools, entrypoint: ["/server"], ...image, programs };
 }

@@ -6,6 +6,7 @@ import { SECOND } from "../../../kernel/time";
 import { decodeBase64 } from "../../../api/notation/base64";
 import { textIn } from "../../../../shared/record";
 import { versionOf } from "../image-version";
+import { flagOf } from "./agnhost";
 import { bodyOf, html, JSON_TYPE, plain } from "./answers";
 import type { Entry } from "./entry";
 import { hello } from "./hello";
@@ -109,6 +110,8 @@ const K8S_BOOK: Readonly<Record<string, string>> = {
 export const TUTORIALS: readonly Entry[] = [
   hello("kennethreitz/httpbin docker.io/kong/httpbin", "*", {
     port: 80,
+    portOf: ({ words }) => Number((flagOf(words, "b") ?? flagOf(words, "bind"))?.split(":").at(-1)),
+    commands: ["gunicorn", "pipenv"],
     answer: httpbin,
     tools: "debian",
     size: 150,
@@ -191,6 +194,7 @@ export const TUTORIALS: readonly Entry[] = [
   }),
   hello("us-docker.pkg.dev/google-samples/containers/gke/whereami gcr.io/google-samples/whereami", "*", {
     port: 8080,
+    portOf: ({ variables }) => (variables.get("GRPC_ENABLED") === "True" ? 9090 : undefined),
     tools: "debian with curl",
     answer: ({ path, headers }, call) => {
       if (path === "/healthz") return plain("OK");
