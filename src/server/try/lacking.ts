@@ -57,26 +57,37 @@ export function* lackingIn(cluster: Cluster): Generator<string> {
 const NO_NAME =
   /(?:can't (?:find|resolve)|bad address|resolve host:?|translate host name|Unknown MySQL server host) ['"]?([\w.-]+)/;
 
+/** And that no name server answers: only a NetworkPolicy does that here. */
+const NO_NAME_SERVER = /no servers could be reached/;
+
 /** And the API server, that somebody has no right. */
 const NO_RIGHT = /\(Forbidden\): .*User "system:serviceaccount:/;
 
 /** And that there is no such file. */
 const NO_FILE = /['" ](\/[^'":]+)['"]?: No such file or directory/;
 
-/** Does it want a Service or a file that the manifests should have brought? Other sites and disks say nothing. */
+/**
+ * Does it want a Service or a file that the manifests should have brought, or does one of their policies stop it? Other
+ * sites and disks say nothing.
+ */
 function isOwnFault(source: Source, pod: Pod, { volumeMounts = [] }: Container): boolean {
   const pods = source.pods();
   const namespaces = new Set(pods.map(({ metadata }) => metadata.namespace));
   return whyPod(source, pod).reasons.some(({ key, values }) => {
+    if (key === "stopped") return true;
     if (key !== "last-words") return false;
-    if (NO_RIGHT.test(values.text)) return true;
+    if (NO_RIGHT.test(values.text) || NO_NAME_SERVER.test(values.text)) return true;
     const [, file] = NO_FILE.exec(values.text) ?? [];
     if (file !== undefined) return !volumeMounts.some(({ mountPath }) => file.startsWith(mountPath));
     const [, name] = NO_NAME.exec(values.text) ?? [];
     const parts = name?.split(".") ?? [];
     // A pod of a Service without an address of its own.
     if (parts.length > 1 && pods.some(({ metadata }) => metadata.name === parts[0])) parts.shift();
-    const [, namespace, kind = "svc"] = parts;
+    const [service, namespace, kind = "svc"] = parts;
+    const { services } = source.cluster.recorded;
+    // It stands for another site.
+    if (services.get(`${namespace ?? pod.metadata.namespace}/${service}`)?.spec.type === "ExternalName")
+      return false;
     return name !== undefined && kind === "svc" && (namespace === undefined || namespaces.has(namespace));
   });
 }

@@ -8,17 +8,21 @@ import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolumeClaim } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
 import type { Cluster } from "../../twin/repair/cluster";
+import { templateOf } from "../../twin/repair/templates";
 
 type ClaimSpec = Partial<PersistentVolumeClaim["spec"]>;
 
-/** All claims that are declared, and those that StatefulSets will make. */
+/** All claims that are declared, and those that StatefulSets and pods will make. */
 function claimsIn(cluster: Cluster): readonly ClaimSpec[] {
   const ofSets = cluster
     .of(statefulSets)
     .flatMap(({ spec: { replicas = 1, volumeClaimTemplates = [] } }) =>
       volumeClaimTemplates.flatMap(({ spec = {} }) => Array.from({ length: replicas }, () => spec)),
     );
-  return [...cluster.of(persistentVolumeClaims).map(({ spec }) => spec), ...ofSets];
+  const ofPods = cluster.all
+    .flatMap((object) => templateOf(object)?.spec?.volumes ?? [])
+    .flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate?.spec ?? []);
+  return [...cluster.of(persistentVolumeClaims).map(({ spec }) => spec), ...ofSets, ...ofPods];
 }
 
 /** Disks of the cloud for classes that nobody has brought; folders that are everywhere for what it does not rent. */

@@ -1,11 +1,10 @@
 /** What manifests name and do not bring, as it lives elsewhere: it is made up, so that they can run. */
-import { isRecord } from "../../shared/record";
+import { isRecord, textIn } from "../../shared/record";
 import type { Twin, TwinDeed } from "../../shared/twin";
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { secrets } from "../../sim/api/kinds/secret";
 import { serviceAccounts } from "../../sim/api/kinds/service-account";
 import { editDistance } from "../../shared/edit-distance";
-import { findKind } from "../../sim/api/registry";
 import type { Container, PodSpec, StoredObject } from "../../sim/api/types";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 import { ObjectsFound, type Fields } from "../../twin/reading/objects";
@@ -14,6 +13,7 @@ import { isModelled } from "../../twin/repair/models";
 import { makeNamed } from "../../twin/repair/named";
 import { served } from "../../twin/repair/served";
 import { containersOf, templateOf } from "../../twin/repair/templates";
+import { definitionsFor } from "./made-definitions";
 import { disksFor } from "./made-disks";
 import { idOf } from "./manifests";
 import { operated } from "./operators";
@@ -43,7 +43,12 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
   there.add([...twin.objects], "", undefined);
   const cluster = new Cluster([...there.all.flatMap((one) => served(one) ?? []), ...own]);
   const idle = idleIn(manifests, own);
-  const made = [...(makeNamed(cluster).put ?? []).map(asWritten), ...disksFor(cluster)]
+  const named = [
+    ...(makeNamed(cluster).put ?? []).map(asWritten),
+    ...placesOf(manifests),
+    ...disksFor(cluster),
+  ];
+  const made = [...new Map(named.map((one) => [idOf(one), one])).values()]
     .filter((one) => !brought.has(idOf(one)) && !comesByItself(one) && !isMistyped(one, idle))
     .concat(definitionsFor(manifests));
   const early = manifests.filter(({ kind }) => EARLY.has(kind));
@@ -58,6 +63,13 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
     operated: operated(manifests, cluster),
   };
 }
+
+/** The namespaces of all objects, also of kinds that no twin takes. */
+const placesOf = (manifests: readonly Fields[]): readonly Fields[] =>
+  manifests
+    .map(({ metadata }) => textIn(metadata, "namespace"))
+    .filter((name) => name !== "")
+    .map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
 
 /** As a twin names what was made for it: `Secret shop/db`. */
 function titleOf(one: Fields): string {
@@ -103,40 +115,6 @@ function asWritten(object: StoredObject): Fields {
   const { status: _, ...rest }: StoredObject & { readonly status?: unknown } = object;
   const { name, namespace } = object.metadata;
   return { ...rest, metadata: { name, ...(namespace !== undefined && { namespace }) } };
-}
-
-/** Kinds of other people's operators. Those of Kubernetes itself are known or wrong. */
-function definitionsFor(manifests: readonly Fields[]): readonly Fields[] {
-  const made = new Map<string, Fields>();
-  const defined = new Set(
-    manifests.flatMap(({ kind, spec }) =>
-      kind === "CustomResourceDefinition" && isRecord(spec) && isRecord(spec["names"])
-        ? [`${String(spec["group"])}/${String(spec["names"]["kind"])}`]
-        : [],
-    ),
-  );
-  for (const { apiVersion, kind, metadata } of manifests) {
-    if (typeof apiVersion !== "string" || typeof kind !== "string" || !isRecord(metadata)) continue;
-    const [group = "", version = ""] = apiVersion.split("/");
-    const isTheirs = group.includes(".") && group !== "kustomize.config.k8s.io";
-    const key = `${group}/${kind}`;
-    if (!isTheirs || version === "" || defined.has(key) || made.has(key) || findKind(apiVersion, kind))
-      continue;
-    const plural = `${kind.toLowerCase()}s`;
-    const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
-    made.set(key, {
-      apiVersion: "apiextensions.k8s.io/v1",
-      kind: "CustomResourceDefinition",
-      metadata: { name: `${plural}.${group}` },
-      spec: {
-        group,
-        scope: kind.startsWith("Cluster") && metadata["namespace"] === undefined ? "Cluster" : "Namespaced",
-        names: { kind, plural, singular: kind.toLowerCase() },
-        versions: [{ name: version, served: true, storage: true, schema }],
-      },
-    });
-  }
-  return [...made.values()];
 }
 
 /** Of containers of which `isMeant` it is taken that they work. */

@@ -2,9 +2,10 @@
 import { readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import { compareText } from "../../shared/compare";
+import { firstPart } from "../../shared/path";
 import { isRecord } from "../../shared/record";
-import { readYaml, splitDocuments } from "../../sim/api/text/yaml";
-import { documentsOf } from "../../twin/reading/documents";
+import { findByName, findKind } from "../../sim/api/registry";
+import { itemsOf, valuesIn } from "../../sim/api/text/manifest";
 import type { Fields } from "../../twin/reading/objects";
 import { textOf } from "../../twin/reading/text";
 import { filesAt } from "../twin/files";
@@ -52,33 +53,16 @@ export async function readManifests(places: readonly string[]): Promise<readonly
 }
 
 /** The objects in them. What cannot be read is left out: kubectl says what is wrong with it. */
-export function objectsIn(manifests: readonly Manifest[]): readonly Fields[] {
-  const all = (value: unknown): readonly Fields[] => {
-    if (!isRecord(value)) return [];
-    const { items } = value;
-    return Array.isArray(items) ? items.flatMap(all) : [value];
-  };
-  return manifests
-    .flatMap(({ text }) => splitDocuments(text))
-    .flatMap(valuesIn)
-    .flatMap(all);
-}
+export const objectsIn = (manifests: readonly Manifest[]): readonly Fields[] =>
+  manifests
+    .flatMap(({ text }) => valuesIn(text))
+    .flatMap((read) => (read.ok && isRecord(read.value) ? itemsOf(read.value) : []));
 
-/** A document that begins with a brace may be YAML, too. What is no YAML may be several values of JSON. */
-function valuesIn(document: string): readonly unknown[] {
-  const read = readYaml(document);
-  if (read.ok) return [read.value];
-  return Array.from(
-    documentsOf(
-      document,
-      () => true,
-      () => undefined,
-    ),
-  );
-}
-
-/** Names an object among all: `Deployment/shop/web`. */
-export function idOf({ kind, metadata }: Fields): string {
+/** Names an object among all: `Deployment/shop/web`. A namesake says its group: `Job.batch.volcano.sh/a/b`. */
+export function idOf({ apiVersion, kind, metadata }: Fields): string {
   const { namespace, name } = isRecord(metadata) ? metadata : {};
-  return `${String(kind)}/${typeof namespace === "string" && namespace !== "" ? namespace : "default"}/${String(name)}`;
+  const isNamesake = findByName(String(kind).toLowerCase()) && !findKind(String(apiVersion), String(kind));
+  const group = isNamesake ? `.${firstPart(String(apiVersion))}` : "";
+  const place = typeof namespace === "string" && namespace !== "" ? namespace : "default";
+  return `${String(kind)}${group}/${place}/${String(name)}`;
 }

@@ -65,9 +65,9 @@ export async function tried(
   );
   if (strange.length > 0) arrived = arriveWith([...deeds, ...strange]);
   if (!arrived.ok) throw new Error(arrived.error);
-  const { past, troubles, copies } = arrived.value;
+  const { past, troubles, copies, idle, isEmpty } = arrived.value;
   const untried = [...operated].map(([id, order]) => ({ id, order }));
-  const none = { madeUp, untried, atLeast, futures: [], troubles };
+  const none = { madeUp, untried, idle, isEmpty, atLeast, futures: [], troubles };
   if (troubles.length > 0) {
     const session = save("never-ready", past.history, past.time);
     return { ...none, holds: false, session };

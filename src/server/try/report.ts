@@ -6,8 +6,12 @@ export interface Report {
   readonly atLeast: number;
   /** What manifests name and do not bring. */
   readonly madeUp: readonly string[];
-  /** What leads to pods that an operator makes for a custom object: nobody runs it here. */
+  /** What has or leads to pods that an operator makes for a custom object: nobody runs it here. */
   readonly untried: readonly { readonly id: string; readonly order: string }[];
+  /** Workloads that keep no pod here. */
+  readonly idle: readonly string[];
+  /** None of the manifests has a pod here: that it holds says little. */
+  readonly isEmpty: boolean;
   /** What never works; then no futures were lived. */
   readonly troubles: readonly Trouble[];
   /** Opens in the page, where something never works. */
@@ -28,15 +32,16 @@ const titleOf = (id: string): string => {
 };
 
 export function tableOf(report: Report): string {
-  const { madeUp, untried, troubles, session, futures } = report;
+  const { madeUp, untried, idle, troubles, session, futures } = report;
   const lines: string[] = [];
   if (madeUp.length > 0)
     lines.push(`Made up, as the files name it and do not bring it: ${madeUp.join(", ")}`, "");
   for (const { id, order } of untried)
     lines.push(
-      `Not tried: ${titleOf(id)}. The operator of ${order} would make what it leads to, and does not run here.`,
+      `Not tried: ${titleOf(id)}. The operator of ${order} would make its pods, and does not run here.`,
     );
-  if (untried.length > 0) lines.push("");
+  for (const id of idle) lines.push(`Not tried: ${titleOf(id)}. It has no pod here.`);
+  if (untried.length + idle.length > 0) lines.push("");
   lines.push(...troubles.map((trouble) => `FAILS  ${troubleText(trouble)}`));
   if (session !== undefined) lines.push(`       See it: ${session}`);
   const width = Math.max(0, ...futures.map(({ what }) => what.length));
@@ -49,11 +54,12 @@ export function tableOf(report: Report): string {
 
 const troubleText = ({ id, reasons }: Trouble): string => `${titleOf(id)} never works. ${reasons.join(" ")}`;
 
-function verdictText({ holds, atLeast, troubles, futures: lived }: Report): string {
+function verdictText({ holds, isEmpty, atLeast, troubles, futures: lived }: Report): string {
   if (troubles.length > 0) return "It does not hold: not everything works, even when nothing happens.";
   const all = lived.length;
   const fail = lived.filter((future) => !future.holds).length;
   if (!holds) return `It does not hold in ${fail} of ${all} futures. Drop a file on the page to see why.`;
+  if (isEmpty) return "Nothing fails, but that says little: nothing in these files has a pod here.";
   const copies = atLeast === 1 ? "a copy that works" : `${atLeast} copies that work`;
   const futures = all === 1 ? "the one future" : `each of ${all} futures`;
   return `It holds: in ${futures}, every workload has ${copies} all the time.`;

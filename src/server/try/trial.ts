@@ -13,6 +13,7 @@ import type { ClusterConfig } from "../../sim/cluster/commands";
 import { reportFault } from "../../worker/report-fault";
 import type { Fields } from "../../twin/reading/objects";
 import { arrival, type Trouble } from "./arrival";
+import { idleOf, vainBudgets } from "./idle";
 import { containerKey, lackingIn } from "./lacking";
 import { idOf, objectsIn, type Manifest } from "./manifests";
 import type { TryOptions } from "./options";
@@ -27,6 +28,10 @@ export interface Arrived {
   readonly copies: ReadonlyMap<string, number>;
   /** Is this workload judged? */
   readonly isTried: (id: string) => boolean;
+  /** Workloads that keep no pod here. */
+  readonly idle: readonly string[];
+  /** There are manifests, and none of them has a pod here. */
+  readonly isEmpty: boolean;
   readonly scene: Scene;
   /** Containers that need what is missing here only. */
   readonly lacking: ReadonlySet<string>;
@@ -74,15 +79,19 @@ export function arrive(
       id: errands.get(id) ?? id,
       reasons,
     }));
+  troubles = [...troubles, ...vainBudgets(cluster.recorded, ids)];
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
   const copies = [...new Watch(cluster).workloads].flatMap(([id, [look]]) =>
     look !== undefined && look.ready > 0 && isTried(id) ? [[id, look.ready] as const] : [],
   );
+  const { idle, isEmpty } = idleOf(cluster.recorded, ids);
   return ok({
     past: { history: cluster.history, time: cluster.kernel.now },
     troubles,
     copies: new Map(copies),
     isTried,
+    idle: idle.filter((id) => !troubles.some((trouble) => trouble.id === id)),
+    isEmpty: isEmpty && manifests.length > 0,
     scene: new SceneBuilder(cluster).snapshot(),
     lacking: new Set(lackingIn(cluster)),
   });

@@ -135,6 +135,12 @@ describe("claims", () => {
     return madeUpFor([claim, ...more], twin).told.filter((title) => !title.startsWith("Namespace"));
   };
 
+  it("of a pod's own get their class, too", () => {
+    const ephemeral = { volumeClaimTemplate: { spec: { storageClassName: "quick" } } };
+    const pod = site("web", 1, nginx, { volumes: [{ name: "scratch", ephemeral }] });
+    expect(made("", "ReadWriteOnce", ...pod)).toEqual(["StorageClass quick"]);
+  });
+
   it("get classes, and volumes where the cloud here has none of that kind", () => {
     const theirs = {
       apiVersion: "storage.k8s.io/v1",
@@ -216,7 +222,25 @@ describe("what never works", () => {
       errand("lost", "Never", "cat /config/db.ini"),
       errand("backup", "Never", "pg_dump -h postgresql -U me shop", "postgres:17"),
       errand("clean", "Never", "kubectl delete pods --all", "bitnami/kubectl"),
-      // Nobody here knows that site.
+      ...site("walled", 1, nginx, {
+        initContainers: [shell("dns", "until nslookup fine; do sleep 2; done")],
+      }),
+      {
+        apiVersion: "networking.k8s.io/v1",
+        kind: "NetworkPolicy",
+        metadata: { name: "nowhere" },
+        spec: { podSelector: { matchLabels: { app: "walled" } }, policyTypes: ["Egress"] },
+      },
+      budget("mistyped", { minAvailable: 1 }),
+      budget("big", { minAvailable: 1 }),
+      // Nobody here knows these sites.
+      {
+        apiVersion: "v1",
+        kind: "Service",
+        metadata: { name: "far" },
+        spec: { type: "ExternalName", externalName: "db.example.org" },
+      },
+      errand("waits", "OnFailure", "until nc -z far 3306; do sleep 1; done"),
       errand("calls", "OnFailure", "wget -q http://hooks.example.org/done"),
       scaler("fine"),
       scaler("nothing"),
@@ -236,8 +260,10 @@ describe("what never works", () => {
       ["Job/default/lost", expect.stringContaining("/config/db.ini")],
       ["Job/default/backup", expect.stringContaining('translate host name "postgresql"')],
       ["Job/default/clean", expect.stringContaining("pods is forbidden")],
+      ["Deployment/default/walled", expect.stringContaining("no servers could be reached")],
       ["HorizontalPodAutoscaler/default/fine", expect.stringContaining("missing request for cpu")],
       ["HorizontalPodAutoscaler/default/nothing", expect.stringContaining('"nothing" not found')],
+      ["PodDisruptionBudget/default/mistyped", "It selects no pod: none has app=mistyped."],
     ]);
     expect(report.holds).toBe(false);
     const session = readSession(kept.get(report.session ?? "") ?? "");
@@ -291,7 +317,8 @@ describe("manifests", () => {
     ["KYAML", '{\n  kind: "A",\n}\n---\n{\n  kind: "B",\n}\n'],
     ["JSON, then YAML", '{"kind": "A"}\n---\nkind: B\n'],
     ["a stream of JSON", '{"kind": "A"}\n{"kind": "B"}\n'],
-    ["a list", "# both\r\nitems:\r\n- kind: A\r\n- kind: B\r\n"],
+    ["a list", "# both\r\nkind: List\r\nitems:\r\n- kind: A\r\n- kind: B\r\n"],
+    ["lists that say the kind of their items", "kind: AList\nitems: [{}]\n---\nkind: BList\nitems: [{}]\n"],
   ])("are judged whole, as kubectl applies them: %s", (_, text) => {
     expect(objectsIn([{ place: "a.yaml", text }])).toEqual([{ kind: "A" }, { kind: "B" }]);
   });
@@ -408,6 +435,36 @@ describe("futures", () => {
       [false, expect.stringContaining("still lacks one copy"), expect.stringContaining("exceeded quota")],
     ]);
   });
+});
+
+it("takes the kinds of others as they come, and does not say of nothing that it holds", async () => {
+  const of = (apiVersion: string, kind: string, name: string, spec: Parts = {}): Parts => ({
+    apiVersion,
+    kind,
+    metadata: { name, namespace: "shop" },
+    spec,
+  });
+  const template = { metadata: { labels: { app: "api" } }, spec: { containers: [nginx] } };
+  const { report } = await tryThem(
+    "--lose worker-1",
+    of("serving.knative.dev/v1", "Service", "hello", { template: { spec: template.spec } }),
+    of("argoproj.io/v1alpha1", "Rollout", "canary", { template }),
+    of("policy/v1", "PodDisruptionBudget", "some", { selector: { matchLabels: { app: "api" } } }),
+    of("gateway.networking.k8s.io/v1", "HTTPRoute", "new"),
+    of("gateway.networking.k8s.io/v1beta1", "HTTPRoute", "old"),
+    { apiVersion: "kyverno.io/v1", kind: "Policy", metadata: { name: "one", namespace: "rules" } },
+    ...site("asleep", 0, nginx),
+  );
+  expect(report.madeUp).toEqual(
+    expect.arrayContaining(["Namespace rules", "CustomResourceDefinition policies.kyverno.io"]),
+  );
+  expect(report).toMatchObject({ holds: true, isEmpty: true, idle: ["Deployment/default/asleep"] });
+  expect(report.untried.map(({ id }) => id)).toEqual([
+    "Service.serving.knative.dev/shop/hello",
+    "Rollout/shop/canary",
+    "PodDisruptionBudget/shop/some",
+  ]);
+  expect(tableOf(report)).not.toContain("It holds");
 });
 
 describe("the program", () => {

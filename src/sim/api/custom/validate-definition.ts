@@ -28,7 +28,7 @@ const COLUMN_FORMATS: readonly string[] = [
   "int64",
   "password",
 ];
-const APPROVAL = "api-approved.kubernetes.io";
+export const APPROVAL = "api-approved.kubernetes.io";
 const PROTECTED = ["k8s.io", "kubernetes.io"];
 const SELECTABLE_MAX = 8;
 

@@ -1,0 +1,52 @@
+/** Definitions for the kinds of other people's operators. Those of Kubernetes itself are known or wrong. */
+import { isRecord, textIn } from "../../shared/record";
+import { APPROVAL } from "../../sim/api/custom/validate-definition";
+import { resources } from "../../sim/api/registry";
+import type { Fields } from "../../twin/reading/objects";
+
+/** What these groups do not serve was mistyped, has been removed, or is for kustomize. */
+const OWN: ReadonlySet<string> = new Set([...resources.map(({ group }) => group), "kustomize.config.k8s.io"]);
+
+const ANYTHING = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+
+interface Wanted {
+  readonly group: string;
+  readonly kind: string;
+  readonly versions: Set<string>;
+  readonly scope: string;
+}
+
+export function definitionsFor(manifests: readonly Fields[]): readonly Fields[] {
+  const wanted = new Map<string, Wanted>();
+  for (const { apiVersion, kind, metadata } of manifests) {
+    if (typeof apiVersion !== "string" || typeof kind !== "string" || !isRecord(metadata)) continue;
+    const [group = "", version = ""] = apiVersion.split("/");
+    if (!group.includes(".") || OWN.has(group) || version === "") continue;
+    const scope =
+      kind.startsWith("Cluster") && metadata["namespace"] === undefined ? "Cluster" : "Namespaced";
+    const one = wanted.get(`${group}/${kind}`) ?? { group, kind, versions: new Set(), scope };
+    one.versions.add(version);
+    wanted.set(`${group}/${kind}`, one);
+  }
+  for (const { kind, spec } of manifests)
+    if (kind === "CustomResourceDefinition" && isRecord(spec))
+      wanted.delete(`${textIn(spec, "group")}/${textIn(spec["names"], "kind")}`);
+  return [...wanted.values()].map(definitionOf);
+}
+
+function definitionOf({ group, kind, versions, scope }: Wanted): Fields {
+  const singular = kind.toLowerCase();
+  const plural = `${singular.replace(/(?<=[^aeiou])y$/, "ie").replace(/s$/, "se")}s`;
+  return {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    // Groups below `k8s.io` need the annotation, as those of the Gateway API and of volume snapshots.
+    metadata: { name: `${plural}.${group}`, annotations: { [APPROVAL]: "unapproved, made up" } },
+    spec: {
+      group,
+      scope,
+      names: { kind, plural, singular },
+      versions: [...versions].map((name, i) => ({ name, served: true, storage: i === 0, schema: ANYTHING })),
+    },
+  };
+}

@@ -1,0 +1,68 @@
+/** The values and objects in a file of manifests, as kubectl takes them (apimachinery's `util/yaml` decoder). */
+import { err, ok, type Result } from "../../../shared/result";
+import { END, inspectJson } from "./json";
+import { readYaml, splitDocuments } from "./yaml";
+
+type Value = Result<unknown, string>;
+
+/** What is no YAML or JSON at all ends the text: the last entry then says why. */
+export const valuesIn = (text: string): readonly Value[] =>
+  /^\s*\{/.test(text) ? jsonValues(text) : yamlValues(text);
+
+function yamlValues(text: string): readonly Value[] {
+  const found: Value[] = [];
+  for (const document of splitDocuments(text)) {
+    const read = readYaml(document);
+    if (!read.ok) return [...found, err(`error converting YAML to JSON: ${read.error}`)];
+    found.push(read);
+  }
+  return found;
+}
+
+/** JSON values one after the other, with or without `---` between them. What is no JSON may still be YAML. */
+function jsonValues(text: string): readonly Value[] {
+  const found: Value[] = [];
+  let rest = text.trimStart();
+  while (rest !== "") {
+    const end = endOfJson(rest);
+    const { problem, offset = 0 } = inspectJson(rest.slice(0, end));
+    if (problem !== undefined) {
+      const asYaml = yamlValues(rest);
+      if (asYaml.every((value) => value.ok)) return [...found, ...asYaml];
+      const at = text.length - rest.length + offset;
+      return [...found, err(problem === END ? "unexpected EOF" : `json: offset ${at}: ${problem}`)];
+    }
+    found.push(ok(JSON.parse(rest.slice(0, end))));
+    rest = rest.slice(end).replace(/^\s*(?:---[^\n]*\n?)?\s*/, "");
+  }
+  return found;
+}
+
+/** Where the first value of a text ends: after the bracket that closes its first one. */
+function endOfJson(text: string): number {
+  let depth = 0;
+  let quoted = false;
+  for (let i = 0; i < text.length; i++) {
+    const c = text[i];
+    if (quoted) {
+      if (c === "\\") i++;
+      else if (c === '"') quoted = false;
+    } else if (c === '"') quoted = true;
+    else if (c === "{" || c === "[") depth++;
+    else if (c === "}" || c === "]") {
+      depth--;
+      if (depth === 0) return i + 1;
+    }
+  }
+  return text.length;
+}
+
+/** The objects of a list, or the object itself. Those of a `PodList` need not say that they are pods. */
+export function itemsOf(object: Record<string, unknown>): Record<string, unknown>[] {
+  const { items, apiVersion } = object;
+  const list = String(object["kind"]);
+  if (!list.endsWith("List") || !Array.isArray(items)) return [object];
+  const kind = list.slice(0, -"List".length);
+  const defaults = kind === "" ? {} : { kind, apiVersion };
+  return items.flatMap((item: object | null) => itemsOf({ ...defaults, ...item }));
+}
