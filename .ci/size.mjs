@@ -28,7 +28,7 @@ const LATER_KIB = new Map([
   ["expressions", 48],
   ["kinds", 114],
   ["requests", 25],
-  ["images", 132],
+  ["images", 135],
   ["certificates", 3],
   ["operators", 28],
   ["policies", 20],
@@ -36,7 +36,7 @@ const LATER_KIB = new Map([
   ["sessions", 5],
   ["futures", 6],
   ["descriptions", 142],
-  ["workshop", 54],
+  ["workshop", 58],
   ["helm", 33],
   ["twin", 10],
 ]);

@@ -28,6 +28,9 @@ import { tkn } from "../../sim/terminal/programs/tkn";
 import { unmodelled } from "../../sim/terminal/programs/unmodelled";
 import { vault } from "../../sim/terminal/programs/vault/vault";
 import { amqpTools } from "../../sim/userland/tools/amqp";
+import { bc } from "../../sim/userland/tools/bc/bc";
+import { inotifywait } from "../../sim/userland/tools/inotifywait";
+import { wrappers } from "../../sim/userland/tools/wrappers";
 import { dumpTools } from "../../sim/userland/tools/dumps";
 import { fortune } from "../../sim/userland/tools/fortune";
 import { httpd } from "../../sim/userland/tools/httpd";
@@ -44,7 +47,9 @@ workshopPrograms.provide(
     ...choosers,
     ...dumpTools,
     ...systemFacts,
+    ...wrappers,
     ["argo", argo],
+    ["bc", bc],
     ["bom", bom],
     ["falco", falco],
     ["cilium", cilium],
@@ -61,6 +66,7 @@ workshopPrograms.provide(
     ...loadTools,
     ["httpd", httpd],
     ["httping", httping],
+    ["inotifywait", inotifywait],
     ["istioctl", istioctl],
     ["kompose", kompose],
     ["krew", krew],

@@ -1,11 +1,13 @@
-/** hexdump, xxd, strings and file: what a file holds, byte by byte. */
+/** hexdump, od, xxd, strings and file: what a file holds, byte by byte. */
+import { own } from "../../../shared/own";
 import { resolvePath } from "../../../shared/path";
 import { isProgramText } from "../../../shared/program-text";
 import { readJson } from "../../../shared/read-json";
-import { utf8 } from "../../api/notation/base64";
+import { fromUtf8, utf8 } from "../../api/notation/base64";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { opened } from "./inputs";
+import { LONGEST_FILE } from "../streams";
+import { misused, opened } from "./inputs";
 import { options } from "./options";
 
 const ROW = 16;
@@ -36,21 +38,108 @@ function pairs(at: number, bytes: readonly number[]): string {
   return `${hex(at, 8)}: ${text.padEnd(40)} ${plain(bytes)}`;
 }
 
-function* textOf(io: ShellIo, name = "-"): Task<string | undefined> {
-  return yield* opened(io, name)?.rest() ?? [];
+/** @param most it stops reading then: some files have no end */
+function* textOf(io: ShellIo, name = "-", most = Infinity): Task<string | undefined> {
+  const input = opened(io, name);
+  if (input === undefined || most === Infinity) return yield* input?.rest() ?? [];
+  let text = "";
+  while (text.length < Math.min(most, LONGEST_FILE)) {
+    const piece = yield* input.some();
+    if (piece === undefined) break;
+    text += piece.text;
+  }
+  return text;
 }
+
+/** `xxd -p` */
+function plainHex(io: ShellIo, bytes: readonly number[], width: number): number {
+  for (const row of rowsOf(bytes, Math.max(1, width)))
+    io.out(`${row.map((byte) => hex(byte, 2)).join("")}\n`);
+  return 0;
+}
+
+const rowsOf = (bytes: readonly number[], width: number): readonly (readonly number[])[] =>
+  Array.from({ length: Math.ceil(bytes.length / width) }, (_, i) => bytes.slice(i * width, (i + 1) * width));
+
+/** `xxd -r` */
+function undumped(io: ShellIo, text: string, isPlain: boolean): number {
+  const digits = isPlain ? text : text.replaceAll(/^\w+: (.*?)(?: {2}.*)?$/gm, "$1");
+  const made = fromUtf8((digits.match(/[\da-f]{2}/gi) ?? []).map((pair) => Number.parseInt(pair, 16)));
+  return made === undefined
+    ? io.complain("xxd: files are texts here, and these bytes are none")
+    : (io.out(made), 0);
+}
+
+const ESCAPES: Readonly<Record<number, string>> = {
+  0: "\\0",
+  7: "\\a",
+  8: "\\b",
+  9: "\\t",
+  10: "\\n",
+  11: "\\v",
+  12: "\\f",
+  13: "\\r",
+};
+const BASES: Readonly<Record<string, number>> = { o: 8, d: 10, u: 10, x: 16 };
+/** What od's flags stand for. */
+const TYPES: Readonly<Record<string, string>> = { b: "o1", c: "c", d: "u2", i: "d4", o: "o2", x: "x2" };
+
+/** One column of `od -t TYPE`. */
+function cell(type: string, size: number, bytes: readonly number[]): string {
+  const n = bytes.reduceRight((sum, byte) => sum * 256n + BigInt(byte), 0n);
+  if (type === "c")
+    return (
+      ESCAPES[Number(n)] ?? (n < 32 || n > 126 ? n.toString(8).padStart(3, "0") : plain(bytes))
+    ).padStart(3);
+  const base = BASES[type] ?? 8;
+  const width = BigInt.asUintN(8 * size, -1n).toString(base).length;
+  if (type === "d") return String(BigInt.asIntN(8 * size, n)).padStart(width + 1);
+  return n.toString(base).padStart(width, type === "u" ? " " : "0");
+}
+
+/** `od -c`, `od -An -N4 -tu4 /dev/urandom` */
+const od: ShellProgram = function* od(io) {
+  const given = options(io.args, { flags: "bcdiovx", values: "ANt" });
+  const asked = given.value("t") ?? Object.entries(TYPES).find(([flag]) => given.has(flag))?.[1] ?? "o2";
+  const [, type, size = type === "c" ? 1 : 4] = /^(c$|[doux])([1248])?$/.exec(asked) ?? [];
+  if (given.problem !== undefined || type === undefined)
+    return misused(io, given.problem ?? `invalid type string '${asked}'`);
+  const most = Number(given.value("N") ?? Infinity);
+  const text = yield* textOf(io, given.rest[0], most);
+  if (text === undefined) return 1;
+  const bytes = utf8(text).slice(0, most);
+  yield* io.work(10 * bytes.length);
+  const base = own(BASES, given.value("A") ?? "o");
+  const place = (at: number): string =>
+    base === undefined ? "" : at.toString(base).padStart(base === 16 ? 6 : 7, "0");
+  const rows = rowsOf(bytes, ROW).map((row) =>
+    rowsOf(row, Number(size))
+      .map((part) => ` ${cell(type, Number(size), part)}`)
+      .join(""),
+  );
+  for (const [i, row] of rows.entries())
+    if (given.has("v") || row !== rows[i - 1]) io.out(`${place(i * ROW)}${row}\n`);
+    else if (row !== rows[i - 2]) io.out("*\n");
+  if (base !== undefined) io.out(`${place(bytes.length)}\n`);
+  return 0;
+};
 
 const dump = (
   row: (io: ShellIo, canonical: boolean) => (at: number, bytes: readonly number[]) => string,
 ): ShellProgram =>
   function* dump(io) {
-    const given = options(io.args, { flags: "Cv", values: "nl" });
+    const given = options(
+      io.args.map((arg) => (arg === "-ps" ? "-p" : arg)),
+      io.name === "xxd" ? { flags: "pr", values: "lc" } : { flags: "Cv", values: "n" },
+    );
     if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`);
-    const text = yield* textOf(io, given.rest[0]);
-    if (text === undefined) return 1;
     const most = Number(given.value("n") ?? given.value("l") ?? Infinity);
+    const text = yield* textOf(io, given.rest[0], most);
+    if (text === undefined) return 1;
     const bytes = utf8(text).slice(0, most);
     yield* io.work(bytes.length);
+    if (given.has("r")) return undumped(io, text, given.has("p"));
+    if (given.has("p")) return plainHex(io, bytes, Number(given.value("c") ?? 30) || bytes.length);
     const line = row(io, given.has("C"));
     let last = "";
     let starred = false;
@@ -110,6 +199,7 @@ const file: ShellProgram = function* file(io) {
 export const dumpTools: ReadonlyMap<string, ShellProgram> = new Map([
   ["hexdump", dump((_, isCanonical) => (isCanonical ? canonical : words))],
   ["xxd", dump(() => pairs)],
+  ["od", od],
   ["strings", strings],
   ["file", file],
 ]);

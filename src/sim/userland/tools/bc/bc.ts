@@ -1,0 +1,149 @@
+/** `echo "scale=2; 10/3" | bc`: expressions and variables. It has no loops, no functions of one's own, and one base. */
+import { own } from "../../../../shared/own";
+import type { Task } from "../../../kernel/task";
+import type { ShellIo } from "../../shell-io";
+import { Lines, misused } from "../inputs";
+import { options } from "../options";
+import {
+  atScale,
+  decimalText,
+  divided,
+  fromLibrary,
+  isOfLibrary,
+  lengthOf,
+  MOST_DIGITS,
+  negated,
+  plus,
+  raised,
+  readDecimal,
+  remainder,
+  root,
+  times,
+  Unreckonable,
+  whole,
+  type Decimal,
+} from "./decimal";
+
+type Operator = readonly [binds: number, apply: (a: Decimal, b: Decimal, scale: number) => Decimal];
+
+const truth = (binds: number, holds: (a: Decimal, b: Decimal) => boolean): Operator => [
+  binds,
+  (a, b) => whole(Number(holds(a, b))),
+];
+const order = (holds: (difference: bigint) => boolean): Operator =>
+  truth(3, (a, b) => holds(plus(a, negated(b)).digits));
+
+const OPERATORS: Readonly<Record<string, Operator>> = {
+  "||": truth(1, (a, b) => a.digits !== 0n || b.digits !== 0n),
+  "&&": truth(2, (a, b) => a.digits !== 0n && b.digits !== 0n),
+  "==": order((d) => d === 0n),
+  "!=": order((d) => d !== 0n),
+  "<": order((d) => d < 0n),
+  "<=": order((d) => d <= 0n),
+  ">": order((d) => d > 0n),
+  ">=": order((d) => d >= 0n),
+  "+": [4, plus],
+  "-": [4, (a, b) => plus(a, negated(b))],
+  "*": [5, times],
+  "/": [5, divided],
+  "%": [5, remainder],
+  "^": [6, raised],
+};
+
+const TOKEN = /\d+\.?\d*|\.\d+|[a-z]\w*|[=!<>]=|&&|\|\||\S/g;
+const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b/;
+const MOST_SCALE = 20_000;
+const DEEPEST = 200;
+/** Characters of a line of a long number. */
+const WIDTH = 68;
+
+class Malformed extends Error {}
+
+class Calculator {
+  readonly #io: ShellIo;
+  readonly #hasLibrary: boolean;
+  readonly #variables = new Map<string, Decimal>();
+  /** What is left of a statement, the last one first. */
+  #tokens: string[] = [];
+
+  constructor(io: ShellIo, hasLibrary: boolean) {
+    this.#io = io;
+    this.#hasLibrary = hasLibrary;
+    this.#variables.set("scale", whole(hasLibrary ? 20 : 0));
+  }
+
+  /** @returns what it shows; an assignment shows nothing */
+  *statement(text: string): Task<Decimal | undefined> {
+    const [, name, sum = text] = /^\s*([a-z]\w*)\s*=(?!=)(.*)$/.exec(text) ?? [];
+    this.#tokens = (sum.match(TOKEN) ?? []).toReversed();
+    const value = yield* this.#expression(1, 0);
+    if (this.#tokens.length > 0) throw new Malformed();
+    if (name === undefined) return value;
+    const kept = name === "scale" ? atScale(value, 0) : value;
+    if (name === "scale" && (kept.digits < 0 || kept.digits > MOST_SCALE))
+      throw new Unreckonable(`scale is from 0 to ${MOST_SCALE} here`);
+    this.#variables.set(name, kept);
+    return undefined;
+  }
+
+  get #scale(): number {
+    return Number(this.#variables.get("scale")?.digits);
+  }
+
+  *#expression(least: number, depth: number): Task<Decimal> {
+    let left = yield* this.#operand(depth + 1);
+    for (;;) {
+      const [binds = 0, apply] = own(OPERATORS, this.#tokens.at(-1) ?? "") ?? [];
+      if (apply === undefined || binds < least) return left;
+      const isPower = this.#tokens.pop() === "^";
+      left = apply(left, yield* this.#expression(isPower ? binds : binds + 1, depth + 1), this.#scale);
+      const length = lengthOf(left);
+      if (length > MOST_DIGITS) throw new Unreckonable(`Numbers have ${MOST_DIGITS} digits at most here`);
+      yield* this.#io.work(10 * length);
+    }
+  }
+
+  *#operand(depth: number): Task<Decimal> {
+    const token = this.#tokens.pop() ?? "";
+    if (depth > DEEPEST) throw new Malformed();
+    if (token === "-") return negated(yield* this.#operand(depth + 1));
+    if (/^\.?\d/.test(token)) return readDecimal(token);
+    if (token === "(") {
+      const inner = yield* this.#expression(1, depth);
+      if (this.#tokens.pop() !== ")") throw new Malformed();
+      return inner;
+    }
+    if (!/^[a-z]/.test(token)) throw new Malformed();
+    if (this.#tokens.at(-1) !== "(") return this.#variables.get(token) ?? whole(0);
+    const x = yield* this.#operand(depth + 1);
+    if (token === "sqrt") return root(x, this.#scale);
+    if (token === "length") return whole(lengthOf(x));
+    if (!this.#hasLibrary || !isOfLibrary(token)) throw new Unreckonable(`Function ${token} not defined.`);
+    return yield* fromLibrary(token, x, this.#scale, (steps) => this.#io.work(steps));
+  }
+}
+
+export function* bc(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "lq", long: { mathlib: "l", quiet: "q" } });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const calculator = new Calculator(io, given.has("l"));
+  const lines = new Lines(io, [...given.rest, "-"]);
+  const wrapped = io.env.get("BC_LINE_LENGTH") === "0" ? /$^/g : new RegExp(`.{${WIDTH}}(?=.)`, "g");
+  for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
+    const text = row.text.replace(/#.*/, "");
+    const word = BEYOND.exec(text)?.[0];
+    if (word !== undefined) return misused(io, `this one knows expressions and variables, not: ${word}`);
+    try {
+      for (const statement of text.split(";").filter((one) => one.trim() !== "")) {
+        if (statement.trim() === "quit") return 0;
+        const value = yield* calculator.statement(statement);
+        if (value !== undefined) io.out(`${decimalText(value).replaceAll(wrapped, "$&\\\n")}\n`);
+      }
+    } catch (error) {
+      if (error instanceof Malformed) io.err(`(standard_in) ${lines.number + 1}: syntax error\n`);
+      else if (error instanceof Unreckonable) io.err(`Runtime error (func=(main)): ${error.message}\n`);
+      else throw error;
+    }
+  }
+  return 0;
+}

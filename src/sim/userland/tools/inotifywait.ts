@@ -1,0 +1,48 @@
+/** `inotifywait -e modify /etc/config`: waits until a file changes, as containers do that have others reload. */
+import { resolvePath } from "../../../shared/path";
+import type { Task } from "../../kernel/task";
+import { SECOND } from "../../kernel/time";
+import type { Folders } from "../files";
+import type { ShellIo } from "../shell-io";
+import { misused } from "./inputs";
+import { options } from "./options";
+
+const LONG = { monitor: "m", quiet: "q", recursive: "r", event: "e", timeout: "t" };
+
+/** What a file holds, or each file of a folder, by how it is told: `/etc/config/ ` and `a.conf`. */
+function contentsOf(
+  files: Folders,
+  cwd: string,
+  name: string,
+): readonly (readonly [string, string | undefined])[] {
+  const path = resolvePath(cwd, name);
+  if (!files.isFolder(path)) return files.isFile(path) ? [[`${name}\n`, files.read(path)]] : [];
+  const folder = name.replace(/\/?$/, "/");
+  return (files.list(path) ?? []).map((file) => [`${folder}\n${file}`, files.read(resolvePath(path, file))]);
+}
+
+/** Nothing tells it of changes here: it looks each second, and tells each change, whatever events it is asked for. */
+export function* inotifywait(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "mqr", values: "et", long: LONG });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const { files, cwd } = io;
+  const lost = given.rest.find((name) => files.stat(resolvePath(cwd, name)) === undefined);
+  if (given.rest.length === 0) return io.complain("No files specified to watch!");
+  if (lost !== undefined) return io.complain(`Couldn't watch ${lost}: No such file or directory`);
+  if (!given.has("q")) io.err("Setting up watches.\nWatches established.\n");
+  const look = (): ReadonlyMap<string, string | undefined> =>
+    new Map(given.rest.flatMap((name) => contentsOf(files, cwd, name)));
+  let before = look();
+  for (let left = Number(given.value("t")) || Infinity; left > 0; left--) {
+    yield SECOND;
+    const now = look();
+    for (const key of new Set([...before.keys(), ...now.keys()])) {
+      if (before.has(key) === now.has(key) && before.get(key) === now.get(key)) continue;
+      const event = now.has(key) ? (before.has(key) ? "MODIFY" : "CREATE") : "DELETE";
+      io.out(`${key.replace("\n", ` ${event} `)}\n`);
+      if (!given.has("m")) return 0;
+    }
+    before = now;
+  }
+  return 2;
+}
