@@ -11,6 +11,9 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   "amqp-tools": "amqp-declare-queue amqp-delete-queue amqp-publish amqp-get amqp-consume",
   "apache2-utils": "ab",
   bash: "bash",
+  bc: "bc",
+  "bind9-host": "host",
+  "busybox-extras": "httpd telnet",
   "bind-tools": "nslookup dig host",
   "bind9-dnsutils": "nslookup dig host",
   colordiff: "colordiff",
@@ -21,9 +24,12 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   file: "file",
   fortune: "fortune",
   "fortune-mod": "fortune",
+  gettext: "envsubst",
+  "gettext-base": "envsubst",
   git: "git",
   gnupg: "gpg",
   gpg: "gpg",
+  "inotify-tools": "inotifywait",
   iputils: "ping",
   iproute2: "ip ss",
   "iputils-ping": "ping",
@@ -37,7 +43,23 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   "netcat-openbsd": "nc",
   "netcat-traditional": "nc",
   openssl: "openssl",
-  procps: "ps free top",
+  ...Object.fromEntries(
+    [
+      "postgresql-client",
+      ...[15, 16, 17, 18].flatMap((n) => [`postgresql${n}-client`, `postgresql-client-${n}`]),
+    ].map((name) => [name, "psql pg_isready pg_dump"]),
+  ),
+  ...Object.fromEntries(
+    ["default-mysql-client", "mariadb-client", "mysql-client"].map((name) => [
+      name,
+      "mysql mysqladmin mysqldump",
+    ]),
+  ),
+  procps: "ps free top pgrep pkill",
+  redis: "redis-cli",
+  "redis-tools": "redis-cli",
+  stress: "stress",
+  "stress-ng": "stress-ng",
   vim: "vi vim",
   nano: "nano",
   tcpdump: "tcpdump",
@@ -47,6 +69,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   socat: "socat",
   wget: "wget",
   wrk: "wrk",
+  xxd: "xxd",
   // There is more in these than anybody models.
   ...Object.fromEntries(
     (
@@ -54,11 +77,13 @@ export const PACKAGES: Readonly<Record<string, string>> = {
       "ca-certificates coreutils cowsay ipset " +
       "bash-completion conntrack docker.io ebtables etcd-client ethtool nfs-common openssh-server psmisc runc sysdig " +
       "clang dialog dkms linux-headers-6.12.48 llvm " +
-      "containerd containerd.io cri-tools default-mysql-client kubernetes-cni " +
-      "figlet g++ gcc gettext gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
-      "mariadb-client mtr musl-dev mysql-client nmap nodejs npm openssh-client pkg-config postgresql-client " +
+      "containerd containerd.io cri-tools kubernetes-cni " +
+      "figlet g++ gcc gnupg2 httpie iptables libc6-dev libpq-dev locales lsb-release make " +
+      "mtr musl-dev nmap nodejs npm openssh-client pkg-config " +
+      "acl aws-cli awscli binutils bzip2 cron dumb-init findutils gawk gcompat grep gzip iperf iperf3 libc6-compat " +
+      "libffi-dev libssl-dev open-iscsi openssh python3-venv sed shadow sysstat tini util-linux zlib1g-dev zsh " +
       "py3-pip python3 " +
-      "python3-pip redis-tools rsync software-properties-common strace stress stress-ng sudo tar " +
+      "python3-pip rsync software-properties-common strace sudo tar " +
       "traceroute tzdata unzip xz-utils zip"
     )
       .split(" ")

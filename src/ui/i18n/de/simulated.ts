@@ -144,6 +144,7 @@ export const simulated: Words["simulated"] = {
         "bekannten liegt, keines bei example.com oder localhost und keines, dessen Name es sagt (does-not-exist).",
       "Ein Ersatz antwortet auf jeden Pfad mit 200, außer auf solche mit Wörtern wie „not-found“ oder „wrong“: 404. " +
         "Er legt das Log an, dem ein Container neben ihm mit tail folgt, und lässt es leer.",
+      "Images mit Modell haben Programme ohne eines, etwa mongodump: Für sie läuft ein Ersatz.",
       "Consul kennt seine Mitglieder und weiß, ob die meisten Server da sind; Schlüssel und Dienste hat es nicht.",
       "MySQL, MariaDB und PostgreSQL behalten Tabellen auf ihren Volumes und können das SQL erster Übungen: keine " +
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
@@ -201,8 +202,10 @@ export const simulated: Words["simulated"] = {
       "Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und " +
         "für Eingaben über 16 MB, die sie behalten, wie tail /dev/zero. Kleine Programme brauchen ihn für ihre " +
         "großen Texte und Puffer.",
-      "apt-get und apk installieren in Containern curl, wget, jq, openssl, vim und die Werkzeuge für Netz und " +
-        "Prozesse und kennen keine anderen Pakete; tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
+      "apt-get und apk installieren in Containern curl, wget, jq, openssl, vim, Clients für Datenbanken und die " +
+        "Werkzeuge für Netz und Prozesse. Andere Pakete bringen nichts mit oder sind unbekannt. bc hat keine " +
+        "Schleifen, und inotifywait sieht jede Sekunde nach, ob sich etwas geändert hat. " +
+        "tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
         "arbeitet immer wie mit fork.",
       "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +
         "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration. " +

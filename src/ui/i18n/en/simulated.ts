@@ -132,6 +132,7 @@ export const simulated = {
         "or what is at example.com.",
       "A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. " +
         "It makes the log that a container beside it follows with tail, and leaves it empty.",
+      "Images with a model have programs without one, such as mongodump or redis-sentinel: a stand-in runs for these.",
       "Consul knows its members and whether most servers are there; it keeps no keys and no services.",
       "MySQL, MariaDB and PostgreSQL keep tables on their volumes and know the SQL of first exercises: no joins, " +
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
@@ -185,8 +186,10 @@ export const simulated = {
         "knows no sizes.",
       "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
         "than 16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.",
-      "apt-get and apk in containers install curl, wget, jq, openssl, vim and the tools for networks and processes, " +
-        "and know no other packages; tar -z packs without compressing. socat knows TCP alone, and always forks.",
+      "apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for " +
+        "networks and processes. Other packages bring nothing, or are not known. bc has no loops, and inotifywait " +
+        "looks once a second for any change. " +
+        "tar -z packs without compressing. socat knows TCP alone, and always forks.",
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
         "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +
         "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +

@@ -76,6 +76,12 @@ const PID_FILE = "/usr/local/apache2/logs/httpd.pid";
 /** It does not begin where it cannot note its number. */
 const begun = (port: number, folder: string): Executable =>
   function* begin(call) {
+    const asked = call.words.slice(1).join(" ");
+    if (/^-[vV]$/.test(asked))
+      return (call.out(`Server version: ${apacheVersion(call.context)} (Unix)\n`), 0);
+    if (/^(?:-t|configtest)$/.test(asked)) return (call.err("Syntax OK\n"), 0);
+    if (/^(?:-k )?(?:graceful-)?stop$/.test(asked)) return yield* call.run(["kill", "1"]);
+    if (/^(?:-k )?(?:graceful|restart)$/.test(asked)) return 0;
     try {
       call.files.write(PID_FILE, "1\n");
     } catch (error) {
@@ -99,7 +105,13 @@ const apache = (port: number, folder = FOLDER) =>
     folder: "/usr/local/apache2",
     cmd: ["httpd-foreground"],
     files: { [`${folder}/index.html`]: "<html><body><h1>It works!</h1></body></html>\n" },
-    programs: { "httpd-foreground": begun(port, folder), httpd: begun(port, folder) },
+    title: "httpd -DFOREGROUND",
+    more: ["ab", "htpasswd"],
+    programs: {
+      "httpd-foreground": begun(port, folder),
+      httpd: begun(port, folder),
+      apachectl: begun(port, folder),
+    },
   }) as const;
 
 const RED_HATS = ["registry.redhat.io", "registry.access.redhat.com"];

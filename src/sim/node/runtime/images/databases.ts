@@ -10,6 +10,7 @@ import type { Voice } from "../programs/log-lines";
 import { NO_HTTP } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { flagOf } from "./agnhost";
+import { gosu, standingIn, versioned } from "./helpers";
 import { mongosh } from "./mongo/mongosh";
 import { answerMongo, firstDocuments, MONGO } from "./mongo/server";
 import { isOpen } from "./probes";
@@ -42,6 +43,12 @@ interface Database {
   readonly first?: (call: Call) => void;
   readonly answer?: Serving["answer"];
   readonly clients?: Readonly<Record<string, Executable>>;
+  /** Other names of its server. */
+  readonly aliases?: readonly string[];
+  /** Its newest version, and what its programs say of theirs. */
+  readonly version: readonly [newest: string, line: (name: string, version: string) => string];
+  /** What else is in it. */
+  readonly others?: string;
   readonly image?: Partial<Entry>;
 }
 
@@ -70,6 +77,7 @@ function* setUp({ mark, needs, startup, sql, first }: Database, call: Call): Tas
 
 function database(given: Database): Entry {
   const { names, tags, size, memory, ports, program, startup, voice, sql, clients, answer } = given;
+  const servers = [program, ...(given.aliases ?? [])];
   const serving = {
     ports,
     onlyTcp: sql !== undefined,
@@ -81,12 +89,15 @@ function database(given: Database): Entry {
   const entrypoint: Executable = function* (call) {
     const [, first = "", ...rest] = call.words;
     const words = first.startsWith("-") ? [program, first, ...rest] : [first, ...rest];
-    if (words[0] === program && !(yield* setUp(given, call))) return 1;
+    if (servers.includes(words[0] ?? "") && !(yield* setUp(given, call))) return 1;
     return yield* call.run(words);
   };
+  const serve: Executable = (call) => behave(server, call);
+  const own = { ...Object.fromEntries(servers.map((name) => [name, serve])), ...clients };
   return {
     names,
     tags,
+    title: program,
     base: [debian],
     size: size * MIB,
     tools: "debian",
@@ -95,8 +106,9 @@ function database(given: Database): Entry {
     cmd: [program],
     programs: {
       "docker-entrypoint.sh": entrypoint,
-      [program]: (call) => behave(server, call),
-      ...clients,
+      gosu,
+      ...(given.others !== undefined && standingIn(given.others)),
+      ...versioned(own, ...given.version),
     },
   };
 }
@@ -135,6 +147,11 @@ const mysqlAdmin = client(
       .trimEnd()}'\n`,
   1,
 );
+
+/** What MariaDB's image has for probes: it says nothing. */
+const healthcheck: Executable = function* (call) {
+  return (yield* isOpen(call, "localhost", MYSQL)) ? 0 : 1;
+};
 
 const uninitialized = (variables: readonly string[]) => (call: Call) =>
   `${timestamp(call.process.now)} [ERROR] [Entrypoint]: Database is uninitialized ` +
@@ -193,6 +210,11 @@ export const DATABASES: readonly Entry[] = [
     needs: { variables: MYSQL_VARIABLES, complaint: uninitialized(MYSQL_VARIABLES) },
     voice: mysqlVoice,
     sql: "mysql",
+    version: [
+      "9.5.0",
+      (name, version) => `${name}  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
+    ],
+    others: "mysqlcheck mysqlimport mysqlpump mysqlsh mysqlshow mysqlslap mysql_upgrade",
     image: { files: accountOf("mysql") },
     clients: { mysql: mysql(false), mysqladmin: mysqlAdmin, mysqldump: mysqldump(false) },
   }),
@@ -211,10 +233,15 @@ export const DATABASES: readonly Entry[] = [
     },
     voice: mysqlVoice,
     sql: "mariadb",
+    aliases: ["mysqld"],
+    version: ["12.1.2", (name, version) => `${name} from ${version}-MariaDB for debian-linux-gnu (x86_64)`],
+    others:
+      "mariadb-backup mariabackup mariadb-check mariadb-import mariadb-install-db mariadb-upgrade mysql_upgrade",
     image: { files: accountOf("mysql") },
     clients: {
       mysql: mysql(true),
       mariadb: mysql(true),
+      "healthcheck.sh": healthcheck,
       mysqladmin: mysqlAdmin,
       "mariadb-admin": mysqlAdmin,
       mysqldump: mysqldump(true),
@@ -239,6 +266,8 @@ export const DATABASES: readonly Entry[] = [
     },
     needs: { variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"], complaint: () => NO_PASSWORD },
     sql: "postgres",
+    version: ["18.1", (name, version) => `${name} (PostgreSQL) ${version}`],
+    others: "initdb pg_controldata pg_ctl pg_rewind pg_upgrade pgbench reindexdb vacuumdb",
     voice: {
       start: (call) =>
         (sourceOf(call.files, dataOf(call, "postgres"))?.runs === true
@@ -270,6 +299,8 @@ export const DATABASES: readonly Entry[] = [
     startup: 1 * SECOND,
     mark: ({ words }) => `${flagOf(words, "dbpath") ?? "/data/db"}/WiredTiger`,
     first: firstDocuments,
+    version: ["8.2.3", (name, version) => (name === "mongosh" ? "2.5.10" : `db version v${version}`)],
+    others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
     // Its old versions were built on a Debian that had ping; all have the tools of procps.
     image: { more: ["ping", "pgrep", "pkill", "ps"] },
     answer: answerMongo,
@@ -288,6 +319,7 @@ export const DATABASES: readonly Entry[] = [
     ports: [11_211],
     program: "memcached",
     startup: SECOND / 10,
+    version: ["1.6.40", (name, version) => `${name} ${version}`],
     voice: {},
   }),
   database({
@@ -301,6 +333,8 @@ export const DATABASES: readonly Entry[] = [
     startup: 4 * SECOND,
     voice: { start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`] },
     answer: answerAmqp,
-    clients: { rabbitmqctl },
+    version: ["4.2.2", (_, version) => version],
+    others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",
+    clients: { rabbitmqctl, "rabbitmq-diagnostics": rabbitmqctl },
   }),
 ];

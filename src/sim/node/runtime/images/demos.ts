@@ -7,16 +7,23 @@ import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { html, JSON_TYPE, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
+import { standingIn } from "./helpers";
 import { command } from "./redis";
 
 interface Front {
   readonly port: number;
   /** A variable that says another port. */
   readonly portVariable?: string;
+  /** What else manifests call to start it, and what else is in it. */
+  readonly commands?: readonly string[];
+  readonly others?: string;
   readonly answer: (asked: Asked, call: Call) => Answer;
 }
 
-export function front(names: string, { port, portVariable = "", answer }: Front): Entry {
+export function front(
+  names: string,
+  { port, portVariable = "", answer, commands = [], others }: Front,
+): Entry {
   const server: Executable = (call) => {
     const ports = [Number(call.variables.get(portVariable)) || port];
     const serving = {
@@ -29,7 +36,11 @@ export function front(names: string, { port, portVariable = "", answer }: Front)
     return behave(ordinary({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
   };
   const tools = "debian with curl";
-  const programs = { server };
+  const programs = {
+    server,
+    ...Object.fromEntries(commands.map((name) => [name, server])),
+    ...(others !== undefined && standingIn(others)),
+  };
   return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
 }
 
@@ -132,6 +143,8 @@ export const DEMOS: readonly Entry[] = [
   }),
   front("wordpress", {
     port: 80,
+    commands: ["apache2-foreground", "docker-entrypoint.sh"],
+    others: "a2enmod apache2ctl php php-fpm",
     answer({ path }, { variables }) {
       const host = variables.get("WORDPRESS_DB_HOST") ?? "mysql";
       const install = "/wp-admin/install.php";

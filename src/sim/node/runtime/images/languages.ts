@@ -14,6 +14,7 @@ import { busybox, debian, ordinary, type Entry } from "./entry";
 import { NEWEST_NODE } from "./own/node";
 import { runOwn } from "./own/program";
 import { findPage } from "./site";
+import { standingIn } from "./helpers";
 import { standIn } from "./stand-in";
 import { versionOf } from "../image-version";
 import { queueOf, workThrough } from "./work-queue";
@@ -214,11 +215,16 @@ export const LANGUAGES: readonly Entry[] = [
     "node",
     "0.10-12 4-26",
     360,
-    { node, npm, yarn: npm },
+    { node, npm, yarn: npm, ...standingIn("corepack npx") },
     { variable: "NODE_VERSION", newest: NEWEST_NODE },
   ),
   language("golang", "1.3-27", 280, { go }, { variable: "GOLANG_VERSION", newest: "1.25.5" }),
-  language("ruby", "2.0-7 3.0-5 4.0", 330, { irb: runner("irb ", "3.4.8"), ruby: runner("ruby ", "3.4.8") }),
+  language("ruby", "2.0-7 3.0-5 4.0", 330, {
+    irb: runner("irb ", "3.4.8"),
+    ruby: runner("ruby ", "3.4.8"),
+    gem: installed,
+    ...standingIn("bundle rake"),
+  }),
   // Nothing but the language: no shell, and no tools.
   ...Object.entries({
     node: [
@@ -245,5 +251,5 @@ export const LANGUAGES: readonly Entry[] = [
     tools: "busybox",
     entrypoint: ["sh"],
   },
-  language("openjdk", "*", 300, { jshell: java, java }),
+  language("openjdk", "*", 300, { jshell: java, java, ...standingIn("jar javac jcmd keytool") }),
 ];

@@ -1,10 +1,13 @@
 /** RabbitMQ: queues of messages, each of which one consumer gets. */
 import { isRecord, textIn, textsIn } from "../../../../shared/record";
 import { readJson } from "../../../../shared/read-json";
+import { SECOND } from "../../../kernel/time";
 import { AMQP, HEARTBEAT } from "../../../userland/tools/amqp";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { NO_HTTP, plain } from "./answers";
+import { isOpen } from "./probes";
+import { standIn } from "./stand-in";
 
 interface Message {
   readonly queue: string;
@@ -102,12 +105,29 @@ export function answerAmqp({ method, headers, request }: Asked, call: Call): Ans
   return plain(JSON.stringify(reply));
 }
 
-/** `rabbitmqctl list_queues` */
+const PORT = 5672;
+/** What probes and hooks ask: all of it is so as long as the broker answers. */
+const CHECKS = /^(?:ping|status|cluster_status|node_health_check|await_startup|wait|is_running|check_\w+)$/;
+/** Of its command line tools, where the node does not answer. */
+const UNAVAILABLE = 69;
+
+/** `rabbitmqctl list_queues`, `rabbitmq-diagnostics -q ping` */
 export const rabbitmqctl: Executable = function* (call) {
-  yield 0;
-  if (call.words[1] !== "list_queues") {
-    call.err(`rabbitmqctl: this one knows list_queues, not: ${call.words[1] ?? ""}\n`);
-    return 64;
+  const [name = "", ...args] = call.words;
+  const verb = args.find(
+    (word, i) => !word.startsWith("-") && !/^(?:-[nt]|--node|--timeout)$/.test(args[i - 1] ?? ""),
+  );
+  if (verb !== "list_queues" && !CHECKS.test(verb ?? "")) return yield* standIn(call);
+  const node = `rabbit@${call.variables.get("HOSTNAME") ?? "localhost"}`;
+  const waits = verb === "wait" || verb === "await_startup";
+  for (let tries = waits ? 10 : 1; !(yield* isOpen(call, "localhost", PORT)); yield SECOND)
+    if (--tries === 0) {
+      call.err(`Error: unable to perform an operation on node '${node}'.\n`);
+      return UNAVAILABLE;
+    }
+  if (verb !== "list_queues") {
+    call.out(verb === "ping" ? "Ping succeeded\n" : `${name}: node ${node} is running\n`);
+    return 0;
   }
   const { queues, messages } = stored(call);
   const rows = queues.map((name) => `${name}\t${messages.filter(({ queue }) => queue === name).length}\n`);

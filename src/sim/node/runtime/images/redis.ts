@@ -10,6 +10,7 @@ import { namesOf, type Call, type Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { NO_HTTP, plain } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
+import { standingIn, versioned } from "./helpers";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./redis-commands";
 import { REDIS } from "./voices";
 
@@ -307,6 +308,8 @@ const entrypoint: Executable = function* (call) {
   return yield* call.run(isServers ? ["redis-server", first, ...rest] : [first, ...rest]);
 };
 
+const NEWEST = "8.4.0";
+
 const REDIS_IMAGE = {
   base: [debian],
   size: 22 * MIB,
@@ -315,13 +318,22 @@ const REDIS_IMAGE = {
   entrypoint: ["docker-entrypoint.sh"],
   cmd: ["redis-server"],
   title: "redis-server *:6379",
-  programs: { "docker-entrypoint.sh": entrypoint, "redis-server": server, "redis-cli": redisCli },
+  programs: {
+    "docker-entrypoint.sh": entrypoint,
+    ...standingIn("redis-benchmark redis-check-aof redis-check-rdb redis-sentinel"),
+    ...versioned(
+      { "redis-server": server, "redis-cli": redisCli },
+      NEWEST,
+      (name, version) => (name === "redis-cli" ? `${name} ${version}` : `Redis server v=${version} bits=64`),
+      /^(?:--version|-v)$/,
+    ),
+  },
 } as const;
 
 export const REDISES: readonly Entry[] = [
   {
     ...REDIS_IMAGE,
-    version: { variable: "REDIS_VERSION", newest: "8.4.0" },
+    version: { variable: "REDIS_VERSION", newest: NEWEST },
     names: "redis valkey",
     tags: "2.6-8 3.0-2 4.0 5.0 6.0-2 7.0-4 8.0-10 9.0",
   },

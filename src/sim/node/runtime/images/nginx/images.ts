@@ -1,7 +1,21 @@
+import { own } from "../../../../../shared/own";
 import { MIB } from "../../image-catalog";
+import type { Executable } from "../../programs/call";
 import { debian, type Entry } from "../entry";
 import { nginxFiles } from "./files";
 import { dockerEntrypoint, nginx } from "./program";
+
+/** `service nginx reload`, as probes and hooks have it. */
+const service: Executable = function* (call) {
+  const [, name, verb = ""] = call.words;
+  if (name !== "nginx") return (call.err(`${name ?? ""}: unrecognized service\n`), 1);
+  if (verb !== "status") return yield* call.run(["nginx", ...(own(VERBS, verb) ?? ["-t"])]);
+  const runs = call.files.isFile("/var/run/nginx.pid");
+  call.out(runs ? "nginx is running.\n" : "nginx is not running ... failed!\n");
+  return runs ? 0 : 3;
+};
+
+const VERBS = { start: [], reload: ["-s", "reload"], stop: ["-s", "stop"], restart: ["-s", "stop"] };
 
 const image = {
   base: [debian],
@@ -9,7 +23,8 @@ const image = {
   tools: "debian with curl",
   entrypoint: ["/docker-entrypoint.sh"],
   cmd: ["nginx", "-g", "daemon off;"],
-  programs: { "docker-entrypoint.sh": dockerEntrypoint, nginx },
+  programs: { "docker-entrypoint.sh": dockerEntrypoint, nginx, "nginx-debug": nginx, service },
+  more: ["envsubst"],
   files: nginxFiles(),
   version: { variable: "NGINX_VERSION", newest: "1.29.4" },
   title: "nginx: master process nginx -g daemon off;",

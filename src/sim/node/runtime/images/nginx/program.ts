@@ -159,7 +159,7 @@ export const nginx: Executable = function* (call) {
     const serves = behave(
       ordinary({
         voice: NGINX,
-        memoryBytes: 12 * MIB,
+        memoryBytes: 4 * MIB,
         startup: 150 * MS,
         serving: {
           ports,

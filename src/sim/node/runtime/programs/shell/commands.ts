@@ -31,3 +31,20 @@ export function programOf({ container }: Contained, path: string): Executable | 
 /** Can a container run this as a program of its own? */
 export const isExecutable = (context: Furnished, path: string): boolean =>
   programOf(context, path) !== undefined || hasTool(context, baseName(path));
+
+/** Programs that packages bring, and that are modelled with an image: by that image. */
+const LENDERS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(["psql", "pg_isready", "pg_dump"].map((name) => [name, "postgres"])),
+  ...Object.fromEntries(["mysql", "mysqladmin", "mysqldump"].map((name) => [name, "mariadb"])),
+  "redis-cli": "redis",
+  stress: "polinux/stress",
+  "stress-ng": "polinux/stress",
+};
+
+/** Such a program, where a container has it. */
+export function borrowedIn(context: Furnished, name: string): Executable | undefined {
+  const image = own(LENDERS, name);
+  if (image === undefined || !hasTool(context, name)) return undefined;
+  const program = own(imageOf({ image })?.programs, name);
+  return typeof program === "function" ? program : undefined;
+}

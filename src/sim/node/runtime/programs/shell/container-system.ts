@@ -12,7 +12,7 @@ import { hostnameOf } from "../../files/container-root";
 import { controlGroup } from "../../files/control-group";
 import { containersOn } from "../../shims";
 import { shareOf, takeMore } from "../usage";
-import { hasTool, programOf } from "./commands";
+import { borrowedIn, hasTool, programOf } from "./commands";
 import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
@@ -133,7 +133,7 @@ function programIn(
   const { tools } = programs.get();
   const released = releasedAt(context.files, path);
   if (released !== undefined) return tools.get(released);
-  const program = portableAt(context.files, path) ?? programOf(context, name);
+  const program = portableAt(context.files, path) ?? programOf(context, name) ?? borrowedIn(context, name);
   if (program !== undefined)
     return ({ env: variables, args, ...io }) =>
       program({ ...io, context, variables, words: [name, ...args] });

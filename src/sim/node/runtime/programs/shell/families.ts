@@ -14,18 +14,19 @@ const COMMON = words(
     "nsenter printf pwd readlink realpath rm sed seq sha256sum sleep sort stat tac tail tar tee timeout " +
     "touch tr true truncate uname " +
     "uniq wc which whoami xargs yes " +
-    "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf su zcat",
+    "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf su zcat " +
+    "flock ionice nice od pidof setsid sync",
 );
 const BUSYBOX = [
   ...COMMON,
   ...words(
-    "arp ash clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
-      "pidof ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime xxd",
+    "arp ash bc clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
+      "ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime xxd",
   ),
 ];
 const ALPINE = [...BUSYBOX.filter((name) => name !== "httpd"), "apk", "getent"];
 /** Of the slim images: neither ps nor ping. */
-const DEBIAN = [...COMMON, ...words("apt apt-get bash getent")];
+const DEBIAN = [...COMMON, ...words("apt apt-get bash getent stdbuf")];
 
 const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
   none: new Set(),

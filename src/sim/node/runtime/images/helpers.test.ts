@@ -1,0 +1,73 @@
+/** What manifests call in well-known images, beside their servers: probes, hooks, and what packages bring. */
+import { expect, it } from "vitest";
+import { ContainerMachine } from "../../../testing/containers";
+
+const machine = new ContainerMachine();
+const env = ["POSTGRES_PASSWORD", "MYSQL_ROOT_PASSWORD"].map((name) => ({ name, value: "a" }));
+
+it.each([
+  [
+    "rabbitmq:4",
+    "rabbitmq-diagnostics -q ping && rabbitmqctl -t 5 status",
+    /^Ping succeeded\n.* is running$/,
+  ],
+  ["rabbitmq:4", "rabbitmq-plugins enable rabbitmq_shovel", /not modelled here/],
+  ["mariadb:10.11", "healthcheck.sh --connect && mariadb --version", /^mariadb from 10\.11-MariaDB/],
+  ["postgres:16.3", "postgres -V; gosu postgres whoami", /^postgres \(PostgreSQL\) 16\.3\npostgres$/],
+  ["mongo:7", "pgrep mongod && mongodump", /^1\nmongodump: not modelled here/],
+  ["redis:7.2", "redis-server --version", /^Redis server v=7\.2 /],
+  [
+    "nginx",
+    "service nginx status; pidof nginx; echo '$HOME' | envsubst",
+    /^nginx is running\.\n2 1\n\/root$/,
+  ],
+  ["httpd", "apachectl configtest; httpd -v", /^Syntax OK\nServer version: Apache/],
+])("%s can be asked: %s", (image, line, answer) => {
+  const server = machine.run(image, { env });
+  machine.wait(10);
+  expect(server.exec("sh", "-c", line)).toMatchObject({ exitCode: 0, output: expect.stringMatching(answer) });
+});
+
+it.each([
+  ["rabbitmq:4", "rabbitmq-diagnostics ping", 69],
+  ["mariadb:11", "healthcheck.sh --connect", 1],
+  ["nginx", "service nginx status", 3],
+])("%s says when its server does not run: %s", (image, line, code) => {
+  expect(machine.run(image, { command: ["sleep", "1d"] }).exec("sh", "-c", line).exitCode).toBe(code);
+});
+
+it.each([
+  ["mariadb:10.6", ["docker-entrypoint.sh", "mysqld", "--skip-name-resolve"]],
+  ["wordpress", ["docker-entrypoint.sh", "apache2-foreground"]],
+  ["httpd", ["apachectl", "-D", "FOREGROUND"]],
+  ["redis:7", ["redis-sentinel", "/etc/sentinel.conf"]],
+])("%s starts by %j", (image, command) => {
+  const server = machine.run(image, { command, env });
+  machine.wait(10);
+  expect(server.exitCode).toBeUndefined();
+});
+
+it("packages bring the clients of databases", () => {
+  const { ip } = machine.run("redis:7");
+  const line = `which redis-cli; apk add redis postgresql17-client > /dev/null; redis-cli -h ${ip} ping; psql -V`;
+  const client = machine.run("alpine:3.22", { command: ["sh", "-c", line] });
+  machine.wait(10);
+  expect(client.log).toBe("PONG\npsql (PostgreSQL) 18.1\n");
+});
+
+it("inotifywait waits for a change", () => {
+  const line =
+    "apk add inotify-tools > /dev/null; mkdir /c; echo 1 > /c/a; (sleep 3; echo 2 > /c/a; sleep 3; touch /c/b) & " +
+    "inotifywait -q -e modify /c/a; inotifywait -q /c; inotifywait -q -t 2 /c; echo $?";
+  const watcher = machine.run("alpine", { command: ["sh", "-c", line] });
+  machine.wait(15);
+  expect(watcher.log).toBe("/c/a MODIFY \n/c/ CREATE b\n2\n");
+});
+
+it("bc reckons thousands of digits, and refuses what has no end", () => {
+  const line =
+    "echo 'scale=2000; 4*a(1)' | BC_LINE_LENGTH=0 bc -l | cut -c764-769; echo '9^9^9; 1' | bc; echo 'while (1) 1' | bc";
+  const job = machine.run("alpine", { command: ["sh", "-c", line] });
+  machine.wait(30);
+  expect(job.log).toMatch(/^999999\n.*exponent too large.*\n.*not: while\n$/);
+});
