@@ -1,3 +1,4 @@
+import { parseImageReference } from "../../../../shared/image-reference";
 import { compareText } from "../../../../shared/compare";
 import { formatTime } from "../../../api/notation/time";
 import { restartsAfter } from "../../../api/objects/restarts";
@@ -116,7 +117,8 @@ function fromRuntime(
       last?.state === "EXITED" ? stateOf(last) : old !== undefined && wasReset(old) ? RESET.lastState : {},
     ready: started && facts.ready(container, current.id),
     restartCount: current.attempt,
-    image: current.image,
+    // By the whole name, as the runtime knows it.
+    image: parseImageReference(current.image)?.full ?? current.image,
     imageID: current.imageId,
     containerID: containerId(current.id),
     started,

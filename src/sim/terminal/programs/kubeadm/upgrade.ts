@@ -24,6 +24,9 @@ function partsOf({ files }: ShellIo): readonly Part[] {
   });
 }
 
+const tagIn = (text: string | undefined, image: string): string | undefined =>
+  new RegExp(`k8s\\.io/\\S*${image}:(\\S+)`).exec(text ?? "")?.[1];
+
 const row = (...cells: readonly string[]): string =>
   cells
     .map((cell, i) => cell.padEnd(i === 0 ? 25 : 11))
@@ -64,6 +67,14 @@ export function* planUpgrade(io: ShellIo): Task<number> {
   io.out(`\nUpgrade to the latest ${kind}:\n\n${row("COMPONENT", "NODE", "CURRENT", "TARGET")}\n`);
   for (const { name, version } of parts) io.out(`${row(name, io.place.system.hostname, version, target)}\n`);
   io.out(`${row("kube-proxy", "", current.slice(1), target)}\n`);
+  // Each version of Kubernetes here has the same ones of these.
+  const dns = tagIn(
+    yield* io.output("kubectl get deployment coredns -n kube-system -o wide 2> /dev/null"),
+    "coredns",
+  );
+  const etcd = tagIn(io.files.read(`${MANIFESTS}/etcd.yaml`), "etcd");
+  if (dns !== undefined) io.out(`${row("CoreDNS", "", dns, dns)}\n`);
+  if (etcd !== undefined) io.out(`${row("etcd", io.place.system.hostname, etcd, etcd)}\n`);
   io.out(
     `\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${target}\n`,
   );
