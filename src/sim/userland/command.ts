@@ -146,7 +146,12 @@ export function* execute(
   const script = scriptOf(shell, name);
   if (typeof script === "number") return script;
   const run = script === undefined ? words : [...script, ...words.slice(1)];
-  const program = system.find(baseName(run[0] ?? ""), script && run[0]);
+  const [first = ""] = run;
+  // What runs a script may go by its name alone: `sh`, or what follows `env`.
+  const program = system.find(
+    baseName(first),
+    script !== undefined && first.startsWith("/") ? first : undefined,
+  );
   if (program === undefined) {
     if (name.includes("/")) return shell.complain("program", name, "No such file or directory", 127);
     const code = shell.complain("command", name, "", 127);

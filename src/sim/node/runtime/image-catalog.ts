@@ -130,6 +130,14 @@ const SYSTEMS: Readonly<Record<string, readonly [string, string, string]>> = {
   debian: ["Debian GNU/Linux 13 (trixie)", "debian", "13"],
 };
 
+/** Those of Debian's that manifests name. */
+const DEBIAN_ACCOUNTS = {
+  "/etc/passwd":
+    "root:x:0:0:root:/root:/bin/sh\nwww-data:x:33:33:www-data:/var/www:/usr/sbin/nologin\n" +
+    "nobody:x:65534:65534:nobody:/:/bin/false\n",
+  "/etc/group": "root:x:0:\nwww-data:x:33:\nnogroup:x:65534:\n",
+};
+
 /** What an image has of files: its own, and what says what it was built on. */
 export function textsOf(image: Image | undefined): Readonly<Record<string, string>> {
   const base = image?.base
@@ -143,7 +151,11 @@ export function textsOf(image: Image | undefined): Readonly<Record<string, strin
     `VERSION_ID="${version}"`,
     `ID=${id}`,
   ];
-  return { "/etc/os-release": `${said.join("\n")}\n`, ...image?.files };
+  return {
+    "/etc/os-release": `${said.join("\n")}\n`,
+    ...(id === "debian" && DEBIAN_ACCOUNTS),
+    ...image?.files,
+  };
 }
 
 /** By repository; the programs of components are supplied by the cluster's composition. */

@@ -1,6 +1,7 @@
 /** `ss -tlnp`, `netstat -plnt`: where somebody listens, and with `-a` who is connected. */
 import { baseName } from "../../../shared/path";
 import type { Host } from "../../kernel/host";
+import { ANY_PORT } from "../../kernel/listener";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";
@@ -21,7 +22,8 @@ function listening(host: Host, address: string): readonly Socket[] {
   const found: Socket[] = [];
   for (let port = 1; port <= PORTS; port++) {
     const listener = host.listener(address, port);
-    if (listener === undefined) continue;
+    // A stand-in that takes any port has none of its own.
+    if (listener === undefined || listener.port === ANY_PORT) continue;
     const local = `${listener.local === true ? "127.0.0.1" : address}:${port}`;
     found.push({ state: "LISTEN", local, peer: "0.0.0.0:*", process: listener.process });
   }

@@ -12,7 +12,7 @@ import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types"
 import { imageOf, textsOf } from "../image-catalog";
 import { PortableProgram } from "../programs/call";
 import { deniesWrite, mayCall, type SystemCall } from "./confinement";
-import { containerRoot, imageRoot, type ContainerPlace } from "./container-root";
+import { containerRoot, hostnameOf, imageRoot, type ContainerPlace } from "./container-root";
 import { userOf } from "./container-user";
 import { kernelSettings, SETTINGS } from "./kernel-settings";
 import { isCapable, processFiles } from "./process-status";
@@ -87,7 +87,9 @@ class ContainerFiles implements OwnFiles {
     if (terminationMessage !== undefined) mounts.push(lastWords(terminationMessage.path, user));
     const onTop = (tree: () => FileTree): (() => Folders) =>
       once(() => new TreeFiles(tree(), tree().root, user));
-    const settings = onTop(once(() => kernelSettings(host, sandbox.sysctls)));
+    const settings = onTop(
+      once(() => kernelSettings(host, new Map(sandbox.sysctls).set("kernel.hostname", hostnameOf(place)))),
+    );
     this.#root = once(() => {
       const tree = ownTree(place, config, user, mounts);
       this.#atFirst = tree.used;
@@ -257,7 +259,10 @@ class ContainerFiles implements OwnFiles {
     this.#call("chown", path);
     const place = this.#owned(path);
     const was = place.files.stat(place.path);
-    const changes = was !== undefined && ((uid ?? was.uid) !== was.uid || (gid ?? was.gid) !== was.gid);
+    const { gid: mine, groups } = this.#user;
+    const changes =
+      was !== undefined &&
+      ((uid ?? was.uid) !== was.uid || ![was.gid, mine, ...groups].includes(gid ?? was.gid));
     if (changes && !isCapable(this.#config, "CHOWN")) throw new FileError(path, "Operation not permitted");
     place.files.chown?.(place.path, uid, gid);
   }

@@ -149,7 +149,11 @@ export class TreeFiles implements Folders {
   chown(path: string, uid: number | undefined, gid: number | undefined): void {
     const node = this.#at(path);
     if (node === undefined) return;
-    if (this.#user.uid !== 0) throw new FileError(path, NOT_YOURS);
+    const { uid: me, gid: mine, groups } = this.#user;
+    // An owner may give a file to a group of its own, and to nobody else.
+    const staysMine =
+      node.uid === me && (uid ?? me) === me && [node.gid, mine, ...groups].includes(gid ?? mine);
+    if (me !== 0 && !staysMine) throw new FileError(path, NOT_YOURS);
     node.uid = uid ?? node.uid;
     node.gid = gid ?? node.gid;
   }
@@ -201,6 +205,9 @@ export function copyBetween(source: Folders, from: string, target: Folders, to: 
     return;
   }
   const content = source.content(from);
+  const isNew = target.stat(to) === undefined;
   if (typeof content === "object" && content !== null) target.put(to, content);
   else if (typeof content === "string") target.write(to, content);
+  // What could be run can be run as a copy, too.
+  if (isNew && ((source.stat(from)?.mode ?? 0) & 0o111) !== 0 && target.isFile(to)) target.chmod?.(to, 0o755);
 }

@@ -71,3 +71,12 @@ it("bc reckons thousands of digits, and refuses what has no end", () => {
   machine.wait(30);
   expect(job.log).toMatch(/^999999\n.*exponent too large.*\n.*not: while\n$/);
 });
+
+it("lets scripts do with files what they do in real containers", () => {
+  const line =
+    "cd /tmp; echo 'echo ran' > a; chmod +x a; cp a b; ./b; sed -i '1i #!/usr/bin/env bash' b; ./b; " +
+    " chown $(id -u):$(id -g) b && echo kept; chown 0 b; " +
+    "[ $(cat /proc/sys/kernel/hostname) = $(hostname) ] && id -u www-data";
+  const { log } = machine.run("debian", { command: ["sh", "-c", line], user: { uid: 999, gid: 999 } });
+  expect(log).toMatch(/^ran\nran\nkept\nchown: .*Operation not permitted\n33\n$/);
+});
