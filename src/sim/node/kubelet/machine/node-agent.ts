@@ -32,6 +32,7 @@ export class NodeAgent {
   /** Called every 10 s: what else is looked at that often. */
   onTick: (() => void) | undefined;
   #poked = false;
+  #isCordoned = false;
   #reported: NodeStatus | undefined;
   #reportedAt: Micros = 0;
   #jitter: Micros = 0;
@@ -70,6 +71,7 @@ export class NodeAgent {
     yield* this.#register();
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
     for (;;) {
+      this.#tellCordon();
       yield* this.#report();
       if (!this.#poked) {
         // Up to 4 % of jitter, so that the nodes of a cluster spread over time.
@@ -184,6 +186,14 @@ export class NodeAgent {
     if (memoryPressure !== health.memoryPressure || images !== health.images) return false;
     if (last.health.volumesInUse !== health.volumesInUse) return false;
     return errors.length === health.errors.length && errors.every((e, i) => e === health.errors[i]);
+  }
+
+  #tellCordon(): void {
+    const isCordoned = this.#node?.spec.unschedulable === true;
+    if (isCordoned === this.#isCordoned) return;
+    this.#isCordoned = isCordoned;
+    const reason = isCordoned ? "NodeNotSchedulable" : "NodeSchedulable";
+    this.#event("Normal", reason, `Node ${this.#facts.nodeName} status is now: ${reason}`);
   }
 
   /** An Event for each condition that is another than before. */
