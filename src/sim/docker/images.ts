@@ -242,7 +242,8 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
     io.err(`${answer}\n`);
     return 1;
   }
-  const isOpen = isOwn || registry === "ttl.sh";
+  // Registries with a port of their own are those of labs, which ask for no login.
+  const isOpen = isOwn || registry === "ttl.sh" || /:\d+$/.test(registry);
   if (!isOpen && (repository.startsWith("docker.io/library/") || !isLoggedIn(io, registry))) {
     io.err("denied: requested access to the resource is denied\n");
     return 1;

@@ -5,7 +5,7 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import { plain, TEXT } from "../answers";
 import { slashed } from "../voices";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
-import { branching, doing, LOAD, loading, naming, NOTHING } from "./statements";
+import { branching, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
 import { Tokens } from "./tokens";
 import {
   BEYOND,
@@ -90,6 +90,7 @@ class Go {
       const result = tokens.sees("}") ? undefined : this.#expressions.read();
       return (scope) => ({ value: result?.(scope) });
     }
+    if (tokens.sees("for") && tokens.sees("{", 1) && tokens.takes("for")) return endless(this.#statement());
     if (!tokens.takes("if")) return this.#short() ?? doing(this.#expressions.read());
     const first = this.#short();
     if (first !== undefined) tokens.needs(";");
@@ -213,6 +214,16 @@ function packageOf(world: World, name: string): Thing {
         Exit: ([code]) => exit(code),
       }),
     "net/http": () => http(world),
+    // Its durations count seconds here.
+    time: () =>
+      thing({ Millisecond: 0.001, Second: 1, Minute: 60, Sleep: ([seconds]) => world.sleep(seconds) }),
+    "math/rand": () =>
+      thing({
+        Intn([bound]) {
+          if (typeof bound !== "number" || !(bound >= 1 && bound < 0x8000_0000)) throw BEYOND;
+          return world.call.process.kernel.rng("programs").below(Math.floor(bound));
+        },
+      }),
   };
   const make = own(packages, name);
   if (make === undefined) throw BEYOND;
@@ -226,5 +237,6 @@ export const goNames = (world: World): Thing =>
     false: false,
     nil: null,
     byte: ([text]) => text,
+    [FOREVER]: ([body]) => world.forever(body),
     [LOAD]: ([name]) => packageOf(world, textOf(name)),
   });

@@ -1,6 +1,5 @@
 /** What Python gives a small program: some of its own modules, and Flask. */
 import { own } from "../../../../../shared/own";
-import { SECOND } from "../../../../kernel/time";
 import { dateText, unixTime } from "../../../../userland/dates";
 import type { Answer, Asked } from "../../programs/behaviour";
 import { html } from "../answers";
@@ -29,8 +28,6 @@ import { Exit, routeFor, SERVES, type Route, type World } from "./world";
 
 const LONGEST_RANGE = 200;
 const DECIMAL = /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
-/** In seconds. */
-const LONGEST_SLEEP = 1e8;
 const text = (value: Value): string => textOf(value, true);
 
 /** The line that both kinds of server log for a request. */
@@ -195,26 +192,11 @@ function lengthOf(value: Value): number {
  */
 export function pythonNames(world: World, name: string, input: readonly string[]): Thing {
   const loaded = new Map<string, Thing>();
-  /** How long it has slept in this turn of its loop; undefined: it is in none. */
-  let slept: number | undefined;
   const sleep: Act = ([given]) => {
     const seconds = bare(given);
-    if (typeof seconds !== "number" || seconds > LONGEST_SLEEP) throw BEYOND;
-    if (seconds < 0) throw new Raised("ValueError: sleep length must be non-negative");
-    if (slept !== undefined) slept += seconds;
-    else if (world.pause === undefined) throw BEYOND;
-    else world.pause(Math.round(seconds * SECOND));
-    return null;
-  };
-  const forever: Act = ([body]) => {
-    if (slept !== undefined) throw BEYOND;
-    const turn = (): number => {
-      slept = 0;
-      invoke(body, []);
-      return slept;
-    };
-    world.turns.push({ first: turn(), turn });
-    throw SERVES;
+    if (typeof seconds === "number" && seconds < 0)
+      throw new Raised("ValueError: sleep length must be non-negative");
+    return world.sleep(seconds);
   };
   const load = (module: string): Thing => {
     const made = loaded.get(module) ?? moduleOf(world, module, sleep, input);
@@ -232,7 +214,7 @@ export function pythonNames(world: World, name: string, input: readonly string[]
       return null;
     },
     str: ([value]) => text(value),
-    [FOREVER]: forever,
+    [FOREVER]: ([body]) => world.forever(body),
     range([first, second, ...more]) {
       const [from, to] = second === undefined ? [0, first] : [first, second];
       if (typeof from !== "number" || typeof to !== "number" || more.length > 0 || to - from > LONGEST_RANGE)

@@ -38,7 +38,7 @@ export const branching =
   (scope) =>
     (isTrue(test(scope)) ? yes : no)(scope);
 
-function endless(body: Statement): Statement {
+export function endless(body: Statement): Statement {
   const turn = (scope: Scope): undefined => {
     if (body(scope) !== undefined) throw BEYOND;
   };

@@ -1,12 +1,12 @@
 /** What a small program has round it, in any language: files, a clock, a port with routes. */
 import { resolvePath } from "../../../../../shared/path";
 import { formatTime } from "../../../../api/notation/time";
-import type { Micros } from "../../../../kernel/time";
+import { SECOND, type Micros } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
 import { hostnameOf } from "../../files/container-root";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
-import { BEYOND, textOf, type Value } from "./values";
+import { BEYOND, invoke, textOf, type Value } from "./values";
 
 /** Thrown where a program ends itself. */
 export class Exit extends Error {
@@ -20,6 +20,9 @@ export class Exit extends Error {
 
 /** Thrown where a program begins to serve, or a loop without end: it does not get past that line. */
 export const SERVES = new Error("the program serves");
+
+/** In seconds. */
+const LONGEST_SLEEP = 1e8;
 
 export class World {
   readonly call: Call;
@@ -40,6 +43,8 @@ export class World {
   pause: ((length: Micros) => void) | undefined;
   /** Its lines are all done at one instant: so long are the pauses between those that were. */
   ahead: Micros = 0;
+  /** How long it has slept in this turn of its loop; undefined: it is in none. */
+  #slept: number | undefined;
 
   constructor(call: Call, out: (text: string) => void) {
     this.call = call;
@@ -58,6 +63,26 @@ export class World {
   /** `2026-01-01T00:00:00Z` */
   get time(): string {
     return formatTime(this.now);
+  }
+
+  sleep(seconds: Value): null {
+    if (typeof seconds !== "number" || !(seconds >= 0 && seconds <= LONGEST_SLEEP)) throw BEYOND;
+    if (this.#slept !== undefined) this.#slept += seconds;
+    else if (this.pause === undefined) throw BEYOND;
+    else this.pause(Math.round(seconds * SECOND));
+    return null;
+  }
+
+  /** Begins a loop without an end, which pauses as long as each turn sleeps. */
+  forever(body: Value): never {
+    if (this.#slept !== undefined) throw BEYOND;
+    const turn = (): number => {
+      this.#slept = 0;
+      invoke(body, []);
+      return this.#slept;
+    };
+    this.turns.push({ first: turn(), turn });
+    throw SERVES;
   }
 
   /** Prints a line. */
