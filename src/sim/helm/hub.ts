@@ -15,6 +15,7 @@ export const HUB: Readonly<Record<string, string>> = {
   "kubernetes-dashboard": "kubernetes.github.io/dashboard",
   kyverno: "kyverno.github.io/kyverno",
   "metrics-server": "kubernetes-sigs.github.io/metrics-server",
+  minio: "operator.min.io",
   "nfs-subdir-external-provisioner": "kubernetes-sigs.github.io/nfs-subdir-external-provisioner",
   nginx: "helm.nginx.com/stable",
   podinfo: "stefanprodan.github.io/podinfo",

@@ -3,7 +3,7 @@ import type { ShellIo } from "../../userland/shell-io";
 
 const HELP = `  kubectl (alias k)          talks to the API servers, as the real one does
   etcdctl, etcdutl           talk to the etcd members (source etcd.env), and work on their data
-  helm create shop           makes a chart; helm install shop ./shop runs it (charts of this disk alone)
+  helm create shop           makes a chart; helm install shop ./shop runs it; helm search hub lists others
   argocd app, stern web       sync Argo CD's applications; follow the logs of many pods
   trivy, kube-bench, kubesec look for what is unsafe: images, machines, manifests
   ssh master-1 [COMMAND]     a shell on a machine of the cluster; scp FILE master-1: brings files there

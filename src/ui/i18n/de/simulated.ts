@@ -150,7 +150,8 @@ export const simulated: Words["simulated"] = {
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
-      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: nur " +
+      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask), Go und " +
+        "PHP (ohne Schleifen; von MySQL nur die Anmeldung): nur " +
         "mit den einfachsten Schleifen, ohne andere Pakete. Für alles andere läuft ein Ersatz.",
       "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl. vi in einem Pod öffnet " +
         "den Editor der Seite; das eigene kubectl hat keinen.",

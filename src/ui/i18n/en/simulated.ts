@@ -138,7 +138,8 @@ export const simulated = {
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
         "redis does what it is told. nginx " +
         "understands the parts of its configuration that tutorials use.",
-      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
+      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask), Go and " +
+        "PHP (without loops; of MySQL only the login): " +
         "with the simplest loops alone, and no other packages. For all else a stand-in runs.",
       "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl. vi in a pod opens the " +
         "page’s editor; your own kubectl has none.",

@@ -7,7 +7,7 @@ import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { html, served } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
-import { findPage } from "./site";
+import { findPage, type Found } from "./site";
 import { apacheVersion } from "../image-version";
 import { APACHE } from "./voices";
 
@@ -28,8 +28,13 @@ function problem(status: keyof typeof TITLES): Answer {
   );
 }
 
-function page({ path, headers }: Asked, { files }: Call, folder: string): Answer {
-  const found = findPage(files, folder, path, ["index.html"]);
+/** Where Debian's Apache listens. */
+export function apachePorts({ files }: Call): readonly number[] {
+  const said = [...(files.read("/etc/apache2/ports.conf") ?? "").matchAll(/^Listen (?:\S*:)?(\d+)/gm)];
+  return said.length === 0 ? [80] : said.map(([, port]) => Number(port));
+}
+
+export function apachePage({ path, headers }: Asked, found: Found, { files }: Call): Answer {
   switch (found.kind) {
     case "page": {
       const type = found.type === undefined ? {} : { "content-type": found.type };
@@ -66,7 +71,10 @@ const httpd = (port: number, folder: string): Behaviour =>
       latency: [300, 2 * MS],
       cpuPerRequest: 400,
       answer(asked, call) {
-        return served(`${apacheVersion(call.context)} (Unix)`, page(asked, call, folder));
+        return served(
+          `${apacheVersion(call.context)} (Unix)`,
+          apachePage(asked, findPage(call.files, folder, asked.path, ["index.html"]), call),
+        );
       },
     },
   });

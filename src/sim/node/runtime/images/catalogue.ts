@@ -36,6 +36,8 @@ import { NFS_SERVERS } from "./nfs";
 import { NGINXES } from "./nginx/images";
 import { OPERATORS } from "./operators/images";
 import { POLICY_ENGINES } from "./policies/images";
+import { FRONT_PAGES } from "./front-pages";
+import { PHPS } from "./php/images";
 import { PATTERNS } from "./patterns";
 import { REDISES } from "./redis";
 import { SCANNERS } from "./scanners";
@@ -61,6 +63,8 @@ export const CATALOGUE: readonly Entry[] = [
   ...LANGUAGES,
   ...NGINXES,
   ...APACHES,
+  ...PHPS,
+  ...FRONT_PAGES,
   ...HAPROXIES,
   ...DISTRIBUTIONS,
   ...REDISES,

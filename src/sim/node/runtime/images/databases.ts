@@ -200,7 +200,7 @@ const socket = (host: string): string => (host === "localhost" ? "/var/run/postg
 export const DATABASES: readonly Entry[] = [
   database({
     names: "mysql",
-    tags: "5.5-7 8.0-4 9.0-6",
+    tags: "5.5-7 8.0-4 9.0-9",
     size: 200,
     memory: 380,
     ports: [MYSQL],
@@ -220,7 +220,7 @@ export const DATABASES: readonly Entry[] = [
   }),
   database({
     names: "mariadb",
-    tags: "5.5 10.0-11 11.0-8 12.0-3",
+    tags: "5.5 10.0-11 11.0-8 12.0-3 13.0-1",
     size: 120,
     memory: 100,
     ports: [MYSQL],
@@ -250,7 +250,7 @@ export const DATABASES: readonly Entry[] = [
   }),
   database({
     names: "postgres",
-    tags: "9.0-6 10.0-23 11.0-22 12.0-22 13.0-23 14.0-24 15.0-20 16.0-16 17.0-12 18.0-8",
+    tags: "9.0-6 10.0-23 11.0-22 12.0-22 13.0-23 14.0-24 15.0-20 16.0-16 17.0-12 18.0-8 19.0-2",
     size: 150,
     memory: 40,
     ports: [POSTGRES],
@@ -291,7 +291,7 @@ export const DATABASES: readonly Entry[] = [
   }),
   database({
     names: "mongo",
-    tags: "2.2-6 3.0-6 4.0-4 5.0 6.0 7.0 8.0-2",
+    tags: "2.2-6 3.0-6 4.0-4 5.0 6.0 7.0 8.0-3 9.0",
     size: 280,
     memory: 80,
     ports: [MONGO],

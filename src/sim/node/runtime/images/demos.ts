@@ -6,12 +6,13 @@ import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { html, JSON_TYPE, plain } from "./answers";
+import { apachePorts } from "./apache";
 import { debian, ordinary, type Entry } from "./entry";
 import { standingIn } from "./helpers";
 import { command } from "./redis";
 
 interface Front {
-  readonly port: number;
+  readonly port: number | ((call: Call) => readonly number[]);
   /** A variable that says another port. */
   readonly portVariable?: string;
   /** What else manifests call to start it, and what else is in it. */
@@ -25,7 +26,8 @@ export function front(
   { port, portVariable = "", answer, commands = [], others }: Front,
 ): Entry {
   const server: Executable = (call) => {
-    const ports = [Number(call.variables.get(portVariable)) || port];
+    const ports =
+      typeof port === "function" ? port(call) : [Number(call.variables.get(portVariable)) || port];
     const serving = {
       ports,
       onlyTcp: true,
@@ -51,12 +53,13 @@ const page = (title: string, text: string): Answer =>
   );
 
 /** The guestbook's messages lie in redis: written to its leader, read from its followers. */
-function guestbook({ path, query }: Asked): Answer {
+function guestbook({ path, query }: Asked, { context }: Call): Answer {
   if (path === "/" || path === "/index.html") return page("Guestbook", "Messages");
   if (path !== "/guestbook.php") return plain("Not Found", 404);
   const { cmd, key = "messages", value = "" } = query;
-  const [host, words] =
-    cmd === "set" ? ["redis-leader", ["SET", key, value]] : ["redis-follower", ["GET", key]];
+  const isOld = /:v[1-4]$/.test(context.container.image);
+  const [leader, follower] = isOld ? ["redis-master", "redis-slave"] : ["redis-leader", "redis-follower"];
+  const [host, words] = cmd === "set" ? [leader, ["SET", key, value]] : [follower, ["GET", key]];
   const read = (reply: string): Answer => ({
     status: 200,
     headers: JSON_TYPE,
@@ -142,7 +145,7 @@ export const DEMOS: readonly Entry[] = [
     answer: () => page("Cats vs Dogs -- Result", "No votes yet"),
   }),
   front("wordpress", {
-    port: 80,
+    port: apachePorts,
     commands: ["apache2-foreground", "docker-entrypoint.sh"],
     others: "a2enmod apache2ctl php php-fpm",
     answer({ path }, { variables }) {

@@ -5,14 +5,14 @@ import { FileError, type Folders } from "../../../userland/files";
 
 /** What lies at an address: a page, a folder without one, what may not be read, or nothing. */
 export type Found =
-  | { readonly kind: "page"; readonly text: string; readonly type: string | undefined }
+  | { readonly kind: "page"; readonly path: string; readonly text: string; readonly type: string | undefined }
   | { readonly kind: "folder"; readonly path: string }
   /** The address of a folder lacks its slash at the end. */
   | { readonly kind: "slash" }
   | { readonly kind: "forbidden" }
   | { readonly kind: "nothing" };
 
-const TYPES: Readonly<Record<string, string>> = {
+export const TYPES: Readonly<Record<string, string>> = {
   html: "text/html",
   htm: "text/html",
   css: "text/css",
@@ -40,9 +40,12 @@ export function findPage(files: Folders, root: string, address: string, index: r
 function read(files: Folders, path: string): Found {
   try {
     const text = files.read(path) ?? "";
-    return { kind: "page", text, type: TYPES[path.slice(path.lastIndexOf(".") + 1)] };
+    return { kind: "page", path, text, type: TYPES[path.slice(path.lastIndexOf(".") + 1)] };
   } catch (e) {
     if (!(e instanceof FileError)) throw e;
     return { kind: "forbidden" };
   }
 }
+
+/** FastCGI travels as HTTP here. This header tells it apart, and names the file that is to be run. */
+export const SCRIPT_HEADER = "fastcgi-script-filename";

@@ -78,7 +78,7 @@ export function standIn(call: Call, answer?: Serving["answer"]): Task<number> {
 /** Paths that say that no program has them: lessons on probes ask for such. */
 const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
 
-const usual = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
+export const standInAnswer = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
   NO_PAGE.test(path)
     ? { status: 404, body: "404 page not found\n" }
     : { status: 200, body: `${sandbox.name} ${container.image}\n` };
@@ -107,7 +107,7 @@ export function* standInThat(call: Call, answer?: Serving["answer"]): Task<numbe
     ports,
     latency: [1 * MS, 4 * MS],
     cpuPerRequest: 1 * MS,
-    answer: answer ?? usual,
+    answer: answer ?? standInAnswer,
   } as const;
   return yield* behave({ ...program, serving }, call);
 }

@@ -1,4 +1,5 @@
 /** What nginx's image brings. */
+import { TYPES } from "../site";
 import { ACCESS_LOG, ERROR_LOG } from "./logs";
 
 /** An image for everybody keeps what it needs in `/tmp`, where any user may write. */
@@ -12,7 +13,8 @@ events {
 }
 
 http {
-${anybody ? "    client_body_temp_path /tmp/client_temp;\n" : ""}    default_type  application/octet-stream;
+${anybody ? "    client_body_temp_path /tmp/client_temp;\n" : ""}    include       /etc/nginx/mime.types;
+    default_type  application/octet-stream;
     access_log  /var/log/nginx/access.log;
     sendfile        on;
     keepalive_timeout  65;
@@ -73,9 +75,29 @@ const TROUBLE = `<!DOCTYPE html>
 </html>
 `;
 
+const MIME_TYPES = `types {\n${Object.entries(TYPES)
+  .map(([ending, type]) => `    ${type} ${ending};\n`)
+  .join("")}}\n`;
+
+/** What is told to a program behind it, under the name of its protocol. */
+const parameters = (protocol: string): string =>
+  [
+    "QUERY_STRING $query_string",
+    "REQUEST_METHOD $request_method",
+    "REQUEST_URI $request_uri",
+    "REMOTE_ADDR $remote_addr",
+  ]
+    .map((pair) => `${protocol}_param  ${pair};\n`)
+    .join("");
+
 export const nginxFiles = (anybody = false): Readonly<Record<string, string>> => ({
   "/etc/nginx/nginx.conf": configuration(anybody),
   "/etc/nginx/conf.d/default.conf": siteOn(anybody ? 8080 : 80),
+  "/etc/nginx/mime.types": MIME_TYPES,
+  ...Object.fromEntries(
+    ["fastcgi", "scgi", "uwsgi"].map((name) => [`/etc/nginx/${name}_params`, parameters(name)]),
+  ),
+  "/etc/nginx/fastcgi.conf": `fastcgi_param  SCRIPT_FILENAME $document_root$fastcgi_script_name;\n${parameters("fastcgi")}`,
   [ACCESS_LOG]: "",
   [ERROR_LOG]: "",
   "/usr/share/nginx/html/index.html": WELCOME,

@@ -1,9 +1,10 @@
 /** What nginx answers by its configuration: which server, which location, and what that says. */
 import { compileExpression, ExpressionError } from "../../../../../shared/expression";
+import { baseName } from "../../../../../shared/path";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { HTML, reasonOf, served } from "../answers";
-import { findPage } from "../site";
+import { findPage, SCRIPT_HEADER } from "../site";
 import { slotOf } from "./cache";
 import type { Directive } from "./conf";
 import { ACCESS_LOG } from "./logs";
@@ -184,6 +185,8 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
     const found = findPage(call.files, root, path.slice(cut) || "/", index);
     switch (found.kind) {
       case "page": {
+        const program = scripted(site, request, path.endsWith("/") ? path + baseName(found.path) : path);
+        if (program !== undefined) return program;
         const type = found.type ?? argsOf(chain, "default_type")?.[0] ?? "text/plain";
         // Texts are never packed here, and a real browser would believe it: only who asks for no body is told.
         const isPacked =
@@ -212,13 +215,33 @@ function within(site: Site, request: Request, chain: Chain, location: Directive 
         return undefined;
     }
   };
-  for (const attempt of named(block, "try_files")[0]?.args ?? [asked.path]) {
+  const attempts = named(block, "try_files")[0]?.args ?? [asked.path];
+  for (const attempt of attempts) {
     if (/^=\d+$/.test(attempt)) return errorPage(Number(attempt.slice(1)), site.version);
-    const path = expand(attempt, request);
-    const answer = look(path);
+    const [path = ""] = expand(attempt, request).split("?");
+    const answer = (attempt === attempts.at(-1) ? scripted(site, request, path) : undefined) ?? look(path);
     if (answer !== undefined && (answer.status === 200 || path === asked.path)) return answer;
   }
   return errorPage(404, site.version);
+}
+
+/** Where an index or the last of `try_files` leads to a location of FastCGI, that one answers. */
+function scripted(site: Site, request: Request, path: string): Answer | undefined {
+  const own = request.server.block ?? [];
+  const location = locationOf(own, path);
+  const [pass] = named(location?.block ?? [], "fastcgi_pass");
+  if (location === undefined || pass === undefined) return undefined;
+  const asked = { ...request.asked, path };
+  return passed(site, pass, { ...request, asked }, location, [location.block ?? [], own, site.http]);
+}
+
+function scriptOf(request: Request, chain: Chain): string {
+  const given =
+    allOf(chain, "fastcgi_param").findLast(({ args }) => args[0] === "SCRIPT_FILENAME")?.args[1] ?? "";
+  return expand(
+    given.replaceAll(/\$(?:document|realpath)_root/g, () => argsOf(chain, "root")?.[0] ?? ""),
+    request,
+  );
 }
 
 /** A header without a value is left out. */
@@ -258,6 +281,7 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
   const added = addedHeaders(chain, { ...request, cacheStatus: slot?.status ?? "" });
   const sent = (answer: Answer): Answer =>
     answer.status < 400 ? { ...answer, headers: { ...answer.headers, ...added } } : answer;
+  const isFastCgi = pass.name === "fastcgi_pass";
   if (slot?.kept !== undefined) return sent(slot.kept);
   return {
     status: 200,
@@ -265,10 +289,12 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
     passes: {
       read(_, answer) {
         if (asked.method === "GET") slot?.keep(answer, allOf(chain, "proxy_cache_valid"));
-        return sent(answer);
+        return sent(isFastCgi ? served(site.version, answer) : answer);
       },
       url: `${scheme}://${backend}${address}${query}`,
-      headers: { ...asked.headers, host, ...Object.fromEntries(set) },
+      headers: isFastCgi
+        ? { ...asked.headers, [SCRIPT_HEADER]: scriptOf(request, chain) }
+        : { ...asked.headers, host, ...Object.fromEntries(set) },
     },
     otherwise: (status) => errorPage(status, site.version),
   };
@@ -283,6 +309,7 @@ function expand(text: string, { asked, call, server, cacheStatus = "" }: Request
     switch (name) {
       case "uri":
       case "document_uri":
+      case "fastcgi_script_name":
         return asked.path;
       case "request_uri":
         return asked.text;
