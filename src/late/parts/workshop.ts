@@ -30,6 +30,7 @@ import { vault } from "../../sim/terminal/programs/vault/vault";
 import { amqpTools } from "../../sim/userland/tools/amqp";
 import { bc } from "../../sim/userland/tools/bc/bc";
 import { inotifywait } from "../../sim/userland/tools/inotifywait";
+import { oneLiners } from "../../sim/userland/tools/one-liners";
 import { wrappers } from "../../sim/userland/tools/wrappers";
 import { dumpTools } from "../../sim/userland/tools/dumps";
 import { fortune } from "../../sim/userland/tools/fortune";
@@ -47,6 +48,7 @@ workshopPrograms.provide(
     ...choosers,
     ...dumpTools,
     ...systemFacts,
+    ...oneLiners,
     ...wrappers,
     ["argo", argo],
     ["bc", bc],

@@ -157,10 +157,16 @@ function* calculate(io: ShellIo): Task<number> {
   return Number(last === 0n);
 }
 
-/** What changes nothing here: nobody asks for a mask of new files' rights. */
 function* nothing(): Task<number> {
   return 0;
 }
+
+/** Limits and the mask of new files' rights are as they were, whatever somebody sets. */
+const fixed = (said: (flag: string) => string): ShellProgram =>
+  function* show({ args, out }) {
+    if (args.every((arg) => arg.startsWith("-"))) out(`${said(args.join(""))}\n`);
+    return 0;
+  };
 
 export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ...printing,
@@ -182,7 +188,8 @@ export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, Shell
   ["mapfile", mapfile],
   ["readarray", mapfile],
   ["getopts", getopts],
-  ["umask", nothing],
+  ["umask", fixed(() => "0022")],
+  ["ulimit", fixed((flag) => (flag.includes("n") ? "1048576" : "unlimited"))],
   ["shopt", nothing],
   ["complete", nothing],
   [":", nothing],

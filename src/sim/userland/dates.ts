@@ -2,6 +2,8 @@
 import { civilFromDays, DAY_NAMES, daysFromCivil, MONTH_NAMES, weekday } from "../api/notation/civil";
 import { EPOCH_SECONDS } from "../api/pki/authorities";
 import { SECOND, type Micros } from "../kernel/time";
+import type { FileStat } from "./files";
+import type { ProgramIo } from "./io";
 
 const DAY = 86_400;
 /** Seconds since 1970 of an instant of the simulation. */
@@ -163,3 +165,7 @@ export function readDate(text: string, now: number): number | undefined {
 
 const STEP =
   /(?<= )((?:[-+] ?)?)(\d*) ?(sec(?:ond)?s?|min(?:ute)?s?|hours?|days?|weeks?|fortnights?|months?|years?)( ago)?(?= )/i;
+
+/** When a file was last written, in seconds since 1970. Those that keep no time have that of their machine's start. */
+export const timeOfFile = ({ process }: Pick<ProgramIo, "process">, { changed }: FileStat): number =>
+  unixTime(changed ?? process.host.bootedAt);

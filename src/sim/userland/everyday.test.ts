@@ -29,6 +29,16 @@ const SCRIPTS: readonly Case[] = [
   ],
   ["counts seconds from where it is told", "bash", "sleep 5; SECONDS=10; sleep 2; echo $SECONDS", "12\n", 0],
   ["seeds its numbers", "bash", 'RANDOM=x; [ "$RANDOM" -ge 0 ] && echo drawn', "drawn\n", 0],
+  ["takes its script after two dashes", "bash", "bash --norc -c -- 'echo $0' z", "z\n", 0],
+  ["asks for limits", "sh", "ulimit -c 0 && ulimit -n", "1048576\n", 0],
+  ["makes a password", "sh", "cat /dev/urandom | tr -dc a-z | fold -w 8 | head -n 1 | wc -c", "9\n", 0],
+  [
+    "copies what is in a folder",
+    "sh",
+    "mkdir g h; touch g/.a h/b; cp -a g/. h/; cp -t h h/../g/.a; ls -1A h",
+    ".a\nb\n",
+    0,
+  ],
   ["reads a file alone", "bash", 'echo 1 > f; echo "$(<f)$(< "f")"', "11\n", 0],
   [
     "finds its ordinal, as the documentation's MySQL does",

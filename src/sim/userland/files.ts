@@ -1,6 +1,7 @@
 /** Files as programs see them, on a machine's disk and inside a container. Paths are absolute: see `resolvePath`. */
 
 import { isRecord } from "../../shared/record";
+import type { Micros } from "../kernel/time";
 
 export { FileError } from "./io";
 
@@ -12,6 +13,8 @@ export interface FileStat {
   readonly uid: number;
   readonly gid: number;
   readonly size: number;
+  /** When a program in a container has last written it. Other files keep no times. */
+  readonly changed?: Micros | undefined;
 }
 
 /** What is known of a name itself: of a link, not of what that leads to. */

@@ -61,8 +61,8 @@ function askedOf(io: ShellIo): Asked | number {
   let at = 0;
   let command = false;
   let login = false;
-  for (; /^[-+]\w/.test(args[at] ?? "") || args[at] === "--login"; at++) {
-    const letters = args[at] === "--login" ? "l" : (args[at] as string).slice(1);
+  for (; /^(?:[-+]\w|--(?:login|noprofile|norc|posix)$)/.test(args[at] ?? ""); at++) {
+    const letters = args[at] === "--login" ? "l" : (args[at] ?? "").replace(/^--.*|^./, "");
     for (const letter of letters) {
       if (letter === "c") command = true;
       else if (letter === "l") login = true;
@@ -70,8 +70,8 @@ function askedOf(io: ShellIo): Asked | number {
       else options.add(letter);
     }
   }
-  // Ends the options: `curl … | sh -`.
-  if (args[at] === "-") at++;
+  // Ends the options: `curl … | sh -`, `bash -c -- SCRIPT`.
+  if (args[at] === "-" || args[at] === "--") at++;
   const [first, second, ...rest] = args.slice(at);
   if (command) {
     if (first === undefined) return io.complain(`${io.name}: -c: option requires an argument`, 2);

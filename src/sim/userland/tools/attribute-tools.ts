@@ -2,7 +2,7 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
-import { dateText, unixTime } from "../dates";
+import { dateText, timeOfFile } from "../dates";
 import { isEndless } from "../endless";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
@@ -120,7 +120,7 @@ function* stat(io: ShellIo): Task<number> {
       file: size === 0 ? "regular empty file" : "regular file",
     };
     const [user, group] = [owner(io, uid), owner(io, gid, "/etc/group")];
-    const since = unixTime(io.process.host.bootedAt);
+    const since = timeOfFile(io, found);
     const octal = (mode & 0o7777).toString(8);
     const facts: Readonly<Record<string, string | number>> = {
       n: name,
@@ -132,7 +132,6 @@ function* stat(io: ShellIo): Task<number> {
       U: user,
       G: group,
       F: kinds[kind],
-      // Files keep no times: all have that of the machine's start.
       ...Object.fromEntries(Array.from("XYZ", (sign) => [sign, Math.floor(since)])),
       ...Object.fromEntries(Array.from("xyz", (sign) => [sign, dateText(since, "%F %T.000000000 +0000")])),
     };

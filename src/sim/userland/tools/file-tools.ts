@@ -1,7 +1,7 @@
 /** Programs that look after files: cat, ls, cp, mv, rm, mkdir, touch, tee. */
 import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
-import { dateText, unixTime } from "../dates";
+import { dateText, timeOfFile } from "../dates";
 import { FileError, nameOf, statOf, type FileStat } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
@@ -76,6 +76,12 @@ function listNames(
   isWhole: boolean,
 ): void {
   const plain = names.map((entry) => entry.replace(/(.)\/$/, "$1"));
+  if (given.has("t")) {
+    const times = new Map(
+      plain.map((name) => [name, io.files.stat(resolvePath(folder, name))?.changed ?? 0]),
+    );
+    plain.sort((a, b) => (times.get(b) ?? 0) - (times.get(a) ?? 0));
+  }
   if (given.has("r")) plain.reverse();
   if (!given.has("l")) {
     if (!io.isTerminal || given.has("1")) for (const name of plain) io.out(`${name}\n`);
@@ -83,13 +89,12 @@ function listNames(
     return;
   }
   const wide = io.place.system.dialect.busybox;
-  // Files keep no times: all have that of the machine's start.
-  const time = dateText(unixTime(io.process.host.bootedAt), "%b %e %H:%M");
   if (isWhole) io.out(`total ${plain.length * 4}\n`);
   for (const name of plain) {
     const path = resolvePath(folder, name);
     const stat = given.has("L") ? io.files.stat(path) : statOf(io.files, path);
     if (stat === undefined) continue;
+    const time = dateText(timeOfFile(io, stat), "%b %e %H:%M");
     const leads = stat.kind === "link" ? ` -> ${io.files.linkAt?.(path) ?? ""}` : "";
     const user = owner(io, stat.uid);
     const group = owner(io, stat.gid, "/etc/group");
@@ -116,9 +121,14 @@ function* remove(io: ShellIo): Task<number> {
   return code;
 }
 
-const MOVED: OptionRules = { flags: "finuvT", long: { "no-clobber": "n", force: "f", verbose: "v" } };
+const MOVED: OptionRules = {
+  flags: "finuvT",
+  values: "t",
+  long: { "no-clobber": "n", force: "f", verbose: "v" },
+};
 const COPIED: OptionRules = {
   flags: "rRafipvnudLPHlsxT",
+  values: "t",
   long: { ...MOVED.long, recursive: "r", archive: "a", preserve: "p", dereference: "L", update: "U" },
   optional: "U",
 };
@@ -128,8 +138,8 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
   function* run(io): Task<number> {
     const given = options(io.args, program === "cp" ? COPIED : MOVED);
     if (given.problem !== undefined) return misused(io, given.problem);
-    const target = given.rest.at(-1);
-    const names = given.rest.slice(0, -1);
+    const names = [...given.rest];
+    const target = given.value("t") ?? names.pop();
     if (target === undefined) return misused(io, "missing file operand");
     if (names.length === 0) return misused(io, `missing destination file operand after '${target}'`);
     const to = resolvePath(io.cwd, target);
@@ -142,7 +152,9 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
     let code = 0;
     for (const name of names) {
       const from = resolvePath(io.cwd, name);
-      const end = intoFolder ? resolvePath(to, baseName(from)) : to;
+      // `cp -a folder/. other` copies what is in it.
+      const isContents = given.has("T") || (program === "cp" && /(?:^|\/)\.\/?$/.test(name));
+      const end = intoFolder && !isContents ? resolvePath(to, baseName(from)) : to;
       if (io.files.stat(from) === undefined && supposed(io, from, folders)) continue;
       // What is there already stays.
       if (io.files.isFile(end) && (given.has("n") || given.value("U")?.startsWith("none") === true)) continue;
@@ -266,7 +278,8 @@ function* touch(io: ShellIo): Task<number> {
   if (names.length === 0) return misused(io, "missing file operand");
   for (const name of names) {
     const path = resolvePath(io.cwd, name);
-    if (!io.files.isFile(path) && !io.files.isFolder(path)) io.files.write(path, "");
+    const content = io.files.isFolder(path) ? undefined : (io.files.content(path) ?? "");
+    if (typeof content === "string") io.files.write(path, content);
   }
   return 0;
 }

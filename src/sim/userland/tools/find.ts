@@ -1,6 +1,7 @@
 /** find */
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
+import { timeOfFile, unixTime } from "../dates";
 import { statOf, type FileStat } from "../files";
 import { matches } from "../glob";
 import type { ShellIo } from "../shell-io";
@@ -135,6 +136,22 @@ class Expression {
         return simple(({ stat }) => {
           const order = Math.ceil(stat.size / (UNITS[unit] ?? 1)) - Number(count);
           return sign === "+" ? order > 0 : sign === "-" ? order < 0 : order === 0;
+        });
+      }
+      case "-mmin":
+      case "-mtime": {
+        const [, sign, count] = /^([-+]?)(\d+(?:\.\d+)?)$/.exec(this.#value(name)) ?? [];
+        if (count === undefined) throw new Wrong(`invalid argument to '${name}'`);
+        return simple(({ stat }) => {
+          const age =
+            (unixTime(this.#io.process.now) - timeOfFile(this.#io, stat)) / (name === "-mmin" ? 60 : 86_400);
+          // Only whole days count.
+          const counted = name === "-mmin" && sign !== "" ? age : Math.floor(age);
+          return sign === "+"
+            ? counted > Number(count)
+            : sign === "-"
+              ? counted < Number(count)
+              : counted === Number(count);
         });
       }
       case "-empty":

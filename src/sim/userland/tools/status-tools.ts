@@ -39,7 +39,7 @@ function usedBelow(io: ShellIo, path: string): number {
 function* df(io: ShellIo): Task<number> {
   yield* [];
   const given = options(io.args, {
-    flags: "hkTam",
+    flags: "hkTamP",
     values: "t",
     long: { "human-readable": "h", "print-type": "T" },
   });

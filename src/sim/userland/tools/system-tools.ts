@@ -1,6 +1,7 @@
 /** Small programs about the machine and the terminal itself. */
+import { resolvePath } from "../../../shared/path";
 import { isCapableOf } from "../capabilities";
-import { dateText, readDate, unixTime } from "../dates";
+import { dateText, readDate, timeOfFile, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../shell-io";
@@ -37,7 +38,10 @@ function* date(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const now = unixTime(io.process.now);
   const text = given.value("s") ?? given.value("d");
-  const time = text === undefined ? now : readDate(text, now);
+  const file = given.value("r");
+  const stat = file === undefined ? undefined : io.files.stat(resolvePath(io.cwd, file));
+  if (file !== undefined && stat === undefined) return misused(io, `${file}: No such file or directory`);
+  const time = stat ? timeOfFile(io, stat) : text === undefined ? now : readDate(text, now);
   if (time === undefined) return misused(io, `invalid date '${text}'`);
   const [format] = given.rest;
   if (format !== undefined && !format.startsWith("+")) return misused(io, `invalid date '${format}'`);

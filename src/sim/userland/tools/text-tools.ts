@@ -3,6 +3,9 @@ import { textOfBytes } from "../../../shared/bytes-text";
 import { decodeBytes, encodeBase64, utf8 } from "../../api/notation/base64";
 import { unescaped } from "../../shell/escapes";
 import type { Task } from "../../kernel/task";
+import { TooMuch } from "../effort";
+import type { Pipe } from "../pipe";
+import { LONGEST_FILE } from "../streams";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { emit, Lines, misused, opened } from "./inputs";
 import { options } from "./options";
@@ -228,18 +231,31 @@ function* fold(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const width = Number(given.value("w") ?? 80);
   if (!(width >= 1)) return misused(io, `invalid number of columns: '${given.value("w")}'`);
-  const lines = new Lines(io, given.rest);
-  for (let row = yield* lines.next(); row !== undefined; row = yield* lines.next()) {
-    let { text } = row;
-    while (text.length > width) {
-      const blank = given.has("s") ? text.lastIndexOf(" ", width - 1) + 1 : 0;
-      io.row(text.slice(0, blank || width), row.ref);
-      text = text.slice(blank || width);
-      yield* io.work(16);
-    }
-    emit(io, { ...row, text });
+  let code = 0;
+  for (const name of given.rest.length === 0 ? ["-"] : given.rest) {
+    const input = opened(io, name);
+    if (input === undefined) code = 1;
+    else yield* folded(io, input, width, given.has("s"));
   }
-  return lines.failed ? 1 : 0;
+  return code;
+}
+
+/** It does not wait for the end of a line: what /dev/urandom gives has none. */
+function* folded(io: ShellIo, input: Pipe, width: number, atBlanks: boolean): Task {
+  let rest = "";
+  for (let piece = yield* input.some(); piece !== undefined; piece = yield* input.some()) {
+    const lines = (rest + piece.text).split("\n");
+    for (const [i, line] of lines.entries()) {
+      for (rest = line; rest.length > width; yield* io.work(16)) {
+        const end = (atBlanks ? rest.lastIndexOf(" ", width - 1) + 1 : 0) || width;
+        io.row(rest.slice(0, end), piece.ref);
+        rest = rest.slice(end);
+      }
+      if (i < lines.length - 1) io.row(rest, piece.ref);
+    }
+    if (rest.length > LONGEST_FILE) throw new TooMuch("memory exhausted");
+  }
+  io.out(rest);
 }
 
 /** `column -t`: cells below each other. */

@@ -127,7 +127,8 @@ export const simulated: Words["simulated"] = {
       "Profile von seccomp verbieten oder protokollieren nur diese Aufrufe: execve, accept, mkdir, rmdir, unlink, " +
         "rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der " +
         "Maschine des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
-      "Dateien haben keine Zeiten: ls zeigt die vom Start der Maschine. ip zeigt das Netz und legt Dummies an. " +
+      "Nur Dateien, die Programme in Containern schreiben, haben eine Zeit: Andere zeigen die vom Start der " +
+        "Maschine. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
         "entsteht mit ihr; nur > und interpretierte Programme vermissen ihn, unter /root und /tmp in Containern.",

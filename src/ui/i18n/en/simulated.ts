@@ -115,7 +115,8 @@ export const simulated = {
       "Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod " +
         "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
         "containerd is the only runtime that a kubelet can use.",
-      "Files keep no times: ls shows that of the machine’s start. ip shows the network, and adds dummy links. " +
+      "Only files that programs in containers write keep their time: others show that of the machine’s start. " +
+        "ulimit and umask change nothing. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
         "need its daemon; what others say changes nothing. The folder of a new file is made for it; only > " +
         "and interpreted programs miss one, in /root and /tmp of containers.",

@@ -3,6 +3,7 @@
  * them, the runtime mounts these into containers. Who holds a node goes on seeing it when another takes its name.
  */
 import type { Host } from "../../../kernel/host";
+import type { Micros } from "../../../kernel/time";
 
 /** Whose a file is, and who may do what with it. */
 export interface Ownership {
@@ -22,6 +23,8 @@ export interface FileNode extends Owned {
   readonly kind: "file";
   /** Text, or what only the programs read that write such files. */
   content: string | object;
+  /** When a program has last written it. */
+  changed?: Micros | undefined;
   /** It keeps nothing of what is written. */
   readonly isDevice?: true;
 }

@@ -1,4 +1,5 @@
 import { compareText } from "../../../../shared/compare";
+import type { Kernel } from "../../../kernel/kernel";
 import { statedSize, FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
@@ -7,13 +8,18 @@ const SET_GROUP = 0o2000;
 const FULL = "No space left on device";
 const NOT_YOURS = "Operation not permitted";
 
+type Clock = Pick<Kernel, "now">;
+
 /** Part of a file system in memory, as one user works on it; paths begin at `top`. */
 export class TreeFiles implements Folders {
   readonly #tree: FileTree;
   readonly #top: TreeNode;
   readonly #user: RunAs;
+  readonly #clock: Clock | undefined;
 
-  constructor(tree: FileTree, top: TreeNode, user: RunAs) {
+  /** @param clock without one, what is written has no time */
+  constructor(tree: FileTree, top: TreeNode, user: RunAs, clock?: Clock) {
+    this.#clock = clock;
     this.#tree = tree;
     this.#top = top;
     this.#user = user;
@@ -48,7 +54,8 @@ export class TreeFiles implements Folders {
     if (node === undefined) return undefined;
     const { kind, mode, uid, gid } = node;
     if (node.kind === "file" && node.isDevice === true) return { kind: "device", mode, uid, gid, size: 0 };
-    return { kind, mode, uid, gid, size: kind === "file" ? sizeOf(node) : 4096 };
+    if (node.kind === "folder") return { kind, mode, uid, gid, size: 4096 };
+    return { kind, mode, uid, gid, size: sizeOf(node), changed: node.changed };
   }
 
   linkAt(path: string): string | undefined {
@@ -91,11 +98,12 @@ export class TreeFiles implements Folders {
     const kept = fits ? content : { ...(content as object), size: room };
     tree.used = tree.limit - room + bytesIn(kept);
     tree.texts += text;
+    const changed = this.#clock?.now;
     if (known === undefined) {
       const { folder, name } = this.#parent(path);
       const mode = content instanceof ProgramFile ? 0o755 : 0o644;
-      folder.entries.set(name, { kind: "file", content: kept, ...this.#made(folder, mode) });
-    } else known.content = kept;
+      folder.entries.set(name, { kind: "file", content: kept, changed, ...this.#made(folder, mode) });
+    } else Object.assign(known, { content: kept, changed });
     if (!fits) throw new FileError(path, FULL);
   }
 

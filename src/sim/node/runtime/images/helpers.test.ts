@@ -80,3 +80,17 @@ it("lets scripts do with files what they do in real containers", () => {
   const { log } = machine.run("debian", { command: ["sh", "-c", line], user: { uid: 999, gid: 999 } });
   expect(log).toMatch(/^ran\nran\nkept\nchown: .*Operation not permitted\n33\n$/);
 });
+
+it("lets a probe see how old a heartbeat is", () => {
+  const worker = machine.run("busybox", {
+    command: ["sh", "-c", "cd /tmp; touch old beat; sleep 100; touch beat; sleep 1d"],
+  });
+  const fresh = (): string => worker.exec("find", "/tmp", "-type", "f", "-mmin", "-1").output;
+  machine.wait(110);
+  expect(fresh()).toBe("/tmp/beat");
+  const line =
+    "cd /tmp; echo $(( $(stat -c %Y beat) - $(date -r old +%s) )); ls -tr | xargs; mountpoint -q . || tty";
+  expect(worker.exec("sh", "-c", line).output).toBe("100\nold beat\nnot a tty");
+  machine.wait(60);
+  expect(fresh()).toBe("");
+});

@@ -15,12 +15,12 @@ const COMMON = words(
     "touch tr true truncate uname " +
     "uniq wc which whoami xargs yes " +
     "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf su zcat " +
-    "flock ionice nice od pidof setsid sync",
+    "arch flock ionice mountpoint nice od pidof setsid sync tty unlink",
 );
 const BUSYBOX = [
   ...COMMON,
   ...words(
-    "arp ash bc clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
+    "arp ash bc usleep clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
       "ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime xxd",
   ),
 ];
