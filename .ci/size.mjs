@@ -21,14 +21,14 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 314],
+  ["programs", 317],
   ["machines", 53],
   ["guards", 20],
   ["docker", 19],
   ["expressions", 48],
   ["kinds", 114],
   ["requests", 25],
-  ["images", 135],
+  ["images", 139],
   ["certificates", 3],
   ["operators", 28],
   ["policies", 20],

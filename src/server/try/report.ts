@@ -1,4 +1,5 @@
 /** What came of a trial, for people and for machines. */
+import { escapedMarkup } from "../../shared/markup";
 import type { Trouble } from "./arrival";
 
 export interface Report {
@@ -65,9 +66,6 @@ function verdictText({ holds, isEmpty, atLeast, troubles, futures: lived }: Repo
   return `It holds: in ${futures}, every workload has ${copies} all the time.`;
 }
 
-const escaped = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
-
 export function junitOf({ troubles, futures }: Report): string {
   const cases = [
     { name: "everything works", failure: troubles.map(troubleText).join("\n") },
@@ -81,8 +79,8 @@ export function junitOf({ troubles, futures }: Report): string {
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuite name="kubarium try" tests="${cases.length}" failures="${failures}">`,
     ...cases.map(({ name, failure }) => {
-      const inside = failure === "" ? "" : `<failure message="${escaped(failure)}"/>`;
-      return `  <testcase classname="kubarium try" name="${escaped(name)}">${inside}</testcase>`;
+      const inside = failure === "" ? "" : `<failure message="${escapedMarkup(failure)}"/>`;
+      return `  <testcase classname="kubarium try" name="${escapedMarkup(name)}">${inside}</testcase>`;
     }),
     "</testsuite>",
     "",

@@ -33,9 +33,13 @@ const OPERATORS = [
   "\n",
 ] as const;
 
+const NUMBERED = /(\d{0,3})([<>])&(\d{1,3}|-)|([3-9]|\d{2,3})(<>|>>|>|<(?!<))/y;
+
 export type Operator = (typeof OPERATORS)[number];
 
 export type Token = { readonly line: number } & (
+  | { readonly kind: "copy"; readonly fd: number; readonly to: number | undefined }
+  | { readonly kind: "open"; readonly fd: number; readonly sign: string }
   | {
       readonly kind: "word";
       readonly word: Word;
@@ -168,9 +172,28 @@ class Lexer {
       return;
     }
     if (c === "(" && (this.#array() || this.#arithmetic())) return;
+    if (this.#numbered()) return;
     const operator = this.#operator();
     if (operator !== undefined) this.#take(operator);
     else this.#character(c);
+  }
+
+  /** Reads a redirection of a descriptor beyond 2, if one is next. */
+  #numbered(): boolean {
+    NUMBERED.lastIndex = this.#at;
+    const [all = "", copied = "", way, to, opened, sign = ""] = NUMBERED.exec(this.#text) ?? [];
+    if (all === "" || (/^\d/.test(all) && this.#parts !== undefined) || OPERATORS.some((one) => one === all))
+      return false;
+    this.#endWord();
+    const fd = Number(opened ?? (copied || (way === "<" ? 0 : 1)));
+    const line = this.#here();
+    this.tokens.push(
+      opened === undefined
+        ? { line, kind: "copy", fd, to: to === "-" ? undefined : Number(to) }
+        : { line, kind: "open", fd, sign },
+    );
+    this.#at += all.length;
+    return true;
   }
 
   /** A digit is part of an operator only where a word could begin. */

@@ -37,6 +37,10 @@ const TARGETS: Partial<Record<Operator, (target: Word) => Redirect>> = {
   "<<<": (target) => ({ kind: "text", text: [...target, { kind: "text", text: "\n", quoted: true }] }),
 };
 
+const opening =
+  ({ fd, sign }: { readonly fd: number; readonly sign: string }) =>
+  (target: Word): Redirect => ({ kind: "open", fd, sign, target });
+
 /** `2>&1` */
 const ERRORS_TOO: Redirect = { kind: "join", from: 2, to: 1 };
 
@@ -396,9 +400,12 @@ class Parser {
         this.#at++;
         continue;
       }
-      if (token?.kind !== "operator") return found;
-      const join = JOINS[token.operator];
-      const target = TARGETS[token.operator];
+      const operator = this.#operator;
+      const join =
+        token?.kind === "copy"
+          ? { kind: token.kind, fd: token.fd, to: token.to }
+          : operator && JOINS[operator];
+      const target = token?.kind === "open" ? opening(token) : operator && TARGETS[operator];
       if (join === undefined && target === undefined) return found;
       this.#at++;
       if (join !== undefined) found.push(join);
@@ -449,6 +456,7 @@ class Parser {
 function shown(token: Token): string {
   if (token.kind === "operator") return token.operator;
   if (token.kind === "arithmetic") return "((";
+  if (token.kind === "copy" || token.kind === "open") return String(token.fd);
   return token.word.map((part) => (part.kind === "text" ? part.text : "$")).join("");
 }
 

@@ -53,7 +53,11 @@ export type Redirect =
   /** A here-document or here-string. */
   | { readonly kind: "text"; readonly text: Word }
   /** `2>&1` and `>&2`. */
-  | { readonly kind: "join"; readonly from: 1 | 2; readonly to: 1 | 2 };
+  | { readonly kind: "join"; readonly from: 1 | 2; readonly to: 1 | 2 }
+  /** `3> file`, `3<> /dev/tcp/db/5432`: a descriptor of one's own. */
+  | { readonly kind: "open"; readonly fd: number; readonly sign: string; readonly target: Word }
+  /** `>&3`, `3>&1`, `<&3`; without `to` it is closed. */
+  | { readonly kind: "copy"; readonly fd: number; readonly to: number | undefined };
 
 export interface Assignment {
   readonly name: string;

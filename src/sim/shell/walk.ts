@@ -78,7 +78,7 @@ function inChange(change: Change | undefined): readonly Word[] {
   }
 }
 
-const targetOf = (r: Redirect): Word => (r.kind === "join" ? [] : r.kind === "text" ? r.text : r.target);
+const targetOf = (r: Redirect): Word => ("target" in r ? r.target : r.kind === "text" ? r.text : []);
 
 const inTest = (test: Test): readonly Word[] =>
   test.kind === "words" ? test.words : test.kind === "not" ? inTest(test.test) : test.tests.flatMap(inTest);

@@ -120,9 +120,7 @@ function looksOnly(words: readonly string[]): boolean {
 }
 
 function keepsNothing(redirects: readonly Redirect[]): boolean {
-  return redirects.every(
-    (r) => (r.kind !== "write" && r.kind !== "append") || literal(r.target) === "/dev/null",
-  );
+  return redirects.every((r) => r.kind === "read" || !("target" in r) || literal(r.target) === "/dev/null");
 }
 
 function commandReads(command: Command): boolean {

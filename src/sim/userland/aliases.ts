@@ -1,6 +1,7 @@
 /** Aliases that are more than plain words: quotes, variables, pipes, other aliases. These are read as a line. */
 import type { Task } from "../kernel/task";
 import type { SimpleCommand } from "../shell/script";
+import { devicesOf } from "./devices";
 import { expandWords } from "./expand";
 import type { Interpreter } from "./interpreter";
 import { quotedForShell } from "./printing";
@@ -19,13 +20,12 @@ export function lineAlias({ state: { aliases } }: Interpreter, { words }: Simple
 }
 
 export function* runAlias(shell: Interpreter, name: string, command: SimpleCommand): Task<number> {
-  const { state, place } = shell;
+  const { state } = shell;
   const words = yield* expandWords(command.words.slice(1), shell.surroundings());
   const given: string[] = [];
   for (const { name: variable, value } of command.assignments)
     given.push(`${variable}=${quotedForShell(yield* expandText(value, shell.surroundings()))}`);
-  const devices = { kernel: place.process.kernel, console: place.system.console };
-  const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devices);
+  const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
   if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
   const meant = state.aliases.get(name) ?? "";
   // Within itself, its name is that of a program.

@@ -75,10 +75,15 @@ function* history(io: ShellIo): Task<number> {
 
 function* type(io: ShellIo): Task<number> {
   let code = 0;
-  for (const name of io.args) {
+  const [flag = ""] = io.args;
+  for (const name of io.args.slice(Number(flag.startsWith("-")))) {
     const meant = io.state.aliases.get(name);
     const found = io.known(name);
-    if (meant !== undefined) io.out(`${name} is aliased to \`${meant}'\n`);
+    if (/^-[tpP]$/.test(flag)) {
+      const kind = found === "program" ? "file" : found;
+      if (found === undefined) code = 1;
+      else io.out(flag === "-t" ? `${kind}\n` : `${io.place.system.folder}/${name}\n`);
+    } else if (meant !== undefined) io.out(`${name} is aliased to \`${meant}'\n`);
     else if (found === "function") io.out(`${name} is a function\n`);
     else if (found === "builtin") io.out(`${name} is a shell builtin\n`);
     else if (found === "program") io.out(`${name} is ${io.place.system.folder}/${name}\n`);
@@ -161,6 +166,13 @@ function* nothing(): Task<number> {
   return 0;
 }
 
+/** Of its options `nullglob` alone changes something. */
+function* shopt({ args: [flag, ...names], state }: ShellIo): Task<number> {
+  if (names.includes("nullglob") && flag === "-s") state.options.add("nullglob");
+  if (names.includes("nullglob") && flag === "-u") state.options.delete("nullglob");
+  return 0;
+}
+
 /** Limits and the mask of new files' rights are as they were, whatever somebody sets. */
 const fixed = (said: (flag: string) => string): ShellProgram =>
   function* show({ args, out }) {
@@ -181,6 +193,7 @@ export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, Shell
   ["type", type],
   ["hash", hash],
   ["command", command],
+  ["builtin", command],
   ["set", set],
   ["shift", shift],
   ["let", calculate],
@@ -190,7 +203,7 @@ export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, Shell
   ["getopts", getopts],
   ["umask", fixed(() => "0022")],
   ["ulimit", fixed((flag) => (flag.includes("n") ? "1048576" : "unlimited"))],
-  ["shopt", nothing],
+  ["shopt", shopt],
   ["complete", nothing],
   [":", nothing],
 ]);

@@ -1,4 +1,5 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
+import { devicesOf } from "./devices";
 import { filled } from "./pipe";
 import { baseName, resolvePath } from "../../shared/path";
 import { FAULT, type Process } from "../kernel/process";
@@ -42,8 +43,7 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   // Ctrl+C has ended what stood in a `$(…)`: nothing is made of the half of it.
   if (place.group.interrupted) return INTERRUPTED;
   if (state.options.has("x")) trace(shell, command, words);
-  const devices = { kernel: place.process.kernel, console: place.system.console };
-  const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devices);
+  const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
   if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
   if (words[0] === "exec" && words.length === 1) {
     shell.streams = streams;

@@ -39,6 +39,15 @@ const SCRIPTS: readonly Case[] = [
     ".a\nb\n",
     0,
   ],
+  [
+    "keeps a descriptor",
+    "sh",
+    "exec 3>k 4>&1; echo a >&3; x=$(echo b >&4); exec 3>&- 5<k; cat <&5",
+    "b\na\n",
+    0,
+  ],
+  ["swaps output and errors", "bash", "(echo o; echo e >&2) 3>&1 1>&2 2>&3 | tr e E; echo x >&7", "E\n", 1],
+  ["leaves out what no file fits", "bash", "shopt -s nullglob; echo *.none $(type -t cd)", "builtin\n", 0],
   ["reads a file alone", "bash", 'echo 1 > f; echo "$(<f)$(< "f")"', "11\n", 0],
   [
     "finds its ordinal, as the documentation's MySQL does",

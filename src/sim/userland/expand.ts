@@ -60,5 +60,5 @@ function namesOf(field: readonly Value[], at: Surroundings): readonly string[] {
     .map((v) => (v.quoted ? literalPattern(v.text) : v.text.replaceAll("\\", "\\\\")))
     .join("");
   const found = matchFiles(pattern, at.cwd, at.files);
-  return found.length > 0 ? found : [text];
+  return found.length > 0 || at.drops === true ? found : [text];
 }

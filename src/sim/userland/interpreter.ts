@@ -4,6 +4,7 @@ import { MS, SECOND } from "../kernel/time";
 import { parseScript } from "../shell/parser";
 import type { Command, CompoundCommand, Conditional, Script, Test } from "../shell/script";
 import type { Choice, CountingLoop, ForLoop, Loop, Pipeline } from "../shell/script";
+import { devicesOf } from "./devices";
 import { lineAlias, runAlias } from "./aliases";
 import { execute, runSimple } from "./command";
 import type { Trouble } from "./dialect";
@@ -331,9 +332,7 @@ export class Interpreter {
   *compound(command: CompoundCommand): Task<number> {
     const { redirects } = command;
     if (redirects.length === 0) return yield* this.#compound(command);
-    const { kernel } = this.place.process;
-    const devices = { kernel, console: this.place.system.console };
-    const streams = yield* redirect(redirects, this.streams, this.surroundings(), devices);
+    const streams = yield* redirect(redirects, this.streams, this.surroundings(), devicesOf(this));
     if ("trouble" in streams) return this.complain(streams.trouble, streams.what, streams.why);
     return yield* this.with(streams).#compound(command);
   }

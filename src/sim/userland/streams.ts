@@ -24,6 +24,14 @@ export interface Streams {
   readonly terminal: boolean;
   /** Standard output is a pipe: waits until there is room in it. */
   readonly room?: (() => Task) | undefined;
+  /** Descriptors beyond 2. */
+  readonly others?: ReadonlyMap<number, Opened>;
+}
+
+/** What is behind a descriptor. */
+export interface Opened {
+  readonly write?: Write;
+  readonly input?: Pipe;
 }
 
 /** Why a redirection cannot be done. */
@@ -37,6 +45,8 @@ export interface Refusal {
 export interface Devices {
   readonly kernel: Kernel;
   readonly console: ((text: string) => void) | undefined;
+  /** What a name below `/dev/tcp` leads to, or why it leads nowhere; undefined: it is no such name. */
+  readonly socket: (path: string) => Task<Opened | string | undefined>;
 }
 
 /** The streams behind some redirections, or what is wrong with one of them. */
@@ -60,31 +70,73 @@ export function* redirect(
       own = { ...own, input: filled(devices.kernel, yield* expandText(one.text, at)) };
       continue;
     }
-    const what = yield* expandText(one.target, at);
-    const path = resolvePath(at.cwd, what);
-    if (one.kind === "read") {
-      if (path === "/dev/stdin") continue;
-      const text = path === "/dev/null" ? "" : at.files.read(path);
-      const input =
-        endless(devices.kernel, path, "shell") ?? (text === undefined ? text : filled(devices.kernel, text));
-      if (input === undefined) return { trouble: "read", what, why: absence(at.files, path) };
-      own = { ...own, input };
+    if (one.kind === "copy") {
+      const meant = one.to === undefined ? undefined : behind(own, one.to);
+      if (one.to !== undefined && meant === undefined)
+        return { trouble: "other", what: String(one.to), why: "Bad file descriptor" };
+      own = withDescriptor(own, one.fd, meant);
       continue;
     }
-    if (what === "" || at.files.isFolder(path))
-      return { trouble: "write", what, why: what === "" ? "No such file or directory" : "Is a directory" };
-    const write = device(path, own, devices) ?? fileWriter(at.files, path, one.kind === "append");
-    if (typeof write === "string") return { trouble: "write", what, why: write };
+    const what = yield* expandText(one.target, at);
+    const path = resolvePath(at.cwd, what);
+    const sign = one.kind === "open" ? one.sign : SIGNS[one.kind];
+    const found =
+      what === "" ? NO_FILE : ((yield* devices.socket(path)) ?? opened(path, sign, own, at.files, devices));
+    if (typeof found === "string") return { trouble: sign === "<" ? "read" : "write", what, why: found };
+    if (one.kind === "read" || one.kind === "open") {
+      own = withDescriptor(own, one.kind === "open" ? one.fd : 0, found);
+      continue;
+    }
     const terminal = own.terminal && path === "/dev/stdout";
-    if (one.fd !== 2) own = { ...own, out: write, terminal, room: undefined };
-    if (one.fd !== 1) own = { ...own, err: write };
+    if (one.fd !== 2) own = { ...withDescriptor(own, 1, found), terminal };
+    if (one.fd !== 1) own = withDescriptor(own, 2, found);
   }
   return own;
 }
 
+const SIGNS = { read: "<", write: ">", append: ">>" } as const;
+const NO_FILE = "No such file or directory";
+
+const behind = ({ input, out, err, others }: Streams, fd: number): Opened | undefined =>
+  [{ input }, { write: out }, { write: err }][fd] ?? others?.get(fd);
+
+/** @param meant undefined: it is closed, and what is written there is lost */
+function withDescriptor(streams: Streams, fd: number, meant: Opened | undefined): Streams {
+  const { input = streams.input, write = () => true } = meant ?? {};
+  if (fd === 0) return { ...streams, input };
+  if (fd === 1) return { ...streams, out: write, terminal: false, room: undefined };
+  if (fd === 2) return { ...streams, err: write };
+  const others = new Map(streams.others);
+  if (meant === undefined) others.delete(fd);
+  else others.set(fd, meant);
+  return { ...streams, others };
+}
+
+/** A file or a device, to be read (`<`), written or both; a text: why that cannot be. */
+function opened(
+  path: string,
+  sign: string,
+  streams: Streams,
+  files: Folders,
+  devices: Devices,
+): Opened | string {
+  if (files.isFolder(path)) return "Is a directory";
+  const write =
+    sign === "<" ? undefined : (device(path, streams, devices) ?? fileWriter(files, path, sign !== ">"));
+  if (typeof write === "string") return write;
+  if (write !== undefined && sign !== "<>") return { write };
+  const text = path === "/dev/null" ? "" : files.read(path);
+  const { kernel } = devices;
+  const input =
+    path === "/dev/stdin"
+      ? streams.input
+      : (endless(kernel, path, "shell") ?? (text === undefined ? text : filled(kernel, text)));
+  return input === undefined ? NO_FILE : { input, ...(write && { write }) };
+}
+
 /** Why there is no text to be read under a name. */
 export const absence = (files: Folders, path: string): string =>
-  files.isFolder(path) ? "Is a directory" : "No such file or directory";
+  files.isFolder(path) ? "Is a directory" : NO_FILE;
 
 function device(path: string, streams: Streams, { console }: Devices): Write | undefined {
   switch (path) {
@@ -108,7 +160,7 @@ function device(path: string, streams: Streams, { console }: Devices): Write | u
 
 /** What appends to a file; a text: why it cannot be written. */
 function fileWriter(files: Folders, path: string, append: boolean): Write | string {
-  if (files.lacksFolderOf?.(path) === true) return "No such file or directory";
+  if (files.lacksFolderOf?.(path) === true) return NO_FILE;
   try {
     // Whoever may not write is told so before the program runs.
     files.write(path, append ? (files.read(path) ?? "") : "");

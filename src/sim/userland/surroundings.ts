@@ -1,6 +1,7 @@
 import { SECOND, type Micros } from "../kernel/time";
 import { evaluate, type Variables } from "../shell/arithmetic";
 import { itemOf, withItem, type ShellArray } from "./arrays";
+import { unixTime } from "./dates";
 import type { Surroundings } from "./values";
 import type { Interpreter } from "./interpreter";
 import { setArray } from "./shell-state";
@@ -37,6 +38,7 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
     files: place.system.files,
     strict: state.options.has("u"),
     plain: state.options.has("f"),
+    drops: state.options.has("nullglob"),
     braces: state.isBash,
     variable,
     set,
@@ -77,6 +79,8 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
       return String(frame.line);
     case "SECONDS":
       return String(Math.floor((process.now - (state.secondZero ?? place.begun)) / SECOND));
+    case "EPOCHSECONDS":
+      return state.isBash ? String(Math.floor(unixTime(process.now))) : undefined;
     case "RANDOM":
       return String(process.kernel.rng(`random ${process.host.name}`).below(32_768));
     case "UID":

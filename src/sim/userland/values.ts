@@ -32,6 +32,8 @@ export interface Surroundings {
   readonly braces: boolean;
   /** `set -f`: names of files are not looked for. */
   readonly plain: boolean;
+  /** `shopt -s nullglob`: a pattern that no file fits is left out. */
+  readonly drops?: boolean;
 }
 
 /** What cannot be expanded; the rest of the script is given up. */

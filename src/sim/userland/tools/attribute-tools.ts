@@ -69,8 +69,8 @@ function idOf(io: ShellIo, name: string, file: string): number | undefined {
 }
 
 function* chown(io: ShellIo): Task<number> {
-  const deep = io.args.includes("-R");
-  const [owner, ...names] = io.args.filter((arg) => !/^-[Rvcfh]+$/.test(arg));
+  const deep = io.args.some((arg) => /^(?:-[vcfh]*R[vcfh]*|--recursive)$/.test(arg));
+  const [owner, ...names] = io.args.filter((arg) => !/^(?:-[Rvcfh]+|--recursive|--verbose)$/.test(arg));
   if (owner === undefined || names.length === 0) return misused(io, "missing operand");
   const [user = "", group = ""] = io.name === "chgrp" ? ["", owner] : owner.split(/[:.]/);
   const uid = user === "" ? undefined : idOf(io, user, "/etc/passwd");
@@ -87,7 +87,7 @@ function* chown(io: ShellIo): Task<number> {
 }
 
 function* ln(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "sfnv" });
+  const given = options(io.args, { flags: "sfnvT" });
   if (given.problem !== undefined) return misused(io, given.problem);
   const [target, name = baseName(target ?? "")] = given.rest;
   if (target === undefined) return misused(io, "missing file operand");

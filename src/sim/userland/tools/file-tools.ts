@@ -105,7 +105,7 @@ function listNames(
 }
 
 function* remove(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "rRfv" });
+  const given = options(io.args, { flags: "rRfv", long: { force: "f", recursive: "r", verbose: "v" } });
   if (given.problem !== undefined) return misused(io, given.problem);
   const force = given.has("f");
   if (given.rest.length === 0) return force ? 0 : misused(io, "missing operand");
@@ -129,8 +129,17 @@ const MOVED: OptionRules = {
 const COPIED: OptionRules = {
   flags: "rRafipvnudLPHlsxT",
   values: "t",
-  long: { ...MOVED.long, recursive: "r", archive: "a", preserve: "p", dereference: "L", update: "U" },
-  optional: "U",
+  long: {
+    ...MOVED.long,
+    recursive: "r",
+    archive: "a",
+    preserve: "p",
+    dereference: "L",
+    update: "U",
+    "no-preserve": "N",
+    "remove-destination": "f",
+  },
+  optional: "UN",
 };
 
 /** `cp` and `mv` of files and folders; the last name may be a folder. */
@@ -274,11 +283,15 @@ function* install(io: ShellIo): Task<number> {
 }
 
 function* touch(io: ShellIo): Task<number> {
-  const names = io.args.filter((arg) => !/^-[acm]$/.test(arg));
+  const given = options(io.args, { flags: "acm", long: { "no-create": "c" } });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const names = given.rest;
   if (names.length === 0) return misused(io, "missing file operand");
   for (const name of names) {
     const path = resolvePath(io.cwd, name);
-    const content = io.files.isFolder(path) ? undefined : (io.files.content(path) ?? "");
+    const content = io.files.isFolder(path)
+      ? undefined
+      : (io.files.content(path) ?? (given.has("c") ? undefined : ""));
     if (typeof content === "string") io.files.write(path, content);
   }
   return 0;

@@ -163,9 +163,9 @@ export function* nc(io: ShellIo): Task<number> {
 }
 
 /** What a server says to a text; without a connection it is one of the world outside. */
-function* exchanged(
-  { process, place }: ShellIo,
-  connection: Connection | undefined,
+export function* exchanged(
+  { process, place }: Pick<ShellIo, "process" | "place">,
+  connection: Pick<Connection, "ip" | "port" | "server"> | undefined,
   name: string,
   text: string,
   timeout: Micros,

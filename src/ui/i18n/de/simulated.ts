@@ -196,7 +196,7 @@ export const simulated: Words["simulated"] = {
         "nicht alle Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur " +
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, " +
-        "keine Dateideskriptoren über 2 und keine angehaltenen Jobs; eine volle Pipe beendet " +
+        "kein >(…) und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; Maschinen haben kein Python; " +
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +

@@ -94,3 +94,16 @@ it("lets a probe see how old a heartbeat is", () => {
   machine.wait(60);
   expect(fresh()).toBe("");
 });
+
+it("lets bash ask a port by /dev/tcp", () => {
+  const { ip } = machine.run("nginx");
+  const client = machine.run("debian", { command: ["sleep", "1d"] });
+  const bash = (line: string) => client.exec("bash", "-c", line);
+  expect(bash(`echo > /dev/tcp/${ip}/80 && < /dev/tcp/${ip}/80`).exitCode).toBe(0);
+  expect(bash(`: > /dev/tcp/${ip}/81`)).toMatchObject({
+    exitCode: 1,
+    output: expect.stringContaining("refused"),
+  });
+  const asked = bash(`exec 3<>/dev/tcp/${ip}/80; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -1 <&3`);
+  expect(asked.output).toContain("200 OK");
+});

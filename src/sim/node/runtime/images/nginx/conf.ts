@@ -70,6 +70,11 @@ const OTHERS = new Set(
     "variables_hash_max_size map_hash_bucket_size map_hash_max_size types_hash_max_size " +
     "types_hash_bucket_size server_names_hash_bucket_size charset resolver server_names_hash_max_size " +
     "absolute_redirect port_in_redirect server_name_in_redirect output_buffers postpone_output " +
+    "break charset_types source_charset override_charset disable_symlinks empty_gif flv mp4 gunzip max_ranges " +
+    "if_modified_since lock_file log_subrequest read_ahead real_ip_recursive rewrite_log valid_referers add_trailer " +
+    "variables_hash_bucket_size working_directory sendfile_max_chunk dav_methods create_full_put_path ssi_types " +
+    "uninitialized_variable_warn mirror_request_body connection_pool_size request_pool_size accept_mutex_delay " +
+    "js_import js_content js_set " +
     "chunked_transfer_encoding gzip ssi sub_filter access_log error_log"
   ).split(" "),
 );

@@ -79,6 +79,8 @@ const MIME_TYPES = `types {\n${Object.entries(TYPES)
   .map(([ending, type]) => `    ${type} ${ending};\n`)
   .join("")}}\n`;
 
+const SCRIPT = "fastcgi_param  SCRIPT_FILENAME $document_root$fastcgi_script_name;\n";
+
 /** What is told to a program behind it, under the name of its protocol. */
 const parameters = (protocol: string): string =>
   [
@@ -97,7 +99,7 @@ export const nginxFiles = (anybody = false): Readonly<Record<string, string>> =>
   ...Object.fromEntries(
     ["fastcgi", "scgi", "uwsgi"].map((name) => [`/etc/nginx/${name}_params`, parameters(name)]),
   ),
-  "/etc/nginx/fastcgi.conf": `fastcgi_param  SCRIPT_FILENAME $document_root$fastcgi_script_name;\n${parameters("fastcgi")}`,
+  "/etc/nginx/fastcgi.conf": SCRIPT + parameters("fastcgi"),
   [ACCESS_LOG]: "",
   [ERROR_LOG]: "",
   "/usr/share/nginx/html/index.html": WELCOME,

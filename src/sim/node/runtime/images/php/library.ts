@@ -1,4 +1,5 @@
 /** What pages of PHP call: who and where they are, and whether their database lets them in. */
+import { escapedMarkup } from "../../../../../shared/markup";
 import { own } from "../../../../../shared/own";
 import type { Task } from "../../../../kernel/task";
 import { hostnameOf } from "../../files/container-root";
@@ -15,9 +16,6 @@ const LONGEST_PAGE = 1_000_000;
 
 /** Thrown where a page ends itself. */
 class Died extends Error {}
-
-const escaped = (text: string): string =>
-  text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
 /** Why a server of MySQL does not let somebody in; null: it does. */
 function* refusalOf(call: Call, args: readonly Value[]): Task<string | null> {
@@ -82,7 +80,7 @@ class Page implements Run {
       getenv: () => variables.get(textOf(first)) ?? false,
       gethostname: () => hostnameOf(context),
       header: () => this.#header(textOf(first)),
-      htmlspecialchars: () => escaped(textOf(first)),
+      htmlspecialchars: () => escapedMarkup(textOf(first)),
       http_response_code: () => (this.status = Number(textOf(first)) || this.status),
       isset: () => first !== null,
       mysqli_close: () => true,
@@ -109,7 +107,7 @@ class Page implements Run {
   #information(): null {
     const { variables, context } = this.#call;
     const rows = [["System", `Linux ${hostnameOf(context)}`], ...variables].map(
-      (cells) => `<tr>${cells.map((cell) => `<td>${escaped(cell)}</td>`).join("")}</tr>\n`,
+      (cells) => `<tr>${cells.map((cell) => `<td>${escapedMarkup(cell)}</td>`).join("")}</tr>\n`,
     );
     return this.echo(
       `<html><head><title>PHP ${this.version} - phpinfo()</title></head>\n` +

@@ -1,4 +1,4 @@
-/** Pages of PHP as first exercises have them: variables, texts, `if`, and calls. No loops, and no functions of one's own. */
+/** Pages of PHP as first exercises have them: variables, texts, `if`, and calls. No loops, no own functions. */
 import { own } from "../../../../../shared/own";
 import type { Task } from "../../../../kernel/task";
 
@@ -71,8 +71,12 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
   "*": numeric(11, (a, b) => a * b),
 };
 
-const CODE =
-  /\s+|(?:\/\/|#)(?:(?!\?>).)*|\/\*[^]*?\*\/|(\?>\n?|"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'|\$?\w+|[=!]==?|->|\?[?:]|&&|\|\||\.=|\S)/y;
+const PASSED = String.raw`\s+|(?://|#)(?:(?!\?>).)*|/\*[^]*?\*/`;
+const QUOTED = String.raw`"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'`;
+const CODE = new RegExp(
+  String.raw`${PASSED}|(\?>\n?|${QUOTED}|\$?\w+|[=!]==?|->|\?[?:]|&&|\|\||\.=|\S)`,
+  "y",
+);
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", $: "$", '"': '"', "\\": "\\" };
 
 /** The words of a page. What stands outside of `<?php … ?>` becomes an `echo`. */

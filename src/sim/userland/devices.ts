@@ -1,0 +1,51 @@
+/** What redirections can name beside files: the console, and in bash `/dev/tcp/HOST/PORT`. */
+import type { Task } from "../kernel/task";
+import { SECOND } from "../kernel/time";
+import { dialled } from "./dial";
+import { Pipe } from "./pipe";
+import { resolve } from "./resolver";
+import type { Place, ShellState } from "./shell-io";
+import { LONGEST_FILE, type Devices, type Opened } from "./streams";
+import { exchanged } from "./tools/network-tools";
+
+/** Linux gives up connecting then. */
+const PATIENCE = 127 * SECOND;
+
+/** What is written there is sent once somebody reads: servers here take whole requests. */
+function* socketAt(place: Place, path: string): Task<Opened | string | undefined> {
+  const [, name, port] = /^\/dev\/tcp\/([^/]+)\/(\d{1,5})$/.exec(path) ?? [];
+  if (name === undefined) return undefined;
+  const { process, system } = place;
+  const found = yield* resolve(process, name, system.names);
+  if (!found.ok) return "Name or service not known";
+  const [error, connection] = yield* dialled(process, found.value.address, Number(port), PATIENCE);
+  if (error !== undefined) return error === "refused" ? "Connection refused" : "Connection timed out";
+  const peer = connection && { ip: connection.ip, port: connection.port, server: connection.server };
+  connection?.close();
+  let sent: string | undefined = "";
+  const answer = function* answer(text: string): Task {
+    input.write(yield* exchanged({ process, place }, peer, name, text, 0));
+    input.end();
+  };
+  const input: Pipe = new Pipe(process.kernel, true, () => {
+    if (sent !== undefined) process.spawn("socket", answer(sent));
+    sent = undefined;
+  });
+  const write = (text: string): boolean => {
+    if (sent !== undefined) sent += text;
+    return (sent?.length ?? 0) <= LONGEST_FILE;
+  };
+  return { input, write };
+}
+
+export const devicesOf = ({
+  place,
+  state,
+}: {
+  readonly place: Place;
+  readonly state: ShellState;
+}): Devices => ({
+  kernel: place.process.kernel,
+  console: place.system.console,
+  socket: (path) => socketAt(place, state.isBash ? path : ""),
+});
