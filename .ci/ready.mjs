@@ -4,9 +4,17 @@
  * Otherwise each run of tests would transform more than a thousand files first.
  */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import path from "node:path";
-import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { engine, engineHere } from "./engine.mjs";
@@ -44,7 +52,8 @@ async function buildOf(files) {
   for (const name of readdirSync(BUILDS))
     if (statSync(`${BUILDS}/${name}`).mtimeMs < Date.now() - KEEP_MS)
       rmSync(`${BUILDS}/${name}`, { recursive: true, force: true });
-  const own = `${folder}-${process.pid}`;
+  // Two projects of one process may build at the same time.
+  const own = mkdtempSync(`${folder}-`);
   await build({
     configFile: false,
     root: ROOT,
