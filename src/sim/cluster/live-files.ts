@@ -3,6 +3,7 @@ import { compareText } from "../../shared/compare";
 import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
 import type { Host } from "../kernel/host";
+import { hardwareOf } from "../node/runtime/files/hardware";
 import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings";
 import { copyBetween } from "../node/runtime/files/tree-files";
 import { containersOn } from "../node/runtime/shims";
@@ -12,44 +13,28 @@ import type { FileStat, Folders } from "../userland/files";
 /** Settings that hold for a whole machine, beside those that its pods see. */
 const OF_MACHINE: Readonly<Record<string, string>> = {
   "kernel.dmesg_restrict": "1",
-  "kernel.panic": "10",
   "kernel.panic_on_oops": "1",
   "kernel.randomize_va_space": "2",
   "net.bridge.bridge-nf-call-arptables": "1",
   "net.ipv4.conf.all.forwarding": "1",
   "net.ipv4.conf.all.rp_filter": "0",
-  "net.ipv6.conf.all.disable_ipv6": "0",
   "net.ipv6.conf.all.forwarding": "0",
   "net.ipv6.conf.default.disable_ipv6": "0",
   "net.ipv6.conf.default.forwarding": "0",
-  "net.netfilter.nf_conntrack_max": "131072",
   "vm.panic_on_oom": "0",
 };
 
 /** What the kernel tells of itself and of each process, by path. */
 function toldBy(host: Host): ReadonlyMap<string, string> {
-  const told = new Map<string, string>();
+  const told = new Map(Object.entries(hardwareOf(host)));
   for (const [name, value] of Object.entries({ ...KERNEL_SETTINGS, ...OF_MACHINE }))
     told.set(`${SETTINGS}/${name.replaceAll(".", "/")}`, `${value}\n`);
-  let free = host.memoryBytes;
   for (const process of host.processes.values()) {
     const words = (process.commandLine?.() || process.name).split(" ");
     told.set(`/proc/${process.pid}/cmdline`, `${words.join("\0")}\0`);
     told.set(`/proc/${process.pid}/exe`, programText(baseName(words[0] ?? ""), process.version));
     told.set(`/proc/${process.pid}/comm`, `${baseName(words[0] ?? "")}\n`);
-    free -= process.memoryBytes;
   }
-  const kib = (name: string, bytes: number): string =>
-    `${name}:${String(Math.floor(bytes / 1024)).padStart(23 - name.length)} kB\n`;
-  const memory = { MemTotal: host.memoryBytes, MemFree: free, MemAvailable: free, SwapTotal: 0, SwapFree: 0 };
-  const processors = Array.from(
-    { length: Math.ceil(host.cpuMilli / 1000) },
-    (_, n) => `processor\t: ${n}\n\n`,
-  );
-  const amounts = Object.entries(memory).map(([name, bytes]) => kib(name, bytes));
-  told.set("/proc/meminfo", amounts.join(""));
-  told.set("/proc/cpuinfo", processors.join(""));
-  told.set("/proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
   return told;
 }
 

@@ -58,7 +58,7 @@ const LONG = {
 };
 
 const wanted = (io: ShellIo, values: string): Options =>
-  options(io.args, { flags: "mMrDNaULUf", values, long: LONG, strict: false });
+  options(io.args, { flags: "mMrDNaULfSH", values, long: LONG, strict: false });
 
 function addUser(io: ShellIo, name: string, given: Options): number {
   const users = rowsOf(io, USERS);

@@ -6,12 +6,11 @@ import { programOfText } from "../../../shared/program-text";
 import { minorOf } from "../../api/version";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { INSTALLED } from "../files";
 import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, versionsOf } from "./kube-packages";
-import { apk, install, PACKAGES, refresh, toolsIn } from "./packages";
+import { apk, install, PACKAGES, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
 
 const LIST = "/var/lib/apt/lists/packages";
@@ -117,8 +116,7 @@ function* remove(io: ShellIo, names: readonly string[]): Task<number> {
       return misused(io, `Kubarium's machines keep ${name}; kubeadm reset makes a blank one`, FAILED);
     yield SECOND;
     io.out(`Removing ${name} ...\n`);
-    for (const tool of toolsIn(name))
-      if (io.files.content(`/usr/bin/${tool}`) === INSTALLED) io.files.remove(`/usr/bin/${tool}`);
+    for (const tool of toolsIn(name)) uninstall(io, tool);
     if (isMachine(io)) removeService(io, name);
     keep(io, ADDED, [name], false);
     names = names.filter((one) => one !== name);

@@ -1,5 +1,6 @@
 import { resolvePath } from "../../../shared/path";
 import { deepEqual } from "../../api/deep-equal";
+import { utf8 } from "../../api/notation/base64";
 import { holderOf } from "../../api/pki/holder";
 import { readCertificate } from "../../api/pki/read-certificate";
 import { readKey } from "../../api/pki/read-key";
@@ -12,6 +13,8 @@ import type { ShellIo } from "../shell-io";
 import { cookiesFor, withCookie } from "./cookies";
 import { misused } from "./inputs";
 import { options, type Options } from "./options";
+
+type Answered = HttpOutcome & { readonly ok: true };
 
 const LONG = {
   silent: "s",
@@ -66,6 +69,9 @@ const LONG = {
   "proto-redir": "P",
   ciphers: "P",
   "tls-max": "M",
+  "fail-with-body": "W",
+  ...Object.fromEntries(["http2", "no-buffer", "no-keepalive", "path-as-is"].map((name) => [name, "0"])),
+  ...Object.fromEntries(["limit-rate", "max-redirs", "retry-max-time"].map((name) => [name, "P"])),
 };
 
 /** Redirections that `-L` follows. */
@@ -81,7 +87,7 @@ export const limitOf = (text: string | undefined): Micros =>
 
 export function* curl(io: ShellIo): Task<number> {
   const given = options(io.args, {
-    flags: "sSkivLfIOQgG0N46#",
+    flags: "sSkivLfIOQgG0N46#Wq",
     values: "omHXwAduTCEKRryUJPMbcDeZ",
     long: LONG,
   });
@@ -142,8 +148,8 @@ function* tried(io: ShellIo, given: Options, text: string): Task<number> {
 function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
   const began = io.process.now;
   let url = parseUrl(text);
-  const fail = (code: number, why: string): number => {
-    writeFacts(io, given, 0, began);
+  const fail = (code: number, why: string, outcome?: Answered): number => {
+    writeFacts(io, given, outcome, began);
     return given.has("s") && !given.has("S") ? code : misused(io, `(${code}) ${why}`, code);
   };
   for (let turn = 0, sends = true; ; turn++) {
@@ -171,9 +177,10 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
       sends &&= status === 307 || status === 308;
       continue;
     }
-    if (given.has("f") && status >= 400) return fail(22, `The requested URL returned error: ${status}`);
-    show(io, given, url, outcome);
-    writeFacts(io, given, status, began);
+    const isRefused = status >= 400 && (given.has("f") || given.has("W"));
+    if (!isRefused || given.has("W")) show(io, given, url, outcome);
+    if (isRefused) return fail(22, `The requested URL returned error: ${status}`, outcome);
+    writeFacts(io, given, outcome, began);
     return 0;
   }
 }
@@ -184,12 +191,7 @@ export const headOf = (status: number, headers: Readonly<Record<string, string>>
   ...Object.entries(headers).map(([name, value]) => `${headerName(name)}: ${value}`),
 ];
 
-function show(
-  io: ShellIo,
-  given: Options,
-  url: Url,
-  { status, headers, body, certificate }: HttpOutcome & { ok: true },
-): void {
+function show(io: ShellIo, given: Options, url: Url, { status, headers, body, certificate }: Answered): void {
   if (given.has("v") && certificate?.subject !== undefined)
     io.err(`* Server certificate:\n*  subject: ${certificate.subject}\n*  issuer: ${certificate.issuedBy}\n`);
   const lines = headOf(status, headers);
@@ -212,10 +214,19 @@ const hostOf = (given: Options, url: Url): string =>
   given.all("H").flatMap((header) => /^host:\s*([^:\s]+)/i.exec(header)?.[1] ?? [])[0] ?? url.host;
 
 /** `-w`: what it says of itself. */
-function writeFacts(io: ShellIo, given: Options, status: number, began: Micros): void {
+function writeFacts(io: ShellIo, given: Options, outcome: Answered | undefined, began: Micros): void {
+  const { status = 0, headers = {}, body = "" } = outcome ?? {};
   const code = String(status).padStart(3, "0");
   const time = ((io.process.now - began) / SECOND).toFixed(6);
-  const facts: Readonly<Record<string, string>> = { http_code: code, response_code: code, time_total: time };
+  const facts: Readonly<Record<string, string>> = {
+    http_code: code,
+    response_code: code,
+    time_total: time,
+    time_starttransfer: time,
+    size_download: String(utf8(body).length),
+    content_type: headers["content-type"] ?? "",
+    redirect_url: headers["location"] ?? "",
+  };
   const format = (given.value("w") ?? "").replaceAll("\\n", "\n").replaceAll("\\t", "\t");
   const text = format.replace(/%\{(\w+)\}/g, (_, name: string) => facts[name] ?? "");
   if (text !== "") io.out(text);

@@ -70,6 +70,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   wget: "wget",
   wrk: "wrk",
   xxd: "xxd",
+  yq: "yq",
   // There is more in these than anybody models.
   ...Object.fromEntries(
     (
@@ -111,12 +112,19 @@ export function* install(io: ShellIo, names: readonly string[], say: (name: stri
   }
 }
 
+export function uninstall({ files }: ShellIo, tool: string): void {
+  if (files.content(`/usr/bin/${tool}`) === INSTALLED) files.remove(`/usr/bin/${tool}`);
+}
+
 const unknown = (names: readonly string[]): readonly string[] =>
   names.filter((name) => !Object.hasOwn(PACKAGES, name));
 
 /** `apk add --no-cache curl` */
 export function* apk(io: ShellIo): Task<number> {
-  const [verb, ...names] = io.args.filter((arg) => !arg.startsWith("-"));
+  // A name for all of them together, and the versions that are asked for, change nothing here.
+  const [verb, ...names] = io.args
+    .filter((arg, i) => !arg.startsWith("-") && !/^(?:-t|--virtual)$/.test(io.args[i - 1] ?? ""))
+    .map((arg) => arg.replace(/[=~<>].*/, ""));
   const list = "/var/cache/apk/packages";
   const fresh = io.args.some((arg) => /^(?:--no-cache|--update(?:-cache)?|-U)$/.test(arg));
   if (io.place.system.user.uid !== 0 && verb !== undefined) {
@@ -129,8 +137,9 @@ export function* apk(io: ShellIo): Task<number> {
     yield SECOND;
     if (!io.args.includes("--no-cache")) refresh(io, list);
   }
-  if (verb === "update") return 0;
-  if (verb !== "add") return misused(io, `this one knows update and add, not: ${verb ?? ""}`);
+  if (verb === "del") for (const tool of names.flatMap(toolsIn)) uninstall(io, tool);
+  if (verb === "update" || verb === "upgrade" || verb === "del") return 0;
+  if (verb !== "add") return misused(io, `this one knows update, upgrade, add and del, not: ${verb ?? ""}`);
   // Without a list, or with an old one, it fetches that itself.
   const missing = unknown(names);
   if (missing.length > 0) {

@@ -14,6 +14,7 @@ import { PortableProgram } from "../programs/call";
 import { deniesWrite, mayCall, type SystemCall } from "./confinement";
 import { containerRoot, hostnameOf, imageRoot, type ContainerPlace } from "./container-root";
 import { userOf } from "./container-user";
+import { hardwareOf } from "./hardware";
 import { kernelSettings, SETTINGS } from "./kernel-settings";
 import { isCapable, processFiles } from "./process-status";
 import { copyBetween, TreeFiles } from "./tree-files";
@@ -356,7 +357,7 @@ function ownTree(
 ): FileTree {
   const { host, sandbox } = place;
   const image = imageOf(config);
-  const tree = containerRoot(place, textsOf(image), image?.scripts);
+  const tree = containerRoot(place, { ...textsOf(image), ...hardwareOf(host) }, image?.scripts);
   const files = new TreeFiles(tree, tree.root, user);
   if (config.workingDir !== undefined) makeFolders(tree.root, config.workingDir, ROOT);
   makeDevices(tree, config.privileged === true ? ALL_DEVICES : USUAL_DEVICES);

@@ -107,3 +107,14 @@ it("lets bash ask a port by /dev/tcp", () => {
   const asked = bash(`exec 3<>/dev/tcp/${ip}/80; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; head -1 <&3`);
   expect(asked.output).toContain("200 OK");
 });
+
+it("has what scripts need to set a container up, and to report on a page", () => {
+  const { ip } = machine.run("nginx");
+  const line =
+    "apk upgrade && apk add --virtual .deps curl=8.1 jq > /dev/null && apk del jq; which jq; " +
+    "adduser -D -H ada; id -u ada; " +
+    `grep -c processor /proc/cpuinfo; curl -sf -w '%{http_code} %{content_type}' ${ip}/none; echo " $?"`;
+  const client = machine.run("alpine", { command: ["sh", "-c", line] });
+  machine.wait(10);
+  expect(client.log).toMatch(/^1000\n\d+\n404 text\/html 22\n$/);
+});

@@ -20,13 +20,13 @@ const COMMON = words(
 const BUSYBOX = [
   ...COMMON,
   ...words(
-    "arp ash bc usleep clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
-      "ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime xxd",
+    "addgroup adduser arp ash bc clear free ifconfig ip killall less more nc netstat nslookup pgrep " +
+      "ping pkill ps rev route sysctl telnet top vi watch wget hexdump httpd strings uptime usleep xxd",
   ),
 ];
 const ALPINE = [...BUSYBOX.filter((name) => name !== "httpd"), "apk", "getent"];
 /** Of the slim images: neither ps nor ping. */
-const DEBIAN = [...COMMON, ...words("apt apt-get bash getent stdbuf")];
+const DEBIAN = [...COMMON, ...words("apt apt-get bash getent groupadd stdbuf useradd usermod")];
 
 const FAMILIES: Readonly<Record<Tools, ReadonlySet<string>>> = {
   none: new Set(),
