@@ -1,10 +1,16 @@
 /** What has no pod here: no future says anything of it. */
 import { because } from "../../scene/why/reasons";
 import { workloadOf } from "../../scene/workload-views";
+import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
+import type { StoredObject } from "../../sim/api/types";
+import type { Fields } from "../../twin/reading/objects";
+import type { Cluster } from "../../twin/repair/cluster";
+import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { reasonText } from "../../ui/i18n/why";
 import type { Trouble } from "./arrival";
+import { orderOf } from "./operators";
 
 /** Kinds whose pods are there all the time. */
 const KEEPERS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController)\//;
@@ -22,30 +28,32 @@ export function idleOf(
   };
 }
 
-/** Budgets that are about no pod, nor about any that a workload may make later. */
-export function vainBudgets(recorded: Recorded, ids: readonly string[]): readonly Trouble[] {
-  const { deployments, statefulSets, daemonSets, jobs, pods, podDisruptionBudgets } = recorded;
-  const makers = [
-    ...deployments.values(),
-    ...statefulSets.values(),
-    ...daemonSets.values(),
-    ...jobs.values(),
-  ];
-  const described = [
-    ...[...pods.values()].map(({ metadata }) => metadata),
-    ...makers.map(({ metadata: { namespace }, spec }) => ({ ...spec.template.metadata, namespace })),
-  ];
-  return [...podDisruptionBudgets.values()].flatMap(({ kind, metadata, spec: { selector } }) => {
-    const id = `${kind}/${metadata.namespace}/${metadata.name}`;
-    if (selector === undefined || !ids.includes(id)) return [];
-    const selects = compileLabelSelector(selector);
-    if (
-      described.some(({ namespace, labels }) => namespace === metadata.namespace && selects.matches(labels))
-    )
-      return [];
-    const wanted = selects.toString();
-    return wanted === ""
-      ? []
-      : [{ id, reasons: [reasonText(because("selects-none", { selector: wanted }))] }];
+/** Budgets whose pods may come and go unseen: a template describes them, or an operator may make them. */
+export function awaitedBudgets(manifests: readonly Fields[], cluster: Cluster): ReadonlySet<string> {
+  const operated = new Set(manifests.flatMap(orderOf).map(({ namespace }) => namespace));
+  const awaited = cluster.of(podDisruptionBudgets).filter(({ metadata: { namespace }, spec }) => {
+    const selects = compileLabelSelector(spec.selector ?? {});
+    const isMeant = (one: StoredObject): boolean => {
+      const template = one.metadata.namespace === namespace ? templateOf(one) : undefined;
+      return template !== undefined && selects.matches(template.metadata?.labels);
+    };
+    return operated.has(namespace) || cluster.all.some(isMeant);
   });
+  return new Set(awaited.map(({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}`));
 }
+
+/** Those of these budgets that have found no pod. */
+export const vainBudgets = (
+  { podDisruptionBudgets: budgets, pods }: Recorded,
+  ids: readonly string[],
+): readonly Trouble[] =>
+  [...budgets.values()].flatMap(({ kind, metadata: { namespace, name }, spec }) => {
+    const id = `${kind}/${namespace}/${name}`;
+    const selects = compileLabelSelector(spec.selector ?? {});
+    const selector = selects.toString();
+    if (selector === "" || !ids.includes(id)) return [];
+    const hasPod = [...pods.values()].some(
+      ({ metadata }) => metadata.namespace === namespace && selects.matches(metadata.labels),
+    );
+    return hasPod ? [] : [{ id, reasons: [reasonText(because("selects-none", { selector }))] }];
+  });

@@ -2,6 +2,7 @@
 import { whyPod } from "../../scene/why/pod";
 import { sourceOf, type Source } from "../../scene/source";
 import { conditionHolds, controllerOf } from "../../sim/api/objects/meta";
+import { selectsPod } from "../../sim/api/objects/policy-selection";
 import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 
@@ -57,7 +58,7 @@ export function* lackingIn(cluster: Cluster): Generator<string> {
 const NO_NAME =
   /(?:can't (?:find|resolve)|bad address|resolve host:?|translate host name|Unknown MySQL server host) ['"]?([\w.-]+)/;
 
-/** And that no name server answers: only a NetworkPolicy does that here. */
+/** And that no name server answers. */
 const NO_NAME_SERVER = /no servers could be reached/;
 
 /** And the API server, that somebody has no right. */
@@ -76,7 +77,8 @@ function isOwnFault(source: Source, pod: Pod, { volumeMounts = [] }: Container):
   return whyPod(source, pod).reasons.some(({ key, values }) => {
     if (key === "stopped") return true;
     if (key !== "last-words") return false;
-    if (NO_RIGHT.test(values.text) || NO_NAME_SERVER.test(values.text)) return true;
+    if (NO_RIGHT.test(values.text)) return true;
+    if (NO_NAME_SERVER.test(values.text)) return isWalledIn(source, pod);
     const [, file] = NO_FILE.exec(values.text) ?? [];
     if (file !== undefined) return !volumeMounts.some(({ mountPath }) => file.startsWith(mountPath));
     const [, name] = NO_NAME.exec(values.text) ?? [];
@@ -91,3 +93,8 @@ function isOwnFault(source: Source, pod: Pod, { volumeMounts = [] }: Container):
     return name !== undefined && kind === "svc" && (namespace === undefined || namespaces.has(namespace));
   });
 }
+
+const isWalledIn = ({ cluster }: Source, pod: Pod): boolean =>
+  [...cluster.recorded.networkPolicies.values()].some(
+    (policy) => policy.spec.policyTypes?.includes("Egress") === true && selectsPod(policy, pod),
+  );

@@ -22,6 +22,8 @@ export function definitionsFor(manifests: readonly Fields[]): readonly Fields[] 
     if (typeof apiVersion !== "string" || typeof kind !== "string" || !isRecord(metadata)) continue;
     const [group = "", version = ""] = apiVersion.split("/");
     if (!group.includes(".") || OWN.has(group) || version === "") continue;
+    // `network.k8s.io` has no Ingress: that is a slip, and no operator's.
+    if (/(?:^|\.)k8s\.io$/.test(group) && resources.some((known) => known.kind === kind)) continue;
     const scope =
       kind.startsWith("Cluster") && metadata["namespace"] === undefined ? "Cluster" : "Namespaced";
     const one = wanted.get(`${group}/${kind}`) ?? { group, kind, versions: new Set(), scope };

@@ -13,6 +13,7 @@ import { isModelled } from "../../twin/repair/models";
 import { makeNamed } from "../../twin/repair/named";
 import { served } from "../../twin/repair/served";
 import { containersOf, templateOf } from "../../twin/repair/templates";
+import { awaitedBudgets } from "./idle";
 import { definitionsFor } from "./made-definitions";
 import { disksFor } from "./made-disks";
 import { idOf } from "./manifests";
@@ -29,6 +30,8 @@ export interface MadeUp {
   readonly modelled: readonly TwinDeed[];
   /** What leads to pods of an operator, by id, with the custom object that stands for them. */
   readonly operated: ReadonlyMap<string, string>;
+  /** What is not judged: those, and budgets whose pods need not be there. */
+  readonly excused: ReadonlySet<string>;
 }
 
 /** What others may need as soon as they come. */
@@ -52,6 +55,7 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
     .filter((one) => !brought.has(idOf(one)) && !comesByItself(one) && !isMistyped(one, idle))
     .concat(definitionsFor(manifests));
   const early = manifests.filter(({ kind }) => EARLY.has(kind));
+  const ofOperators = operated(manifests, cluster);
   const strange = new Set(made.map(idOf));
   return {
     first: [...made, ...early].toSorted(
@@ -60,7 +64,8 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
     told: made.map(titleOf),
     deeds: own.flatMap((object) => deedsOf(object, (...one) => !runsAsItIs(object, ...one, strange))),
     modelled: own.flatMap((object) => deedsOf(object, (...one) => runsAsItIs(object, ...one, strange))),
-    operated: operated(manifests, cluster),
+    operated: ofOperators,
+    excused: new Set([...ofOperators.keys(), ...awaitedBudgets(manifests, cluster)]),
   };
 }
 

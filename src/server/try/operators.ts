@@ -2,7 +2,6 @@
 import { isRecord } from "../../shared/record";
 import { findKind } from "../../sim/api/registry";
 import { ingresses } from "../../sim/api/kinds/ingress";
-import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
 import { services } from "../../sim/api/kinds/service";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Ingress } from "../../sim/api/types";
@@ -24,7 +23,7 @@ interface Order {
   readonly labels: Labels | undefined;
 }
 
-function orderOf(one: Fields): readonly Order[] {
+export function orderOf(one: Fields): readonly Order[] {
   const { apiVersion, kind, spec } = one;
   if (typeof apiVersion !== "string" || typeof kind !== "string" || findKind(apiVersion, kind)) return [];
   const [, namespace = "", name = ""] = idOf(one).split("/");
@@ -68,11 +67,11 @@ export function operated(manifests: readonly Fields[], cluster: Cluster): Readon
     const own = new Set(near(namespace).map(({ metadata }) => metadata.name));
     return orders.find((one) => one.namespace === namespace && !own.has(one.name) && isMeant(one));
   };
-  const selecting = [
-    ...cluster.of(services).map((one) => [one, one.spec.selector] as const),
-    ...cluster.of(podDisruptionBudgets).map((one) => [one, one.spec.selector?.matchLabels] as const),
-  ];
-  for (const [{ kind, metadata }, selector] of selecting) {
+  for (const {
+    kind,
+    metadata,
+    spec: { selector },
+  } of cluster.of(services)) {
     const { namespace, name } = metadata;
     const selects = compileLabelMap(selector ?? {});
     if (!selector || near(namespace).some((one) => selects.matches(templateOf(one)?.metadata?.labels)))

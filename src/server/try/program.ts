@@ -55,9 +55,9 @@ export async function tried(
   };
   const manifests = await readManifests(files);
   const twin = dump === undefined ? await emptyCluster(config, managed) : await fromFiles([dump]);
-  const { first, told: madeUp, deeds, modelled, operated } = madeUpFor(objectsIn(manifests), twin);
+  const { first, told: madeUp, deeds, modelled, operated, excused } = madeUpFor(objectsIn(manifests), twin);
   const arriveWith = (known: typeof deeds): ReturnType<typeof arrive> =>
-    arrive(configOf(twin, known, config.seed), manifests, first, known, operated);
+    arrive(configOf(twin, known, config.seed), manifests, first, known, excused);
   let arrived = arriveWith(deeds);
   const lacking = arrived.ok ? arrived.value.lacking : new Set();
   const strange = modelled.filter(({ namespace, container, image }) =>

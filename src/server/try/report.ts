@@ -55,7 +55,7 @@ export function tableOf(report: Report): string {
 
 const troubleText = ({ id, reasons }: Trouble): string => `${titleOf(id)} never works. ${reasons.join(" ")}`;
 
-function verdictText({ holds, isEmpty, atLeast, troubles, futures: lived }: Report): string {
+function verdictText({ holds, isEmpty, idle, untried, atLeast, troubles, futures: lived }: Report): string {
   if (troubles.length > 0) return "It does not hold: not everything works, even when nothing happens.";
   const all = lived.length;
   const fail = lived.filter((future) => !future.holds).length;
@@ -63,7 +63,8 @@ function verdictText({ holds, isEmpty, atLeast, troubles, futures: lived }: Repo
   if (isEmpty) return "Nothing fails, but that says little: nothing in these files has a pod here.";
   const copies = atLeast === 1 ? "a copy that works" : `${atLeast} copies that work`;
   const futures = all === 1 ? "the one future" : `each of ${all} futures`;
-  return `It holds: in ${futures}, every workload has ${copies} all the time.`;
+  const tried = idle.length + untried.length > 0 ? " that was tried" : "";
+  return `It holds: in ${futures}, every workload${tried} has ${copies} all the time.`;
 }
 
 export function junitOf({ troubles, futures }: Report): string {

@@ -38,7 +38,7 @@ export interface Arrived {
 }
 
 /**
- * @param operated what is not judged, as nobody runs its operator
+ * @param excused what is not judged
  * @returns in `Err` what the API server refuses, in its words
  */
 export function arrive(
@@ -46,7 +46,7 @@ export function arrive(
   manifests: readonly Manifest[],
   first: readonly Fields[],
   deeds: readonly TwinDeed[],
-  operated: ReadonlyMap<string, string>,
+  excused: ReadonlySet<string>,
 ): Result<Arrived, string> {
   const cluster = new Cluster(config, { onFault: reportFault });
   cluster.boot();
@@ -62,7 +62,7 @@ export function arrive(
     const done = applied(cluster, "apply", manifests);
     if (!done.ok) return done;
   }
-  const ids = [...new Set(objectsIn(manifests).filter(isJudged).map(idOf))].filter((id) => !operated.has(id));
+  const ids = [...new Set(objectsIn(manifests).filter(isJudged).map(idOf))].filter((id) => !excused.has(id));
   const unknown = new Set(
     deeds.map(({ namespace, container, image }) => containerKey(namespace, container, image)),
   );

@@ -126,6 +126,20 @@ it("makes up what lives elsewhere, and not what was mistyped", () => {
   expect(made(keys("db-1", "default"), ...reads("db-1", "db-2"))).toEqual(["Secret default/db-2"]);
 });
 
+it("excuses budgets of pods that come and go, and no slip in a group of Kubernetes", () => {
+  const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
+  const template = { metadata: { labels: { app: "night" } }, spec: { containers: [shell("a", "true")] } };
+  const job = { apiVersion: "batch/v1", kind: "Job", metadata: { name: "night" }, spec: { template } };
+  const slip = {
+    apiVersion: "network.k8s.io/v1",
+    kind: "Ingress",
+    metadata: { name: "a", namespace: "kube-system" },
+  };
+  const { excused, told } = madeUpFor([job, budget("night", {}), budget("day", {}), slip], twin);
+  expect([...excused]).toEqual(["PodDisruptionBudget/default/night"]);
+  expect(told.filter((title) => title.startsWith("Custom"))).toEqual([]);
+});
+
 describe("claims", () => {
   const made = (storageClassName: string, mode: string, ...more: readonly Parts[]): readonly unknown[] => {
     const requests = { storage: "3Gi" };
@@ -231,7 +245,7 @@ describe("what never works", () => {
         metadata: { name: "nowhere" },
         spec: { podSelector: { matchLabels: { app: "walled" } }, policyTypes: ["Egress"] },
       },
-      budget("mistyped", { minAvailable: 1 }),
+      { ...budget("mistyped", { minAvailable: 1 }), metadata: { name: "mistyped", namespace: "shop" } },
       budget("big", { minAvailable: 1 }),
       // Nobody here knows these sites.
       {
@@ -240,13 +254,18 @@ describe("what never works", () => {
         metadata: { name: "far" },
         spec: { type: "ExternalName", externalName: "db.example.org" },
       },
+      errand("looks", "OnFailure", "nslookup db.corp.example 10.9.9.9"),
       errand("waits", "OnFailure", "until nc -z far 3306; do sleep 1; done"),
       errand("calls", "OnFailure", "wget -q http://hooks.example.org/done"),
       scaler("fine"),
       scaler("nothing"),
       { apiVersion: "shop.example/v1", kind: "Offer", metadata: { name: "one" }, spec: { price: 1 } },
     );
-    expect(report.madeUp).toEqual(["Secret default/key", "CustomResourceDefinition offers.shop.example"]);
+    expect(report.madeUp).toEqual([
+      "Secret default/key",
+      "Namespace shop",
+      "CustomResourceDefinition offers.shop.example",
+    ]);
     expect(report.troubles.map(({ id, reasons }) => [id, reasons.join(" ")])).toEqual([
       ["Deployment/default/probed", expect.stringContaining("404")],
       ["Service/default/misled", expect.stringContaining("app=misleading")],
@@ -263,7 +282,7 @@ describe("what never works", () => {
       ["Deployment/default/walled", expect.stringContaining("no servers could be reached")],
       ["HorizontalPodAutoscaler/default/fine", expect.stringContaining("missing request for cpu")],
       ["HorizontalPodAutoscaler/default/nothing", expect.stringContaining('"nothing" not found')],
-      ["PodDisruptionBudget/default/mistyped", "It selects no pod: none has app=mistyped."],
+      ["PodDisruptionBudget/shop/mistyped", "It selects no pod: none has app=mistyped."],
     ]);
     expect(report.holds).toBe(false);
     const session = readSession(kept.get(report.session ?? "") ?? "");
@@ -462,7 +481,6 @@ it("takes the kinds of others as they come, and does not say of nothing that it 
   expect(report.untried.map(({ id }) => id)).toEqual([
     "Service.serving.knative.dev/shop/hello",
     "Rollout/shop/canary",
-    "PodDisruptionBudget/shop/some",
   ]);
   expect(tableOf(report)).not.toContain("It holds");
 });
