@@ -291,7 +291,7 @@ function passed(site: Site, pass: Directive, request: Request, location: Directi
         if (asked.method === "GET") slot?.keep(answer, allOf(chain, "proxy_cache_valid"));
         return sent(isFastCgi ? served(site.version, answer) : answer);
       },
-      url: `${scheme}://${backend}${address}${query}`,
+      url: `${scheme}://${backend}${isFastCgi ? asked.text : address + query}`,
       headers: isFastCgi
         ? { ...asked.headers, [SCRIPT_HEADER]: scriptOf(request, chain) }
         : { ...asked.headers, host, ...Object.fromEntries(set) },
@@ -316,6 +316,8 @@ function expand(text: string, { asked, call, server, cacheStatus = "" }: Request
       case "args":
       case "query_string":
         return asked.text.split("?")[1] ?? "";
+      case "is_args":
+        return asked.text.includes("?") ? "?" : "";
       case "host":
         return hostOf(asked);
       case "hostname":

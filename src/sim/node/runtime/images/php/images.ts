@@ -62,7 +62,7 @@ const php: Executable = function* (call) {
   const answer = typeof text === "string" ? yield* answerOfPage(call, text, undefined) : undefined;
   if (answer === undefined) return yield* standIn(call);
   call.out(String(answer.body));
-  return 0;
+  return answer.code;
 };
 
 const HTML_FOLDER = "/var/www/html";

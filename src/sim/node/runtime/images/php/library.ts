@@ -9,7 +9,7 @@ import type { Call } from "../../programs/call";
 import { plain } from "../answers";
 import { MYSQL } from "../sql/mysql";
 import { ask } from "../sql/talk";
-import { Beyond, runPage, textOf, type Run, type Value } from "./pages";
+import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from "./pages";
 
 const NEWEST = "8.5.1";
 const LONGEST_PAGE = 1_000_000;
@@ -33,6 +33,7 @@ class Page implements Run {
   readonly version: string;
   readonly headers: Record<string, string> = { "content-type": "text/html; charset=UTF-8" };
   status = 200;
+  code = 0;
   body = "";
   readonly #call: Call;
   #refusal: string | null = null;
@@ -48,13 +49,14 @@ class Page implements Run {
     );
     const request = {
       SERVER_ADDR: call.process.ip,
+      SERVER_NAME: asked?.headers["host"]?.replace(/:\d+$/, "") ?? "",
       REMOTE_ADDR: asked?.ip ?? "",
       REQUEST_URI: asked?.text ?? "",
       REQUEST_METHOD: asked?.method ?? "",
     };
     this.variables.set("$_ENV", call.variables);
     this.variables.set("$_GET", new Map(Object.entries(asked?.query ?? {})));
-    this.variables.set("$_SERVER", new Map([...sent, ...Object.entries(request)]));
+    this.variables.set("$_SERVER", new Partly([...sent, ...Object.entries(request)]));
   }
 
   echo(text: string): null {
@@ -67,16 +69,20 @@ class Page implements Run {
     const [first = null] = args;
     if (name === "mysqli_connect" || name === "new mysqli") {
       this.#refusal = yield* refusalOf(this.#call, args);
-      const link = new Map([["connect_error", this.#refusal]]);
+      const link = new Partly([
+        ["connect_error", this.#refusal],
+        ["connect_errno", Number(this.#refusal !== null)],
+      ]);
       return name === "new mysqli" || this.#refusal === null ? link : false;
     }
     if (name === "die" || name === "exit") {
       if (typeof first === "string") this.echo(first);
+      if (typeof first === "number") this.code = first;
       throw new Died();
     }
     const { variables, context } = this.#call;
     const functions: Readonly<Record<string, () => Value>> = {
-      empty: () => !first || first === "0",
+      empty: () => !isTrue(first),
       getenv: () => variables.get(textOf(first)) ?? false,
       gethostname: () => hostnameOf(context),
       header: () => this.#header(textOf(first)),
@@ -121,7 +127,11 @@ function beyond(): never {
 }
 
 /** What a page answers. undefined: it is not understood. */
-export function* answerOfPage(call: Call, text: string, asked: Asked | undefined): Task<Answer | undefined> {
+export function* answerOfPage(
+  call: Call,
+  text: string,
+  asked: Asked | undefined,
+): Task<(Answer & { readonly code: number }) | undefined> {
   const page = new Page(call, asked);
   try {
     yield* runPage(text, page);
@@ -129,8 +139,8 @@ export function* answerOfPage(call: Call, text: string, asked: Asked | undefined
     if (error instanceof Beyond) return undefined;
     if (!(error instanceof Died)) throw error;
   }
-  const { status, headers, body, version } = page;
-  return { status, headers: { "x-powered-by": `PHP/${version}`, ...headers }, body };
+  const { status, headers, body, version, code } = page;
+  return { status, headers: { "x-powered-by": `PHP/${version}`, ...headers }, body, code };
 }
 
 export const notModelled = ({ context }: Call): Answer =>

@@ -27,7 +27,24 @@ export function textOf(value: Value = null): string {
   return value === true ? "1" : typeof value === "string" || typeof value === "number" ? String(value) : "";
 }
 
-const isTrue = (value: Value): boolean => Boolean(value) && value !== "0";
+/** An array or an object of which only some members are modelled. */
+export class Partly extends Map<string, Value> {}
+
+export const isTrue = (value: Value): boolean =>
+  value instanceof Map ? value.size > 0 : Boolean(value) && value !== "0";
+
+const isNumeric = (value: Value): boolean => /^-?\d+$/.test(textOf(value));
+
+function numberOf(value: Value): number {
+  if (textOf(value) !== "" && !isNumeric(value)) throw new Beyond();
+  return Number(textOf(value));
+}
+
+function memberOf(all: Value, name: string): Value {
+  const isKnown = !(all instanceof Partly) || all.has(name) || name.startsWith("HTTP_");
+  if (typeof all === "string" || !isKnown) throw new Beyond();
+  return typeof all === "object" ? (all?.get(name) ?? null) : null;
+}
 
 function joined(a: Value, b: Value): string {
   const text = textOf(a) + textOf(b);
@@ -35,8 +52,10 @@ function joined(a: Value, b: Value): string {
   return text;
 }
 
-const isLike = (a: Value, b: Value): boolean =>
-  typeof a === "boolean" || typeof b === "boolean" ? isTrue(a) === isTrue(b) : textOf(a) === textOf(b);
+function isLike(a: Value, b: Value): boolean {
+  if ([a, b].some((one) => one === null || typeof one === "boolean")) return isTrue(a) === isTrue(b);
+  return isNumeric(a) && isNumeric(b) ? numberOf(a) === numberOf(b) : textOf(a) === textOf(b);
+}
 
 /** How tightly each binds, whether its left side alone decides, and what else comes of both sides. */
 type Operator = readonly [
@@ -48,7 +67,7 @@ const either = (binds: number): Operator => [binds, (a, b) => isTrue(a) || isTru
 const both = (binds: number): Operator => [binds, (a, b) => isTrue(a) && isTrue(b), (a) => !isTrue(a)];
 const numeric = (binds: number, apply: (a: number, b: number) => Value): Operator => [
   binds,
-  (a, b) => apply(Number(textOf(a)), Number(textOf(b))),
+  (a, b) => apply(numberOf(a), numberOf(b)),
 ];
 /** What is assigned binds so. */
 const ASSIGNED = 3;
@@ -74,7 +93,7 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
 const PASSED = String.raw`\s+|(?://|#)(?:(?!\?>).)*|/\*[^]*?\*/`;
 const QUOTED = String.raw`"(?:[^"\\]|\\[^])*"|'(?:[^'\\]|\\[^])*'`;
 const CODE = new RegExp(
-  String.raw`${PASSED}|(\?>\n?|${QUOTED}|\$?\w+|[=!]==?|->|\?[?:]|&&|\|\||\.=|\S)`,
+  String.raw`${PASSED}|(\?>\n?|${QUOTED}|\d+\.\d+|\$?\w+|[=!]==?|->|\?[?:]|&&|\|\||\.=|\S)`,
   "y",
 );
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", $: "$", '"': '"', "\\": "\\" };
@@ -126,7 +145,7 @@ const called = (name: string, args: readonly Code[]): Code =>
   };
 
 const member = (of: Code, key: Code): Code =>
-  made([of, key], ([all, name]) => (typeof all === "object" ? (all?.get(textOf(name)) ?? null) : null));
+  made([of, key], ([all = null, name]) => memberOf(all, textOf(name)));
 
 const chosen = (test: Code, yes: Code, no: Code): Code =>
   function* give(run) {
@@ -227,6 +246,7 @@ class Reader {
     if (/^\d+$/.test(token)) return constant(Number(token));
     if (/^'[^]+/.test(token)) return constant(token.slice(1, -1).replaceAll(/\\(['\\])/g, "$1"));
     if (/^"[^]+/.test(token)) return filled(token.slice(1, -1));
+    if (/^\$_(?!ENV$|GET$|SERVER$)[A-Z]+$/.test(token)) throw new Beyond();
     if (token.startsWith("$")) return this.#ofVariable(token, depth);
     if (token === "(") {
       const inner = this.#expression(0, depth);

@@ -25,6 +25,11 @@ it.each([
   ["<?php http_response_code(503); echo phpversion();", "503 8.3"],
   ["<?php phpinfo();", /<h1>PHP Version 8\.3<\/h1>[^]*<td>WHO<\/td><td>Ada/],
   ["<?php foreach ($_ENV as $one) echo $one;", /^200 .* is not modelled\n$/],
+  ['<?php echo "1" == "01", empty($_GET), $_SERVER["HTTP_NONE"] ?? "-";', "200 11-"],
+  ["<?php echo 1.5 + 1;", /is not modelled/],
+  ['<?php echo "abc" < "abd";', /is not modelled/],
+  ['<?php echo $_POST["a"];', /is not modelled/],
+  ['<?php echo $_SERVER["SCRIPT_NAME"];', /is not modelled/],
   ["<?php echo 'open", /is not modelled/],
   [`<?php echo ${"(".repeat(500)}1${")".repeat(500)};`, /is not modelled/],
   [`<?php echo 1${" + 1".repeat(4000)};`, /is not modelled/],
@@ -52,6 +57,6 @@ it("is let in by MySQL, or is told why not", () => {
 });
 
 it("runs at a command line", () => {
-  const { log, exitCode } = machine.run("php:8.2", { args: ["php", "-r", "echo 6 * 7;"] });
-  expect([log.trim(), exitCode]).toEqual(["42", 0]);
+  const { log, exitCode } = machine.run("php:8.2", { args: ["php", "-r", "echo 6 * 7; exit(3);"] });
+  expect([log.trim(), exitCode]).toEqual(["42", 3]);
 });
