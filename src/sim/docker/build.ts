@@ -208,6 +208,9 @@ function settle(stage: Stage, name: string, text: string, values: ReadonlyMap<st
     case "ENV":
       stage.env = new Map([...stage.env, ...pairsIn(text, values)]);
       return;
+    case "LABEL":
+      stage.labels = { ...stage.labels, ...Object.fromEntries(pairsIn(text, values)) };
+      return;
     case "WORKDIR":
       stage.folder = resolvePath(stage.folder, wordsIn(text, values).join(" "));
       return;

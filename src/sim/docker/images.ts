@@ -350,6 +350,7 @@ export function settingsOf(image: Image | undefined, told?: ContainerConfig): ob
     Env: Array.from(variables, (pair) => pair.join("=")),
     Entrypoint: (hasOwn === true ? told?.command : image?.entrypoint) ?? null,
     Cmd: (hasOwn === true || hasArguments === true ? told?.args : image?.cmd) ?? null,
+    Labels: image?.labels ?? {},
     WorkingDir: told?.workingDir ?? image?.folder ?? "",
   };
 }

@@ -44,6 +44,7 @@ export class Stage {
   cmd: readonly string[] | undefined;
   user: string | undefined;
   exposes: readonly number[];
+  labels: Readonly<Record<string, string>>;
   /** It holds programs of which nobody here knows what they do. */
   isStrange = false;
   /** Somebody has installed curl. */
@@ -62,6 +63,7 @@ export class Stage {
     this.cmd = base.cmd;
     this.user = base.user;
     this.exposes = base.exposes ?? [];
+    this.labels = base.labels ?? {};
   }
 
   /** A stage that goes on from this one. */
@@ -109,7 +111,7 @@ export class Stage {
   }
 
   #image(): Image {
-    const { entrypoint, cmd, user, exposes, folder, files, env } = this;
+    const { entrypoint, cmd, user, exposes, labels, folder, files, env } = this;
     const size =
       Object.values(files).reduce((sum, text) => sum + text.length, 0) + (this.isStrange ? 20 * MIB : 0);
     const {
@@ -130,6 +132,7 @@ export class Stage {
       scripts: [...this.scripts],
       folder,
       exposes,
+      labels,
       env: Object.fromEntries(env),
       ...(entrypoint !== undefined && { entrypoint }),
       ...(cmd !== undefined && { cmd }),

@@ -98,6 +98,9 @@ export function versionsOf(io: ProgramIo, argument: string): readonly string[] {
     .map((one) => textOf(one["version"]));
 }
 
+const usualPort = ({ service }: Values): string =>
+  textOf((isRecord(service) ? service["port"] : undefined) ?? 80);
+
 /** Puts a chart of a repository on the disk. @returns its folder */
 export function unpack(io: ProgramIo, argument: string, version: string, into = CACHE): string {
   const [repository = "", name = ""] = argument.split("/");
@@ -121,6 +124,12 @@ export function unpack(io: ProgramIo, argument: string, version: string, into = 
         write(file.name, toYaml(overlay(readValues(file.text, file.name), values)));
       else if (file.name.endsWith("/service.yaml"))
         write(file.name, file.text.replace("  selector:", NODE_PORT));
+      // Its program listens where it does, whatever port its Service gets.
+      else if (file.name.endsWith("/deployment.yaml"))
+        write(
+          file.name,
+          file.text.replace("{{ .Values.service.port }}", () => usualPort(values)),
+        );
       else write(file.name, file.name.endsWith("NOTES.txt") ? file.text + OWN : file.text);
     }
   else {

@@ -33,7 +33,7 @@ const OPERATORS = [
   "\n",
 ] as const;
 
-const NUMBERED = /(\d{0,3})([<>])&(\d{1,3}|-)|([3-9]|\d{2,3})(<>|>>|>|<(?!<))/y;
+const NUMBERED = /(\d{0,3})([<>])&(\d{1,3}(?!\d)|-)|([3-9]|\d{2,3})(<>|>>|>|<(?!<))/y;
 
 export type Operator = (typeof OPERATORS)[number];
 

@@ -12,10 +12,12 @@ const REDIRECTS: readonly (readonly [string, string])[] = [
   ["k8s.io/", "kubernetes.io/"],
   ["www.kubernetes.io/", "kubernetes.io/"],
   ["google.com/", "www.google.com/"],
+  ...["google.de/", "www.google.de/"].map((name) => [name, "www.google.com/"] as const),
   ["www.example.com/", "example.com/"],
 ];
 /** Branches and versions are left out of GitHub's addresses, and one text stands for all of them. */
 const MIRRORS: readonly (readonly [RegExp, string])[] = [
+  [/\/nginxinc\/(?=nginx-gateway-fabric\/)/, "/nginx/"],
   // Its first version is built in another way than later ones.
   [/(\/nginx-gateway-fabric\/v1\.[\d.]+\/deploy\/)(?=nodeport\/)/, "$1v1/"],
   [

@@ -38,6 +38,8 @@ export const MACHINE_FILES = [
   "/etc/group",
   "/etc/resolv.conf",
   "/etc/shadow",
+  "/etc/sysctl.d/README",
+  "/etc/modules-load.d/README",
   "/etc/ssl/certs/ca-certificates.crt",
   "/etc/crictl.yaml",
   "/etc/containerd/config.toml",

@@ -82,7 +82,8 @@ function* type(io: ShellIo): Task<number> {
     if (/^-[tpP]$/.test(flag)) {
       const kind = found === "program" ? "file" : found;
       if (found === undefined) code = 1;
-      else io.out(flag === "-t" ? `${kind}\n` : `${io.place.system.folder}/${name}\n`);
+      else if (flag === "-t" || found === "program")
+        io.out(flag === "-t" ? `${kind}\n` : `${io.place.system.folder}/${name}\n`);
     } else if (meant !== undefined) io.out(`${name} is aliased to \`${meant}'\n`);
     else if (found === "function") io.out(`${name} is a function\n`);
     else if (found === "builtin") io.out(`${name} is a shell builtin\n`);

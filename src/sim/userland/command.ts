@@ -1,5 +1,6 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
 import { devicesOf } from "./devices";
+import { edited, editorIn } from "./editing";
 import { filled } from "./pipe";
 import { baseName, resolvePath } from "../../shared/path";
 import { FAULT, type Process } from "../kernel/process";
@@ -46,7 +47,12 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
   if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
   if (words[0] === "exec" && words.length === 1) {
-    shell.streams = streams;
+    const named = new Set(
+      command.redirects.flatMap((one) => (one.kind === "open" || one.kind === "copy" ? one.fd : [])),
+    );
+    const opened = [...(streams.others ?? [])].filter(([fd]) => named.has(fd));
+    state.descriptors = new Map([...(state.descriptors ?? []), ...opened]);
+    shell.streams = { ...streams, others: shell.streams.others };
     return 0;
   }
   if (words.length > 0) return yield* execute(shell.with(streams), words, given);
@@ -336,7 +342,8 @@ function makeIo(
       return code;
     },
     trouble: (trouble, what, why) => shell.complain(trouble, what, why),
-    edit: (name, text) => screen.edit(name, text),
+    edit: (name, text) =>
+      edited(shell, baseName(words[0] ?? "") === "kubectl" ? editorIn(env) : undefined, name, text),
     download: (url) => download(process, system.names, url),
     known(name) {
       if (state.functions.has(name)) return "function";

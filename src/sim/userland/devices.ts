@@ -47,5 +47,6 @@ export const devicesOf = ({
 }): Devices => ({
   kernel: place.process.kernel,
   console: place.system.console,
+  kept: state.descriptors,
   socket: (path) => socketAt(place, state.isBash ? path : ""),
 });

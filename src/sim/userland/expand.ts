@@ -60,5 +60,6 @@ function namesOf(field: readonly Value[], at: Surroundings): readonly string[] {
     .map((v) => (v.quoted ? literalPattern(v.text) : v.text.replaceAll("\\", "\\\\")))
     .join("");
   const found = matchFiles(pattern, at.cwd, at.files);
-  return found.length > 0 || at.drops === true ? found : [text];
+  // A bracket that is never closed makes no pattern: `[` is a command.
+  return found.length > 0 || (at.drops === true && /[*?]|\[.+\]/.test(text)) ? found : [text];
 }

@@ -71,6 +71,8 @@ export interface Folders extends Files {
   room?(path: string): number | undefined;
   /** Absent: these files have no permissions of their own. */
   chmod?(path: string, mode: number): void;
+  /** Says when a file was last written; absent: these files keep no times. */
+  stamp?(path: string, time: Micros): void;
   /** undefined: as it was. */
   chown?(path: string, uid: number | undefined, gid: number | undefined): void;
   /** Puts something where something has to be; false: it is known what is here, and that is nothing. */

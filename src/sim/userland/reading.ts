@@ -16,6 +16,8 @@ const TOO_LATE = 142;
 export function* read(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "rs", values: "ptanNdui" });
   if (given.problem !== undefined) return io.complain(`read: ${given.problem}`, 2);
+  if (Number(given.value("u") ?? 0) !== 0)
+    return io.complain(`read: this one knows no -u: write read <&${given.value("u")}`, 2);
   const names = given.rest.length === 0 ? ["REPLY"] : given.rest;
   const wrong = names.find((name) => !NAME.test(name));
   if (wrong !== undefined) return io.complain(`read: \`${wrong}': not a valid identifier`);

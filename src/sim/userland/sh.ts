@@ -29,7 +29,15 @@ export function* sh(io: ShellIo): Task<number> {
   const { kernel } = process;
   const typed = script === undefined && !io.input.piped && outer.screen.tty;
   const aliases = new Map(login ? outer.system.aliases : []);
-  const given = { args, options, login, aliases, cwd: io.cwd, isBash: io.name === "bash" };
+  const given = {
+    args,
+    options,
+    login,
+    aliases,
+    cwd: io.cwd,
+    isBash: io.name === "bash",
+    descriptors: io.state.descriptors,
+  };
   const state = newState(name, io.env, given);
   if (state.isBash && asked.isFile === true) state.arrays.set("BASH_SOURCE", [name]);
   const place: Place = {

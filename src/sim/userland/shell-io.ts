@@ -8,7 +8,7 @@ import type { Folders } from "./files";
 import type { ObjectRef, ProgramIo } from "./io";
 import type { Pipe } from "./pipe";
 import type { Child, Group } from "./signals";
-import type { Streams } from "./streams";
+import type { Descriptors, Streams } from "./streams";
 import type { Screen, System } from "./system";
 
 /** What nobody waits for. */
@@ -38,6 +38,8 @@ export interface ShellState {
   jobs: readonly Job[];
   /** `$!` */
   lastJob: number | undefined;
+  /** What `exec` has opened beyond 2. */
+  descriptors?: Descriptors | undefined;
   /** When `SECONDS` was 0, once somebody has set it. */
   secondZero?: number;
   cwd: string;

@@ -24,9 +24,11 @@ export interface Streams {
   readonly terminal: boolean;
   /** Standard output is a pipe: waits until there is room in it. */
   readonly room?: (() => Task) | undefined;
-  /** Descriptors beyond 2. */
-  readonly others?: ReadonlyMap<number, Opened>;
+  /** Descriptors beyond 2 that redirections have opened or closed, in front of those that the shell keeps. */
+  readonly others?: Descriptors | undefined;
 }
+
+export type Descriptors = ReadonlyMap<number, Opened | undefined>;
 
 /** What is behind a descriptor. */
 export interface Opened {
@@ -45,6 +47,8 @@ export interface Refusal {
 export interface Devices {
   readonly kernel: Kernel;
   readonly console: ((text: string) => void) | undefined;
+  /** What `exec` has opened. */
+  readonly kept: Descriptors | undefined;
   /** What a name below `/dev/tcp` leads to, or why it leads nowhere; undefined: it is no such name. */
   readonly socket: (path: string) => Task<Opened | string | undefined>;
 }
@@ -71,9 +75,9 @@ export function* redirect(
       continue;
     }
     if (one.kind === "copy") {
-      const meant = one.to === undefined ? undefined : behind(own, one.to);
+      const meant = one.to === undefined ? undefined : behind(own, devices, one.to);
       if (one.to !== undefined && meant === undefined)
-        return { trouble: "other", what: String(one.to), why: "Bad file descriptor" };
+        return { trouble: "other", what: `${one.to}: Bad file descriptor`, why: "" };
       own = withDescriptor(own, one.fd, meant);
       continue;
     }
@@ -97,8 +101,8 @@ export function* redirect(
 const SIGNS = { read: "<", write: ">", append: ">>" } as const;
 const NO_FILE = "No such file or directory";
 
-const behind = ({ input, out, err, others }: Streams, fd: number): Opened | undefined =>
-  [{ input }, { write: out }, { write: err }][fd] ?? others?.get(fd);
+const behind = ({ input, out, err, others }: Streams, { kept }: Devices, fd: number): Opened | undefined =>
+  [{ input }, { write: out }, { write: err }][fd] ?? (others?.has(fd) === true ? others : kept)?.get(fd);
 
 /** @param meant undefined: it is closed, and what is written there is lost */
 function withDescriptor(streams: Streams, fd: number, meant: Opened | undefined): Streams {
@@ -106,10 +110,7 @@ function withDescriptor(streams: Streams, fd: number, meant: Opened | undefined)
   if (fd === 0) return { ...streams, input };
   if (fd === 1) return { ...streams, out: write, terminal: false, room: undefined };
   if (fd === 2) return { ...streams, err: write };
-  const others = new Map(streams.others);
-  if (meant === undefined) others.delete(fd);
-  else others.set(fd, meant);
-  return { ...streams, others };
+  return { ...streams, others: new Map(streams.others).set(fd, meant) };
 }
 
 /** A file or a device, to be read (`<`), written or both; a text: why that cannot be. */
@@ -121,6 +122,8 @@ function opened(
   devices: Devices,
 ): Opened | string {
   if (files.isFolder(path)) return "Is a directory";
+  const [, fd] = /^\/(?:dev|proc\/self)\/fd\/([3-9])$/.exec(path) ?? [];
+  if (fd !== undefined) return behind(streams, devices, Number(fd)) ?? NO_FILE;
   const write =
     sign === "<" ? undefined : (device(path, streams, devices) ?? fileWriter(files, path, sign !== ">"));
   if (typeof write === "string") return write;

@@ -97,7 +97,7 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
   }
 }
 
-/** `RANDOM` takes a value as its seed, and bash's `SECONDS` counts on from one: neither keeps it. */
+/** `RANDOM` goes on drawing whatever it is given, and bash's `SECONDS` counts on from there. */
 export function isTakenByShell({ state, place }: Interpreter, name: string, value: string): boolean {
   if (name !== "SECONDS" || !state.isBash) return name === "RANDOM";
   state.secondZero = place.process.now - (Number.parseInt(value, 10) || 0) * SECOND;

@@ -10,7 +10,7 @@ import { findImage } from "./image-catalog";
 import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
-import { obstacle } from "./programs/shell/launch";
+import { misfit, obstacle } from "./programs/shell/launch";
 import { runCommand } from "./programs/shell/session";
 
 /** Programs of images that are components, by repository, e.g. `registry.k8s.io/etcd`. */
@@ -49,7 +49,7 @@ export function entrypointOf(
       return filesOf();
     },
   };
-  const why = obstacle(place, executable);
+  const why = misfit(place) ?? obstacle(place, executable);
   if (why !== undefined) return err(notStarted(why));
   return ok({ program: (context) => mainProgram(argv, context), stop: HANDLED });
 }

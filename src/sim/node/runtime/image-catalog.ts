@@ -49,6 +49,7 @@ export interface Image {
   readonly programs?: Readonly<Record<string, Behaviour | Executable>>;
   /** Runs whatever name it does not know: nobody knows what is in it. */
   readonly anything?: Executable;
+  readonly labels?: Readonly<Record<string, string>>;
   /** Ports that it says it listens on. */
   readonly exposes?: readonly number[];
   /** What it has of files, by path; texts alone. */

@@ -6,6 +6,7 @@ import { FileError, nameOf, statOf, type FileStat } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
 import { misused } from "./inputs";
+import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
 
 /** `ls -R` looks into so many folders. */
@@ -280,21 +281,6 @@ function* install(io: ShellIo): Task<number> {
     io.files.chmod?.(path, mode);
   }
   return code;
-}
-
-function* touch(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "acm", long: { "no-create": "c" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
-  const names = given.rest;
-  if (names.length === 0) return misused(io, "missing file operand");
-  for (const name of names) {
-    const path = resolvePath(io.cwd, name);
-    const content = io.files.isFolder(path)
-      ? undefined
-      : (io.files.content(path) ?? (given.has("c") ? undefined : ""));
-    if (typeof content === "string") io.files.write(path, content);
-  }
-  return 0;
 }
 
 function* tee(io: ShellIo): Task<number> {

@@ -28,6 +28,8 @@ function* flock(io: ShellIo): Task<number> {
     long: { nonblock: "n", timeout: "w" },
   });
   const [name = "", ...command] = given.rest;
+  // It cannot tell which file is behind a descriptor: that is taken as free.
+  if (given.problem === undefined && command.length === 0 && /^\d+$/.test(name)) return 0;
   if (given.problem !== undefined || command.length === 0)
     return misused(io, given.problem ?? "this one locks a file while a command runs: flock FILE COMMAND", 64);
   const path = resolvePath(io.cwd, name);

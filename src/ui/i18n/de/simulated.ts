@@ -127,7 +127,8 @@ export const simulated: Words["simulated"] = {
       "Profile von seccomp verbieten oder protokollieren nur diese Aufrufe: execve, accept, mkdir, rmdir, unlink, " +
         "rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der " +
         "Maschine des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
-      "Nur Dateien, die Programme in Containern schreiben, haben eine Zeit: Andere zeigen die vom Start der " +
+      "Dateien, die Programme in Containern schreiben, haben eine Zeit. Ordner und alles auf der Platte einer " +
+        "Maschine zeigen die vom Start der " +
         "Maschine. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
@@ -196,7 +197,8 @@ export const simulated: Words["simulated"] = {
         "nicht alle Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur " +
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, " +
-        "kein >(…) und keine angehaltenen Jobs; eine volle Pipe beendet " +
+        "kein >(…), kein read -u, kein flock auf einem Deskriptor " +
+        "und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; Maschinen haben kein Python; " +
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
@@ -206,7 +208,7 @@ export const simulated: Words["simulated"] = {
         "großen Texte und Puffer.",
       "apt-get und apk installieren in Containern curl, wget, jq, openssl, vim, Clients für Datenbanken und die " +
         "Werkzeuge für Netz und Prozesse. Andere Pakete bringen nichts mit oder sind unbekannt. bc hat keine " +
-        "Schleifen, und inotifywait sieht jede Sekunde nach, ob sich etwas geändert hat. " +
+        "Anweisungen, und inotifywait sieht jede Sekunde nach, ob sich etwas geändert hat. " +
         "tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
         "arbeitet immer wie mit fork.",
       "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +

@@ -115,7 +115,8 @@ export const simulated = {
       "Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod " +
         "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
         "containerd is the only runtime that a kubelet can use.",
-      "Only files that programs in containers write keep their time: others show that of the machine’s start. " +
+      "Files that programs in containers write keep their time. Folders, and all on a machine’s disk, show that " +
+        "of the machine’s start. " +
         "ulimit and umask change nothing. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
         "need its daemon; what others say changes nothing. The folder of a new file is made for it; only > " +
@@ -182,15 +183,16 @@ export const simulated = {
         "not all of sprig’s functions, pushing only to a local registry, and of others’ plugins only " +
         "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no " +
-        ">(…) and no halted jobs; a full pipe ends its writer instead of holding it " +
+        ">(…), no read -u, no flock of a descriptor " +
+        "and no halted jobs; a full pipe ends its writer instead of holding it " +
         "up; machines have no Python; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
         "than 16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.",
       "apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for " +
-        "networks and processes. Other packages bring nothing, or are not known. bc has no loops, and inotifywait " +
-        "looks once a second for any change. " +
+        "networks and processes. Other packages bring nothing, or are not known. bc has no statements, and " +
+        "inotifywait looks once a second for any change. " +
         "tar -z packs without compressing. socat knows TCP alone, and always forks.",
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
         "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +

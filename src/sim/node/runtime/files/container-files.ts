@@ -5,6 +5,7 @@ import { once } from "../../../../shared/remembered";
 import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";
+import type { Micros } from "../../../kernel/time";
 import { tellOf } from "../cri/deeds";
 import { ALL_DEVICES, USUAL_DEVICES } from "../cri/devices";
 import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from "../cri/file-tree";
@@ -248,6 +249,11 @@ class ContainerFiles implements OwnFiles {
   lacksFolderOf(path: string): boolean {
     const isKnown = /^\/(?:root|tmp)\//.test(path) && imageOf(this.#config)?.anything === undefined;
     return isKnown && !this.isFolder(path.slice(0, path.lastIndexOf("/")));
+  }
+
+  stamp(path: string, time: Micros): void {
+    const place = this.#writable(path);
+    place.files.stamp?.(place.path, time);
   }
 
   chmod(path: string, mode: number): void {

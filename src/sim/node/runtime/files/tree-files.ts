@@ -1,5 +1,6 @@
 import { compareText } from "../../../../shared/compare";
 import type { Kernel } from "../../../kernel/kernel";
+import type { Micros } from "../../../kernel/time";
 import { statedSize, FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
@@ -147,6 +148,11 @@ export class TreeFiles implements Folders {
     copyBetween(this, from, this, to);
   }
 
+  stamp(path: string, time: Micros): void {
+    const node = this.#at(path);
+    if (node?.kind === "file") node.changed = time;
+  }
+
   chmod(path: string, mode: number): void {
     const node = this.#at(path);
     if (node === undefined) return;
@@ -217,5 +223,6 @@ export function copyBetween(source: Folders, from: string, target: Folders, to: 
   if (typeof content === "object" && content !== null) target.put(to, content);
   else if (typeof content === "string") target.write(to, content);
   // What could be run can be run as a copy, too.
-  if (isNew && ((source.stat(from)?.mode ?? 0) & 0o111) !== 0 && target.isFile(to)) target.chmod?.(to, 0o755);
+  const mode = source.stat(from)?.mode ?? 0;
+  if (isNew && (mode & 0o111) !== 0 && target.isFile(to)) target.chmod?.(to, mode & 0o755);
 }

@@ -8,6 +8,7 @@ import { behave } from "../programs/interpreter";
 import { html, served } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { findPage, type Found } from "./site";
+import { standIn } from "./stand-in";
 import { apacheVersion } from "../image-version";
 import { APACHE } from "./voices";
 
@@ -90,6 +91,8 @@ const begun = (port: number, folder: string): Executable =>
     if (/^(?:-t|configtest)$/.test(asked)) return (call.err("Syntax OK\n"), 0);
     if (/^(?:-k )?(?:graceful-)?stop$/.test(asked)) return yield* call.run(["kill", "1"]);
     if (/^(?:-k )?(?:graceful|restart)$/.test(asked)) return 0;
+    // It is asked something else, and not to serve.
+    if (/^(?:-[lLMST]|-t |(?:full)?status)/.test(asked)) return yield* standIn(call);
     try {
       call.files.write(PID_FILE, "1\n");
     } catch (error) {

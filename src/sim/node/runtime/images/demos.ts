@@ -41,6 +41,7 @@ export function front(
   const programs = {
     server,
     ...Object.fromEntries(commands.map((name) => [name, server])),
+    ...(commands.length > 0 && { "docker-entrypoint.sh": ({ words, run }: Call) => run(words.slice(1)) }),
     ...(others !== undefined && standingIn(others)),
   };
   return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
@@ -146,7 +147,7 @@ export const DEMOS: readonly Entry[] = [
   }),
   front("wordpress", {
     port: apachePorts,
-    commands: ["apache2-foreground", "docker-entrypoint.sh"],
+    commands: ["apache2-foreground"],
     others: "a2enmod apache2ctl php php-fpm",
     answer({ path }, { variables }) {
       const host = variables.get("WORDPRESS_DB_HOST") ?? "mysql";

@@ -93,6 +93,9 @@ it("lets a probe see how old a heartbeat is", () => {
   expect(worker.exec("sh", "-c", line).output).toBe("100\nold beat\nnot a tty");
   machine.wait(60);
   expect(fresh()).toBe("");
+  expect(worker.exec("sh", "-c", "touch -t 202001020304 /tmp/old; date -r /tmp/old +%FT%R").output).toBe(
+    "2020-01-02T03:04",
+  );
 });
 
 it("lets bash ask a port by /dev/tcp", () => {

@@ -51,8 +51,9 @@ const OPERATORS: Readonly<Record<string, Operator>> = {
 };
 
 const TOKEN = /\d+\.?\d*|\.\d+|[a-z]\w*|[=!<>]=|&&|\|\||\S/g;
-const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b/;
+const BEYOND = /\b(?:define|for|if|while|print|[io]base)\b|[-+*/%^]=|\+\+|--|!(?!=)|\/\*/;
 const MOST_SCALE = 20_000;
+const TOO_LONG = `Numbers have ${MOST_DIGITS} digits at most here`;
 const DEEPEST = 200;
 /** Characters of a line of a long number. */
 const WIDTH = 68;
@@ -98,7 +99,7 @@ class Calculator {
       const isPower = this.#tokens.pop() === "^";
       left = apply(left, yield* this.#expression(isPower ? binds : binds + 1, depth + 1), this.#scale);
       const length = lengthOf(left);
-      if (length > MOST_DIGITS) throw new Unreckonable(`Numbers have ${MOST_DIGITS} digits at most here`);
+      if (length > MOST_DIGITS) throw new Unreckonable(TOO_LONG);
       yield* this.#io.work(10 * length);
     }
   }
@@ -107,6 +108,7 @@ class Calculator {
     const token = this.#tokens.pop() ?? "";
     if (depth > DEEPEST) throw new Malformed();
     if (token === "-") return negated(yield* this.#operand(depth + 1));
+    if (token.length > MOST_DIGITS) throw new Unreckonable(TOO_LONG);
     if (/^\.?\d/.test(token)) return readDecimal(token);
     if (token === "(") {
       const inner = yield* this.#expression(1, depth);
@@ -116,6 +118,7 @@ class Calculator {
     if (!/^[a-z]/.test(token)) throw new Malformed();
     if (this.#tokens.at(-1) !== "(") return this.#variables.get(token) ?? whole(0);
     const x = yield* this.#operand(depth + 1);
+    yield* this.#io.work(100 * (lengthOf(x) + this.#scale));
     if (token === "sqrt") return root(x, this.#scale);
     if (token === "length") return whole(lengthOf(x));
     if (!this.#hasLibrary || !isOfLibrary(token)) throw new Unreckonable(`Function ${token} not defined.`);

@@ -1,0 +1,36 @@
+import { resolvePath } from "../../../shared/path";
+import type { Task } from "../../kernel/task";
+import { SECOND } from "../../kernel/time";
+import { readDate, timeOfFile, unixTime } from "../dates";
+import type { ShellIo } from "../shell-io";
+import { misused } from "./inputs";
+import { options, type Options } from "./options";
+
+/** The time that it is told to give, in seconds since 1970; undefined: that cannot be read. */
+function timeIn(io: ShellIo, given: Options): number | undefined {
+  const now = unixTime(io.process.now);
+  const other = given.value("r");
+  const stat = other === undefined ? undefined : io.files.stat(resolvePath(io.cwd, other));
+  if (other !== undefined) return stat && timeOfFile(io, stat);
+  const digits = given
+    .value("t")
+    ?.replace(/^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(?:\.\d\d)?$/, "$1-$2-$3 $4:$5:00");
+  const text = given.value("d") ?? digits;
+  return text === undefined ? now : readDate(text, now);
+}
+
+/** `touch FILE`, `touch -d "2 hours ago" FILE` */
+export function* touch(io: ShellIo): Task<number> {
+  const long = { "no-create": "c", date: "d", reference: "r" };
+  const given = options(io.args, { flags: "acfhm", values: "drt", long });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.rest.length === 0) return misused(io, "missing file operand");
+  const time = timeIn(io, given);
+  if (time === undefined) return misused(io, "invalid date format");
+  const { files } = io;
+  for (const path of given.rest.map((name) => resolvePath(io.cwd, name))) {
+    if (files.stat(path) === undefined && !given.has("c")) files.write(path, "");
+    if (files.isFile(path)) files.stamp?.(path, Math.round((time - unixTime(0)) * SECOND));
+  }
+  return 0;
+}
