@@ -128,8 +128,8 @@ export const simulated: Words["simulated"] = {
         "rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der " +
         "Maschine des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
       "Dateien, die Programme in Containern schreiben, haben eine Zeit. Ordner und alles auf der Platte einer " +
-        "Maschine zeigen die vom Start der " +
-        "Maschine. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an. " +
+        "Maschine zeigen die vom Start der Maschine. ulimit und umask ändern nichts. " +
+        "ip zeigt das Netz und legt Dummies an. " +
         "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ist die von Weave die erste, " +
         "brauchen neue Pods dessen Daemon; was in anderen steht, ändert nichts. Der Ordner einer neuen Datei " +
         "entsteht mit ihr; nur > und interpretierte Programme vermissen ihn, unter /root und /tmp in Containern.",
@@ -152,9 +152,9 @@ export const simulated: Words["simulated"] = {
         "Joins, Gruppen oder Transaktionen. Rechte gelten je Datenbank; eine Kopie fragt ihre Quelle, wenn jemand " +
         "liest. redis tut, was man ihm sagt. " +
         "nginx liest von seiner Konfiguration, was Tutorials schreiben.",
-      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask), Go und " +
-        "PHP (ohne Schleifen; von MySQL nur die Anmeldung): nur " +
-        "mit den einfachsten Schleifen, ohne andere Pakete. Für alles andere läuft ein Ersatz.",
+      "Kleine eigene Programme laufen, in JavaScript (http, Express), Python (http.server, Flask) und Go: nur " +
+        "mit den einfachsten Schleifen, ohne andere Pakete. Seiten in PHP laufen ohne Schleifen und können sich " +
+        "bei MySQL nur anmelden. Für alles andere läuft ein Ersatz.",
       "In kubectl exec -it gilt Strg+C dem Pod; das dritte in Folge beendet kubectl. vi in einem Pod öffnet " +
         "den Editor der Seite; das eigene kubectl hat keinen.",
       "Dateien in Containern sind Texte, zusammen 16 Millionen Zeichen je Volume und je Container. Hinter denen von " +

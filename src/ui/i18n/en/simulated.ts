@@ -116,8 +116,7 @@ export const simulated = {
         "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
         "containerd is the only runtime that a kubelet can use.",
       "Files that programs in containers write keep their time. Folders, and all on a machine’s disk, show that " +
-        "of the machine’s start. " +
-        "ulimit and umask change nothing. ip shows the network, and adds dummy links. " +
+        "of the machine’s start. ulimit and umask change nothing. ip shows the network, and adds dummy links. " +
         "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
         "need its daemon; what others say changes nothing. The folder of a new file is made for it; only > " +
         "and interpreted programs miss one, in /root and /tmp of containers.",
@@ -140,9 +139,9 @@ export const simulated = {
         "groups or transactions. Rights go by database; a copy asks its source when somebody reads. " +
         "redis does what it is told. nginx " +
         "understands the parts of its configuration that tutorials use.",
-      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask), Go and " +
-        "PHP (without loops; of MySQL only the login): " +
-        "with the simplest loops alone, and no other packages. For all else a stand-in runs.",
+      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
+        "with the simplest loops alone, and no other packages. Pages of PHP run without loops, and can only log in " +
+        "to MySQL. For all else a stand-in runs.",
       "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl. vi in a pod opens the " +
         "page’s editor; your own kubectl has none.",
       "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
