@@ -1,5 +1,14 @@
 import type { ContainerContext } from "./container-context";
 
+/** What `latest` is, of the servers that tell their version in more than one place. */
+export const NEWEST = {
+  apache: "2.4.66",
+  mariadb: "12.1.2",
+  mysql: "9.5.0",
+  nginx: "1.29.4",
+  postgres: "18.1",
+} as const;
+
 /** The version that a container's program says it has: its tag's, or the newest where that names none. */
 export function versionOf({ container }: Pick<ContainerContext, "container">, newest: string): string {
   const tag = /:v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(container.runs ?? container.image)?.[1];
@@ -11,5 +20,5 @@ export function versionOf({ container }: Pick<ContainerContext, "container">, ne
 type Contained = Pick<ContainerContext, "container">;
 
 /** How the web servers call themselves. */
-export const nginxVersion = (context: Contained): string => `nginx/${versionOf(context, "1.29.4")}`;
-export const apacheVersion = (context: Contained): string => `Apache/${versionOf(context, "2.4.66")}`;
+export const nginxVersion = (context: Contained): string => `nginx/${versionOf(context, NEWEST.nginx)}`;
+export const apacheVersion = (context: Contained): string => `Apache/${versionOf(context, NEWEST.apache)}`;

@@ -9,7 +9,7 @@ import { html, served } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { findPage, type Found } from "./site";
 import { standIn } from "./stand-in";
-import { apacheVersion } from "../image-version";
+import { NEWEST, apacheVersion } from "../image-version";
 import { APACHE } from "./voices";
 
 const FOLDER = "/usr/local/apache2/htdocs";
@@ -109,7 +109,7 @@ const begun = (port: number, folder: string): Executable =>
 
 const apache = (port: number, folder = FOLDER) =>
   ({
-    version: { variable: "HTTPD_VERSION", newest: "2.4.66" },
+    version: { variable: "HTTPD_VERSION", newest: NEWEST.apache },
     base: [debian],
     size: 26 * MIB,
     tools: "debian",

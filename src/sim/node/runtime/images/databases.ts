@@ -3,6 +3,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import { FileError } from "../../../userland/files";
 import { MIB } from "../image-catalog";
+import { NEWEST } from "../image-version";
 import type { Call, Executable } from "../programs/call";
 import type { Serving } from "../programs/behaviour";
 import { behave } from "../programs/interpreter";
@@ -211,7 +212,7 @@ export const DATABASES: readonly Entry[] = [
     voice: mysqlVoice,
     sql: "mysql",
     version: [
-      "9.5.0",
+      NEWEST.mysql,
       (name, version) => `${name}  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
     ],
     others: "mysqlcheck mysqlimport mysqlpump mysqlsh mysqlshow mysqlslap mysql_upgrade",
@@ -234,7 +235,10 @@ export const DATABASES: readonly Entry[] = [
     voice: mysqlVoice,
     sql: "mariadb",
     aliases: ["mysqld"],
-    version: ["12.1.2", (name, version) => `${name} from ${version}-MariaDB for debian-linux-gnu (x86_64)`],
+    version: [
+      NEWEST.mariadb,
+      (name, version) => `${name} from ${version}-MariaDB for debian-linux-gnu (x86_64)`,
+    ],
     others:
       "mariadb-backup mariabackup mariadb-check mariadb-import mariadb-install-db mariadb-upgrade mysql_upgrade",
     image: { files: accountOf("mysql") },
@@ -266,7 +270,7 @@ export const DATABASES: readonly Entry[] = [
     },
     needs: { variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"], complaint: () => NO_PASSWORD },
     sql: "postgres",
-    version: ["18.1", (name, version) => `${name} (PostgreSQL) ${version}`],
+    version: [NEWEST.postgres, (name, version) => `${name} (PostgreSQL) ${version}`],
     others: "initdb pg_controldata pg_ctl pg_rewind pg_upgrade pgbench reindexdb vacuumdb",
     voice: {
       start: (call) =>

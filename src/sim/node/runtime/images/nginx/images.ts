@@ -1,5 +1,6 @@
 import { own } from "../../../../../shared/own";
 import { MIB } from "../../image-catalog";
+import { NEWEST } from "../../image-version";
 import type { Executable } from "../../programs/call";
 import { debian, type Entry } from "../entry";
 import { nginxFiles } from "./files";
@@ -26,7 +27,7 @@ const image = {
   programs: { "docker-entrypoint.sh": dockerEntrypoint, nginx, "nginx-debug": nginx, service },
   more: ["envsubst"],
   files: nginxFiles(),
-  version: { variable: "NGINX_VERSION", newest: "1.29.4" },
+  version: { variable: "NGINX_VERSION", newest: NEWEST.nginx },
   title: "nginx: master process nginx -g daemon off;",
   worker: { title: "nginx: worker process", user: "101" },
 } as const;

@@ -2,6 +2,7 @@
 import { resolvePath } from "../../../../../shared/path";
 import { MS } from "../../../../kernel/time";
 import { MIB } from "../../image-catalog";
+import { NEWEST } from "../../image-version";
 import type { Answer, Asked, Serving } from "../../programs/behaviour";
 import type { Call, Executable } from "../../programs/call";
 import { behave } from "../../programs/interpreter";
@@ -66,7 +67,7 @@ const php: Executable = function* (call) {
 };
 
 const HTML_FOLDER = "/var/www/html";
-const apache = site("Apache/2.4.66 (Debian)", HTML_FOLDER);
+const apache = site(`Apache/${NEWEST.apache} (Debian)`, HTML_FOLDER);
 
 /** Its tag says what it starts. */
 const byTag: Executable = (call) => {

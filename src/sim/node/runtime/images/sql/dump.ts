@@ -2,7 +2,7 @@
 import { formatTime } from "../../../../api/notation/time";
 import type { Task } from "../../../../kernel/task";
 import { options, type OptionRules } from "../../../../userland/tools/options";
-import { versionOf } from "../../image-version";
+import { NEWEST, versionOf } from "../../image-version";
 import type { Call, Executable } from "../../programs/call";
 import { loginToMysql } from "./mysql";
 import type { Reply } from "./place";
@@ -154,7 +154,7 @@ export const mysqldump = (isMaria: boolean): Executable =>
       const { rows = [] } = yield* asked(call, { ...login, database: "" }, "SHOW DATABASES", words);
       names = rows.flatMap(([name]) => (name === null || name === undefined || OWN.has(name) ? [] : [name]));
     }
-    const version = versionOf(call.context, isMaria ? "12.1.2" : "9.5.0");
+    const version = versionOf(call.context, isMaria ? NEWEST.mariadb : NEWEST.mysql);
     let text = `-- ${isMaria ? "MariaDB" : "MySQL"} dump 10.13  Distrib ${version}, for Linux (x86_64)\n--\n`;
     text += `-- Host: ${login.host}    Database: ${several ? "" : (names[0] ?? "")}\n`;
     text += `-- ------------------------------------------------------\n-- Server version\t${version}\n`;
@@ -219,7 +219,7 @@ const postgresDump = (isWhole: boolean): Executable =>
       const { rows = [] } = yield* asked(call, { ...login, database: "postgres" }, "\\l", words);
       names = rows.flatMap(([name]) => (name && !/^template\d$/.test(name) ? [name] : []));
     }
-    const version = versionOf(call.context, "18.1");
+    const version = versionOf(call.context, NEWEST.postgres);
     let text = `--\n-- PostgreSQL database${isWhole ? " cluster" : ""} dump\n--\n\n`;
     text += `-- Dumped from database version ${version}\n-- Dumped by ${program} version ${version}\n`;
     for (const database of names) {

@@ -2,7 +2,7 @@
 import type { Task } from "../../../../kernel/task";
 import { options, type Options } from "../../../../userland/tools/options";
 import type { Call, Executable } from "../../programs/call";
-import { versionOf } from "../../image-version";
+import { NEWEST, versionOf } from "../../image-version";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";
 import { ask, talk, widthsOf, type Login } from "./talk";
@@ -159,7 +159,7 @@ export const psql: Executable = function* psql(call) {
       if (!goesOn || (failed && file === undefined)) return goesOn ? 1 : 3;
     }
   if (texts.length > 0) return 0;
-  if (isTyped) call.out(`psql (${versionOf(call.context, "18.1")})\nType "help" for help.\n\n`);
+  if (isTyped) call.out(`psql (${versionOf(call.context, NEWEST.postgres)})\nType "help" for help.\n\n`);
   const isWell = yield* talk(call, {
     prompt: (begun) => `${to.database}${begun ? "-" : "="}# `,
     command: (line) =>

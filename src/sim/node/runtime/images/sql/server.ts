@@ -6,7 +6,7 @@ import type { Process } from "../../../../kernel/process";
 import type { Task } from "../../../../kernel/task";
 import { SECOND } from "../../../../kernel/time";
 import { FileError } from "../../../../userland/files";
-import { versionOf } from "../../image-version";
+import { NEWEST, versionOf } from "../../image-version";
 import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call } from "../../programs/call";
 import { NO_HTTP, plain } from "../answers";
@@ -136,7 +136,7 @@ function constants(
     current_date: date,
   };
   if (product === "postgres") {
-    const version = `PostgreSQL ${versionOf(call.context, "18.1")}`;
+    const version = `PostgreSQL ${versionOf(call.context, NEWEST.postgres)}`;
     const owner = accountsOf(call, product)[0]?.name ?? user;
     return {
       ...both,
@@ -147,7 +147,7 @@ function constants(
       "\\owner": owner,
     };
   }
-  const version = versionOf(call.context, product === "mysql" ? "9.5.0" : "12.1.2");
+  const version = versionOf(call.context, product === "mysql" ? NEWEST.mysql : NEWEST.mariadb);
   const whole = product === "mysql" ? version : `${version}-MariaDB`;
   const from = `${user}@${ip}`;
   return {
