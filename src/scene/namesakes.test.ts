@@ -12,7 +12,7 @@ it("takes no custom object for one of the kind whose name it has", () => {
   const builder = new SceneBuilder(world.cluster);
   const post = (path: string, body: object) =>
     world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body }).status;
-  const kinds = new Map([...resources.map(({ resource, kind }) => [resource, kind] as const)]);
+  const kinds = new Map(resources.map(({ resource, kind }) => [resource, kind]));
   kinds.set("gateways", "Gateway");
   const schema = { openAPIV3Schema: { type: "object" } };
   const versions = [{ name: "v1", served: true, storage: true, schema }];

@@ -35,8 +35,8 @@ const SCRIPTS: readonly Case[] = [
   [
     "copies what is in a folder",
     "sh",
-    "mkdir g h; touch g/.a h/b; cp -a g/. h/; cp -t h h/../g/.a; ls -1A h",
-    ".a\nb\n",
+    "mkdir g h; touch g/.a h/b c; cp -a g/. h/; cp -t h c; ls -1A h",
+    ".a\nb\nc\n",
     0,
   ],
   [

@@ -1,6 +1,8 @@
 /** What manifests call in well-known images, beside their servers: probes, hooks, and what packages bring. */
 import { expect, it } from "vitest";
 import { ContainerMachine } from "../../../testing/containers";
+import { PACKAGES, toolsIn } from "../../../userland/tools/packages";
+import { LENDERS } from "../programs/shell/commands";
 
 const machine = new ContainerMachine();
 const env = ["POSTGRES_PASSWORD", "MYSQL_ROOT_PASSWORD"].map((name) => ({ name, value: "a" }));
@@ -53,6 +55,16 @@ it("packages bring the clients of databases", () => {
   const client = machine.run("alpine:3.22", { command: ["sh", "-c", line] });
   machine.wait(10);
   expect(client.log).toBe("PONG\npsql (PostgreSQL) 18.1\n");
+});
+
+it.each(Object.keys(LENDERS))("a package brings %s, which an image lends", (tool) => {
+  const name = Object.keys(PACKAGES).find((one) => toolsIn(one).includes(tool));
+  const client = machine.run("alpine:3.22", {
+    command: ["sh", "-c", `apk add ${name} && ${tool} --version`],
+  });
+  machine.wait(10);
+  expect(client.log).toContain(`Installing ${name}`);
+  expect(client.log).not.toMatch(/not found|not modelled/);
 });
 
 it("inotifywait waits for a change", () => {

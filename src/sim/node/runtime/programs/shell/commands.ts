@@ -33,7 +33,7 @@ export const isExecutable = (context: Furnished, path: string): boolean =>
   programOf(context, path) !== undefined || hasTool(context, baseName(path));
 
 /** Programs that packages bring, and that are modelled with an image: by that image. */
-const LENDERS: Readonly<Record<string, string>> = {
+export const LENDERS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(["psql", "pg_isready", "pg_dump"].map((name) => [name, "postgres"])),
   ...Object.fromEntries(["mysql", "mysqladmin", "mysqldump"].map((name) => [name, "mariadb"])),
   "redis-cli": "redis",
