@@ -57,7 +57,7 @@ function isLike(a: Value, b: Value): boolean {
   return isNumeric(a) && isNumeric(b) ? numberOf(a) === numberOf(b) : textOf(a) === textOf(b);
 }
 
-/** How tightly each binds, whether its left side alone decides, and what else comes of both sides. */
+/** How tightly each binds, what comes of both sides, and whether its left side alone decides. */
 type Operator = readonly [
   binds: number,
   apply: (a: Value, b: Value) => Value,
