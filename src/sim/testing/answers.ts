@@ -13,12 +13,12 @@ export interface Answer {
 /** An answer, or a heading or remark between them. */
 export type Item = Answer | string;
 
-/** Characters that cannot be seen, but for tabs, have pictures: ␛ is Escape. */
+/** Characters that cannot be seen, but for tabs, have pictures: ␛ is Escape, ␠ a blank at a line's end. */
 const pictured = (text: string): string =>
   // oxlint-disable-next-line no-control-regex -- these are the ones
-  text.replace(/[\0-\u0008\u000B-\u001F]/g, (c) => String.fromCharCode(0x2400 + c.charCodeAt(0)));
+  text.replace(/[\0-\u0008\u000B-\u001F]| $/g, (c) => String.fromCharCode(0x2400 + c.charCodeAt(0)));
 const unpictured = (text: string): string =>
-  text.replace(/[\u2400-\u241F]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0x2400));
+  text.replace(/[\u2400-\u2420]/g, (c) => String.fromCharCode(c.charCodeAt(0) - 0x2400));
 
 export function readAnswers(text: string): readonly Item[] {
   return text

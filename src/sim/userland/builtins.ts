@@ -104,13 +104,20 @@ function* hash(io: ShellIo): Task<number> {
 function* command(io: ShellIo): Task<number> {
   const [flag = "", name = ""] = io.args;
   if (flag === "") return 0;
-  if (flag !== "-v" && flag !== "-V") return yield* io.run(io.args);
+  if (flag !== "-v" && flag !== "-V") return yield* io.run(io.args, { noFunction: true });
   const meant = io.state.aliases.get(name);
   const found = io.known(name);
   if (meant !== undefined) io.out(`alias ${name}='${meant}'\n`);
   else if (found === undefined) return io.place.system.dialect.busybox ? 127 : 1;
   else io.out(`${found === "program" ? `${io.place.system.folder}/` : ""}${name}\n`);
   return 0;
+}
+
+function* builtin(io: ShellIo): Task<number> {
+  const [name] = io.args;
+  if (name === undefined) return 0;
+  if (!builtins.has(name)) return io.complain(`builtin: ${name}: not a shell builtin`);
+  return yield* io.run(io.args, { noFunction: true });
 }
 
 const SHORT: Readonly<Record<string, string>> = {
@@ -194,7 +201,7 @@ export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, Shell
   ["type", type],
   ["hash", hash],
   ["command", command],
-  ["builtin", command],
+  ["builtin", builtin],
   ["set", set],
   ["shift", shift],
   ["let", calculate],

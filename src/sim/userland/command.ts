@@ -1,6 +1,6 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
 import { devicesOf } from "./devices";
-import { edited, editorIn } from "./editing";
+import { edited } from "./editing";
 import { filled } from "./pipe";
 import { baseName, resolvePath } from "../../shared/path";
 import { FAULT, type Process } from "../kernel/process";
@@ -12,7 +12,7 @@ import { labourOf } from "./busy";
 import { download } from "./download";
 import { TooMuch } from "./effort";
 import { expandWords } from "./expand";
-import { expandText, placesIn, type Surroundings } from "./values";
+import { expandText, ExpansionError, placesIn, type Surroundings } from "./values";
 import { isProgramText } from "../../shared/program-text";
 import { refusal } from "./dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
@@ -22,8 +22,8 @@ import { UnknownFlag } from "./tools/options";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
-import { redirect } from "./streams";
-import { isTakenByShell, LONGEST_VALUE, STEP } from "./surroundings";
+import { behind, redirect } from "./streams";
+import { LONGEST_VALUE, STEP } from "./surroundings";
 
 /** Functions may call functions so deep. */
 const DEEPEST_CALL = 100;
@@ -80,7 +80,7 @@ function* assign(
   { name, value, append, index, list }: Assignment,
   given: Map<string, string> | undefined,
 ): Task<boolean> {
-  const { variables, arrays } = shell.state;
+  const { marks, arrays } = shell.state;
   const at = shell.surroundings(given);
   if (list !== undefined) {
     const values = yield* expandWords(list, at);
@@ -100,11 +100,11 @@ function* assign(
     if (changed !== undefined) setArray(shell.state, name, changed);
     return changed !== undefined && before.length + text.length <= LONGEST_VALUE;
   }
-  const whole = append ? (at.variable(name) ?? "") + text : text;
+  const plus = marks.get(name)?.includes("i") === true ? "+" : "";
+  const whole = append ? (at.variable(name) ?? "") + plus + text : text;
   if (whole.length > LONGEST_VALUE) return false;
-  if (given === undefined && isTakenByShell(shell, name, whole)) return true;
-  (given ?? variables).set(name, whole);
-  if (given === undefined && shell.state.options.has("a")) shell.state.exported.add(name);
+  if (given === undefined) at.set(name, whole);
+  else given.set(name, whole);
   return true;
 }
 
@@ -133,12 +133,12 @@ export function* execute(
   shell: Interpreter,
   words: readonly string[],
   given: ReadonlyMap<string, string>,
-  { bare = false }: RunOptions = {},
+  { bare = false, noFunction = false }: RunOptions = {},
 ): Task<number> {
   const { state, place } = shell;
   const { system, group } = place;
   const [name = ""] = words;
-  const called = state.functions.get(name);
+  const called = noFunction ? undefined : state.functions.get(name);
   if (called !== undefined) return yield* call(shell, called, words, given);
   const env = new Map(bare ? [] : environment(shell));
   for (const [key, value] of given) env.set(key, value);
@@ -234,7 +234,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       return io.complain(refusal(name, io.args, typed, e.message));
     }
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
-    if (e instanceof UnknownFlag) return io.complain(`${name}: ${e.message}`);
+    if (e instanceof UnknownFlag || e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
     // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
     shell.streams.err(`panic: ${FAULT}\n`);
@@ -271,7 +271,8 @@ function* call(
   frame.loops = outer.loops;
   state.args = outer.args;
   frame.locals.pop();
-  for (const [name, { value, array }] of before) {
+  for (const [name, { value, array, marks }] of before) {
+    putBack(state.marks, name, marks);
     putBack(state.variables, name, value);
     putBack(state.arrays, name, array);
   }
@@ -282,7 +283,12 @@ function* call(
 function keepLocal({ state, frame }: Interpreter, name: string): boolean | undefined {
   const locals = frame.locals.at(-1);
   if (locals === undefined || locals.has(name)) return locals && false;
-  locals.set(name, { value: state.variables.get(name), array: state.arrays.get(name) });
+  locals.set(name, {
+    value: state.variables.get(name),
+    array: state.arrays.get(name),
+    marks: state.marks.get(name),
+  });
+  state.marks.delete(name);
   return true;
 }
 
@@ -342,9 +348,9 @@ function makeIo(
       return code;
     },
     trouble: (trouble, what, why) => shell.complain(trouble, what, why),
-    edit: (name, text) =>
-      edited(shell, baseName(words[0] ?? "") === "kubectl" ? editorIn(env) : undefined, name, text),
+    edit: (name, text, editor) => edited(shell, editor, name, text),
     download: (url) => download(process, system.names, url),
+    inputAt: (fd) => behind(streams, devicesOf(shell), fd)?.input,
     known(name) {
       if (state.functions.has(name)) return "function";
       return builtins.has(name) ? "builtin" : system.find(name) === undefined ? undefined : "program";

@@ -1,15 +1,11 @@
 /** What redirections can name beside files: the console, and in bash `/dev/tcp/HOST/PORT`. */
 import type { Task } from "../kernel/task";
-import { SECOND } from "../kernel/time";
-import { dialled } from "./dial";
+import { CONNECT_TIMEOUT, dialled } from "./dial";
 import { Pipe } from "./pipe";
 import { resolve } from "./resolver";
 import type { Place, ShellState } from "./shell-io";
 import { LONGEST_FILE, type Devices, type Opened } from "./streams";
 import { exchanged } from "./tools/network-tools";
-
-/** Linux gives up connecting then. */
-const PATIENCE = 127 * SECOND;
 
 /** What is written there is sent once somebody reads: servers here take whole requests. */
 function* socketAt(place: Place, path: string): Task<Opened | string | undefined> {
@@ -18,7 +14,7 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   const { process, system } = place;
   const found = yield* resolve(process, name, system.names);
   if (!found.ok) return "Name or service not known";
-  const [error, connection] = yield* dialled(process, found.value.address, Number(port), PATIENCE);
+  const [error, connection] = yield* dialled(process, found.value.address, Number(port), CONNECT_TIMEOUT);
   if (error !== undefined) return error === "refused" ? "Connection refused" : "Connection timed out";
   const peer = connection && { ip: connection.ip, port: connection.port, server: connection.server };
   connection?.close();

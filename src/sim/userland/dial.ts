@@ -1,8 +1,11 @@
 import type { Connection } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
-import type { Micros } from "../kernel/time";
+import { SECOND, type Micros } from "../kernel/time";
 import { reachOutside } from "../sites/far";
+
+/** A connection that nobody answers is given up after this long, whoever waits (Linux, `tcp_syn_retries` 6). */
+export const CONNECT_TIMEOUT: Micros = 127 * SECOND;
 
 /** Why nobody answers, or the connection to who does; neither: that is somebody of the world outside. */
 export function* dialled(

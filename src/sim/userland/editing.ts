@@ -1,26 +1,22 @@
-/** Who edits a file for a program: the page's editor, or what `KUBE_EDITOR="sed -i s/a/b/"` names. */
+/** Who edits a file for a program: the page's editor, or a command that needs nobody, as `sed -i s/a/b/`. */
 import { baseName } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import type { Interpreter } from "./interpreter";
 import { quotedForShell } from "./printing";
 
-/** The command that kubectl is to edit with; undefined: none, or one at which somebody types. */
-export function editorIn(env: ReadonlyMap<string, string>): string | undefined {
-  const command = env.get("KUBE_EDITOR") || env.get("EDITOR") || "";
-  const [program = ""] = command.trim().split(" ");
-  return /^(?:sed|awk|cat|true|sh|bash|yq)$|\.sh$/.test(baseName(program)) || program.startsWith("./")
-    ? command
-    : undefined;
-}
+/** At all other editors somebody types. */
+const UNATTENDED = /^(?:sed|awk|cat|true|sh|bash|yq)$|\.sh$/;
 
-/** @param command gets the name of a file that has the text already */
+/** @param editor gets the name of a file that has the text already */
 export function* edited(
   shell: Interpreter,
-  command: string | undefined,
+  editor: string | undefined,
   name: string,
   text: string,
 ): Task<string | undefined> {
-  if (command === undefined) return yield* shell.place.screen.edit(name, text);
-  const code = yield* shell.line(`${command} ${quotedForShell(name)}`);
+  const [program = ""] = editor?.trim().split(" ") ?? [];
+  if (!UNATTENDED.test(baseName(program)) && !program.startsWith("./"))
+    return yield* shell.place.screen.edit(name, text);
+  const code = yield* shell.line(`${editor} ${quotedForShell(name)}`);
   return code === 0 ? shell.place.system.files.read(name) : undefined;
 }

@@ -14,16 +14,14 @@ import {
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../kernel/connection";
 import type { Process } from "../kernel/process";
 import { TIMED_OUT, within, type Task } from "../kernel/task";
-import { SECOND, type Micros } from "../kernel/time";
+import type { Micros } from "../kernel/time";
 import { sites } from "../sites/sites";
 import { reachOutside } from "../sites/far";
 import { resolve, type NameFailure, type Names } from "./resolver";
+import { CONNECT_TIMEOUT } from "./dial";
 
 /** `USER:PASSWORD` as it goes over the wire, and into files that keep logins. */
 export const credentials = (login: string): string => encodeBase64(login);
-
-/** A connection that nobody answers is given up after this long, whoever waits (Linux, `tcp_syn_retries` 6). */
-const CONNECT_TIMEOUT: Micros = 127 * SECOND;
 
 /** The parts of a URL that matter here. */
 export interface Url {

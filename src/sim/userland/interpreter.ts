@@ -40,7 +40,11 @@ const MOST_AT_A_TIME = 1000;
 /** The names that a function keeps to itself, with what they were before. */
 export type Shadowed = Map<
   string,
-  { readonly value: string | undefined; readonly array: ShellArray | undefined }
+  {
+    readonly value: string | undefined;
+    readonly array: ShellArray | undefined;
+    readonly marks: string | undefined;
+  }
 >;
 
 /** How far a shell, or a subshell, has come into its script. */
@@ -365,12 +369,13 @@ export class Interpreter {
 
   *#for({ name, words, body }: ForLoop): Task<number> {
     const { state } = this;
-    const values = words === undefined ? state.args : yield* expandWords(words, this.surroundings());
+    const at = this.surroundings();
+    const values = words === undefined ? state.args : yield* expandWords(words, at);
     let status = 0;
     this.frame.loops++;
     for (const value of values) {
       if (this.over) break;
-      state.variables.set(name, value);
+      at.set(name, value);
       status = yield* this.#script(body);
       if (yield* this.#turned()) break;
     }

@@ -60,8 +60,11 @@ export interface ProgramIo {
   out(text: string, ref?: ObjectRef): void;
   /** Writes to standard error. */
   err(text: string): void;
-  /** Opens the editor on a text; gives the text as saved, undefined when it was closed unsaved. */
-  edit(name: string, text: string): Task<string | undefined>;
+  /**
+   * Opens the editor on a text; gives the text as saved, undefined when it was closed unsaved.
+   * @param editor the command that somebody wants for that
+   */
+  edit(name: string, text: string, editor?: string): Task<string | undefined>;
   /** Fetches a text, as `curl -L` does. */
   download(url: string): Task<Download>;
   /** The address of a name; undefined: it has none. Where this is absent, no name has one. */

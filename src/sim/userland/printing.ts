@@ -7,6 +7,7 @@ import { unescaped, unescapedUntilStop } from "../shell/escapes";
 import { filledFormat, shownFloat, shownInteger, shownText, type Directive } from "./format";
 import type { ShellIo, ShellProgram } from "./shell-io";
 import { signalName } from "./signals";
+import { readOnly, setVariable } from "./variables";
 
 function* echo(io: ShellIo): Task<number> {
   const { state, child, place } = io;
@@ -117,7 +118,7 @@ function* printf(io: ShellIo): Task<number> {
     }
     if (used === before || stopped) break;
   } while (used < values.length);
-  if (into !== undefined) io.state.variables.set(into, whole);
+  if (into !== undefined && !setVariable(io, into, whole)) return io.complain(readOnly(into));
   return code;
 }
 

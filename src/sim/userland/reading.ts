@@ -8,21 +8,23 @@ import type { ShellIo } from "./shell-io";
 import { setArray } from "./shell-state";
 import { INTERRUPTED } from "./signals";
 import { options } from "./tools/options";
+import { readOnly, setVariable } from "./variables";
 
 /** Exit code of a `read` that has waited long enough. */
 const TOO_LATE = 142;
+const CLOSED = "invalid file descriptor: Bad file descriptor";
 
 /** Reads a line into variables. */
 export function* read(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "rs", values: "ptanNdui" });
   if (given.problem !== undefined) return io.complain(`read: ${given.problem}`, 2);
-  if (Number(given.value("u") ?? 0) !== 0)
-    return io.complain(`read: this one knows no -u: write read <&${given.value("u")}`, 2);
+  const input = io.inputAt(Number(given.value("u") ?? 0));
+  if (input === undefined) return io.complain(`read: ${given.value("u")}: ${CLOSED}`);
   const names = given.rest.length === 0 ? ["REPLY"] : given.rest;
   const wrong = names.find((name) => !NAME.test(name));
   if (wrong !== undefined) return io.complain(`read: \`${wrong}': not a valid identifier`);
-  if (!io.input.piped) io.err(given.value("p") ?? "");
-  const typed = yield* lineOf(io, given.value("t"));
+  if (!input.piped) io.err(given.value("p") ?? "");
+  const typed = yield* lineOf({ ...io, input }, given.value("t"));
   if (typeof typed === "number") return typed;
   const line = given.has("r") ? typed.text : typed.text.replace(/\\(.)/g, "$1");
   const { variables } = io.state;
@@ -34,7 +36,7 @@ export function* read(io: ShellIo): Task<number> {
     setArray(io.state, array, words.slice(from, words.at(-1) === "" ? -1 : undefined));
   } else
     for (const [i, value] of cut(line, separators, names.length).entries())
-      variables.set(names[i] ?? "", value);
+      if (!setVariable(io, names[i] ?? "", value)) return io.complain(readOnly(names[i] ?? ""));
   return typed.ended ? 1 : 0;
 }
 
@@ -44,10 +46,12 @@ export function* mapfile(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return io.complain(`mapfile: ${given.problem}`, 2);
   const [name = "MAPFILE"] = given.rest;
   if (!NAME.test(name)) return io.complain(`mapfile: \`${name}': not a valid identifier`);
+  const input = io.inputAt(Number(given.value("u") ?? 0));
+  if (input === undefined) return io.complain(`mapfile: ${given.value("u")}: ${CLOSED}`);
   const lines: string[] = [];
   const most = Number(given.value("n") ?? 0) || Infinity;
   for (let left = Number(given.value("s") ?? 0); lines.length < most;) {
-    const row = yield* io.input.row();
+    const row = yield* input.row();
     if (row === undefined) break;
     if (left-- <= 0) lines.push(given.has("t") || !row.whole ? row.text : `${row.text}\n`);
   }

@@ -39,6 +39,12 @@ export function* sh(io: ShellIo): Task<number> {
     descriptors: io.state.descriptors,
   };
   const state = newState(name, io.env, given);
+  if (state.isBash)
+    for (const [called, body] of io.state.functions)
+      if (io.state.exportedFunctions.has(called)) {
+        state.functions.set(called, body);
+        state.exportedFunctions.add(called);
+      }
   if (state.isBash && asked.isFile === true) state.arrays.set("BASH_SOURCE", [name]);
   const place: Place = {
     ...outer,

@@ -23,8 +23,12 @@ export interface ShellState {
   readonly variables: Map<string, string>;
   readonly arrays: Map<string, ShellArray>;
   readonly exported: Set<string>;
+  /** What `declare` has said of names: `r` read-only, `i` numbers, `l` and `u` small and capital letters. */
+  readonly marks: Map<string, string>;
   readonly aliases: Map<string, string>;
   readonly functions: Map<string, CompoundCommand>;
+  /** Functions that each bash has which this one starts. */
+  readonly exportedFunctions: Set<string>;
   /** What is to be done on a signal, or at the end (`EXIT`). */
   readonly traps: Map<string, string>;
   /** `e`, `u`, `x` and the like, and `pipefail`. */
@@ -79,6 +83,8 @@ export interface RunOptions {
   readonly env?: ReadonlyMap<string, string>;
   /** Nothing of our own environment. */
   readonly bare?: boolean;
+  /** A function of that name does not count. */
+  readonly noFunction?: boolean;
 }
 
 /** What programs of a Unix system are given: more than a foreign one (kubectl) gets. */
@@ -95,6 +101,8 @@ export interface ShellIo extends ProgramIo, Means {
   readonly width: number;
   /** Writes for a program that it has started: that one ends if nobody reads. @returns whether anybody does */
   readonly passOn: Streams["out"];
+  /** What can be read by a descriptor; undefined: it is not open for that. */
+  inputAt(fd: number): Pipe | undefined;
   /** Is there a program of this name? */
   known(name: string): "program" | "builtin" | "function" | undefined;
   names(): readonly string[];

@@ -101,7 +101,11 @@ export function* redirect(
 const SIGNS = { read: "<", write: ">", append: ">>" } as const;
 const NO_FILE = "No such file or directory";
 
-const behind = ({ input, out, err, others }: Streams, { kept }: Devices, fd: number): Opened | undefined =>
+export const behind = (
+  { input, out, err, others }: Streams,
+  { kept }: Devices,
+  fd: number,
+): Opened | undefined =>
   [{ input }, { write: out }, { write: err }][fd] ?? (others?.has(fd) === true ? others : kept)?.get(fd);
 
 /** @param meant undefined: it is closed, and what is written there is lost */

@@ -2,7 +2,8 @@ import { SECOND, type Micros } from "../kernel/time";
 import { evaluate, type Variables } from "../shell/arithmetic";
 import { itemOf, withItem, type ShellArray } from "./arrays";
 import { unixTime } from "./dates";
-import type { Surroundings } from "./values";
+import { ExpansionError, type Surroundings } from "./values";
+import { readOnly, setVariable } from "./variables";
 import type { Interpreter } from "./interpreter";
 import { setArray } from "./shell-state";
 
@@ -24,7 +25,9 @@ export function surroundings(shell: Interpreter, given?: ReadonlyMap<string, str
     if (all === undefined) return [variable(name) ?? []].flat();
     return (state.variables.has(name) && withItem(all, "0", variable(name), Number)) || all;
   };
-  const set = (name: string, value: string): void => void state.variables.set(name, value);
+  const set = (name: string, value: string): void => {
+    if (!setVariable(shell, name, value)) throw new ExpansionError(readOnly(name));
+  };
   const numbers: Variables = {
     get: (name, index, placeOf) =>
       index === undefined ? variable(name) : itemOf(array(name), index, placeOf),
@@ -95,11 +98,4 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
     default:
       return undefined;
   }
-}
-
-/** `RANDOM` goes on drawing whatever it is given, and bash's `SECONDS` counts on from there. */
-export function isTakenByShell({ state, place }: Interpreter, name: string, value: string): boolean {
-  if (name !== "SECONDS" || !state.isBash) return name === "RANDOM";
-  state.secondZero = place.process.now - (Number.parseInt(value, 10) || 0) * SECOND;
-  return true;
 }

@@ -10,7 +10,8 @@ import { findImage } from "./image-catalog";
 import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
-import { misfit, obstacle } from "./programs/shell/launch";
+import { misfit } from "./files/mount-points";
+import { obstacle } from "./programs/shell/launch";
 import { runCommand } from "./programs/shell/session";
 
 /** Programs of images that are components, by repository, e.g. `registry.k8s.io/etcd`. */

@@ -11,6 +11,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
 import { SECOND, type Micros } from "../../kernel/time";
+import { CONNECT_TIMEOUT } from "../../userland/dial";
 import { emptyPipe } from "../../userland/pipe";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
@@ -23,8 +24,6 @@ import { options, type Options, type OptionRules } from "../../userland/tools/op
 
 /** Exit code of ssh itself, as against that of what ran there. */
 const FAILED = 255;
-/** Linux gives up a connection after six tries (tcp_syn_retries). */
-const SYN_TIMEOUT: Micros = 127 * SECOND;
 /** A machine that is silent for so long is given up (ServerAliveInterval 15, ServerAliveCountMax 3). */
 const SILENCE: Micros = 45 * SECOND;
 
@@ -66,7 +65,7 @@ function* wayTo(io: ShellIo, destination: string, given: Options, portFlag: stri
     return FAILED;
   }
   const seconds = given.all("o").flatMap((o) => /^ConnectTimeout[= ](\d+)$/i.exec(o)?.[1] ?? []);
-  const dialTimeout = seconds[0] === undefined ? SYN_TIMEOUT : Number(seconds[0]) * SECOND;
+  const dialTimeout = seconds[0] === undefined ? CONNECT_TIMEOUT : Number(seconds[0]) * SECOND;
   return {
     host,
     port,
@@ -195,7 +194,7 @@ function* session(
 /** Leaves a container for the machine beneath it, where its sshd has a shell for this. */
 function* enter(io: ShellIo, machine: string, words: readonly string[]): Task<number> {
   const command = words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(" ");
-  const connection = io.process.connect(machine, PORTS.ssh.port, { dialTimeout: SYN_TIMEOUT });
+  const connection = io.process.connect(machine, PORTS.ssh.port, { dialTimeout: CONNECT_TIMEOUT });
   const tty = io.isTerminal && !io.input.piped;
   const { code = FAILED } = yield* session(io, connection, words.length === 0 ? undefined : command, tty);
   return code;

@@ -12,7 +12,7 @@ import { options, type Options, type OptionRules } from "./options";
 export const AMQP = "AMQP";
 /** So often a consumer tells that it still works: what it took goes to another one when it does not. */
 export const HEARTBEAT = 10 * SECOND;
-const PORT = 5672;
+export const AMQP_PORT = 5672;
 
 const long = {
   url: "u",
@@ -34,7 +34,7 @@ type Reply = Readonly<Record<string, unknown>>;
 function* ask(io: ShellIo, given: Options, words: readonly string[]): Task<Reply | undefined> {
   const [, user = "guest:guest", server = "localhost"] =
     /^(?:amqps?:\/\/)?(?:([^@/]*)@)?([^/]*)/.exec(given.value("u") ?? given.value("s") ?? "") ?? [];
-  const [host = "", port = String(PORT)] = (server === "" ? "localhost" : server).split(":");
+  const [host = "", port = String(AMQP_PORT)] = (server === "" ? "localhost" : server).split(":");
   const url = { scheme: "http", host, port: Number(port), path: "/" } as const;
   const request = { url, method: AMQP, headers: { authorization: user }, body: JSON.stringify(words) };
   const outcome = yield* fetchUrl(io.process, request, {

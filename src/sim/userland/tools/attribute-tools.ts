@@ -92,8 +92,12 @@ function* ln(io: ShellIo): Task<number> {
   const [target, name = baseName(target ?? "")] = given.rest;
   if (target === undefined) return misused(io, "missing file operand");
   const to = resolvePath(io.cwd, name);
-  const path = io.files.isFolder(to) ? resolvePath(to, baseName(target)) : to;
+  const isLink = io.files.linkAt?.(to) !== undefined;
+  const isInto = io.files.isFolder(to) && !given.has("T") && !(given.has("n") && isLink);
+  const path = isInto ? resolvePath(to, baseName(target)) : to;
   if (io.files.stat(path) !== undefined) {
+    if (given.has("f") && path === to && !isLink && io.files.isFolder(to))
+      return misused(io, `${name}: cannot overwrite directory`);
     if (!given.has("f")) return misused(io, `cannot create link '${name}': File exists`);
     io.files.remove(path);
   }

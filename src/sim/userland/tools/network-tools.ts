@@ -7,7 +7,7 @@ import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { sites } from "../../sites/sites";
-import { dialled, ECHO_PORT } from "../dial";
+import { CONNECT_TIMEOUT, dialled, ECHO_PORT } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
 import { wgetFailure } from "../http-words";
@@ -141,7 +141,7 @@ export function* nc(io: ShellIo): Task<number> {
   if (!found.ok) return misused(io, `bad address '${first}'`);
   const { address } = found.value;
   const limit = limitOf(given.value("w"));
-  const patience = limit || 127 * SECOND;
+  const patience = limit || CONNECT_TIMEOUT;
   const [problem, connection] = yield* dialled(io.process, address, port, patience);
   // Of the world outside only web servers say anything.
   const isSilent = problem === undefined && connection === undefined && port !== 80 && !given.has("z");
@@ -191,7 +191,7 @@ function* telnet(io: ShellIo): Task<number> {
   const found = yield* resolve(io.process, name, io.place.system.names);
   if (!found.ok) return misused(io, `bad address '${name}'`);
   const { address } = found.value;
-  const [problem, connection] = yield* dialled(io.process, address, Number(port), 127 * SECOND);
+  const [problem, connection] = yield* dialled(io.process, address, Number(port), CONNECT_TIMEOUT);
   if (problem !== undefined)
     return misused(
       io,

@@ -197,7 +197,7 @@ export const simulated: Words["simulated"] = {
         "nicht alle Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur " +
         "diff. Auch dein eigenes Helm arbeitet mit diesem Cluster.",
       "Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, " +
-        "kein >(…), kein read -u, kein flock auf einem Deskriptor " +
+        "kein >(…), kein flock auf einem Deskriptor " +
         "und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; Maschinen haben kein Python; " +
         "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +

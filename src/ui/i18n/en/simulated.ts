@@ -182,7 +182,7 @@ export const simulated = {
         "not all of sprig’s functions, pushing only to a local registry, and of others’ plugins only " +
         "diff. Your own Helm works with this cluster, too.",
       "One shell runs in the terminal and in containers. It knows no select, no " +
-        ">(…), no read -u, no flock of a descriptor " +
+        ">(…), no flock of a descriptor " +
         "and no halted jobs; a full pipe ends its writer instead of holding it " +
         "up; machines have no Python; kustomize knows no plugins " +
         "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +

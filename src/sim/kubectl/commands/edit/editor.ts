@@ -225,7 +225,8 @@ function* open(
   const text = (json ? "" : headOf(session.mode, outcome.reasons)) + body;
   const file = `/tmp/kubectl-edit-${randomNumber(context.io.process)}.${json ? "json" : "yaml"}`;
   context.io.files.write(file, text);
-  const saved = (yield* context.io.edit(file, text)) ?? text;
+  const { env } = context.io;
+  const saved = (yield* context.io.edit(file, text, env.get("KUBE_EDITOR") || env.get("EDITOR"))) ?? text;
   forget(context, session);
   session.file = file;
   context.io.files.write(file, saved);

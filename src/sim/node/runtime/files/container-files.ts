@@ -44,11 +44,6 @@ interface Mounted<F = Folders> {
   readonly readOnly: boolean;
 }
 
-/** Does a path lie in something that is mounted? */
-export function isMounted({ mounts }: Pick<ContainerConfig, "mounts">, path: string): boolean {
-  return mounts.some(({ containerPath }) => `${path}/`.startsWith(`${containerPath.replace(/\/+$/, "")}/`));
-}
-
 /** What is known of a container's first process goes for all of its own. */
 const OWN_PROCESS = /^\/proc\/(?:self(?=\/|$)|\d+(?=\/))/;
 /** Where commands lie. */

@@ -23,6 +23,7 @@ import { baseBackup } from "./sql/base-backup";
 import { sourceOf } from "./sql/replication";
 import { answerSql, dataOf, firstData, type Product } from "./sql/server";
 import { timestamp } from "./voices";
+import { AMQP_PORT } from "../../../userland/tools/amqp";
 
 interface Database {
   readonly names: string;
@@ -332,7 +333,7 @@ export const DATABASES: readonly Entry[] = [
     size: 100,
     memory: 130,
     // The second one is that of its management pages.
-    ports: [5672, 15_672],
+    ports: [AMQP_PORT, 15_672],
     program: "rabbitmq-server",
     startup: 4 * SECOND,
     voice: { start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`] },

@@ -16,6 +16,7 @@ import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
 import { askRedis, command } from "./redis";
 import { FLASK } from "./voices";
+import { CONNECT_TIMEOUT } from "../../../userland/dial";
 
 /** What each of the three takes for its part. */
 const PAUSE = 100 * MS;
@@ -64,7 +65,7 @@ function* mine(call: Call): Task<string> {
       url: { scheme: "http", host, port: 80, path },
       ...(body && { method: "POST", body }),
     } as const;
-    const outcome = yield* fetchUrl(process, request, { names, timeout: 127 * SECOND });
+    const outcome = yield* fetchUrl(process, request, { names, timeout: CONNECT_TIMEOUT });
     return outcome.ok ? outcome.body : undefined;
   }
   const pause = versionOf(context, "0.1").endsWith("0.2") ? SLOW_PAUSE : PAUSE;

@@ -38,6 +38,12 @@ it.each([
   expect(machine.run(image, { command: ["sleep", "1d"] }).exec("sh", "-c", line).exitCode).toBe(code);
 });
 
+it("restarts an nginx that is not the container's first process", () => {
+  const line = "service nginx start; service nginx restart; sleep 2; curl -s localhost";
+  const { output } = machine.run("nginx", { command: ["sleep", "1d"] }).exec("sh", "-c", line);
+  expect(output).toContain("Welcome to nginx!");
+});
+
 it.each([
   ["mariadb:10.6", ["docker-entrypoint.sh", "mysqld", "--skip-name-resolve"]],
   ["wordpress", ["docker-entrypoint.sh", "apache2-foreground"]],

@@ -2,7 +2,7 @@
 import { isRecord, textIn, textsIn } from "../../../../shared/record";
 import { readJson } from "../../../../shared/read-json";
 import { SECOND } from "../../../kernel/time";
-import { AMQP, HEARTBEAT } from "../../../userland/tools/amqp";
+import { AMQP, AMQP_PORT, HEARTBEAT } from "../../../userland/tools/amqp";
 import type { Answer, Asked } from "../programs/behaviour";
 import type { Call, Executable } from "../programs/call";
 import { NO_HTTP, plain } from "./answers";
@@ -105,7 +105,6 @@ export function answerAmqp({ method, headers, request }: Asked, call: Call): Ans
   return plain(JSON.stringify(reply));
 }
 
-const PORT = 5672;
 /** What probes and hooks ask: all of it is so as long as the broker answers. */
 const CHECKS = /^(?:ping|status|cluster_status|node_health_check|await_startup|wait|is_running|check_\w+)$/;
 /** Of its command line tools, where the node does not answer. */
@@ -120,7 +119,7 @@ export const rabbitmqctl: Executable = function* (call) {
   if (verb !== "list_queues" && !CHECKS.test(verb ?? "")) return yield* standIn(call);
   const node = `rabbit@${call.variables.get("HOSTNAME") ?? "localhost"}`;
   const waits = verb === "wait" || verb === "await_startup";
-  for (let tries = waits ? 10 : 1; !(yield* isOpen(call, "localhost", PORT)); yield SECOND)
+  for (let tries = waits ? 10 : 1; !(yield* isOpen(call, "localhost", AMQP_PORT)); yield SECOND)
     if (--tries === 0) {
       call.err(`Error: unable to perform an operation on node '${node}'.\n`);
       return UNAVAILABLE;

@@ -107,7 +107,7 @@ const COMMANDS: Readonly<Record<string, readonly [least: number, command: Comman
   auth: [1, () => OK],
   select: [1, () => OK],
   save: [0, () => OK],
-  bgsave: [0, () => OK],
+  bgsave: [0, () => ({ status: "Background saving started" })],
   set: [2, (store, [key = "", value = ""]) => (put(store, key, value), OK)],
   get: [
     1,

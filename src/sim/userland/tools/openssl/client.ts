@@ -3,7 +3,7 @@ import { readCertificate } from "../../../api/pki/read-certificate";
 import { subjectText } from "../../../api/pki/read-names";
 import { certificateFor } from "../../../api/requests/http";
 import type { Task } from "../../../kernel/task";
-import { SECOND } from "../../../kernel/time";
+import { CONNECT_TIMEOUT } from "../../dial";
 import { resolve } from "../../resolver";
 import type { ShellIo } from "../../shell-io";
 import { Desk, Refusal } from "./desk";
@@ -14,7 +14,7 @@ export function* client(io: ShellIo): Task<number> {
   const found = yield* resolve(io.process, name, io.place.system.names);
   if (!found.ok) throw new Refusal("error:10080002:BIO routines:BIO_lookup_ex:system lib\nconnect:errno=0");
   const connection = io.process.connect(found.value.address, Number(port) || 0, {
-    dialTimeout: 127 * SECOND,
+    dialTimeout: CONNECT_TIMEOUT,
   });
   const problem = yield* connection.open();
   const { certificate } = connection;

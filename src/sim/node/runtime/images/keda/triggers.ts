@@ -10,7 +10,7 @@ import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
 import { SECOND } from "../../../../kernel/time";
 import { fetchUrl } from "../../../../userland/http";
-import { AMQP } from "../../../../userland/tools/amqp";
+import { AMQP, AMQP_PORT } from "../../../../userland/tools/amqp";
 import type { Call } from "../../programs/call";
 import { askRedis } from "../redis";
 
@@ -57,7 +57,7 @@ function* redis(settings: Settings, { call }: Place): Task<Result<number, string
 }
 
 function* rabbitmq({ host = "", queueName = "" }: Settings, { call }: Place): Task<Result<number, string>> {
-  const [, user = "guest:guest", name = "", port = "5672"] =
+  const [, user = "guest:guest", name = "", port = String(AMQP_PORT)] =
     /^amqps?:\/\/(?:([^@/]*)@)?([^/:]*)(?::(\d+))?/.exec(host) ?? [];
   const url = { scheme: "http", host: name, port: Number(port), path: "/" } as const;
   const body = JSON.stringify(["count", queueName]);

@@ -1,4 +1,5 @@
 import { own } from "../../../../../shared/own";
+import { SECOND } from "../../../../kernel/time";
 import { MIB } from "../../image-catalog";
 import { NEWEST } from "../../image-version";
 import type { Executable } from "../../programs/call";
@@ -10,13 +11,18 @@ import { dockerEntrypoint, nginx } from "./program";
 const service: Executable = function* (call) {
   const [, name, verb = ""] = call.words;
   if (name !== "nginx") return (call.err(`${name ?? ""}: unrecognized service\n`), 1);
-  if (verb !== "status") return yield* call.run(["nginx", ...(own(VERBS, verb) ?? ["-t"])]);
   const runs = call.files.isFile("/var/run/nginx.pid");
+  // Where nginx is the container's first process, the container ends with it.
+  if (verb === "restart" && runs) {
+    yield* call.run(["nginx", ...VERBS.stop]);
+    yield SECOND;
+  }
+  if (verb !== "status") return yield* call.run(["nginx", ...(own(VERBS, verb) ?? ["-t"])]);
   call.out(runs ? "nginx is running.\n" : "nginx is not running ... failed!\n");
   return runs ? 0 : 3;
 };
 
-const VERBS = { start: [], reload: ["-s", "reload"], stop: ["-s", "stop"], restart: ["-s", "stop"] };
+const VERBS = { start: [], reload: ["-s", "reload"], stop: ["-s", "stop"], restart: [] };
 
 const image = {
   base: [debian],

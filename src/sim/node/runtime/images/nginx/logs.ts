@@ -1,6 +1,6 @@
 /** Where nginx writes its logs. In its image they are links to the container's output; a volume there has files. */
 import { FileError } from "../../../../userland/files";
-import { isMounted } from "../../files/container-files";
+import { isMounted } from "../../files/mount-points";
 import type { Call } from "../../programs/call";
 
 export const ACCESS_LOG = "/var/log/nginx/access.log";

@@ -3,6 +3,7 @@ import { at, recordsIn } from "../../../../../shared/record";
 import { numberAt, textAt, type Custom } from "./crew";
 import { condition } from "./databases";
 import type { Grown } from "./operate";
+import { AMQP_PORT } from "../../../../userland/tools/amqp";
 
 const KAFKA = "quay.io/strimzi/kafka:0.49.1-kafka-4.1.1";
 
@@ -159,7 +160,13 @@ export const OTHER_OPERATORS: readonly Grown[] = [
             replicas: numberAt(custom.spec, "replicas", 1),
             labels,
             members: [
-              ["rabbitmq", textAt(custom.spec, "image", "rabbitmq:4.1.3-management"), 5672, 15_672, 15_692],
+              [
+                "rabbitmq",
+                textAt(custom.spec, "image", "rabbitmq:4.1.3-management"),
+                AMQP_PORT,
+                15_672,
+                15_692,
+              ],
             ],
             resources: at(custom.spec, "resources"),
             disk: ["persistence", textAt(custom.spec, "persistence.storage", "10Gi")],
@@ -167,10 +174,14 @@ export const OTHER_OPERATORS: readonly Grown[] = [
         ],
         doors: [
           [`${name}-nodes`, 4369, labels, "headless"],
-          [name, 5672, labels],
+          [name, AMQP_PORT, labels],
         ],
         secrets: [
-          [`${name}-default-user`, "password", { username: "default_user", host: name, port: "5672" }],
+          [
+            `${name}-default-user`,
+            "password",
+            { username: "default_user", host: name, port: String(AMQP_PORT) },
+          ],
         ],
       };
     },

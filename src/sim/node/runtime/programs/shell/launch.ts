@@ -3,8 +3,7 @@ import { resolvePath } from "../../../../../shared/path";
 import { programOfText } from "../../../../../shared/program-text";
 import { interpreterOf, mayDo, type Folders } from "../../../../userland/files";
 import type { ContainerContext } from "../../container-context";
-import { isMounted } from "../../files/container-files";
-import { imageOf } from "../../image-catalog";
+import { isMounted } from "../../files/mount-points";
 import { PortableProgram, type Executable } from "../call";
 import { isExecutable } from "./commands";
 import { folderOf, PATH } from "./environment";
@@ -40,21 +39,6 @@ export function portableAt(files: Folders, path: string | undefined): Executable
 export function releasedAt(files: Folders, path: string | undefined): string | undefined {
   const content = path === undefined ? undefined : files.content(path);
   return typeof content === "string" ? programOfText(content) : undefined;
-}
-
-/** Why runc cannot mount something: a folder does not go where its image has a file, nor a file over a folder. */
-export function misfit(place: Place): string | undefined {
-  const { container } = place;
-  const texts = container.mounts.length === 0 ? [] : Object.keys(imageOf(container)?.files ?? {});
-  for (const mount of texts.length === 0 ? [] : container.mounts) {
-    const at = resolvePath("/", mount.containerPath);
-    const isFile = texts.includes(at);
-    if (!isFile && !texts.some((path) => path.startsWith(`${at}/`))) continue;
-    const isHidden = isMounted({ mounts: container.mounts.filter((other) => other !== mount) }, at);
-    if (!isHidden && (isFile ? place.files.isFolder(at) : place.files.isFile(at)))
-      return `error mounting "${mount.hostPath}" to rootfs at "${at}": not a directory`;
-  }
-  return undefined;
 }
 
 /** Why runc does not even try to start something, in its words; undefined: it does. */

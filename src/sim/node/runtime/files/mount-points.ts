@@ -1,0 +1,28 @@
+/** Where the mounts of a container lie, and whether they fit there. */
+import { resolvePath } from "../../../../shared/path";
+import type { Folders } from "../../../userland/files";
+import type { ContainerConfig } from "../cri/types";
+import { imageOf } from "../image-catalog";
+
+/** Does a path lie in something that is mounted? */
+export function isMounted({ mounts }: Pick<ContainerConfig, "mounts">, path: string): boolean {
+  return mounts.some(({ containerPath }) => `${path}/`.startsWith(`${containerPath.replace(/\/+$/, "")}/`));
+}
+
+/** Why runc cannot mount something: a folder does not go where its image has a file, nor a file over a folder. */
+export function misfit(place: {
+  readonly container: ContainerConfig;
+  readonly files: Folders;
+}): string | undefined {
+  const { container } = place;
+  const texts = container.mounts.length === 0 ? [] : Object.keys(imageOf(container)?.files ?? {});
+  for (const mount of texts.length === 0 ? [] : container.mounts) {
+    const at = resolvePath("/", mount.containerPath);
+    const isFile = texts.includes(at);
+    if (!isFile && !texts.some((path) => path.startsWith(`${at}/`))) continue;
+    const isHidden = isMounted({ mounts: container.mounts.filter((other) => other !== mount) }, at);
+    if (!isHidden && (isFile ? place.files.isFolder(at) : place.files.isFile(at)))
+      return `error mounting "${mount.hostPath}" to rootfs at "${at}": not a directory`;
+  }
+  return undefined;
+}
