@@ -7,11 +7,11 @@ import { resolvePath } from "../kubectl/config/paths";
 import type { Context } from "../kubectl/context";
 import { toYaml } from "../kubectl/print/yaml";
 import { pack } from "./archives";
-import { loadChart, nameOf } from "./chart";
+import { chartFolder, loadChart, nameOf } from "./chart";
 import { inRange } from "./functions/versions";
 import { textOf } from "./functions/text";
 import { printRows } from "./report";
-import { fromAddress, unpack, versionsOf } from "./repositories";
+import { archiveOf, fromAddress, versionsOf } from "./repositories";
 
 function wantedBy({ io }: Context, path: string) {
   return recordsIn(loadChart(io, path).metadata["dependencies"]).map((one) => ({
@@ -34,11 +34,8 @@ export function* fetchDependencies(context: Context, path: string): Task {
     if (!repository.startsWith("file://")) {
       context.out(`Downloading ${name} from repo ${repository}\n`);
       const chart = yield* fromAddress(io, repository, name);
-      source = unpack(
-        io,
-        chart,
-        versionsOf(io, chart).find((one) => inRange(version || "*", one) === true) ?? version,
-      );
+      const fitting = versionsOf(io, chart).find((one) => inRange(version || "*", one) === true) ?? version;
+      source = chartFolder(io, (yield* archiveOf(io, chart, fitting)) ?? chart, fitting);
     }
     for (const old of io.files.list(`${folder}/charts`) ?? [])
       if (old.startsWith(name) && /^-v?\d.*\.tgz$/.test(old.slice(name.length)))
