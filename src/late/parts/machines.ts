@@ -27,6 +27,8 @@ import { stern } from "../../sim/terminal/programs/stern";
 import { systemctl } from "../../sim/terminal/programs/systemctl";
 import { yq } from "../../sim/terminal/programs/yq";
 import { machinePrograms } from "../../sim/userland/programs";
+import { fetchManifest } from "../../sim/cluster/manifest-url";
+import { manifestAt } from "../../sim/node/kubelet/pods/static-pods";
 
 liveFiles.provide(withLiveFiles);
 machineFile.provide(textOfMachineFile);
@@ -57,5 +59,6 @@ machinePrograms.provide(
   ]),
 );
 servingCertificate.provide(requestServingCertificate);
+manifestAt.provide(fetchManifest);
 knownFlags.provide(isFlag);
 componentHelp.provide(helpOf);

@@ -25,6 +25,7 @@ import { lsof } from "../../sim/terminal/programs/lsof";
 import { rollouts } from "../../sim/terminal/programs/rollouts";
 import { systemFacts } from "../../sim/terminal/programs/system-facts";
 import { tkn } from "../../sim/terminal/programs/tkn";
+import { strace } from "../../sim/terminal/programs/strace";
 import { unmodelled } from "../../sim/terminal/programs/unmodelled";
 import { vault } from "../../sim/terminal/programs/vault/vault";
 import { amqpTools } from "../../sim/userland/tools/amqp";
@@ -84,6 +85,7 @@ workshopPrograms.provide(
     ["lsof", lsof],
     ["make", make],
     ["socat", socat],
+    ["strace", strace],
     ["sysdig", sysdig],
     ["tkn", tkn],
     ["trivy", trivy],

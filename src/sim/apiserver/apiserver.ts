@@ -133,7 +133,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
   const rng = kernel.rng(`apiserver/${process.host.name}`);
   const storage = new Storage(kernel, etcd, extras.sealFor);
   const caches = new Caches();
-  const served = new ServedResources(caches);
+  const served = new ServedResources(caches, extras.unserved);
   const feed = new WatchFeed(process, etcd, caches, options.etcdIp ?? "127.0.0.1");
   const tokens = new ServiceAccountTokens(clusterKey(kernel.seed), caches);
   const authorizer = new Authorizer(caches, extras.allowsAll);

@@ -21,9 +21,12 @@ export class ServedResources {
   readonly #caches: Caches;
   readonly #custom = new Map<string, Served>();
   readonly #byPath = new Map<string, ResourceDefinition>();
+  readonly #unserved: ReadonlySet<ResourceDefinition> | undefined;
   #all: readonly ResourceDefinition[] = resources;
 
-  constructor(caches: Caches) {
+  constructor(caches: Caches, unserved?: ReadonlySet<ResourceDefinition>) {
+    this.#unserved = unserved;
+    if (unserved !== undefined) this.#index();
     this.#caches = caches;
     caches.of(customResourceDefinitions).listeners.push((event) => this.#learn(event));
   }
@@ -31,6 +34,7 @@ export class ServedResources {
   /** The resource of a path, e.g. `("apps", "v1", "deployments")`. */
   find(group: string, version: string, resource: string): ResourceDefinition | undefined {
     const own = findResource(group, version, resource);
+    if (own !== undefined && this.#unserved?.has(own) === true) return undefined;
     if (own !== undefined || this.#byPath.size === 0) return own;
     return this.#byPath.get(`${group}/${version}/${resource}`);
   }
@@ -71,7 +75,7 @@ export class ServedResources {
         this.#byPath.set(`${def.group}/${def.version}/${def.resource}`, def);
       }
     }
-    this.#all = [...resources, ...made];
+    this.#all = [...resources.filter((def) => this.#unserved?.has(def) !== true), ...made];
   }
 }
 

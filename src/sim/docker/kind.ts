@@ -31,6 +31,22 @@ function labelsOf(node: unknown): readonly string[] {
   ];
 }
 
+/** What patches give the kubelet of a node as flags, as a map or as a list. Its labels are set by the API. */
+function kubeletFlagsOf(node: unknown): readonly string[] {
+  return patchesOf(node)
+    .map((patch) => at(patch, "nodeRegistration.kubeletExtraArgs"))
+    .flatMap((args) =>
+      isRecord(args) ? Object.entries(args) : recordsIn(args).map(({ name, value }) => [name, value]),
+    )
+    .filter(([name]) => name !== "node-labels")
+    .map(([name, value]) => `--${String(name)}=${String(value)}`);
+}
+
+const patchesOf = (part: unknown): readonly Readonly<Record<string, unknown>>[] =>
+  textsIn(at(part, "kubeadmConfigPatches"))
+    .map((text) => programs.get().yaml.read(text))
+    .flatMap((patch) => (patch.ok && isRecord(patch.value) ? [patch.value] : []));
+
 const ROLES = ["control-plane", "worker"] as const;
 
 function* nodesOf(io: ShellIo): Task<readonly Readonly<Record<string, unknown>>[]> {
@@ -54,6 +70,15 @@ function* mount(io: ShellIo, wanted: unknown, node: unknown): Task {
       );
 }
 
+function* tellKubelet(io: ShellIo, wanted: unknown, node: unknown): Task {
+  const flags = kubeletFlagsOf(wanted);
+  const line = "cat > /etc/default/kubelet && systemctl restart kubelet";
+  if (flags.length > 0)
+    yield* io.run(["ssh", textIn(at(node, "metadata"), "name"), line], {
+      stdin: `KUBELET_EXTRA_ARGS=${flags.join(" ")}\n`,
+    });
+}
+
 /** What `kubeadm init phase control-plane` calls the parts of a ClusterConfiguration. */
 const COMPONENTS = {
   apiServer: "apiserver",
@@ -67,10 +92,9 @@ const AWAIT_API =
 
 /** The masters' kubeadm writes the static pods anew of which patches speak. False: no API server answers then. */
 function* patchControlPlane(io: ShellIo, config: unknown, masters: readonly unknown[]): Task<boolean> {
-  const { read, write } = programs.get().yaml;
+  const { write } = programs.get().yaml;
   const patches = [config, ...recordsIn(at(config, "nodes"))]
-    .flatMap((part) => textsIn(at(part, "kubeadmConfigPatches")).map((text) => read(text)))
-    .flatMap((patch) => (patch.ok && isRecord(patch.value) ? [patch.value] : []))
+    .flatMap(patchesOf)
     .filter((patch) => patch["kind"] === "ClusterConfiguration");
   const merged = patches.reduce(applyMergePatch, {});
   const phases = Object.entries(COMPONENTS)
@@ -95,7 +119,10 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
     const there = withRole(nodes, role);
     const described = wanted.filter((node) => textIn(node, "role") === role);
     // Pods run on all machines here: those that it does not describe need the files, too.
-    for (const [i, node] of there.entries()) yield* mount(io, described[i] ?? wanted.at(-1), node);
+    for (const [i, node] of there.entries()) {
+      yield* mount(io, described[i] ?? wanted.at(-1), node);
+      yield* tellKubelet(io, described[i] ?? wanted.at(-1), node);
+    }
     for (const [i, one] of described.entries()) {
       const node = there[i];
       if (node === undefined) continue;

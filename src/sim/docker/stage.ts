@@ -1,23 +1,19 @@
 /** An image while it is built. */
 import type { ImageRecord } from "../node/runtime/cri/types";
-import { imageOf, keepBuilt, textsOf, type Image, type Tools } from "../node/runtime/image-catalog";
+import { imageOf, keepBuilt, textsOf, type Image } from "../node/runtime/image-catalog";
 import { parseImageReference } from "../../shared/image-reference";
 import { toolsIn } from "../userland/tools/packages";
 import { longHash } from "../../shared/hash";
+import { lentBy } from "./lent";
 
 /** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
 const STRANGE = "docker.io/somebody/something:latest";
-/** Has the programs that the packages of a system bring, too. */
-const PYTHON = "docker.io/library/python:latest";
 const MIB = 1024 * 1024;
 
 const ROOT = "root:x:0:0:root:/root:/bin/sh\n";
 const FIRST_USER = 1000;
 
 const EMPTY: Image = { base: [], size: 0, tools: "none" };
-
-const toolsOf = (tools: Tools, hasCurl: boolean): Tools =>
-  hasCurl && (tools === "alpine" || tools === "debian") ? `${tools} with curl` : tools;
 
 /** Options of `useradd` and its like that take a value. */
 const VALUED = /^(?:-[cdgGhsu]|--(?:comment|gecos|gid|groups|home|home-dir|ingroup|shell|uid))$/;
@@ -47,8 +43,6 @@ export class Stage {
   labels: Readonly<Record<string, string>>;
   /** It holds programs of which nobody here knows what they do. */
   isStrange = false;
-  /** Somebody has installed curl. */
-  hasCurl = false;
   /** Programs that have been installed beside those of its base. */
   installed: readonly string[] = [];
 
@@ -70,7 +64,6 @@ export class Stage {
   next(): Stage {
     const stage = new Stage(this.from, this.#image());
     stage.isStrange = this.isStrange;
-    stage.hasCurl = this.hasCurl;
     stage.installed = this.installed;
     stage.args = this.args;
     return stage;
@@ -80,6 +73,7 @@ export class Stage {
   install(name: string): void {
     const tools = toolsIn(name);
     this.installed = [...this.installed, ...(tools.length === 0 ? [name] : tools)];
+    this.files = { ...lentBy(name, this.#isAlpine).files, ...this.files };
   }
 
   /** Whom its programs can run as, by the arguments of `useradd` or `adduser`. */
@@ -106,6 +100,10 @@ export class Stage {
     return id;
   }
 
+  get #isAlpine(): boolean {
+    return this.#base.tools.startsWith("alpine");
+  }
+
   hasFolder(path: string): boolean {
     return path === this.folder || Object.keys(this.files).some((name) => name.startsWith(`${path}/`));
   }
@@ -119,13 +117,11 @@ export class Stage {
       anything = this.isStrange ? imageOf({ image: STRANGE })?.anything : undefined,
       ...base
     } = this.#base;
-    const languages = imageOf({ image: PYTHON })?.programs ?? {};
-    const programs = Object.entries(languages).filter(([name]) => this.installed.includes(name));
+    const programs = this.installed.flatMap((name) => Object.entries(lentBy(name, this.#isAlpine).programs));
     return {
       ...base,
       more: [...(base.more ?? []), ...this.installed],
       programs: { ...base.programs, ...Object.fromEntries(programs) },
-      tools: toolsOf(base.tools, this.hasCurl),
       base: [...base.base, { id: this.from, size: base.size }],
       size,
       files,

@@ -12,8 +12,10 @@ import { commandsOf } from "../shell/walk";
 import type { Folders } from "../userland/files";
 import type { ShellIo } from "../userland/shell-io";
 import { below } from "../userland/tools/folders";
+import { toolsIn } from "../userland/tools/packages";
 import { PLAIN, removed, started, statusOf } from "./engine";
 import { goBuild } from "./go-build";
+import { LENT } from "./lent";
 import type { Source } from "./sources";
 import type { Stage } from "./stage";
 
@@ -28,10 +30,10 @@ const SIMPLE: ReadonlySet<string> = new Set(
 const PEOPLE: readonly string[] = ["addgroup", "adduser", "chgrp", "chown", "groupadd", "useradd"];
 /** They install what others have made. */
 const INSTALLERS: readonly string[] = ["apk", "apt", "apt-get"];
-/** Packages whose programs an image has from then on. */
-const BRINGING = /^(?:amqp-tools|python3?)$/;
-/** Packages without which an image does the same here, and curl, which is known. */
-const KNOWN_PACKAGES = /^(?:-.*|add|install|update|upgrade|clean|curl|bash|ca-certificates|tzdata)$/;
+/** Does an image have the programs of a package from then on? */
+const isBringing = (name: string): boolean => toolsIn(name).length > 0 || LENT.has(name);
+/** Words of an installer, and packages without which an image does the same here. */
+const IDLE = /^(?:-.*|add|install|update|upgrade|clean|ca-certificates|tzdata)$/;
 /** Images of systems alone, and what these lack before somebody installs it. */
 const SYSTEM = /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|debian|ubuntu)(?:[:@]|$)/;
 const LACKING: ReadonlySet<string> = new Set(
@@ -58,18 +60,18 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
   for (const [name = "", ...args] of calls) {
     if (name === "adduser" || name === "useradd") stage.addUser(args);
     else if (name === "addgroup" || name === "groupadd") stage.addGroup(args);
-    else if (
-      INSTALLERS.includes(name) &&
-      args.every((arg) => KNOWN_PACKAGES.test(arg) || BRINGING.test(arg))
-    ) {
-      stage.hasCurl ||= args.includes("curl");
-      for (const arg of args) if (BRINGING.test(arg)) stage.install(arg);
-    } else if (!SIMPLE.has(name) && !PEOPLE.includes(name))
-      unknown.push(INSTALLERS.includes(name) ? [name, ...args].join(" ") : name);
+    else if (INSTALLERS.includes(name)) {
+      const wanted = args.filter((arg) => !IDLE.test(arg)).map((arg) => arg.replace(/[=~].*/, ""));
+      const isAdding = args.includes("add") || args.includes("install");
+      for (const one of isAdding ? wanted.filter(isBringing) : []) stage.install(one);
+      if (!wanted.every(isBringing)) unknown.push([name, ...args].join(" "));
+    } else if (!SIMPLE.has(name) && !PEOPLE.includes(name)) unknown.push(name);
   }
-  const isBare = SYSTEM.test(stage.from) && !stage.isStrange && stage.installed.length === 0;
+  const isLacking = (name: string): boolean =>
+    LACKING.has(name) && !stage.installed.some((one) => LENT.has(one) || one === name);
+  const isBare = SYSTEM.test(stage.from) && !stage.isStrange;
   // Of what is not there the shell says so itself.
-  if (unknown.length > 0 && !(isBare && unknown.every((name) => LACKING.has(name)))) {
+  if (unknown.length > 0 && !(isBare && unknown.every(isLacking))) {
     stage.isStrange = true;
     for (const [name, ...args] of calls) if (name === "go") goBuild(stage, args);
     io.err(`Not modelled here, and taken as done: ${[...new Set(unknown)].join(", ")}\n`);

@@ -14,6 +14,7 @@ import { Child } from "../userland/signals";
 import type { System } from "../userland/system";
 import { diskFiles } from "../userland/disk-files";
 import { liveFiles } from "./files";
+import { namesOfMachine } from "../userland/resolver";
 
 /** Scripts ask whether there is one, and do without it: so there is none that could do less than they expect. */
 const NO_LANGUAGES =
@@ -63,7 +64,7 @@ export function machineSystem({ host, has }: Machine): System {
     get files() {
       return files();
     },
-    names: { hosts: () => files().read("/etc/hosts"), dns: { servers: [], searches: [], ndots: 1 } },
+    names: namesOfMachine(files),
     dialect: GNU,
     folder: "/usr/local/bin",
     aliases: new Map([

@@ -14,7 +14,7 @@ function shown({ variables, exported, marks }: ShellState, name: string): string
   const value = variables.get(name);
   const all = `${marks.get(name) ?? ""}${exported.has(name) ? "x" : ""}`;
   if (value === undefined && all === "") return undefined;
-  const flags = [..."irxlu"].filter((mark) => all.includes(mark)).join("");
+  const flags = ["i", "r", "x", "l", "u"].filter((mark) => all.includes(mark)).join("");
   return `declare -${flags || "-"} ${name}${value === undefined ? "" : `="${value.replaceAll(/["$`\\]/g, "\\$&")}"`}\n`;
 }
 

@@ -35,6 +35,11 @@ export function curlFailure(
       return { code: 56, text: "Recv failure: Connection reset by peer" };
     case "no-tls":
       return { code: 35, text: "TLS connect error: error:0A00010B:SSL routines::wrong version number" };
+    case "old-tls":
+      return {
+        code: 35,
+        text: "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version",
+      };
     case "self-signed":
     case "untrusted": {
       const why =
@@ -66,6 +71,7 @@ export function wgetFailure({ failure, address }: Failed, { host }: Url): string
     case "misnamed":
       return "error getting response: Connection reset by peer";
     case "no-tls":
+    case "old-tls":
       return "TLS error from peer";
   }
 }
@@ -89,6 +95,8 @@ export function goFailure({ failure, address }: Failed, { host, port }: Url): st
       return `read tcp ${at}: read: connection reset by peer`;
     case "no-tls":
       return "http: server gave HTTP response to HTTPS client";
+    case "old-tls":
+      return "remote error: tls: protocol version not supported";
     case "untrusted":
     case "self-signed":
       return `${UNVERIFIED} signed by unknown authority`;

@@ -49,6 +49,10 @@ export interface HttpOptions {
   readonly connectTimeout?: Micros;
   /** Text with the certificates of those authorities that are trusted; `anybody`: nothing is verified. */
   readonly trust?: string | "anybody";
+  /** It speaks no TLS 1.3. */
+  readonly isOld?: boolean;
+  /** Is told when the connection stands. */
+  readonly onOpen?: () => void;
   /** Whom it proves to be to a server that speaks TLS. */
   readonly identity?: ClientCertificate | undefined;
   /** Takes the pieces of an answer that goes on (a watch, a log) as they come; without it they are its body. */
@@ -57,7 +61,8 @@ export interface HttpOptions {
 
 /**
  * Why there is no answer. `unreachable`: nobody says anything to a connection's first packet. `timeout`: connected,
- * but no answer in time. `no-tls`: the server does not speak it. `untrusted`, `self-signed`, `misnamed`: its
+ * but no answer in time. `no-tls`: the server does not speak it; `old-tls`: not in this version.
+ * `untrusted`, `self-signed`, `misnamed`: its
  * certificate is signed by somebody unknown, by nobody else, or is somebody else's.
  */
 export type HttpFailure =
@@ -67,6 +72,7 @@ export type HttpFailure =
   | "reset"
   | "timeout"
   | "no-tls"
+  | "old-tls"
   | "untrusted"
   | "self-signed"
   | "misnamed";
@@ -128,6 +134,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const isReached = yield* reachOutside(process, address, url.port, connectEnd - process.now);
   if (isReached === false) return failed("unreachable", address);
   if (isReached === true) {
+    options.onOpen?.();
     const login = decodeBase64(request.headers?.["authorization"]?.replace(/^Basic /, "") ?? "");
     return { ok: true, ...sites.get().visit(url.host.toLowerCase(), url.path, login) };
   }
@@ -135,12 +142,12 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
     dialTimeout: Math.max(1, connectEnd - process.now),
     ...(options.identity !== undefined && { identity: options.identity }),
   });
-  const problem =
-    failureOf(yield* connection.open(), "unreachable") ?? distrust(connection, url, options.trust);
+  const problem = failureOf(yield* connection.open(), "unreachable") ?? distrust(connection, url, options);
   if (problem !== undefined) {
     connection.close();
     return failed(problem, address);
   }
+  options.onOpen?.();
   if (url.scheme === "http" && connection.certificate !== undefined) {
     connection.close();
     return { ok: true, status: 400, headers: {}, body: "Client sent an HTTP request to an HTTPS server.\n" };
@@ -185,12 +192,13 @@ function failureOf(
 function distrust(
   { certificate }: Connection,
   { scheme, host }: Url,
-  trust: HttpOptions["trust"],
+  { trust, isOld }: HttpOptions,
 ): HttpFailure | undefined {
   if (scheme === "http") return undefined;
   if (certificate === undefined) return "no-tls";
-  if (trust === "anybody") return undefined;
   const shown = certificateFor(certificate, host);
+  if (isOld === true && shown.refusesOldTls === true) return "old-tls";
+  if (trust === "anybody") return undefined;
   const trusted = shown.isTrustedBy?.(trust ?? "") ?? trust?.includes(shown.issuer.trim());
   if (trusted !== true)
     return shown.subject !== undefined && shown.subject === shown.issuedBy ? "self-signed" : "untrusted";

@@ -160,6 +160,7 @@ function* kill(io: ShellIo): Task<number> {
     const found = target.startsWith("%")
       ? state.jobs.find((job) => job.number === number)?.child
       : [...place.system.processes, ...state.jobs.map((job) => job.child)].find((p) => p.pid === number);
+    place.system.tell?.("kill", `${found?.pid ?? number}, ${signal === "0" ? "" : "SIG"}${signal}`);
     if (found !== undefined && !found.done.settled) found.signal(signal);
     else if (target.startsWith("%")) code = io.complain(`kill: ${target}: no such job`);
     else if (!/^-?\d+$/.test(target))

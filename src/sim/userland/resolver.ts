@@ -6,6 +6,7 @@ import { SECOND, type Micros } from "../kernel/time";
 import { askServer } from "../sites/far";
 import { outsideAddress, RESOLVER } from "../sites/sites";
 import type { DnsAnswer, DnsQuery } from "../wire/dns";
+import type { Files } from "./files";
 
 /** resolv.conf's `timeout` and `attempts`. */
 const DNS_TIMEOUT: Micros = 5 * SECOND;
@@ -115,3 +116,9 @@ export function* question(
   }
   return undefined;
 }
+
+/** A machine asks no server: it has its file of hosts, and the world outside. */
+export const namesOfMachine = (files: () => Pick<Files, "read">): Names => ({
+  hosts: () => files().read("/etc/hosts"),
+  dns: { servers: [], searches: [], ndots: 1 },
+});

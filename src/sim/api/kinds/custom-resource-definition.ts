@@ -12,6 +12,8 @@ export const CLEANUP_FINALIZER = "customresourcecleanup.apiextensions.k8s.io";
 const EMPTY_STATUS = { acceptedNames: { kind: "", plural: "" }, conditions: [], storedVersions: [] };
 
 const NOT_CONVERTED = storedOnly("calls no webhook to convert its objects");
+const asksWebhook = (crd: CustomResourceDefinition | undefined): boolean =>
+  crd?.spec.conversion?.strategy === "Webhook";
 
 /** Notes that objects may from now on be stored in the storage version. */
 function withStored(crd: CustomResourceDefinition): CustomResourceDefinition {
@@ -57,7 +59,7 @@ export const customResourceDefinitions = defineResource<CustomResourceDefinition
   prepareCreate: withStored,
   prepareUpdate: withStored,
   validate: (crd) => lateRules.get().definition.validate(crd),
-  warnings: (crd, prev) => (crd.spec.conversion?.strategy === "Webhook" ? NOT_CONVERTED(crd, prev) : []),
+  warnings: (crd, prev) => (asksWebhook(crd) && !asksWebhook(prev) ? NOT_CONVERTED(crd, undefined) : []),
   validateUpdate: (next, prev) =>
     next.spec === prev.spec ? [] : lateRules.get().definition.validateUpdate(next, prev),
 });

@@ -6,6 +6,7 @@ import { Late } from "../../../shared/late";
 import type { Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { RequestInfo } from "../../api/requests/request-info";
+import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject } from "../../api/types";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
@@ -33,6 +34,8 @@ export interface Extras {
   readonly sealFor?: (key: string, object: ApiObject) => string;
   /** `--etcd-servers`: the address of the member that answers; undefined: the server has given up. */
   readonly findEtcd?: (process: Process) => Task<string | undefined>;
+  /** `--runtime-config`: kinds that are switched off. */
+  readonly unserved?: ReadonlySet<ResourceDefinition>;
   /** `--tls-min-version=VersionTLS13` */
   readonly refusesOldTls?: boolean;
   /** `--service-node-port-range` */

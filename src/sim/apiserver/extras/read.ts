@@ -6,6 +6,7 @@ import { readEncryption } from "./encryption";
 import { readEtcd } from "./etcd-servers";
 import type { Extras, OwnFiles } from "./extras";
 import { readPlugins } from "./plugins";
+import { readRuntimeConfig } from "./runtime-config";
 
 /** Lines of `token,user,uid,"group1,group2"`. */
 function readTokens(path: string | undefined, files: OwnFiles): Result<readonly StaticToken[], string> {
@@ -35,6 +36,8 @@ export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): R
     return err(
       `invalid argument "${range}" for "--service-node-port-range" flag: unable to parse port range`,
     );
+  const unserved = readRuntimeConfig(flags.get("runtime-config") ?? "");
+  if (!unserved.ok) return unserved;
   const findEtcd = readEtcd(flags, files);
   return ok({
     ...(findEtcd && { findEtcd }),
@@ -43,6 +46,7 @@ export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): R
     ...(plugins.value && { plugins: plugins.value }),
     nodePorts: { first, count: last - first + 1 },
     tokens: tokens.value,
+    ...(unserved.value.size > 0 && { unserved: unserved.value }),
     refusesOldTls: flags.get("tls-min-version") === "VersionTLS13",
     knownOnly: flags.get("anonymous-auth") === "false",
     allowsAll: (flags.get("authorization-mode") ?? "").split(",").includes("AlwaysAllow"),

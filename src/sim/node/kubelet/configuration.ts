@@ -83,6 +83,7 @@ export function configured({ host }: Process, options: KubeletOptions): KubeletO
   if (problem !== undefined) return problem;
   return {
     ...options,
+    written: found,
     answers: {
       anonymous: isRecord(authentication) && isEnabled(authentication["anonymous"]),
       all: isRecord(authorization) && authorization["mode"] === "AlwaysAllow",

@@ -178,6 +178,8 @@ class Kubelet {
     const changed = (list: readonly Pod[]): void => this.#intake.manifests(list);
     const files = new StaticPods(process, manifestDirectory, this.#nodeName, readYaml, changed);
     process.spawn("static pods", files.run());
+    const url = this.#options.written?.["staticPodURL"];
+    if (typeof url === "string" && url !== "") process.spawn("static pod's address", files.follow(url));
     serveKubelet({
       process,
       options: this.#options,

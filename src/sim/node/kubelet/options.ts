@@ -38,6 +38,8 @@ export interface KubeletOptions {
   readonly isFlag?: (name: string) => boolean;
   /** Whether it answers those who prove to be nobody (`authentication.anonymous`), and everybody (`AlwaysAllow`). */
   readonly answers?: { readonly anonymous: boolean; readonly all: boolean };
+  /** All that its configuration says, for who asks. */
+  readonly written?: Readonly<Record<string, unknown>>;
   /** Of its own server; default 10250. */
   readonly port?: number;
   /** `serverTLSBootstrap`: it asks the cluster for the certificate of its server. */

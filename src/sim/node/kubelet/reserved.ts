@@ -43,6 +43,7 @@ const FLAGS = new Map<string, readonly [field: string, read: (text: string) => u
   ["seccomp-default", ["seccompDefault", (text) => text !== "false"]],
   ["cluster-dns", ["clusterDNS", items]],
   ["cluster-domain", ["clusterDomain", String]],
+  ["manifest-url", ["staticPodURL", String]],
   ["pod-manifest-path", ["staticPodPath", String]],
 ]);
 

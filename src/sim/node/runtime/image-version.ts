@@ -1,4 +1,5 @@
 import type { ContainerContext } from "./container-context";
+import { imageOf } from "./image-catalog";
 
 /** What `latest` is, of the servers that tell their version in more than one place. */
 export const NEWEST = {
@@ -20,5 +21,9 @@ export function versionOf({ container }: Pick<ContainerContext, "container">, ne
 type Contained = Pick<ContainerContext, "container">;
 
 /** How the web servers call themselves. */
-export const nginxVersion = (context: Contained): string => `nginx/${versionOf(context, NEWEST.nginx)}`;
+export function nginxVersion(context: Contained): string {
+  // The tag of a system says nothing of its packages.
+  const isPackage = imageOf(context.container)?.more?.includes("nginx") === true;
+  return `nginx/${isPackage ? NEWEST.nginx : versionOf(context, NEWEST.nginx)}`;
+}
 export const apacheVersion = (context: Contained): string => `Apache/${versionOf(context, NEWEST.apache)}`;

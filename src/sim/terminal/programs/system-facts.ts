@@ -11,6 +11,7 @@ const SERVICES: Readonly<Record<string, (io: ShellIo) => string>> = {
   kubelet: ({ process }) => `Kubernetes ${process.host.installed.get("kubelet") ?? ""}`,
   containerd: () => "containerd github.com/containerd/containerd/v2 v2.2.0",
   runc: () => "runc version 1.3.3\nspec: 1.2.1\ngo: go1.24.10\nlibseccomp: 2.6.0",
+  runsc: () => "runsc version release-20251110.0\nspec: 1.2.1",
 };
 
 function* service(io: ShellIo): Task<number> {
@@ -22,7 +23,7 @@ function* service(io: ShellIo): Task<number> {
   if (io.name !== "containerd" || io.args.join(" ") !== "config default")
     return misused(
       io,
-      `it runs as a service: systemctl status ${io.name === "runc" ? "containerd" : io.name}`,
+      `it runs as a service: systemctl status ${io.name === "kubelet" ? io.name : "containerd"}`,
     );
   // What the package brings leaves groups of processes to runc.
   io.out((io.files.read(CONFIG) ?? "").replace("SystemdCgroup = true", "SystemdCgroup = false"));

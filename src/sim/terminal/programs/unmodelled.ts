@@ -13,8 +13,6 @@ const INSTEAD: Readonly<Record<string, string>> = {
   getcap:
     "Kubarium's files have no capabilities: /proc/1/status has those of a container, capsh --decode names them",
   htop: "Kubarium draws no bars: top -b -n1 and ps show what runs, in text",
-  strace:
-    "Kubarium's programs make few system calls: seccomp logs these, and falco tells which files they open",
   k3d: MACHINES,
   k9s: "Kubarium draws no screens in its terminal: the stage shows the same, and so does kubectl get pods -w",
   tcpdump:

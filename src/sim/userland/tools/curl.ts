@@ -162,8 +162,6 @@ function* fetched(io: ShellIo, given: Options, text: string): Task<number> {
       const hint = hintFor(url, io.place.system.names, outcome);
       return fail(code, hint === undefined ? why : `${why}\n${hint}`);
     }
-    if (Number(given.value("M") ?? 1.3) < 1.3 && outcome.certificate?.refusesOldTls === true)
-      return fail(35, "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version");
     const status: number = outcome.status;
     const jar = given.value("c");
     if (jar !== undefined) {
@@ -261,7 +259,6 @@ function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<Htt
   const query =
     given.has("G") && parts.length > 0 ? `${url.path.includes("?") ? "&" : "?"}${parts.join("&")}` : "";
   const to = { ...url, path: url.path + query };
-  if (given.has("v")) io.err(`> ${method} ${to.path} HTTP/1.1\n> Host: ${headers["host"] ?? url.host}\n>\n`);
   const authority = given.value("C");
   const trust = given.has("k")
     ? "anybody"
@@ -276,6 +273,11 @@ function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<Htt
       trust: trust ?? "",
       identity: holderOf(textAt(io, given.value("E"))),
       ...(connectTimeout > 0 ? { connectTimeout } : {}),
+      isOld: Number(given.value("M") ?? 1.3) < 1.3,
+      onOpen() {
+        if (given.has("v"))
+          io.err(`> ${method} ${to.path} HTTP/1.1\n> Host: ${headers["host"] ?? url.host}\n>\n`);
+      },
       onPiece: (text) => io.out(text),
     },
   );

@@ -58,6 +58,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   procps: "ps free top pgrep pkill",
   redis: "redis-cli",
   "redis-tools": "redis-cli",
+  strace: "strace",
   stress: "stress",
   "stress-ng": "stress-ng",
   vim: "vi vim",
@@ -84,7 +85,7 @@ export const PACKAGES: Readonly<Record<string, string>> = {
       "acl aws-cli awscli binutils bzip2 cron dumb-init findutils gawk gcompat grep gzip iperf iperf3 libc6-compat " +
       "libffi-dev libssl-dev open-iscsi openssh python3-venv sed shadow sysstat tini util-linux zlib1g-dev zsh " +
       "py3-pip python3 " +
-      "python3-pip rsync software-properties-common strace sudo tar " +
+      "python3-pip rsync software-properties-common sudo tar " +
       "traceroute tzdata unzip xz-utils zip"
     )
       .split(" ")

@@ -151,6 +151,7 @@ export class NodeAgent {
       reported.images !== status.images ||
       !deepEqual(before?.volumesInUse, status.volumesInUse) ||
       Object.keys(status.allocatable ?? {}).some((name) => before?.allocatable?.[name] === undefined) ||
+      extendedIn(before).some((name) => before?.allocatable?.[name] !== status.allocatable?.[name]) ||
       // Others may have written since: the node controller, when it had not heard of this node.
       !sameConditions(before?.conditions ?? [], status.conditions ?? []);
     if (!changed && !due) return;
@@ -221,6 +222,10 @@ const EVENTS = [
   ["Ready", "NodeReady", "NodeNotReady"],
 ] as const;
 
+/** Names of what a node offers to pods that Kubernetes does not know. */
+const extendedIn = (status: NodeStatus | undefined): readonly string[] =>
+  Object.keys(status?.allocatable ?? {}).filter((name) => name.includes("/"));
+
 /** What somebody else says that the node has can be given to pods, too. */
 function withOthers(status: NodeStatus, before: NodeStatus | undefined): NodeStatus {
   const others = Object.entries(before?.capacity ?? {}).filter(
@@ -245,6 +250,9 @@ function statusBody(before: NodeStatus, status: NodeStatus): Partial<NodeStatus>
     if (key === "addresses" && before.addresses !== undefined && before.addresses.length > 0) continue;
     if (key === "conditions" || !deepEqual(from[key], to[key])) body[key] = to[key];
   }
+  const gone = extendedIn(before).filter((name) => status.allocatable?.[name] === undefined);
+  if (gone.length > 0)
+    body["allocatable"] = { ...status.allocatable, ...Object.fromEntries(gone.map((name) => [name, null])) };
   if (before.volumesInUse !== undefined && status.volumesInUse === undefined) body["volumesInUse"] = null;
   return body;
 }

@@ -8,6 +8,7 @@ import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
 import type { ImageRecord } from "../../runtime/cri/types";
 import { NOTHING_RESERVED, type Reserved } from "../reserved";
+import { hugePagesOf } from "./huge-pages";
 
 type NodeStatus = Node["status"];
 
@@ -89,12 +90,13 @@ function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocat
   const { reserved = NOTHING_RESERVED } = facts;
   const { cpuMilli, memoryBytes } = facts.host;
   const pods = String(facts.maxPods);
-  const disk = { "ephemeral-storage": "102350Mi", "hugepages-2Mi": "0", ...facts.resources };
+  const [pages, inPages] = hugePagesOf(facts.host);
+  const disk = { "ephemeral-storage": "102350Mi", "hugepages-2Mi": "0", ...pages, ...facts.resources };
   return {
     capacity: { cpu: formatMilli(cpuMilli), memory: formatBytes(memoryBytes), pods, ...disk },
     allocatable: {
       cpu: formatMilli(cpuMilli - reserved.cpuMilli),
-      memory: formatBytes(memoryBytes - reserved.memoryBytes - reserved.freeMemory),
+      memory: formatBytes(memoryBytes - reserved.memoryBytes - reserved.freeMemory - inPages),
       pods,
       ...disk,
       "ephemeral-storage": formatBytes(value(DISK_FOR_PODS) - reserved.diskBytes),

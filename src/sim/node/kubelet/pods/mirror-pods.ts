@@ -4,7 +4,7 @@ import type { RestClient } from "../../../client/rest-client";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { STATUS_RESYNC } from "../defaults";
-import { CONFIG_MIRROR, fullName } from "./pod-kind";
+import { CONFIG_MIRROR, fullName, isStatic } from "./pod-kind";
 import { mirrorIsCurrent, type PodManager } from "./pod-manager";
 
 /** Shows static pods in the API (`pkg/kubelet/pod/mirror_client.go`). They run all the same if that cannot be done. */
@@ -41,7 +41,7 @@ export class MirrorPods {
 
   ensureAll(): void {
     for (const pod of this.#pods.pods.values()) {
-      if (pod.metadata.annotations?.["kubernetes.io/config.source"] === "file") this.ensure(pod);
+      if (isStatic(pod)) this.ensure(pod);
     }
     for (const mirror of [...this.#pods.mirrors()]) {
       if (this.#listed && this.#pods.staticOf(mirror) === undefined)

@@ -1,6 +1,6 @@
 import type { Container, Pod } from "../../../api/types";
 
-/** `kubernetes.io/config.source`: `file` for static pods, absent or `api` for others. */
+/** `kubernetes.io/config.source`: `file` or `http` for static pods, absent or `api` for others. */
 export const CONFIG_SOURCE = "kubernetes.io/config.source";
 /** On a static pod: its uid. */
 export const CONFIG_HASH = "kubernetes.io/config.hash";
@@ -8,7 +8,8 @@ export const CONFIG_HASH = "kubernetes.io/config.hash";
 export const CONFIG_MIRROR = "kubernetes.io/config.mirror";
 
 export function isStatic(pod: Pod): boolean {
-  return pod.metadata.annotations?.[CONFIG_SOURCE] === "file" && !isMirror(pod);
+  const source = pod.metadata.annotations?.[CONFIG_SOURCE];
+  return (source === "file" || source === "http") && !isMirror(pod);
 }
 
 export function isMirror(pod: Pod): boolean {

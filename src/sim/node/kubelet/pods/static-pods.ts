@@ -19,6 +19,11 @@ export type StaticPodsChanged = (pods: readonly Pod[]) => void;
 /** Only manifests that somebody has written can name anything of the API. */
 export const apiReference = new Late<(pod: Pod) => string | undefined>("what static pods may not name");
 
+/** The text at an address, or why there is none. Only a configuration that somebody has written names one. */
+export const manifestAt = new Late<(process: Process, url: string) => Task<Result<string, string>>>(
+  "what fetches a static pod",
+);
+
 const NO_API = "static pods may not reference ";
 const TOLERATION: Toleration = { operator: "Exists", effect: "NoExecute" };
 
@@ -32,6 +37,8 @@ export class StaticPods {
   readonly #nodeName: string;
   readonly #changed: StaticPodsChanged;
   readonly #readYaml: (text: string) => Result<unknown, string>;
+  /** What `staticPodURL` has given last. */
+  readonly #fetched = new Map<string, string>();
   readonly #parsed = new Map<string, { readonly content: unknown; readonly pod: Pod | string }>();
 
   constructor(
@@ -57,13 +64,26 @@ export class StaticPods {
     }
   }
 
+  /** Asks an address for one more manifest, as often as it looks at the files (`pkg/kubelet/config/http.go`). */
+  *follow(url: string): Task {
+    for (; ; yield FILE_CHECK_PERIOD) {
+      const text = yield* manifestAt.get()(this.#process, url);
+      if (!text.ok)
+        klogS(this.#process, "I", "http.go:76", "Failed to read pods from URL", { err: text.error });
+      else if (text.value === "") this.#fetched.delete(url);
+      else this.#fetched.set(url, text.value);
+      this.#check();
+    }
+  }
+
   #check(): void {
     const { disk } = this.#process.host;
     const from = this.#directory.length;
     const names = disk.list(this.#directory).filter((name) => /^[^./][^/]*$/.test(name.slice(from)));
+    names.push(...this.#fetched.keys());
     let changed = names.length !== this.#parsed.size;
     for (const name of names) {
-      const content = disk.read(name);
+      const content = this.#fetched.get(name) ?? disk.read(name);
       let known = this.#parsed.get(name);
       if (known?.content !== content) {
         changed = true;
@@ -117,7 +137,7 @@ export class StaticPods {
         annotations: {
           ...metadata.annotations,
           [CONFIG_HASH]: uid,
-          [CONFIG_SOURCE]: "file",
+          [CONFIG_SOURCE]: this.#fetched.has(file) ? "http" : "file",
           "kubernetes.io/config.seen": formatTime(this.#process.now),
         },
       },

@@ -40,9 +40,7 @@ export function serveKubelet(parts: ServerParts): void {
     SELF_SIGNED,
   );
   parts.process.listen(PORTS.kubeletHealth.port, (exchange) => exchange.respond(text(200, "ok")));
-  // No configuration has it before somebody has written it, and that is a text.
-  const written = parts.process.host.disk.read(parts.options.configFile ?? "");
-  const port = Number(typeof written === "string" && /^readOnlyPort: *(\d+)/m.exec(written)?.[1]);
+  const port = Number(parts.options.written?.["readOnlyPort"]);
   if (port > 0 && !parts.process.host.isTaken(parts.process.ip, port))
     parts.process.listen(
       port,

@@ -16,11 +16,28 @@ export function podsPage({ pods }: ServerParts): ApiResponse {
 
 /** `/configz`: the settings that are in force. */
 export function configPage({ options }: ServerParts): ApiResponse {
-  const body = { kubeletconfig: configurationOf(options) };
+  const body = { kubeletconfig: { ...configurationOf(options), ...options.written } };
   return { status: 200, headers: { "content-type": "application/json" }, body };
 }
 
 const seconds = (time: Micros): string => String(time / SECOND);
+
+/** `/metrics`: a few of those that a kubelet has of itself. */
+export function ownMetricsPage(parts: ServerParts): ApiResponse {
+  // It is made in this form.
+  const { containers } = resourceMetrics(parts).body as ResourceMetrics;
+  const running = new Set(containers.map(({ namespace, pod }) => `${namespace}/${pod}`));
+  const gauges = [
+    ["node_name", `{node="${parts.process.host.name}"} 1`, "The name of this node"],
+    ["running_containers", `{container_state="running"} ${containers.length}`, "Containers that run now"],
+    ["running_pods", ` ${running.size}`, "Pods that run now"],
+  ];
+  const lines = gauges.map(
+    ([name, value, help]) =>
+      `# HELP kubelet_${name} [ALPHA] ${help}\n# TYPE kubelet_${name} gauge\nkubelet_${name}${value}\n`,
+  );
+  return text(200, lines.join(""));
+}
 
 /** `/metrics/resource`, in the words of Prometheus. */
 export function metricsPage(parts: ServerParts): ApiResponse {

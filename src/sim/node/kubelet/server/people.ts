@@ -4,7 +4,7 @@ import type { Exchange } from "../../../kernel/connection";
 import type { Task } from "../../../kernel/task";
 import { containerLogs } from "./container-logs";
 import { containerSession, portSession } from "./container-session";
-import { configPage, metricsPage, podsPage, summaryPage } from "./pages";
+import { configPage, metricsPage, ownMetricsPage, podsPage, summaryPage } from "./pages";
 import { text, type ServerParts } from "./parts";
 
 /** undefined: the answer is a stream that has begun. */
@@ -14,6 +14,7 @@ export function* answerPeople(
   request: ApiRequest,
 ): Task<ApiResponse | undefined> {
   if (request.path === "/metrics/resource") return metricsPage(parts);
+  if (request.path === "/metrics") return ownMetricsPage(parts);
   if (request.path === "/stats/summary") return summaryPage(parts);
   if (/^\/pods\/?$/.test(request.path)) return podsPage(parts);
   if (request.path === "/configz") return configPage(parts);

@@ -3,8 +3,11 @@ import type { Host } from "../../../kernel/host";
 import type { ContainerConfig, SandboxConfig } from "./types";
 
 export interface Deed {
-  /** A program is started; a file is opened. */
-  readonly kind: "start" | "read" | "write";
+  /** A program is started; a file is opened; the kernel is asked for something else. */
+  readonly kind: "start" | "read" | "write" | "call";
+  /** Of a call: its name, and its arguments if it is not about a file. */
+  readonly call?: string | undefined;
+  readonly args?: string;
   /** Of a start: the command line. */
   readonly command?: string;
   /** Of a start: is it over by now? */

@@ -12,8 +12,8 @@ export const POLICIES = "/sys/kernel/security/apparmor/policy/profiles/";
 export type SystemCall = "execve" | "accept" | "mkdir" | "rmdir" | "unlink" | "rename" | "chmod" | "chown";
 
 export interface Confinement {
-  /** Does a profile forbid to write there? */
-  deniesWrite(profile: string, path: string): boolean;
+  /** Does a profile forbid to read or to write there? */
+  denies(profile: string, right: "r" | "w", path: string): boolean;
   /** Does a container's profile of seccomp let a call through? What it asks to be logged, the kernel logs. */
   allows(host: Host, config: ContainerConfig, call: SystemCall, program: string | undefined): boolean;
 }
@@ -56,6 +56,6 @@ export function startProblem(host: Host, config: ContainerConfig): string | unde
   );
 }
 
-export function deniesWrite(host: Host, profile: string, path: string): boolean {
-  return confinement.get().deniesWrite(textAt(host, POLICIES + profile) ?? "", path);
-}
+/** Does a container's profile of AppArmor forbid it? */
+export const denies = (host: Host, { apparmor }: ContainerConfig, right: "r" | "w", path: string): boolean =>
+  apparmor !== undefined && confinement.get().denies(textAt(host, POLICIES + apparmor) ?? "", right, path);

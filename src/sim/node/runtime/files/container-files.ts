@@ -6,13 +6,13 @@ import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
-import { tellOf } from "../cri/deeds";
+import { tellOf, type Deed } from "../cri/deeds";
 import { ALL_DEVICES, USUAL_DEVICES } from "../cri/devices";
 import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types";
 import { imageOf, textsOf } from "../image-catalog";
 import { PortableProgram } from "../programs/call";
-import { deniesWrite, mayCall, type SystemCall } from "./confinement";
+import { denies, mayCall, type SystemCall } from "./confinement";
 import { containerRoot, hostnameOf, imageRoot, type ContainerPlace } from "./container-root";
 import { userOf } from "./container-user";
 import { hardwareOf } from "./hardware";
@@ -64,8 +64,6 @@ class ContainerFiles implements OwnFiles {
   readonly #host: Host;
   readonly #config: ContainerConfig;
   readonly #sandbox: SandboxConfig;
-  /** Of AppArmor, on its node. */
-  #profile: string | undefined;
   /** Made when somebody looks: many programs read nothing but their volumes. */
   readonly #root: () => FileTree;
   /** How much was in it then; undefined: it is not made yet. */
@@ -99,7 +97,6 @@ class ContainerFiles implements OwnFiles {
       { at: "/dev", files, inner: "/dev", readOnly: false },
       { at: "", files, inner: "", readOnly: config.readOnlyRoot === true },
     ].sort(longestFirst);
-    this.#profile = config.apparmor;
   }
 
   get written(): number {
@@ -273,18 +270,18 @@ class ContainerFiles implements OwnFiles {
   #owned(path: string): Mounted & { readonly path: string } {
     const place = this.#find(path);
     if (place.readOnly) throw new FileError(path, "Read-only file system");
-    if (this.#profile !== undefined && deniesWrite(this.#host, this.#profile, path))
-      throw new FileError(path, "Permission denied");
+    if (denies(this.#host, this.#config, "w", path)) throw new FileError(path, "Permission denied");
     return place;
   }
 
   #call(call: SystemCall, path: string): void {
+    this.#tell("call", path, call);
     if (!mayCall(this.#host, this.#config, call)) throw new FileError(path, "Operation not permitted");
   }
 
-  #tell(kind: "read" | "write", path: string): void {
+  #tell(kind: Deed["kind"], path: string, call?: string): void {
     const { uid } = this.#user;
-    tellOf(this.#host, () => ({ kind, path, sandbox: this.#sandbox, container: this.#config, uid }));
+    tellOf(this.#host, () => ({ kind, path, call, sandbox: this.#sandbox, container: this.#config, uid }));
   }
 
   /** A place where the user may write a file, new or not. */
@@ -315,7 +312,9 @@ class ContainerFiles implements OwnFiles {
   }
 
   #mustBeAllowed(path: string, stat: FileStat | undefined, wish: number): void {
-    if (stat !== undefined && !mayDo(this.#user, stat, wish)) throw new FileError(path, "Permission denied");
+    const isDenied = wish === READ && stat?.kind === "file" && denies(this.#host, this.#config, "r", path);
+    if (isDenied || (stat !== undefined && !mayDo(this.#user, stat, wish)))
+      throw new FileError(path, "Permission denied");
   }
 }
 

@@ -36,6 +36,7 @@ export const KERNEL_SETTINGS: Readonly<Record<string, string>> = {
   "net.ipv6.conf.all.disable_ipv6": "0",
   "net.netfilter.nf_conntrack_max": "131072",
   "vm.max_map_count": "65530",
+  "vm.nr_hugepages": "0",
   "vm.overcommit_memory": "0",
   "vm.swappiness": "60",
 };

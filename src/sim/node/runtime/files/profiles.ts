@@ -1,4 +1,4 @@
-/** Profiles of AppArmor, as far as they forbid to write files; and those of seccomp. */
+/** Profiles of AppArmor, as far as they forbid to read and write files; and those of seccomp. */
 import type { Confinement } from "./confinement";
 import { allows } from "./seccomp";
 
@@ -13,9 +13,9 @@ function patternOf(glob: string): RegExp {
 const DENIED = /^\s*(?:audit\s+)?deny\s+(?:file\s+)?(\/\S*)\s+([a-z]+)\s*,/gm;
 
 export const profiles: Confinement = {
-  deniesWrite: (profile, path) =>
+  denies: (profile, right, path) =>
     Array.from(profile.matchAll(DENIED)).some(
-      ([, glob = "", rights = ""]) => /[wa]/.test(rights) && patternOf(glob).test(path),
+      ([, glob = "", rights = ""]) => rights.replace("a", "w").includes(right) && patternOf(glob).test(path),
     ),
   allows,
 };

@@ -179,11 +179,13 @@ const COMMANDS: Readonly<Record<string, readonly [least: number, command: Comman
   flushall: [0, (store) => (store.values.clear(), (store.changed = true), OK)],
   config: [
     2,
-    ({ settings }, [verb = "", name = "", value = ""]) => {
-      const key = name.toLowerCase();
-      if (verb.toLowerCase() === "set") return (settings.set(key, value), OK);
-      const known = settings.get(key) ?? own(SETTINGS, key);
-      return known === undefined ? [] : [key, bytes(known)];
+    ({ settings }, [verb = "", ...words]) => {
+      const keys = words.map((word) => word.toLowerCase());
+      if (verb.toLowerCase() === "set") return (settings.set(keys[0] ?? "", words[1] ?? ""), OK);
+      return keys.flatMap((key) => {
+        const known = settings.get(key) ?? own(SETTINGS, key);
+        return known === undefined ? [] : [key, bytes(known)];
+      });
     },
   ],
   replicaof: [2, follow],

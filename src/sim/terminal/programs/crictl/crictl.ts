@@ -121,7 +121,15 @@ export function* crictl(io: ShellIo): Task<number> {
   const long = Object.fromEntries(
     Object.entries(LONG).filter(([, letter]) => (flags + values).includes(letter)),
   );
-  const given = goOptions(io.args.slice(first + 1), { flags, values, long, strict: verb === "exec" });
+  // Its long names may have one dash, too.
+  const spelled = (word: string): string =>
+    verb !== "exec" && Object.hasOwn(long, /^-(\w[\w-]+)/.exec(word)?.[1] ?? "") ? `-${word}` : word;
+  const given = goOptions(io.args.slice(first + 1).map(spelled), {
+    flags,
+    values,
+    long,
+    strict: verb === "exec",
+  });
   const cri = new CriClient(io.process);
   const ask: Call["ask"] = function* ask(method, params) {
     const answer = yield* cri.call(method, params);

@@ -21,12 +21,12 @@ function imageOf({ deed: { container } }: Seen): readonly [string, string] {
   return [/[.:]|^localhost$/.test(parts[0] ?? "") ? name : `docker.io/${name}`, tag];
 }
 
-const isFile = ({ deed }: Seen): boolean => deed.kind !== "start";
+const isFile = ({ deed }: Seen): boolean => deed.kind === "read" || deed.kind === "write";
 const programOf = ({ command }: Seen): string => baseName(command.split(" ")[0] ?? "");
 
 const FIELDS: Readonly<Record<string, (seen: Seen) => string | undefined>> = {
   "evt.num": () => "1",
-  "evt.type": (seen) => (isFile(seen) ? "openat" : "execve"),
+  "evt.type": (seen) => seen.deed.call ?? (isFile(seen) ? "openat" : "execve"),
   "evt.dir": () => "<",
   "evt.time": ({ now }) =>
     `${dateText(unixTime(now), "%T")}.${String(Math.floor(now) % 1_000_000).padStart(6, "0")}000`,

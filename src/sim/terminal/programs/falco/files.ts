@@ -43,6 +43,24 @@ const RULES = `# Rules of Kubarium's Falco: a few of those that Falco has, by th
 - macro: package_mgmt_procs
   condition: proc.name in (package_mgmt_binaries)
 
+- macro: package_mgmt_ancestor_procs
+  condition: proc.pname in (package_mgmt_binaries)
+
+- macro: user_known_package_manager_in_container
+  condition: (never_true)
+
+- macro: exe_running_docker_save
+  condition: (proc.name = exe and proc.pname in (dockerd, docker))
+
+- macro: python_running_get_pip
+  condition: (proc.cmdline startswith "python get-pip.py")
+
+- macro: python_running_ms_oms
+  condition: (proc.cmdline startswith "python /var/lib/waagent/")
+
+- macro: user_known_write_below_binary_dir_activities
+  condition: (never_true)
+
 - list: sensitive_file_names
   items: [/etc/shadow, /etc/sudoers, /etc/pam.conf, /etc/security/pwquality.conf]
 
@@ -68,7 +86,10 @@ const RULES = `# Rules of Kubarium's Falco: a few of those that Falco has, by th
 
 - rule: Launch Package Management Process in Container
   desc: A package manager runs in a container, whose software ought to come with its image.
-  condition: spawned_process and container and package_mgmt_procs
+  condition: >
+    spawned_process and container and package_mgmt_procs
+    and not package_mgmt_ancestor_procs
+    and not user_known_package_manager_in_container
   output: Package management process launched in container | ${WHO} ${COMMAND} ${CONTAINER}
   priority: ERROR
   tags: [maturity_sandbox, container, process, software_mgmt, mitre_persistence]
@@ -82,7 +103,13 @@ const RULES = `# Rules of Kubarium's Falco: a few of those that Falco has, by th
 
 - rule: Write below binary dir
   desc: A file is written among the programs of a system.
-  condition: bin_dir and open_write
+  condition: >
+    bin_dir and open_write
+    and not package_mgmt_procs
+    and not exe_running_docker_save
+    and not python_running_get_pip
+    and not python_running_ms_oms
+    and not user_known_write_below_binary_dir_activities
   output: File below a known binary directory opened for writing | file=%fd.name ${WHO} ${COMMAND} ${CONTAINER}
   priority: ERROR
   tags: [maturity_sandbox, host, container, filesystem, mitre_persistence, T1543]

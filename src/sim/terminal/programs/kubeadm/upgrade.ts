@@ -7,6 +7,7 @@ import { compareVersions, releasesOf } from "../../../userland/tools/kube-packag
 import { goOptions, type OptionRules, type Options } from "../../../userland/tools/options";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
+const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
 /** Longest that a pod may take to come back. */
 const PATIENCE = 5 * MINUTE;
 
@@ -170,7 +171,7 @@ export function* diffUpgrade(io: ShellIo): Task<number> {
 /** A configuration that the cluster keeps for all its nodes. A cluster that was made otherwise has none. */
 const keptFor = (io: ShellIo, name: string, key: string): Task<string> =>
   io.output(
-    `kubectl --kubeconfig /etc/kubernetes/kubelet.conf get configmap ${name} -n kube-system ` +
+    `kubectl --kubeconfig ${KUBELET_CONF} get configmap ${name} -n kube-system ` +
       `-o jsonpath='{.data.${key}}' 2> /dev/null`,
   );
 
@@ -186,6 +187,11 @@ function* fetchConfiguration(io: ShellIo): Task {
 export function* upgradeNode(io: ShellIo): Task<number> {
   const given = goOptions(io.args, RULES);
   if (given.problem !== undefined) return io.complain(given.problem);
+  if (!io.files.isFile(KUBELET_CONF))
+    return io.complain(
+      `couldn't create a Kubernetes client from file "${KUBELET_CONF}": failed to load admin kubeconfig: ` +
+        `open ${KUBELET_CONF}: no such file or directory`,
+    );
   const isDry = isDryRun(given);
   const phase = given.rest[1];
   const isOwn = phase === undefined || phase === "control-plane";

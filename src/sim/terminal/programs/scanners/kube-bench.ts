@@ -2,6 +2,7 @@
 import { goText } from "../../../api/notation/go-text";
 import { at } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";
+import { nameOf } from "../../../userland/files";
 import type { ShellIo } from "../../../userland/shell-io";
 import { programs } from "../../../userland/programs";
 import { check, TARGETS, type Check, type Facts } from "./benchmark";
@@ -24,9 +25,11 @@ function factsOf({ place: { system }, files }: ShellIo): Facts {
     },
     file(path) {
       const found = files.stat(path);
-      return (
-        found && { mode: found.mode, owner: found.uid === 0 ? "root:root" : `${found.uid}:${found.gid}` }
-      );
+      if (found === undefined) return undefined;
+      return {
+        mode: found.mode,
+        owner: `${nameOf(files, found.uid)}:${nameOf(files, found.gid, "/etc/group")}`,
+      };
     },
   };
 }

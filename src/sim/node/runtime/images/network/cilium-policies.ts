@@ -6,6 +6,7 @@ import type { Node, Pod } from "../../../../api/types";
 import type { Custom } from "../operators/crew";
 import { definitionOf } from "../operators/kinds";
 import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "./keep-rules";
+import { ECHO_PORT } from "../../../../userland/dial";
 
 const NAMESPACE = "io.kubernetes.pod.namespace";
 const OF_NAMESPACE = "io.cilium.k8s.namespace.labels.";
@@ -83,6 +84,11 @@ function peersOf(rule: Given, word: string, home: string | undefined, world: Wor
 
 function rulesOf(rule: Given, allows: boolean, peers: Addresses[] | undefined, world: World): PluginRule[] {
   const doors = recordsIn(rule["toPorts"]);
+  if ("icmps" in rule) {
+    const types = recordsIn(rule["icmps"]).flatMap(({ fields }) => recordsIn(fields).map(({ type }) => type));
+    const isPing = types.some((type) => type === 8 || type === "EchoRequest");
+    return isPing ? [{ allows, peers, ports: [[ECHO_PORT, ECHO_PORT]] }] : [];
+  }
   // An empty rule allows nothing: it is there to isolate.
   if (doors.length === 0) return peers === undefined ? [] : [{ allows, peers }];
   return doors.flatMap((door) => {

@@ -5,7 +5,7 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import { plain, TEXT } from "../answers";
 import { slashed } from "../voices";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
-import { branching, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
+import { branching, counted, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
 import { Tokens } from "./tokens";
 import {
   BEYOND,
@@ -90,13 +90,22 @@ class Go {
       const result = tokens.sees("}") ? undefined : this.#expressions.read();
       return (scope) => ({ value: result?.(scope) });
     }
-    if (tokens.sees("for") && tokens.sees("{", 1) && tokens.takes("for")) return endless(this.#statement());
+    if (tokens.takes("for")) return tokens.sees("{") ? endless(this.#statement()) : this.#counted();
     if (!tokens.takes("if")) return this.#short() ?? doing(this.#expressions.read());
     const first = this.#short();
     if (first !== undefined) tokens.needs(";");
     const test = this.#expressions.read();
     const rest = branching(test, this.#statement(), tokens.takes("else") ? this.#statement() : NOTHING);
     return scoped(inOrder([first ?? NOTHING, rest]));
+  }
+
+  /** `for i := 0; i < 10; i++ { … }` */
+  #counted(): Statement {
+    const first = this.#short() ?? NOTHING;
+    this.#tokens.needs(";");
+    const test = this.#expressions.read();
+    this.#tokens.needs(";");
+    return counted(first, test, this.#expressions.read(), this.#statement());
   }
 
   #declaration(): Statement {
@@ -205,12 +214,18 @@ function packageOf(world: World, name: string): Thing {
         ...printers("Fprint", 1, write),
       }),
     log: () =>
-      thing({ ...printers("Print", 0, log), ...printers("Fatal", 0, (text) => log(text) ?? exit(1)) }),
+      // Both of a container's streams go to its log.
+      thing({
+        SetOutput: () => null,
+        ...printers("Print", 0, log),
+        ...printers("Fatal", 0, (text) => log(text) ?? exit(1)),
+      }),
     io: () => thing({ WriteString: ([to, text]) => write(textOf(text), to) }),
     os: () =>
       thing({
         Getenv: ([key]) => world.call.variables.get(textOf(key)) ?? "",
         Hostname: () => [world.hostname, null],
+        Stdout: thing({ Write: ([text]) => (world.out(textOf(text)), null) }),
         Exit: ([code]) => exit(code),
       }),
     "net/http": () => http(world),

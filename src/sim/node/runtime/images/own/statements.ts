@@ -45,6 +45,16 @@ export function endless(body: Statement): Statement {
   return doing((scope) => invoke(scope.get(FOREVER), [action(() => turn(scope))]));
 }
 
+export const counted = (first: Statement, test: Code, step: Code, body: Statement): Statement =>
+  scoped((scope) => {
+    for (first(scope); isTrue(test(scope)); step(scope)) {
+      if (--scope.effort.left < 0) throw BEYOND;
+      const returned = body(scope);
+      if (returned !== undefined) return returned;
+    }
+    return undefined;
+  });
+
 /** Classes of Python's exceptions that stand for others. */
 const WIDE = /^(?:(?:Base)?Exception|(?:Lookup|Arithmetic|OS|IO)Error)$/;
 
@@ -108,6 +118,14 @@ class JavaScript {
     if (tokens.takes("while")) {
       for (const word of ["(", "true", ")"]) tokens.needs(word);
       return endless(this.#statement());
+    }
+    if (tokens.takes("for")) {
+      tokens.needs("(");
+      const [first, test] = [this.#statement(), this.#expressions.read()];
+      tokens.needs(";");
+      const step = this.#expressions.read();
+      tokens.needs(")");
+      return counted(first, test, step, this.#statement());
     }
     if (tokens.takes("try")) {
       const body = this.#statement();

@@ -164,6 +164,15 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     folder: dialect.busybox ? "/bin" : "/usr/bin",
     aliases: new Map(),
     console: context.write,
+    tell: (call, args) =>
+      tellOf(context.host, () => ({
+        kind: "call",
+        call,
+        args,
+        sandbox,
+        container: context.container,
+        uid: user.uid,
+      })),
     find: (name, path) => programIn(context, name, path),
     known: () => [...toolsOf(context)],
     newPid,

@@ -1,0 +1,24 @@
+/** Memory that somebody has set aside in large pages. A kubelet looks when it starts. */
+import { formatBytes } from "../../../api/notation/quantity";
+import type { Host } from "../../../kernel/host";
+
+const KIB = 1024;
+const SIZES = [2 * KIB, KIB * KIB];
+
+/** By the name of each resource; and the bytes of all. The kernel gives at most half of its memory. */
+export function hugePagesOf({
+  disk,
+  memoryBytes,
+}: Host): readonly [Readonly<Record<string, string>>, number] {
+  const found: Record<string, string> = {};
+  let all = 0;
+  for (const kib of SIZES) {
+    const usual = kib === SIZES[0] ? disk.read("/proc/sys/vm/nr_hugepages") : 0;
+    const asked = Number(disk.read(`/sys/kernel/mm/hugepages/hugepages-${kib}kB/nr_hugepages`) ?? usual);
+    const bytes = Math.floor(Math.min(asked, (memoryBytes / 2 - all) / (kib * KIB))) * kib * KIB;
+    if (!(bytes > 0)) continue;
+    found[`hugepages-${formatBytes(kib * KIB)}`] = formatBytes(bytes);
+    all += bytes;
+  }
+  return [found, all];
+}

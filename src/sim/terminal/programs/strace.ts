@@ -1,0 +1,134 @@
+/** strace: the system calls of a command, or of a container that runs. Those for files, programs and signals. */
+import { compareText } from "../../../shared/compare";
+import { baseName, resolvePath } from "../../../shared/path";
+import type { Task } from "../../kernel/task";
+import { MS } from "../../kernel/time";
+import { CriClient } from "../../node/runtime/cri/client";
+import { watchDeeds, type Deed } from "../../node/runtime/cri/deeds";
+import type { Folders } from "../../userland/files";
+import type { ShellIo } from "../../userland/shell-io";
+import type { System } from "../../userland/system";
+import { misused } from "../../userland/tools/inputs";
+import { options } from "../../userland/tools/options";
+
+type Note = (call: string, args: string) => void;
+
+const FEWER = "Kubarium shows the calls for files, programs and signals, without their results";
+const POLL = 100 * MS;
+
+const quoted = (text: string): string => JSON.stringify(text);
+const started = (words: readonly string[]): string =>
+  `${quoted(words[0] ?? "")}, [${words.map(quoted).join(", ")}]`;
+const opened = (path: string, how: string): string => `AT_FDCWD, ${quoted(path)}, ${how}`;
+const [READING, WRITING] = ["O_RDONLY", "O_WRONLY|O_CREAT"];
+
+function callOf({ kind, call = "", args, path = "", command = "" }: Deed): Parameters<Note> {
+  if (kind === "start") return ["execve", started(command.split(" "))];
+  if (kind === "call") return [call, args ?? quoted(path)];
+  return ["openat", opened(path, kind === "read" ? READING : WRITING)];
+}
+
+/** What each method of files is to the kernel. */
+const OPENS: Readonly<Record<string | symbol, string>> = {
+  read: READING,
+  write: WRITING,
+  list: `${READING}|O_DIRECTORY`,
+};
+const CALLS: Readonly<Record<string | symbol, string>> = {
+  stat: "statx",
+  mkdir: "mkdir",
+  rmdir: "rmdir",
+  remove: "unlink",
+  move: "rename",
+  chmod: "chmod",
+  chown: "chown",
+};
+
+const traced = (files: Folders, note: Note): Folders =>
+  new Proxy(files, {
+    get(target, key) {
+      const method: unknown = Reflect.get(target, key);
+      if (typeof method !== "function") return method;
+      return (path: string, ...rest: readonly unknown[]): unknown => {
+        const [how, call] = [OPENS[key], CALLS[key]];
+        if (how !== undefined) note("openat", opened(path, how));
+        else if (call !== undefined) note(call, quoted(path));
+        return Reflect.apply(method, target, [path, ...rest]);
+      };
+    },
+  });
+
+function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
+  const [name = "", ...args] = words;
+  const { system } = io.place;
+  const program = system.find(baseName(name));
+  if (program === undefined) return misused(io, `Can't stat '${name}': No such file or directory`);
+  const files = traced(io.files, note);
+  const inner: System = Object.create(system, { files: { value: files }, tell: { value: note } });
+  const out = (text: string): void => {
+    note("write", `1, ${quoted(text.slice(0, 32))}, ${text.length}`);
+    io.out(text);
+  };
+  note("execve", started(words));
+  const code = yield* program({
+    ...io,
+    name: baseName(name),
+    args,
+    files,
+    out,
+    place: { ...io.place, system: inner },
+  });
+  note("exit_group", String(code));
+  return code;
+}
+
+/** Until the process ends, or somebody has seen enough. */
+function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
+  const { host } = io.process;
+  const process = [...host.processes.values()].find((one) => one.pid === pid);
+  if (process === undefined) return misused(io, `attach: ptrace(PTRACE_SEIZE, ${pid}): No such process`);
+  const known = yield* new CriClient(io.process).call("ContainerDetails", {});
+  const config = known.ok ? known.value.find((one) => one.pid === pid)?.config : undefined;
+  io.err(`strace: Process ${pid} attached\n`);
+  let isEnough = false;
+  if (io.child !== undefined)
+    io.child.onSignal = (signal) => (isEnough ||= signal === "INT" || signal === "TERM");
+  const stop = watchDeeds(host, (deed) => void (deed.container === config && note(...callOf(deed))));
+  try {
+    while (process.alive && !isEnough) yield POLL;
+  } finally {
+    stop();
+  }
+  if (isEnough) io.err(`strace: Process ${pid} detached\n`);
+  return 0;
+}
+
+export function* strace(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "cCfwtTqvy", values: "peos", strict: true });
+  const pid = given.value("p");
+  if (given.problem !== undefined || (pid === undefined && given.rest.length === 0))
+    return misused(io, given.problem ?? "must have PROG [ARGS] or -p PID");
+  const file = given.has("o") ? resolvePath(io.cwd, given.value("o") ?? "") : undefined;
+  if (file !== undefined) io.files.write(file, "");
+  const say = (line: string): void =>
+    file === undefined ? io.err(`${line}\n`) : io.files.write(file, `${io.files.read(file) ?? ""}${line}\n`);
+  const wanted = given
+    .value("e")
+    ?.replace(/^trace=/, "")
+    .split(",");
+  const counts = new Map<string, number>();
+  const note: Note = (call, args) => {
+    if (wanted?.includes(call) === false) return;
+    counts.set(call, (counts.get(call) ?? 0) + 1);
+    if (!given.has("c")) say(`${call}(${args})`);
+  };
+  io.err(`strace: ${FEWER}\n`);
+  const code = yield* pid === undefined ? run(io, given.rest, note) : attach(io, Number(pid), note);
+  if (given.has("c") || given.has("C")) {
+    const rows = [...counts].toSorted(([a, one], [b, other]) => other - one || compareText(a, b));
+    const total = rows.reduce((sum, [, count]) => sum + count, 0);
+    for (const [call, count] of [["syscall", "calls"], ...rows, ["total", total]])
+      say(`${String(count).padStart(9)} ${call}`);
+  }
+  return code;
+}
