@@ -45,7 +45,7 @@ describe("words", () => {
     ["X=1 Y=$X; echo $Y; X=2 echo $X; A=kubectl; echo $#$0", "1\n1\n0bash\n"],
     ['echo $(echo "a\\"b") $(echo \\))', 'a"b )\n'],
     ['echo `echo a; echo b` "`echo \\`echo c\\``"', "a b c\n"],
-  ])("%s", (line, output) => {
+  ])("%#: $0", (line, output) => {
     expect(new TestTerminal().run(line)).toBe(output);
   });
 });

@@ -62,9 +62,9 @@ export class Machine {
     if (++this.steps > MOST_STEPS) throw new JqError("Kubarium stops filters that take so long");
   }
 
-  /** Values are copied when they change: a long one costs more. */
+  /** Values are copied when they change: a long one costs more, and fields more than items. */
   #made(value: unknown): At {
-    const length = Array.isArray(value) ? value.length : isRecord(value) ? Object.keys(value).length : 0;
+    const length = Array.isArray(value) ? value.length : isRecord(value) ? 4 * Object.keys(value).length : 0;
     this.steps += length >> 3;
     this.tick();
     return at(value);
