@@ -81,6 +81,7 @@ export function extrasOf(context: ContainerContext): Result<Extras, string> {
     read: (path) => files.read(path),
     content: (path) => files.content(path),
     put: (path, content) => files.put(path, content),
+    dns: context.sandbox.dns,
     parse(text) {
       const read = programs.get().yaml.read(text);
       return read.ok ? read.value : undefined;

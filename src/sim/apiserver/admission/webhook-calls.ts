@@ -1,5 +1,6 @@
 /** How webhooks are asked (apiserver `pkg/admission/plugin/webhook`). */
 import { klog } from "../../api/klog";
+import { readJson } from "../../../shared/read-json";
 import { isRecord, textsIn } from "../../../shared/record";
 import { decodeBase64 } from "../../api/notation/base64";
 import { endpoints } from "../../api/kinds/endpoints";
@@ -7,6 +8,7 @@ import { mutatingWebhookConfigurations } from "../../api/kinds/webhook-configura
 import { namespaces } from "../../api/kinds/namespace";
 import { services } from "../../api/kinds/service";
 import { applyJsonPatch } from "../../api/patch/json-patch";
+import { PatchError } from "../../api/patch/patch-error";
 import type { ApiRequest } from "../../api/requests/http";
 import { compileLabelSelector } from "../../api/requests/selector";
 import { genericFailure, internalError } from "../../api/requests/status";
@@ -52,7 +54,9 @@ export function* callWebhooks(
       }
       attributes.notes?.warnings.push(...textsIn(answer?.["warnings"]));
       if (answer?.["allowed"] === false) return denial(webhook, answer["status"]);
-      if (configurations === mutatingWebhookConfigurations) mutate(attributes, answer?.["patch"]);
+      const failure =
+        configurations === mutatingWebhookConfigurations ? mutate(attributes, answer?.["patch"]) : undefined;
+      if (failure !== undefined) return failure;
     }
   }
   return undefined;
@@ -123,7 +127,11 @@ function* ask(
   const answer = yield* connection.call(request, { timeout: timeoutSeconds * SECOND });
   connection.close();
   if (!answer.ok) return undefined;
-  const body = isRecord(answer.value) ? answer.value["body"] : undefined;
+  const { status, body: said } = isRecord(answer.value) ? answer.value : {};
+  // Stand-ins have no certificate, and do not know their paths.
+  if (status === 404 && connection.certificate !== undefined)
+    return "the server could not find the requested resource";
+  const body = typeof said === "string" ? readJson(said) : said;
   const response = isRecord(body) ? body["response"] : undefined;
   return isRecord(response) ? response : undefined;
 }
@@ -157,17 +165,24 @@ function review({
   };
 }
 
-function mutate(attributes: AdmissionAttributes, patch: unknown): void {
+function mutate(attributes: AdmissionAttributes, patch: unknown): Verdict {
   const text = typeof patch === "string" ? decodeBase64(patch) : undefined;
-  if (text === undefined) return;
-  const changed = applyJsonPatch(attributes.object, JSON.parse(text));
-  if (isApiObject(changed)) attributes.object = attributes.def.applyDefaults(changed);
+  if (text === undefined) return undefined;
+  try {
+    const changed = applyJsonPatch(attributes.object, readJson(text));
+    if (isApiObject(changed)) attributes.object = attributes.def.applyDefaults(changed);
+    return undefined;
+  } catch (e) {
+    if (e instanceof PatchError) return internalError(e.message);
+    throw e;
+  }
 }
 
 function denial({ name }: Webhook, status: unknown): Verdict {
   const { code, message, reason } = isRecord(status) ? status : {};
   const by = `admission webhook ${JSON.stringify(name)} denied the request`;
-  const why = typeof message === "string" && message !== "" ? `: ${message}` : " without explanation";
+  const said = textsIn([message, reason]).find((text) => text !== "");
+  const why = said === undefined ? " without explanation" : `: ${said}`;
   const number = typeof code === "number" && code >= 400 ? code : 400;
   return genericFailure(number, by + why, typeof reason === "string" ? reason : "");
 }

@@ -57,6 +57,12 @@ export interface OwnFiles {
   put(path: string, content: object): void;
   /** What a text says; undefined: it is no YAML. */
   parse(text: string): unknown;
+  /** What its /etc/resolv.conf says. */
+  readonly dns: {
+    readonly servers: readonly string[];
+    readonly searches: readonly string[];
+    readonly ndots: number;
+  };
 }
 
 /** What flags ask for, by their names; or why no server starts with them. */

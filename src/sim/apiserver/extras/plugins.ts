@@ -2,10 +2,10 @@
 import { isRecord, recordsIn, textIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { namespaces } from "../../api/kinds/namespace";
-import { pods } from "../../api/kinds/pod";
-import { refuse, type AdmissionPlugin } from "../admission/plugin";
+import type { AdmissionPlugin } from "../admission/plugin";
 import { podSecurityStandards } from "../admission/pod-security";
 import type { Extras, OwnFiles } from "./extras";
+import { imagePolicy, type Post } from "./image-policy";
 import { morePlugins } from "./more-plugins";
 import { ORDER } from "./plugin-names";
 
@@ -19,6 +19,7 @@ const listed = (flags: ReadonlyMap<string, string>, name: string): readonly stri
 export function readPlugins(
   flags: ReadonlyMap<string, string>,
   files: OwnFiles,
+  post: Post,
 ): Result<Extras["plugins"], string> {
   const on = listed(flags, "enable-admission-plugins");
   const off = listed(flags, "disable-admission-plugins");
@@ -36,7 +37,7 @@ export function readPlugins(
   if (!configured.ok) return configured;
   const told: AdmissionPlugin[] = [];
   if (on.includes("ImagePolicyWebhook")) {
-    const made = imagePolicyWebhook(configured.value.get("ImagePolicyWebhook"), files);
+    const made = imagePolicyWebhook(configured.value.get("ImagePolicyWebhook"), files, post);
     if (!made.ok)
       return err(
         `failed to initialize admission: couldn't init admission plugin "ImagePolicyWebhook": ${made.error}`,
@@ -87,32 +88,20 @@ function readFile(path: string, files: OwnFiles): Result<Settings, string> {
   return isRecord(value) ? ok(value) : err(`${path} has no settings`);
 }
 
-/** Asks somebody outside whether an image may run. Nobody here answers. */
+/** Finds the backend that is asked whether an image may run. */
 function imagePolicyWebhook(
   settings: Settings | undefined,
   files: OwnFiles,
+  post: Post,
 ): Result<AdmissionPlugin, string> {
   const policy = settings?.["imagePolicy"];
   if (!isRecord(policy)) return err("no config specified");
   const config = readFile(String(policy["kubeConfigFile"]), files);
   if (!config.ok) return err(`stat ${config.error.slice("open ".length)}`);
   const [cluster] = recordsIn(config.value["clusters"]).map((one) => one["cluster"]);
-  const server = textIn(cluster, "server");
-  if (server === "") return err("invalid configuration: no configuration has been provided");
-  const host = /^https?:\/\/([^/]+)/.exec(server)?.[1] ?? server;
-  const why = /^(localhost|[\d.]+)(:|$)/.test(host)
-    ? `dial tcp ${host.replace("localhost", "127.0.0.1")}: connect: connection refused`
-    : `dial tcp: lookup ${host.replace(/:\d+$/, "")}: no such host`;
-  return ok({
-    name: "ImagePolicyWebhook",
-    judges: true,
-    handles: (def, subresource, operation) =>
-      def === pods && ["", "ephemeralcontainers"].includes(subresource) && operation !== "DELETE",
-    admit: (attributes) =>
-      policy["defaultAllow"] === true
-        ? undefined
-        : refuse(attributes, `Post "${server}?timeout=30s": ${why}`),
-  });
+  if (textIn(cluster, "server") === "")
+    return err("invalid configuration: no configuration has been provided");
+  return ok(imagePolicy(policy, cluster, post));
 }
 
 /** The Pod Security Standards, with levels for namespaces that name none. */

@@ -5,6 +5,7 @@ import { readAudit } from "./audit";
 import { readEncryption } from "./encryption";
 import { readEtcd } from "./etcd-servers";
 import type { Extras, OwnFiles } from "./extras";
+import type { Post } from "./image-policy";
 import { readPlugins } from "./plugins";
 import { readRuntimeConfig } from "./runtime-config";
 
@@ -21,12 +22,16 @@ function readTokens(path: string | undefined, files: OwnFiles): Result<readonly 
   return ok(rows.map(([token = "", user = "", , ...groups]) => ({ token, user, groups })));
 }
 
-export function extrasOf(flags: ReadonlyMap<string, string>, files: OwnFiles): Result<Extras, string> {
+export function extrasOf(
+  flags: ReadonlyMap<string, string>,
+  files: OwnFiles,
+  post: Post,
+): Result<Extras, string> {
   const audit = readAudit(flags, files);
   if (!audit.ok) return audit;
   const sealFor = readEncryption(flags, files);
   if (!sealFor.ok) return sealFor;
-  const plugins = readPlugins(flags, files);
+  const plugins = readPlugins(flags, files, post);
   if (!plugins.ok) return plugins;
   const tokens = readTokens(flags.get("token-auth-file"), files);
   if (!tokens.ok) return tokens;

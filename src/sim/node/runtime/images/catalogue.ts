@@ -36,6 +36,7 @@ import { NFS_SERVERS } from "./nfs";
 import { NGINXES } from "./nginx/images";
 import { OPERATORS } from "./operators/images";
 import { POLICY_ENGINES } from "./policies/images";
+import { WEBHOOKS } from "./policies/webhooks";
 import { FRONT_PAGES } from "./front-pages";
 import { PHPS } from "./php/images";
 import { PATTERNS } from "./patterns";
@@ -112,6 +113,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...OPERATORS,
   ...NETWORK_PLUGINS,
   ...POLICY_ENGINES,
+  ...WEBHOOKS,
   ...JENKINSES,
   ...METALLBS,
   ...NFS_SERVERS,

@@ -1,4 +1,5 @@
 /** What proxies prove to be, by the texts of their certificates. */
+import { resolvePath } from "../../../../../shared/path";
 import { decodeBase64 } from "../../../../api/notation/base64";
 import type { ServerCertificate } from "../../../../api/requests/http";
 import { EPOCH_SECONDS } from "../../../../api/pki/authorities";
@@ -8,6 +9,7 @@ import { NO_NAMES, type Subject } from "../../../../api/pki/names";
 import { isSignedBy, readCertificate } from "../../../../api/pki/read-certificate";
 import { subjectText } from "../../../../api/pki/read-names";
 import type { Secret } from "../../../../api/types";
+import type { Files } from "../../../../userland/files";
 
 const ONE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;
 const YEAR = 365 * 86_400;
@@ -31,6 +33,19 @@ export function certificateFrom(text: string): ServerCertificate | undefined {
         return signer !== undefined && isSignedBy(text, signer.publicKey);
       }),
   };
+}
+
+/** What a program in Go makes of the files of a certificate and its key; a text: why it cannot use them. */
+export function keyPairAt(
+  files: Files,
+  certificate: string,
+  key: string,
+  cwd = "/",
+): ServerCertificate | string {
+  const [text, secret] = [certificate, key].map((path) => files.read(resolvePath(cwd, path)));
+  if (text === undefined || secret === undefined)
+    return `open ${text === undefined ? certificate : key}: no such file or directory`;
+  return certificateFrom(text) ?? "tls: failed to find any PEM data in certificate input";
 }
 
 const known = new WeakMap<Secret, { readonly certificate: ServerCertificate | undefined }>();

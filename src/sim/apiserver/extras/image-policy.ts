@@ -1,0 +1,68 @@
+/** Asks a backend whether the images of a pod may run (`plugin/pkg/admission/imagepolicy`). */
+import { at, recordsIn, textIn } from "../../../shared/record";
+import { ok, type Result } from "../../../shared/result";
+import { pods } from "../../api/kinds/pod";
+import type { Process } from "../../kernel/process";
+import type { Task } from "../../kernel/task";
+import { SECOND, type Micros } from "../../kernel/time";
+import { refuse, type AdmissionAttributes, type AdmissionPlugin } from "../admission/plugin";
+
+/**
+ * Sends JSON to a URL; gives what the answer means, or why there is none.
+ * @param cluster as a kubeconfig describes a server
+ */
+export type Post = (process: Process, cluster: unknown, body: object) => Task<Result<unknown, string>>;
+
+/** How many answers are remembered. */
+const MOST = 1024;
+
+function specOf({ object, subresource, namespace }: AdmissionAttributes): object {
+  const lists = subresource === "" ? ["containers", "initContainers"] : ["ephemeralContainers"];
+  const containers = lists.flatMap((list) => recordsIn(at(object, `spec.${list}`)));
+  const annotations = Object.entries(object?.metadata.annotations ?? {});
+  return {
+    containers: containers.map(({ image }) => ({ image })),
+    annotations: Object.fromEntries(annotations.filter(([key]) => key.includes(".image-policy.k8s.io/"))),
+    namespace,
+  };
+}
+
+export function imagePolicy(
+  policy: Readonly<Record<string, unknown>>,
+  cluster: unknown,
+  post: Post,
+): AdmissionPlugin {
+  const known = new Map<string, { readonly status: unknown; readonly until: Micros }>();
+  function* statusOf(process: Process, spec: object): Task<Result<unknown, string>> {
+    const key = JSON.stringify(spec);
+    const kept = known.get(key);
+    if (kept !== undefined && process.now < kept.until) return ok(kept.status);
+    const review = { kind: "ImageReview", apiVersion: "imagepolicy.k8s.io/v1alpha1", spec };
+    const answer = yield* post(process, cluster, review);
+    if (!answer.ok) return answer;
+    const status = at(answer.value, "status");
+    const seconds =
+      at(status, "allowed") === true ? Number(policy["allowTTL"]) || 300 : Number(policy["denyTTL"]) || 30;
+    if (known.size >= MOST) known.clear();
+    known.set(key, { status, until: process.now + seconds * SECOND });
+    return ok(status);
+  }
+  return {
+    name: "ImagePolicyWebhook",
+    judges: true,
+    handles: (def, subresource, operation) =>
+      def === pods && ["", "ephemeralcontainers"].includes(subresource) && operation !== "DELETE",
+    *admit(attributes, { process }) {
+      const status = yield* statusOf(process, specOf(attributes));
+      if (!status.ok) return policy["defaultAllow"] === true ? undefined : refuse(attributes, status.error);
+      if (at(status.value, "allowed") === true) return undefined;
+      const reason = textIn(status.value, "reason");
+      return refuse(
+        attributes,
+        reason === ""
+          ? "one or more images rejected by webhook backend"
+          : `image policy webhook backend denied one or more images: ${reason}`,
+      );
+    },
+  };
+}
