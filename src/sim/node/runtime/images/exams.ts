@@ -1,12 +1,13 @@
 /** The sample applications of courses for the exams: CKAD-exercises, Benjamin Muschko, KodeKloud. */
 import { readJson } from "../../../../shared/read-json";
-import { at as within, isRecord, textIn } from "../../../../shared/record";
+import { at as within, isRecord, recordsIn, textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND, type Micros } from "../../../kernel/time";
 import { dialled } from "../../../userland/dial";
 import { FileError } from "../../../userland/files";
+import { fetchUrl, type HttpFailure } from "../../../userland/http";
 import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import type { Answer, Asked } from "../programs/behaviour";
@@ -14,6 +15,7 @@ import { namesOf, type Call } from "../programs/call";
 import { bodyOf, html, json, JSON_TYPE, later, plain } from "./answers";
 import { alpine, type Entry } from "./entry";
 import { hello } from "./hello";
+import { TOKEN } from "./proxy/pod-client";
 import { METHOD } from "./sql/server";
 
 /** A program on Node.js that says one line when it listens. */
@@ -34,39 +36,45 @@ const onNode = (
 
 const runningAt = (port: number): string => `Server running at http://0.0.0.0:${port}/`;
 
-/** Logs in at a MySQL server. `say` is given what went wrong, or nothing. */
-function loggingIn(host: string, user: string, password: string, say: (wrong?: string) => Answer): Answer {
-  const read = (text: string): Answer => {
-    const error = textIn(readJson(text), "error");
-    return error === "" ? say() : say(error.replace(/^\d+ \(\w+\): /, ""));
-  };
-  const body = JSON.stringify({ user, password, database: "", statement: "SELECT 1" });
-  return {
-    status: 200,
-    body: "",
-    passes: { url: `http://${host}:3306/`, method: METHOD, body, connectTimeout: 10 * SECOND, read },
-    otherwise: () => say(`Can't connect to MySQL server on '${host}:3306'`),
-  };
-}
+/** Why Python on Alpine Linux gets no connection. */
+const ERRNOS: Readonly<Partial<Record<HttpFailure, string>>> = {
+  "unknown-host": "-2 Name does not resolve",
+  "no-dns": "-3 Try again",
+  refused: "111 Connection refused",
+};
 
-function webApp(_: Asked, { variables }: Call): Answer {
+/** Logs in at a MySQL server. `say` is given what went wrong, with its number and cause, or nothing. */
+const loggingIn = (call: Call, host: string, login: object, say: (wrong?: string) => Answer): Answer =>
+  later(function* () {
+    const url = { scheme: "http", host, port: 3306, path: "/" } as const;
+    const body = JSON.stringify({ ...login, statement: "SELECT 1" });
+    const options = { names: namesOf(call), timeout: 10 * SECOND };
+    const said = yield* fetchUrl(call.process, { url, method: METHOD, body }, options);
+    if (said.ok) return say(textIn(readJson(said.body), "error") || undefined);
+    const cause = ERRNOS[said.failure] ?? "110 Operation timed out";
+    return say(`2003: Can't connect to MySQL server on '${host}:3306' (${cause})`);
+  });
+
+function webApp(_: Asked, call: Call): Answer {
   const [host = "localhost", user = "", password = ""] = ["HOST", "USER", "PASSWORD"].map((name) =>
-    variables.get(`DB_${name}`),
+    call.variables.get(`DB_${name}`),
   );
-  return loggingIn(host, user, password, (wrong) =>
+  // The numbers are those of Python's client.
+  return loggingIn(call, host, { user, password, database: "" }, (wrong) =>
     wrong === undefined
       ? plain("Successfully connected to database!")
-      : plain(`Failed to connect to database: ${wrong}`, 500),
+      : plain(`Failed to connect to database: ${wrong.replaceAll(/^\d[^:]*: | \(-?\d[^)]*\)$/g, "")}`, 500),
   );
 }
 
-function webAppMysql(_: Asked, { variables, context }: Call): Answer {
+function webAppMysql(_: Asked, call: Call): Answer {
+  const { variables, context } = call;
   const settings = ["Host", "Database", "User", "Password"].map((name) => `DB_${name}`);
-  const [host = "localhost", , user = "root", password = "paswrd"] = settings.map((name) =>
-    variables.get(name),
+  const [host = "localhost", database = "", user = "root", password = "paswrd"] = settings.map(
+    (name) => variables.get(name) || undefined,
   );
-  const shown = settings.map((name) => `${name}=${variables.get(name) ?? "Not Set"}; `).join("");
-  return loggingIn(host, user, password, (wrong) =>
+  const shown = settings.map((name) => `${name}=${variables.get(name) || "Not Set"}; `).join("");
+  return loggingIn(call, host, { user, password, database }, (wrong) =>
     html(
       `<!doctype html>\n<title>Hello from Flask</title>\n` +
         `<body style="background: ${wrong === undefined ? "#39b54b" : "#ff3f3f"};"></body>\n` +
@@ -74,6 +82,33 @@ function webAppMysql(_: Asked, { variables, context }: Call): Answer {
         `<h2>Environment Variables: ${shown}${wrong ?? ""}</h2>\n<p>From ${context.sandbox.name}!</p>\n`,
     ),
   );
+}
+
+/** Asks the API for the pods of `default`, with a token that is sent to `/test`, or with its own. */
+function podDashboard(asked: Asked, { files, variables }: Call): Answer {
+  const isPage = asked.path === "/";
+  if (!isPage && asked.path !== "/test") return html("<h1>Not Found</h1>\n", 404);
+  if (!isPage && asked.method !== "POST") return html("<h1>Method Not Allowed</h1>\n", 405);
+  const token = textIn(readJson(bodyOf(asked)), "token") || (files.read(TOKEN) ?? "None");
+  // The page has at once what its script would fetch.
+  const page = (body: string): Answer => {
+    const said = readJson(body);
+    const pods = recordsIn(within(said, "items")).map(
+      (pod) => `<li>${textIn(pod["metadata"], "name")}</li>\n`,
+    );
+    const shown = within(said, "kind") === "Status" ? `<p>${textIn(said, "message")}</p>\n` : pods.join("");
+    return html(
+      `<h1>${variables.get("APP_NAME") ?? "My Kubernetes Dashboard"}</h1>\n${shown}` +
+        `<p>In place of the form: curl THIS-ADDRESS/test --json '{"token":"TOKEN"}'</p>\n`,
+    );
+  };
+  const url = "https://kubernetes.default.svc/api/v1/namespaces/default/pods";
+  const request = { url, method: "GET", body: "", headers: { authorization: `Bearer ${token}` } };
+  return {
+    ...html(""),
+    passes: { ...request, ...(isPage && { read: page }) },
+    otherwise: () => html("<h1>Internal Server Error</h1>\n", 500),
+  };
 }
 
 function readConfig(_: Asked, { files }: Call): Answer {
@@ -184,6 +219,10 @@ export const EXAMS: readonly Entry[] = [
     port: 8080,
     tools: "alpine with curl",
     answer: connectivityTest,
+  }),
+  hello("gcr.io/kodekloud/customimage/my-kubernetes-dashboard kodekloud/my-kubernetes-dashboard", "*", {
+    port: 8080,
+    answer: podDashboard,
   }),
   hello("kodekloud/webapp-delayed-start", "*", { port: 8080, answer: delayed }),
   {

@@ -2,7 +2,7 @@
 import { RestClient } from "../../../../client/rest-client";
 import type { Call } from "../../programs/call";
 
-const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
+export const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
 /** A client in the name of the pod's ServiceAccount; undefined where there is no token. */
 export function podClient({ process, variables, files }: Call, userAgent: string): RestClient | undefined {
