@@ -18,7 +18,9 @@ interface Device {
   readonly index: number;
 }
 
-const BRIDGE = "cni0";
+const WEAVE = "weave";
+/** The bridge that a machine's pods are on: Weave's, where its daemon runs. */
+const bridgeOf = ({ process }: ShellIo): string => (process.host.processes.has(WEAVE) ? WEAVE : "cni0");
 const LOOPBACK: Device = {
   index: 1,
   name: "lo",
@@ -80,11 +82,15 @@ function ownDevicesOf(io: ShellIo): readonly Device[] {
     ...gateways.map((ip): Device => ({
       ...own,
       index: 3,
-      name: BRIDGE,
+      name: bridgeOf(io),
       kind: "bridge",
       mac: macOf(ip),
       address: ip,
     })),
+    // Weave makes its bridge before there is a pod.
+    ...(pods.length === 0 && bridgeOf(io) === WEAVE
+      ? [{ index: 3, name: WEAVE, kind: "bridge", mtu: own.mtu, mac: macOf(address, "45") } as const]
+      : []),
     ...pods.map((pod): Device => {
       const name = `veth${longHash(pod, 1)}`;
       return { index: endOf(pod), name, kind: "veth", mtu: own.mtu, mac: macOf(pod, "43"), peer: own.index };
@@ -119,7 +125,7 @@ function neighboursOf(io: ShellIo): readonly (readonly [string, string])[] {
   const outside = new Set([routerOf(io), ...machines.map(({ ip }) => ip)]);
   return [
     ...[...outside].map((ip) => [ip, "eth0"] as const),
-    ...podsOf(io).map((ip) => [ip, BRIDGE] as const),
+    ...podsOf(io).map((ip) => [ip, bridgeOf(io)] as const),
   ];
 }
 
@@ -149,7 +155,7 @@ function printDevice(io: ShellIo, device: Device, withAddress: boolean): void {
   if (withAddress && isOneLine) return io.out(`${index}: ${name}${addresses.join("\\")}\n`);
   const lines = [
     `${index}: ${called}: ${flagsOf(device)} mtu ${mtu} qdisc ${kind === "ether" ? "fq_codel" : "noqueue"} ` +
-      `${kind === "veth" && address === undefined ? `master ${BRIDGE} ` : ""}state ${state} ` +
+      `${kind === "veth" && address === undefined ? `master ${bridgeOf(io)} ` : ""}state ${state} ` +
       `${withAddress ? "" : "mode DEFAULT "}group default`,
     ...(withAddress && has(/^-4$/)
       ? []
@@ -172,7 +178,10 @@ function printDevices(io: ShellIo, words: readonly string[], withAddress: boolea
     return 1;
   }
   for (const device of found)
-    if ((type ?? device.kind) === device.kind && (master === undefined || device.address === undefined))
+    if (
+      (type ?? device.kind) === device.kind &&
+      (master === undefined || (device.kind === "veth" && device.address === undefined))
+    )
       printDevice(io, device, withAddress);
   return 0;
 }

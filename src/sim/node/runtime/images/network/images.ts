@@ -1,5 +1,6 @@
-/** Cilium's agent, and the space station of its first tutorial. */
+/** Cilium's agent, the space station of its first tutorial, and what Flannel and Weave bring for machines. */
 import { Late } from "../../../../../shared/late";
+import { programText } from "../../../../../shared/program-text";
 import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
 import { MIB } from "../../image-catalog";
@@ -7,7 +8,7 @@ import type { Answer, Asked } from "../../programs/behaviour";
 import type { Call, Executable } from "../../programs/call";
 import { plain } from "../answers";
 import { front } from "../demos";
-import { debian, type Entry } from "../entry";
+import { alpine, debian, type Entry } from "../entry";
 import { operator } from "../operators/images";
 import { podClient } from "../proxy/pod-client";
 import { standIn, UNKNOWN } from "../stand-in";
@@ -26,7 +27,20 @@ function deathstar({ method, path }: Asked): Answer {
   return /^\/v1\/?$/.test(path) ? plain('{"name": "Death Star"}\n') : plain("404 page not found\n", 404);
 }
 
+/** An image with the file of a plugin, which its pod copies to the machine. */
+const bringing = (names: string, path: string, plugin: string): Entry => ({
+  ...UNKNOWN,
+  names,
+  tags: "any",
+  base: [alpine],
+  size: 20 * MIB,
+  files: { [path]: programText(plugin, "latest") },
+  scripts: [path],
+});
+
 export const NETWORK_PLUGINS: readonly Entry[] = [
+  bringing("ghcr.io/flannel-io/flannel-cni-plugin flannel/flannel-cni-plugin", "/flannel", "flannel"),
+  bringing("weaveworks/weave-kube", "/usr/bin/weaveutil", "weave-net"),
   {
     ...UNKNOWN,
     names: "quay.io/cilium/cilium",
