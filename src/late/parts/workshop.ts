@@ -39,7 +39,8 @@ import { httpd } from "../../sim/userland/tools/httpd";
 import { httping } from "../../sim/userland/tools/httping";
 import { loadTools } from "../../sim/userland/tools/hey";
 import { socat } from "../../sim/userland/tools/socat";
-import { workshopPrograms } from "../../sim/userland/programs";
+import { opaProgram, workshopPrograms } from "../../sim/userland/programs";
+import type { ShellProgram } from "../../sim/userland/shell-io";
 
 falcoProgram.provide(falcoService);
 workshopPrograms.provide(
@@ -84,6 +85,10 @@ workshopPrograms.provide(
     ["linkerd", linkerd],
     ["lsof", lsof],
     ["make", make],
+    ...["opa", "opa_linux_amd64", "opa_linux_amd64_static"].map((name): [string, ShellProgram] => [
+      name,
+      (io) => opaProgram.get()(io),
+    ]),
     ["socat", socat],
     ["strace", strace],
     ["sysdig", sysdig],

@@ -23,6 +23,8 @@ const KUBERNETES = String.raw`^${MIRROR}/(?:release/)?(?<version>v[\d.]+)`;
 /** Of any project: its newest release, or one by its version. */
 const GITHUB = String.raw`^github\.com/[^/]+/[^/]+/releases/(?:latest/download|download/(?<version>v[\d.]+))/`;
 
+const OPA = "(?<name>opa)_linux_(?:amd|arm)64(?:_static)?$";
+
 const RELEASES: readonly Release[] = [
   { address: new RegExp(`${KUBERNETES}/bin/linux/(?:amd|arm)64/(?<name>kube[\\w-]+)$`) },
   {
@@ -43,6 +45,8 @@ const RELEASES: readonly Release[] = [
     ),
   },
   { address: new RegExp(`${GITHUB}(?<name>cfssl(?:json)?)_[\\d.]+_linux_(?:amd|arm)64$`) },
+  { address: new RegExp(`${GITHUB}${OPA}`) },
+  { address: new RegExp(String.raw`^openpolicyagent\.org/downloads/(?:latest|(?<version>v[\d.]+))/${OPA}`) },
   {
     address: new RegExp(`${GITHUB}krew-linux_amd64\\.tar\\.gz$`),
     packed: { folder: ".", programs: "krew-linux_amd64" },
@@ -73,6 +77,7 @@ export const RELEASE_HOSTS = [
   "dl.k8s.io",
   "get.helm.sh",
   "kind.sigs.k8s.io",
+  "openpolicyagent.org",
   "storage.googleapis.com",
 ] as const;
 

@@ -25,6 +25,9 @@ export const programs = new Late<Programs>("the shell and its programs");
 /** A part of its own: few terminals see it. */
 export const helmProgram = new Late<ShellProgram>("Helm");
 
+/** It comes with the policy engines, whose language it speaks. */
+export const opaProgram = new Late<ShellProgram>("opa");
+
 /** What builds and runs images on a workstation. */
 export const dockerPrograms = new Late<ReadonlyMap<string, ShellProgram>>("docker and its like");
 

@@ -26,7 +26,7 @@ export function readTemplate(spec: unknown): Template | string {
   if (text === "") return isPolicy(cel) ? { language: "CEL", policy: cel } : "no code in template";
   try {
     const libraries = textsIn(isRecord(rego) ? rego["libs"] : undefined);
-    return { language: "Rego", modules: [text, ...libraries].map(readModule) };
+    return { language: "Rego", modules: [text, ...libraries].map((one) => readModule(one)) };
   } catch (e) {
     if (!(e instanceof RegoSyntaxError)) throw e;
     return `invalid ConstraintTemplate: 1 error occurred: template:${e.row}: rego_parse_error: ${e.message}`;

@@ -1,9 +1,8 @@
 /** What a policy in Rego says: every way in which its rules hold, found by trying. */
 import { own } from "../../../../../../shared/own";
-import { isRecord, listIn } from "../../../../../../shared/record";
 import { FUNCTIONS, SIGNS } from "./functions";
-import type { Body, Line, Module, Rule, Term } from "./syntax";
-import { isSame, partsOf, RegoSet } from "./values";
+import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
+import { isSame, partOf, partsOf, RegoSet } from "./values";
 
 /** What names stand for, the newest first. */
 interface Scope {
@@ -102,8 +101,8 @@ export class Policy {
     return new RegoSet(entries.map(([at]) => at));
   }
 
-  /** Every way in which all lines hold. */
-  *#solve(module: Module, lines: Body, scope: Known): Generator<Known> {
+  /** Every way in which all lines hold. @param waiting how many of them have been put off */
+  *#solve(module: Module, lines: Body, scope: Known, waiting = 0): Generator<Known> {
     const [line, ...rest] = lines;
     if (line === undefined) {
       yield scope;
@@ -115,9 +114,8 @@ export class Policy {
       way = ways.next();
     } catch (e) {
       // A line may speak of what a later one finds.
-      const later = rest.findIndex((other) => other !== line);
-      if (!(e instanceof Unsafe) || later < 0 || ++this.#steps > MOST) throw e;
-      yield* this.#solve(module, [...rest.slice(0, later + 1), line, ...rest.slice(later + 1)], scope);
+      if (!(e instanceof Unsafe) || waiting >= rest.length) throw e;
+      yield* this.#solve(module, [...rest, line], scope, waiting + 1);
       return;
     }
     for (; way.done !== true; way = ways.next()) yield* this.#solve(module, rest, way.value);
@@ -323,7 +321,7 @@ export class Policy {
       if (name === "data") return this.#data;
       if (module.rules.has(name)) return this.#valueOf(module, name);
       const path = module.imports.get(name);
-      if (path !== undefined) return this.#far(path)?.value;
+      if (path !== undefined) return (this.#far(path) ?? this.#stored(path)).value;
     }
     throw new Unsafe(`rego_unsafe_var_error: var ${name} is unsafe`);
   }
@@ -333,7 +331,11 @@ export class Policy {
     const [root, ...parts] = path.split(".");
     if (root === "input") return { value: parts.reduce(partOf, this.#input) };
     const [found, rule] = this.#moduleAt(parts);
-    return found && { value: this.#valueOf(found, rule) };
+    return found?.rules.has(rule) === true ? { value: this.#valueOf(found, rule) } : undefined;
+  }
+
+  #stored(path: string): { readonly value: unknown } {
+    return { value: path.split(".").slice(1).reduce(partOf, this.#data) };
   }
 
   #moduleAt(parts: readonly string[]): readonly [Module | undefined, string] {
@@ -389,17 +391,3 @@ function argumentsOf(term: Term): readonly Term[] | undefined {
 
 const signed = (term: Term, values: readonly unknown[]): unknown =>
   term.kind === "pair" ? own(SIGNS, term.sign)?.(...values) : undefined;
-
-/** `data.lib.rule` in its parts; undefined: there is more to it than names. */
-function pathOf(term: Term): readonly string[] | undefined {
-  if (term.kind === "name") return [term.name];
-  if (term.kind !== "part" || term.at.kind !== "value" || typeof term.at.value !== "string") return undefined;
-  const before = pathOf(term.of);
-  return before && [...before, term.at.value];
-}
-
-function partOf(whole: unknown, key: unknown): unknown {
-  if (whole instanceof RegoSet) return whole.has(key) ? key : undefined;
-  if (Array.isArray(whole)) return typeof key === "number" ? listIn(whole)[key] : undefined;
-  return isRecord(whole) && typeof key === "string" ? own(whole, key) : undefined;
-}

@@ -3,7 +3,7 @@ import { compileExpression, ExpressionError } from "../../../../../../shared/exp
 import { isRecord, listIn } from "../../../../../../shared/record";
 import { fits, wildcards } from "../../../../../../shared/wildcards";
 import { milliValue, quantityProblem } from "../../../../../api/notation/quantity";
-import { compare, isSame, partsOf, RegoSet, textOf, typeOf } from "./values";
+import { compare, isSame, jsonOf, partsOf, RegoSet, textOf, typeOf } from "./values";
 
 type Value = unknown;
 type Called = (...args: readonly Value[]) => Value;
@@ -107,7 +107,9 @@ export const FUNCTIONS: Readonly<Record<string, Called>> = {
   round: (value) => (isNumber(value) ? Math.round(value) : undefined),
   to_number: numberOf,
   format_int: (value, base) =>
-    isNumber(value) && isNumber(base) ? Math.trunc(value).toString(base) : undefined,
+    isNumber(value) && isNumber(base) && [2, 8, 10, 16].includes(base)
+      ? Math.trunc(value).toString(base)
+      : undefined,
   sprintf: (format, values) => (isText(format) ? printed(format, items(values)) : undefined),
   concat: (by, values) => (isText(by) ? items(values).map(String).join(by) : undefined),
   contains: texts((all, part) => all.includes(part)),
@@ -134,6 +136,7 @@ export const FUNCTIONS: Readonly<Record<string, Called>> = {
   "regex.match": matches,
   "regex.is_valid": text((pattern) => matches(pattern, "") !== undefined),
   "regex.split": texts((pattern, value) => {
+    if (matches(pattern, "") === undefined) return undefined;
     const found = [...compileExpression(pattern).all(value)].map(([span]) => span);
     const starts = [0, ...found.map(([, end]) => end)];
     return starts.map((start, i) => value.slice(start, found[i]?.[0] ?? value.length));
@@ -150,8 +153,7 @@ export const FUNCTIONS: Readonly<Record<string, Called>> = {
     return Object.fromEntries([...partsOf(value)].filter(([key]) => !gone.has(key)));
   },
   "object.union": (a, b) => (isRecord(a) && isRecord(b) ? { ...a, ...b } : undefined),
-  "json.marshal": (value) =>
-    JSON.stringify(value, (_key, part: Value) => (part instanceof RegoSet ? part.items : part)),
+  "json.marshal": (value) => jsonOf(value),
   "units.parse": text(units),
   "units.parse_bytes": text(units),
   union: (value) => new RegoSet(items(value).flatMap(items)),

@@ -9,6 +9,8 @@ interface Token {
   readonly apart: boolean;
 }
 
+/** How far terms may lie in each other. */
+const DEEPEST = 100;
 const END: Token = { kind: "end", text: "", row: 0, apart: true };
 const TOKEN = new RegExp(
   [
@@ -61,16 +63,20 @@ function tokensOf(text: string): readonly Token[] {
   return [...tokens, { ...END, row }];
 }
 
-export function readModule(text: string): Module {
-  return new Reader(tokensOf(text)).module();
+/** @param isStrict as OPA 1 does, which takes no older ones */
+export function readModule(text: string, isStrict = false): Module {
+  return new Reader(tokensOf(text), isStrict).module();
 }
 
 class Reader {
   readonly #tokens: readonly Token[];
+  readonly #isStrict: boolean;
   #at = 0;
   #wildcards = 0;
+  #depth = 0;
 
-  constructor(tokens: readonly Token[]) {
+  constructor(tokens: readonly Token[], isStrict: boolean) {
+    this.#isStrict = isStrict;
     this.#tokens = tokens;
   }
 
@@ -94,7 +100,7 @@ class Reader {
 
   #fail(): never {
     const { text, kind, row } = this.#next;
-    throw new RegoSyntaxError(`unexpected ${kind === "end" ? "eof" : `${text} `}token`, row);
+    throw new RegoSyntaxError(`unexpected ${kind === "end" ? "eof " : `${text} `}token`, row);
   }
 
   #name(): string {
@@ -149,6 +155,7 @@ class Reader {
 
   /** A rule; with several bodies it is as many rules. */
   #rule(): readonly Rule[] {
+    const { row } = this.#next;
     const isDefault = this.#take("default");
     const name = this.#name();
     const params = this.#is("(") && !this.#next.apart ? this.#params() : undefined;
@@ -159,6 +166,8 @@ class Reader {
       this.#must("]");
     }
     const value = this.#value();
+    if (isDefault && value?.kind === "name")
+      throw new RegoSyntaxError("illegal default rule (value cannot contain var)", row);
     const head = {
       name,
       isDefault,
@@ -168,6 +177,11 @@ class Reader {
     };
     const isGuarded = this.#take("if");
     if (!isGuarded && !this.#is("{")) return [{ ...head, body: [] }];
+    if (!isGuarded && this.#isStrict)
+      throw new RegoSyntaxError(
+        `\`if\` keyword is required before ${params ? "function" : "rule"} body`,
+        row,
+      );
     const bodies = [this.#guard(isGuarded)];
     const otherwise = this.#otherwise(head);
     while (this.#is("{")) bodies.push(this.#guard(false));
@@ -254,7 +268,15 @@ class Reader {
   }
 
   #operand(): Term {
-    let term = this.#simple();
+    if (++this.#depth > DEEPEST)
+      throw new RegoSyntaxError("max parsing recursion depth exceeded", this.#next.row);
+    const term = this.#withParts(this.#simple());
+    this.#depth--;
+    return term;
+  }
+
+  #withParts(whole: Term): Term {
+    let term = whole;
     for (;;) {
       if (this.#next.apart) return term;
       if (this.#take(".")) term = { kind: "part", of: term, at: { kind: "value", value: this.#name() } };

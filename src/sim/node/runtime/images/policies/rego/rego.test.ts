@@ -10,7 +10,7 @@ limit = 4`;
 
 /** What `answer` comes to, as policies print it; `-`: nothing. */
 function answer(rules: string, input: unknown = {}): string {
-  const modules = [`package test\nimport data.lib.texts\n${rules}`, LIBRARY].map(readModule);
+  const modules = [`package test\nimport data.lib.texts\n${rules}`, LIBRARY].map((text) => readModule(text));
   const value = new Policy(modules, input, { inventory: { a: 1 } }).ask("test", "answer");
   return value === undefined ? "-" : textOf(value);
 }
@@ -44,6 +44,8 @@ describe("Rego", () => {
       '["a"]',
     ],
     ["what a later line finds", "answer = y { y == x + 1; x := 1; y := 2 }", "2"],
+    ["a pattern that is none", 'answer = regex.split("(", "a")', "-"],
+    ["a base that is none", "answer = format_int(1, 99)", "-"],
     ["a pair taken apart", 'answer = b { [a, b] := split("x/y", "/"); a == "x" }', '"y"'],
     [
       "an object that is collected",
@@ -77,4 +79,8 @@ describe("Rego", () => {
     expect(() => answer("answer { a == 1 }")).toThrow("rego_unsafe_var_error: var a is unsafe");
     expect(() => answer("answer = f(1)\nf(x) = f(x)")).toThrow("rego_recursion_error");
   });
+});
+
+it("refuses terms that lie too deep in each other", () => {
+  expect(() => readModule(`package a x = ${"[".repeat(5000)}`)).toThrow(RegoSyntaxError);
 });

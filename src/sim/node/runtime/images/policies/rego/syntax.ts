@@ -63,3 +63,11 @@ export class RegoSyntaxError extends Error {
     this.row = row;
   }
 }
+
+/** `data.lib.rule` in its parts; undefined: there is more to it than names. */
+export function pathOf(term: Term): readonly string[] | undefined {
+  if (term.kind === "name") return [term.name];
+  if (term.kind !== "part" || term.at.kind !== "value" || typeof term.at.value !== "string") return undefined;
+  const before = pathOf(term.of);
+  return before && [...before, term.at.value];
+}

@@ -1,6 +1,7 @@
 /** Values of Rego: those of JSON, and sets. */
 import { compareText } from "../../../../../../shared/compare";
-import { isRecord } from "../../../../../../shared/record";
+import { own } from "../../../../../../shared/own";
+import { isRecord, listIn } from "../../../../../../shared/record";
 
 export class RegoSet {
   readonly #items = new Map<string, unknown>();
@@ -59,3 +60,21 @@ export function compare(a: unknown, b: unknown): number {
     ? compareText(a, b)
     : compareText(textOf(a), textOf(b));
 }
+
+export function partOf(whole: unknown, key: unknown): unknown {
+  if (whole instanceof RegoSet) return whole.has(key) ? key : undefined;
+  if (Array.isArray(whole)) return typeof key === "number" ? listIn(whole)[key] : undefined;
+  return isRecord(whole) && typeof key === "string" ? own(whole, key) : undefined;
+}
+
+/** A copy that has something else at a path; undefined: nothing. */
+export function withPart(whole: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
+  if (key === undefined) return value;
+  const others = [...partsOf(whole)].filter(([name]) => typeof name === "string" && name !== key);
+  const part = withPart(partOf(whole, key), rest, value);
+  return Object.fromEntries(part === undefined ? others : [...others, [key, part]]);
+}
+
+/** As JSON, where sets are lists. */
+export const jsonOf = (value: unknown, indent = 0): string =>
+  JSON.stringify(value, (_key, part: unknown) => (part instanceof RegoSet ? part.items : part), indent);
