@@ -1,5 +1,6 @@
 /** What exercises call now and then on any machine. */
 import { accountTools } from "../../sim/terminal/programs/accounts";
+import { absenceOf } from "../../sim/cluster/image-absence";
 import { falcoProgram, gzipped } from "../../sim/terminal/files";
 import { falco, falcoService, sysdig } from "../../sim/terminal/programs/falco/falco";
 import { capsh } from "../../sim/terminal/programs/capsh";
@@ -44,7 +45,7 @@ import type { ShellProgram } from "../../sim/userland/shell-io";
 
 falcoProgram.provide(falcoService);
 workshopPrograms.provide(
-  new Map([
+  new Map<string, ShellProgram>([
     ...accountTools,
     ...amqpTools,
     ...choosers,
@@ -93,7 +94,7 @@ workshopPrograms.provide(
     ["strace", strace],
     ["sysdig", sysdig],
     ["tkn", tkn],
-    ["trivy", trivy],
+    ["trivy", (io) => trivy(io, absenceOf)],
     ["vault", vault],
     ["zcat", gzip],
     ["zgrep", zgrep],

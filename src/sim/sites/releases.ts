@@ -15,6 +15,8 @@ interface Release {
   readonly address: RegExp;
   /** Programs of an archive, and the folder that they lie in. */
   readonly packed?: { readonly folder: string; readonly programs: string };
+  /** Texts of an archive that has no programs, by their paths. */
+  readonly texts?: (version: string) => Readonly<Record<string, string>>;
 }
 
 const MIRROR = String.raw`(?:dl\.k8s\.io|storage\.googleapis\.com/kubernetes-release)`;
@@ -30,6 +32,15 @@ const RELEASES: readonly Release[] = [
   {
     address: new RegExp(`${KUBERNETES}/kubernetes-server-linux-(?:amd|arm)64\\.tar\\.gz$`),
     packed: { folder: "kubernetes/server/bin", programs: SERVER },
+  },
+  {
+    address: new RegExp(`${KUBERNETES}/kubernetes\\.tar\\.gz$`),
+    texts: (version) => ({
+      "kubernetes/README.md": "# Kubernetes\n\nOf this archive Kubarium has the version, and no scripts.\n",
+      "kubernetes/client/README": `The programs: https://dl.k8s.io/${version}/bin/linux/amd64/kubectl\n`,
+      "kubernetes/server/README": `The programs: https://dl.k8s.io/${version}/kubernetes-server-linux-amd64.tar.gz\n`,
+      "kubernetes/version": `${version}\n`,
+    }),
   },
   {
     address: new RegExp(`${GITHUB}(?<folder>etcd-v[\\d.]+-linux-\\w+)\\.tar\\.gz$`),
@@ -93,12 +104,16 @@ export function released(address: string, stable: string): string | undefined {
 }
 
 function fileAt(address: string): string | undefined {
-  for (const { address: pattern, packed } of RELEASES) {
+  for (const { address: pattern, packed, texts } of RELEASES) {
     const found = pattern.exec(address);
     if (found === null) continue;
     const { version = "latest", name = "", folder = packed?.folder } = found.groups ?? {};
-    if (packed === undefined) return programText(name, version);
     const common = { kind: "file", mode: 0o755, uid: 0, gid: 0, time: 1_767_225_600 } as const;
+    if (texts !== undefined)
+      return writeTar(
+        Object.entries(texts(version)).map(([path, text]) => ({ ...common, mode: 0o644, name: path, text })),
+      );
+    if (packed === undefined) return programText(name, version);
     return writeTar(
       packed.programs
         .split(" ")

@@ -38,6 +38,9 @@ export function pushImage({ kernel }: Host, image: ImageRecord): void {
   pushed.set(kernel, images.set(image.reference, image));
 }
 
+export const isPushed = ({ kernel }: Host, { full }: ImageReference): boolean =>
+  pushed.get(kernel)?.has(full) === true;
+
 /** The images on a host's disk. */
 export const imagesOn = ({ disk }: Pick<Host, "disk">): readonly ImageRecord[] =>
   (disk.read(IMAGES) ?? []) as readonly ImageRecord[];

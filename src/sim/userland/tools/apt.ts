@@ -9,13 +9,16 @@ import { SECOND } from "../../kernel/time";
 import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused, readNamed } from "./inputs";
-import { fetchLists, packageVersion, repositoryOf, versionsOf } from "./kube-packages";
+import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
 import { apk, install, PACKAGES, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
 
 const LIST = "/var/lib/apt/lists/packages";
 /** Packages that `apt-mark` holds, and those that somebody has installed: a line each. */
 const [HELD, ADDED] = ["/var/lib/dpkg/held", "/var/lib/dpkg/added"];
+/** Packages that Debian has not, by the lines that name their makers' repositories; and those that `update` found. */
+const OF_MAKERS = { trivy: /^deb .*(?:aquasecurity\.github\.io\/trivy-repo|get\.trivy\.dev)\/deb\b/m };
+const FOUND = "/var/lib/apt/lists/makers";
 const READING = "Reading package lists... Done\nBuilding dependency tree... Done\n";
 const FAILED = 100;
 
@@ -83,7 +86,7 @@ function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
     // Images come without lists, machines have them from the start.
     const isKnown = Object.hasOwn(PACKAGES, name)
       ? isMachine(io) || io.files.isFile(LIST)
-      : Object.hasOwn(SERVERS, name) && isMachine(io);
+      : (Object.hasOwn(SERVERS, name) || namesIn(io, FOUND).includes(name)) && isMachine(io);
     if (found !== undefined) versions.set(name, found);
     else if (all.length > 0) problems.push(`Version '${asked}' for '${name}' was not found`);
     else if (isKnown) others.push(name);
@@ -139,6 +142,7 @@ function* upgrade(io: ShellIo): Task<number> {
 function* update(io: ShellIo): Task<number> {
   yield 2 * SECOND;
   refresh(io, LIST);
+  for (const [name, line] of Object.entries(OF_MAKERS)) keep(io, FOUND, [name], line.test(sourcesOf(io)));
   const isWhole = !isMachine(io) || fetchLists(io);
   io.out("Reading package lists... Done\n");
   return isWhole ? 0 : FAILED;

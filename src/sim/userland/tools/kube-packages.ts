@@ -26,11 +26,16 @@ export function releasesOf(minor: string): readonly string[] {
   return Array.from({ length: count }, (_, n) => `v${minor}.${count - 1 - n}`);
 }
 
+/** The repositories that a machine names, a line each. */
+export const sourcesOf = ({ files }: ShellIo): string =>
+  ["/etc/apt/sources.list", ...(files.list(SOURCES) ?? []).map((file) => `${SOURCES}/${file}`)]
+    .map((path) => files.read(path) ?? "")
+    .join("\n");
+
 /** Reads the lists of the repositories that the machine names. @returns whether all of them are there */
 export function fetchLists(io: ShellIo): boolean {
-  const texts = (io.files.list(SOURCES) ?? []).map((file) => io.files.read(`${SOURCES}/${file}`) ?? "");
   const minors = Array.from(
-    texts.join("\n").matchAll(/^deb .*pkgs\.k8s\.io\/core:\/stable:\/v(1\.\d+)\//gm),
+    sourcesOf(io).matchAll(/^deb .*pkgs\.k8s\.io\/core:\/stable:\/v(1\.\d+)\//gm),
     ([, minor = ""]) => minor,
   );
   io.files.write(FETCHED, minors.join("\n"));

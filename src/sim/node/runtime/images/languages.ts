@@ -206,7 +206,7 @@ export const LANGUAGES: readonly Entry[] = [
   language("perl", "5.18-44", 316, { perl }),
   language(
     "python",
-    "2.7 3.3-15",
+    "2.7 3.3-15+",
     350,
     { python3: python, python, pip: installed, pip3: installed, flask: application, gunicorn: application },
     { variable: "PYTHON_VERSION", newest: "3.14.2" },

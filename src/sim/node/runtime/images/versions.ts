@@ -1,7 +1,8 @@
 /**
  * Which tags a repository has. The versions of an entry are written as `1.7-31 2.0-4/9`: of 1 the minor versions 7 to
  * 31, of 2 those to 4 with patches up to 9 (else up to 60); `8-25`: all of these major ones; `=v1 v2` names the tags
- * one by one; `*` is whatever looks like a version, `any` whatever there is.
+ * one by one; `*` is whatever looks like a version, `any` whatever there is. A `+` at the end: those before a
+ * release, too, as `3.10.0a4` and `3.13.0rc1`.
  */
 
 const PATCHES = 60;
@@ -21,6 +22,8 @@ const variants = words(VARIANTS);
 /** Does a tag of this name exist? */
 export function hasTag(versions: string, tag: string): boolean {
   if (versions === "any") return true;
+  if (versions.endsWith("+"))
+    return hasTag(versions.slice(0, -1), tag.replace(/^(\d+\.\d+\.0)(?:a|b|rc)[1-7]\b/, "$1"));
   if (versions.startsWith("=")) return words(versions.slice(1)).has(tag);
   const [, number = "", rest = ""] = /^(?:v(?=\d))?(\d+(?:\.\d+)*)?(.*)$/.exec(tag) ?? [];
   if (number === "") return isVariant(rest, channels);

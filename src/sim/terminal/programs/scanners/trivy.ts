@@ -1,6 +1,9 @@
 /** trivy: what is known to be wrong with images, with those that a cluster runs, and with what an image consists of. */
+import { parseImageReference, type ImageReference } from "../../../../shared/image-reference";
 import { readJson } from "../../../../shared/read-json";
 import { at, isRecord, recordsIn, textIn } from "../../../../shared/record";
+import { readTar } from "../../../../shared/tar";
+import type { Host } from "../../../kernel/host";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../../userland/shell-io";
 import { readNamed } from "../../../userland/tools/inputs";
@@ -16,6 +19,13 @@ const SHORT: Readonly<Record<string, string>> = {
   i: "input",
   q: "quiet",
 };
+
+/** Why an image is neither on a machine nor in a registry; undefined: it is. `name`: as it was typed. */
+export type AbsenceOf = (
+  host: Host,
+  reference: ImageReference,
+  name: string,
+) => "no host" | "nobody there" | "no repository" | "no tag" | undefined;
 
 interface Words {
   readonly flags: ReadonlyMap<string, string>;
@@ -144,10 +154,43 @@ function scanOne(io: ShellIo, image: string, words: Words): number {
 function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
   yield* [];
   const text = readNamed(io, file);
-  const bill = readJson(text ?? "");
-  const named = at(bill, "metadata.component.name") ?? textIn(bill, "name");
-  if (typeof named === "string" && named !== "") return named;
-  return text === undefined ? undefined : file.replace(/^.*\//, "").replace(/\.tar$/, "");
+  if (text === undefined) return undefined;
+  const bill = readJson(text);
+  const [saved] = recordsIn(
+    readJson(readTar(text)?.find(({ name }) => name === "manifest.json")?.text ?? ""),
+  );
+  const named = textIn(saved, "reference") || (at(bill, "metadata.component.name") ?? textIn(bill, "name"));
+  if (typeof named === "string" && named !== "") return named.replace(/^docker\.io\/(?:library\/)?/, "");
+  io.err(`FATAL\tFatal error\tunable to open ${file} as an image or as an SBOM\n`);
+  return undefined;
+}
+
+/** In trivy's words. */
+function whyAbsent({ process: { host } }: ShellIo, image: string, absenceOf: AbsenceOf): string | undefined {
+  const reference = parseImageReference(image);
+  if (reference === undefined) return `could not parse reference: ${image}`;
+  const { repository, tag } = reference;
+  const found = absenceOf(host, reference, image);
+  if (found === undefined) return undefined;
+  const [registry = "", ...path] = repository.replace(/^docker\.io/, "index.docker.io").split("/");
+  const asked = `GET https://${registry}/v2/${path.join("/")}/manifests/${tag}`;
+  const dialed = `Get "https://${registry}/v2/": dial tcp`;
+  return {
+    "no tag": `${asked}: MANIFEST_UNKNOWN: manifest unknown; unknown tag=${tag}`,
+    "no repository": `${asked}: UNAUTHORIZED: authentication required`,
+    "no host": `${dialed}: lookup ${registry}: no such host`,
+    "nobody there": `${dialed} ${registry}: connect: connection refused`,
+  }[found];
+}
+
+function scanNamed(io: ShellIo, image: string, words: Words, absenceOf: AbsenceOf): number {
+  const why = whyAbsent(io, image, absenceOf);
+  if (why === undefined) return scanOne(io, image, words);
+  return io.complain(
+    "FATAL\tFatal error\trun error: image scan error: scan error: unable to initialize a scan service: " +
+      `unable to find the specified image "${image}" in ["docker" "containerd" "podman" "remote"]:\n` +
+      `\t* remote error: ${why}`,
+  );
 }
 
 function imagesIn(pod: unknown): readonly string[] {
@@ -166,43 +209,49 @@ function ownerOf(pod: unknown): string {
   return kind === "" || kind === "Node" ? `Pod/${textIn(at(pod, "metadata"), "name")}` : `${kind}/${name}`;
 }
 
-const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
-  *image(io, words) {
-    const input = words.flags.get("input");
-    const image = input === undefined ? words.rest[0] : yield* imageIn(io, input);
-    if (image === undefined) return io.complain("FATAL\tFatal error\trequires 1 argument: trivy image IMAGE");
-    return scanOne(io, image, words);
-  },
-  *sbom(io, words) {
-    const image = yield* imageIn(io, words.rest[0] ?? "");
-    return image === undefined ? 1 : scanOne(io, image, words);
-  },
-  *k8s(io, words) {
-    const namespace =
-      words.flags.get("include-namespaces") ?? words.flags.get("namespace") ?? words.flags.get("n");
-    const where = namespace === undefined ? "-A" : `-n ${namespace.replaceAll(/[^\w-]/g, "")}`;
-    const pods = recordsIn(at(readJson(yield* io.output(`kubectl get pods ${where} -o json`)), "items"));
-    if (pods.length === 0) return io.complain("FATAL\tFatal error\tget k8s artifacts error: no pods found");
-    const rows = new Map<string, readonly string[]>();
-    for (const pod of pods) {
-      const all = [...new Set(imagesIn(pod))].flatMap((image) => wanted(scan(image), words));
-      const counts = SEVERITIES.toReversed().map((one) => String(counted(all, one) || ""));
-      const key = `${textIn(at(pod, "metadata"), "namespace")} ${ownerOf(pod)}`;
-      rows.set(key, [...key.split(" "), ...counts]);
-    }
-    if (words.flags.get("report") === "all") {
-      const images = new Set(pods.flatMap(imagesIn));
-      for (const image of images) scanOne(io, image, words);
+const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words, absenceOf: AbsenceOf) => Task<number>>> =
+  {
+    *image(io, words, absenceOf) {
+      const input = words.flags.get("input");
+      if (input !== undefined) {
+        const saved = yield* imageIn(io, input);
+        return saved === undefined ? 1 : scanOne(io, saved, words);
+      }
+      const [image] = words.rest;
+      if (image === undefined)
+        return io.complain("FATAL\tFatal error\trequires 1 argument: trivy image IMAGE");
+      return scanNamed(io, image, words, absenceOf);
+    },
+    *sbom(io, words) {
+      const image = yield* imageIn(io, words.rest[0] ?? "");
+      return image === undefined ? 1 : scanOne(io, image, words);
+    },
+    *k8s(io, words) {
+      const namespace =
+        words.flags.get("include-namespaces") ?? words.flags.get("namespace") ?? words.flags.get("n");
+      const where = namespace === undefined ? "-A" : `-n ${namespace.replaceAll(/[^\w-]/g, "")}`;
+      const pods = recordsIn(at(readJson(yield* io.output(`kubectl get pods ${where} -o json`)), "items"));
+      if (pods.length === 0) return io.complain("FATAL\tFatal error\tget k8s artifacts error: no pods found");
+      const rows = new Map<string, readonly string[]>();
+      for (const pod of pods) {
+        const all = [...new Set(imagesIn(pod))].flatMap((image) => wanted(scan(image), words));
+        const counts = SEVERITIES.toReversed().map((one) => String(counted(all, one) || ""));
+        const key = `${textIn(at(pod, "metadata"), "namespace")} ${ownerOf(pod)}`;
+        rows.set(key, [...key.split(" "), ...counts]);
+      }
+      if (words.flags.get("report") === "all") {
+        const images = new Set(pods.flatMap(imagesIn));
+        for (const image of images) scanOne(io, image, words);
+        return 0;
+      }
+      io.out("\nSummary Report for the cluster\n==============================\n\nWorkload Assessment\n");
+      io.out(frame([["Namespace", "Resource", "C", "H", "M", "L", "U"], ...rows.values()]));
+      io.out("Severities: C=CRITICAL H=HIGH M=MEDIUM L=LOW U=UNKNOWN\n");
       return 0;
-    }
-    io.out("\nSummary Report for the cluster\n==============================\n\nWorkload Assessment\n");
-    io.out(frame([["Namespace", "Resource", "C", "H", "M", "L", "U"], ...rows.values()]));
-    io.out("Severities: C=CRITICAL H=HIGH M=MEDIUM L=LOW U=UNKNOWN\n");
-    return 0;
-  },
-};
+    },
+  };
 
-export function* trivy(io: ShellIo): Task<number> {
+export function* trivy(io: ShellIo, absenceOf: AbsenceOf): Task<number> {
   const words = wordsOf(io.args);
   const [verb = "", ...rest] = words.rest;
   if (verb === "version" || words.flags.has("version") || words.flags.has("v")) {
@@ -212,10 +261,10 @@ export function* trivy(io: ShellIo): Task<number> {
   const name = { i: "image", kubernetes: "k8s" }[verb] ?? verb;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   // Older ones knew images alone, and had no word for it.
-  if (command === undefined && /[:/]/.test(verb)) return scanOne(io, verb, words);
+  if (command === undefined && /[:/]/.test(verb)) return scanNamed(io, verb, words, absenceOf);
   if (command === undefined)
     return io.complain(`FATAL\tunknown command "${verb}": here trivy knows image, sbom and k8s`);
-  return yield* command(io, { ...words, rest });
+  return yield* command(io, { ...words, rest }, absenceOf);
 }
 
 /** The packages of a document of SPDX, in JSON or in tags. */

@@ -73,7 +73,10 @@ const BUILT: Readonly<Record<string, string>> = {
     "2.4.65 2512",
   redis: "0 1812 5 2204 6 2407 6.2 2507 7 2410 7.2 2507 7.4 2511 8 2512",
   node: "0 1904 10 2104 12 2204 14 2304 16 2309 18 2504 20 2512",
-  python: "0 2001 3.6 2112 3.7 2306 3.8 2410 3.9 2510 3.10 2512",
+  python:
+    "0 2001 3.6 2112 3.7 2306 3.8.0 1912 3.8.6 2012 3.8.12 2203 3.8.18 2410 3.9.0 2012 3.9.7 2111 3.9.16 2306 " +
+    "3.9.20 2510 3.10.0 2112 3.10.5 2208 3.10.12 2308 3.10.15 2512 3.11.0 2212 3.11.5 2310 3.11.10 2512 " +
+    "3.12.0 2312 3.12.5 2409 3.12.8 2512 3.13.0 2412 3.13.2 2512",
   postgres: "0 1911 10 2211 11 2311 12 2411 13 2511 14 2512",
   mysql: "0 2102 5.7 2312 8.0 2510 8.4 2512",
   "weave-kube": "0 2009",
@@ -82,6 +85,17 @@ const BUILT: Readonly<Record<string, string>> = {
     ["elasticsearch", "kibana", "logstash"].map((name) => [name, "0 1904 7 2003 7.13 2107 7.17 2502 8 2512"]),
   ),
 };
+
+/** Where nothing has been built since a month, whatever its tag says. */
+const GIVEN_UP: readonly (readonly [RegExp, number])[] = [
+  [
+    /^(?:gcr\.io\/google[-_]containers|(?:registry\.k8s|k8s\.gcr)\.io)\/(?:nginx|busybox|redis|echoserver)\b/,
+    1712,
+  ],
+  [/^gcr\.io\/google[-_]containers\//, 2007],
+  [/^k8s\.gcr\.io\//, 2304],
+  [/^(?:docker\.io\/)?kodekloud\/(?:simple-)?webapp/, 1912],
+];
 
 /** Programs in Go with nothing round them, and what they began as. */
 const COMPONENT = /^(?:kube-|etcd|coredns|pause|metrics-server|prometheus|controller)/;
@@ -146,7 +160,9 @@ function builtAt(name: string, version: string | undefined): number {
 export function scan(image: string): Scanned {
   const [, name = "", tag = "latest"] = /([^/:@]+)(?::([^/@]+))?(?:@.*)?$/.exec(image) ?? [];
   const version = /^v?(\d+(?:\.\d+)*)/.exec(tag)?.[1];
-  const built = builtAt(name, version);
+  // What comes before a release is up to a year older.
+  const byTag = builtAt(name, version) - (/^[\d.]+(?:a|b|rc)\d/.test(tag) ? 100 : 0);
+  const built = Math.min(byTag, GIVEN_UP.find(([where]) => where.test(image))?.[1] ?? NOW);
   const isGo = COMPONENT.test(name) && !(name.startsWith("kube-") && built < 2008);
   const isSmall = tag.includes("alpine") || ["alpine", "busybox", "weave-kube"].includes(name);
   const family = isGo ? "gobinary" : isSmall ? "alpine" : "debian";
