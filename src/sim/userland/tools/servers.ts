@@ -1,4 +1,4 @@
-/** Packages that bring a machine a service. It holds its port and greets; none reads its configuration. */
+/** Packages that bring a machine a service. It holds its ports and greets; of a configuration it reads no more. */
 import { own } from "../../../shared/own";
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
@@ -13,6 +13,8 @@ interface Server {
   readonly program: string;
   readonly about: string;
   readonly port?: number;
+  /** The file in which `Listen` names its ports, once it is installed. */
+  readonly portsFile?: string;
   /** The title of its page, if it speaks HTTP. */
   readonly title?: string;
 }
@@ -26,7 +28,10 @@ const web = (unit: string, about: string, title: string): Server => ({
 });
 
 export const SERVERS: Readonly<Record<string, Server>> = {
-  apache2: web("apache2", "The Apache HTTP Server", "Apache2 Debian Default Page: It works"),
+  apache2: {
+    ...web("apache2", "The Apache HTTP Server", "Apache2 Debian Default Page: It works"),
+    portsFile: "/etc/apache2/ports.conf",
+  },
   "cri-dockerd": {
     unit: "cri-docker",
     program: "/usr/bin/cri-dockerd",
@@ -34,6 +39,11 @@ export const SERVERS: Readonly<Record<string, Server>> = {
   },
   lighttpd: web("lighttpd", "Lighttpd Daemon", "Welcome page"),
   nginx: web("nginx", "A high performance web server and a reverse proxy server", "Welcome to nginx!"),
+  openlitespeed: {
+    ...web("lshttpd", "OpenLiteSpeed HTTP Server", "Welcome"),
+    program: "/usr/local/lsws/bin/lshttpd",
+    port: 8088,
+  },
   samba: { unit: "smbd", program: "/usr/sbin/smbd", about: "Samba SMB Daemon", port: 445 },
   snapd: { unit: "snapd", program: "/usr/lib/snapd/snapd", about: "Snap Daemon" },
   vsftpd: { unit: "vsftpd", program: "/usr/sbin/vsftpd", about: "vsftpd FTP server", port: 21 },
@@ -45,24 +55,35 @@ const fileOf = (unit: string): string => `${UNITS}/${unit}.service`;
 export const isRemoved = ({ files }: ShellIo, unit: string): boolean =>
   Object.values(SERVERS).some((server) => server.unit === unit) && !files.isFile(fileOf(unit));
 
-const programOf = ({ program, port, title }: Server): Program =>
+/** What stands between `<IfModule>` and its end is for modules that are not loaded. */
+const portsIn = (text: string): readonly number[] =>
+  Array.from(
+    text.replaceAll(/<IfModule[^]*?<\/IfModule>/g, "").matchAll(/^[ \t]*Listen +(?:\S+:)?(\d+)/gm),
+    ([, port]) => Number(port),
+  );
+
+const programOf = ({ program, port, portsFile, title }: Server): Program =>
   function* serve(process) {
     const { host } = process;
     process.commandLine = () => program;
-    if (port !== undefined && host.isTaken(host.ip, port)) {
-      process.output?.(`bind() to 0.0.0.0:${port} failed (98: Address already in use)`);
+    const text = portsFile === undefined ? undefined : host.disk.read(portsFile);
+    const ports = new Set(typeof text === "string" ? portsIn(text) : port === undefined ? [] : [port]);
+    const taken = [...ports].find((one) => host.isTaken(host.ip, one));
+    if (taken !== undefined) {
+      process.output?.(`bind() to 0.0.0.0:${taken} failed (98: Address already in use)`);
       process.exit(1, "Error");
-    } else if (port !== undefined)
-      process.listen(port, (exchange) => {
-        if (title === undefined) return exchange.connection.abort();
-        const own = host.disk.read("/var/www/html/index.html");
-        const body = typeof own === "string" ? own : `<title>${title}</title>\n<h1>${title}</h1>\n`;
-        exchange.respond({
-          status: 200,
-          headers: { "content-type": "text/html" },
-          body,
-        } satisfies ApiResponse);
-      });
+    } else
+      for (const one of ports)
+        process.listen(one, (exchange) => {
+          if (title === undefined) return exchange.connection.abort();
+          const own = host.disk.read("/var/www/html/index.html");
+          const body = typeof own === "string" ? own : `<title>${title}</title>\n<h1>${title}</h1>\n`;
+          exchange.respond({
+            status: 200,
+            headers: { "content-type": "text/html" },
+            body,
+          } satisfies ApiResponse);
+        });
     yield* new Future<void>(process.kernel);
   };
 
@@ -72,7 +93,9 @@ export function addService({ process: { host }, files }: ShellIo, name: string):
   // Falco is there from the start, and waits for who wants it.
   if (name === "falco" && host.disabledUnits.delete(name)) host.startUnit(name);
   if (server === undefined) return;
-  const { unit, about, program } = server;
+  const { unit, about, program, port, portsFile } = server;
+  if (portsFile !== undefined && !files.isFile(portsFile))
+    files.write(portsFile, `Listen ${port}\n\n<IfModule ssl_module>\n\tListen 443\n</IfModule>\n`);
   files.write(
     fileOf(unit),
     `[Unit]\nDescription=${about}\n\n[Service]\nExecStart=${program}\nRestart=always\n`,
