@@ -21,9 +21,9 @@ import { withNames } from "../../sim/userland/with-names";
 import { kubectlWithPlugins } from "../../sim/terminal/programs/kubectl-plugins";
 import { help } from "../../sim/terminal/programs/help";
 import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
-import { tunnels } from "../../sim/terminal/sshd";
-import { forwarding } from "../../sim/terminal/programs/tunnels";
-import { su, sudo } from "../../sim/terminal/programs/sudo";
+import { sshServer } from "../../sim/terminal/sshd";
+import { serveSsh } from "../../sim/terminal/programs/ssh-server";
+import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
 
 /** Programs that are parts of their own. */
 const foreign: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
@@ -60,8 +60,9 @@ programs.provide({
     ["help", help],
     ["edit", editor],
     ["sudo", sudo],
+    ["visudo", visudo],
     ...foreign,
   ]),
 });
 lines.provide({ ...completion, ...reading });
-tunnels.provide(forwarding);
+sshServer.provide(serveSsh);

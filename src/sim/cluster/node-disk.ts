@@ -4,7 +4,7 @@ import { CLUSTER_CA, issue, KUBERNETES } from "../api/pki/authorities";
 import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
 import { KUBELET_PAIR } from "../node/kubelet/launch";
-import { MACHINE_FILES, machineFile } from "../terminal/files";
+import { furnishUsr, MACHINE_FILES, machineFile } from "../terminal/files";
 import { ReleasedFile } from "../userland/files";
 import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
@@ -43,6 +43,7 @@ export function furnishNode(
   installed.set("kubectl", KUBERNETES_VERSION);
   for (const name of installed.keys())
     disk.provision(`/usr/bin/${name}`, new ReleasedFile(() => programText(name, installed.get(name) ?? "")));
+  furnishUsr(host);
   const isMaster = host.kind === "master";
   const known = isMaster ? masters : [host, ...masters];
   const hosts = known.map(({ name, ip }) => `${ip}\t${name}\n`).join("");

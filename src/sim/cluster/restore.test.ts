@@ -233,7 +233,12 @@ describe("ssh", () => {
       "ssh: Could not resolve hostname nowhere: Name or service not known\n" +
         "The machines of this cluster: master-1, worker-1, worker-2",
     ],
-    ["as somebody else", () => {}, "ssh joe@worker-1", "joe@worker-1: Permission denied (publickey)."],
+    [
+      "as somebody else",
+      () => {},
+      "ssh -o BatchMode=yes joe@worker-1",
+      "joe@worker-1: Permission denied (publickey,password).",
+    ],
     [
       "without sshd",
       (d) => void d.must("ssh worker-1 systemctl stop sshd || true"),

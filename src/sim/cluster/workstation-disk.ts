@@ -2,7 +2,7 @@
 import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
 import { diskFiles } from "../userland/disk-files";
-import { machineFile } from "../terminal/files";
+import { furnishUsr, machineFile } from "../terminal/files";
 import type { Machine } from "../terminal/machine-system";
 import { kubeconfig, writeEtcdClient } from "./certificates";
 import { ETCD_PKI } from "./manifests";
@@ -35,6 +35,7 @@ const ONLY_ON_NODES: ReadonlySet<string> = new Set([
 export function furnish(host: Host, masters: number): Machine {
   host.installed.set("kubectl", KUBERNETES_VERSION);
   const files = diskFiles(host.disk);
+  furnishUsr(host);
   files.mkdir("/tmp");
   files.mkdir("/usr/local/bin");
   files.write("/root/.kube/config", kubeconfig());
@@ -43,7 +44,7 @@ export function furnish(host: Host, masters: number): Machine {
   const endpoints = Array.from({ length: masters }, (_, i) => `https://${masterIp(i + 1)}:2379`);
   files.write("/root/etcd.env", etcdEnvironment(endpoints));
   files.write("/etc/hosts", "127.0.0.1\tlocalhost\n");
-  for (const path of ["/etc/group", "/etc/os-release", "/etc/passwd"] as const)
+  for (const path of ["/etc/group", "/etc/os-release", "/etc/passwd", "/etc/sudoers"] as const)
     host.disk.provision(path, { asText: () => machineFile.get()(path, host, "") });
   return {
     host,

@@ -277,8 +277,7 @@ export class Host {
       this.#note(name, `Stopped ${name}.service.`);
       return;
     }
-    const how = status.code > 128 ? `killed, status=${status.code - 128}` : `exited, status=${status.code}`;
-    this.#note(name, `${name}.service: Main process exited, code=${how}`);
+    this.#note(name, endText(name, status.code));
     const restart = this.kernel.schedule(
       unit.restartDelay,
       (u: Unit) => {
@@ -317,4 +316,13 @@ export class Host {
   #note(unit: string, text: string): void {
     this.journal.add({ at: this.kernel.now, unit, pid: 1, text });
   }
+}
+
+/** The exit code that systemd has for a program that cannot be run. */
+export const NO_PROGRAM = 203;
+
+/** As systemd says that a service has ended. */
+export function endText(unit: string, code: number): string {
+  const usual = code > 128 ? `killed, status=${code - 128}` : `exited, status=${code}`;
+  return `${unit}.service: Main process exited, code=${code === NO_PROGRAM ? "exited, status=203/EXEC" : usual}`;
 }

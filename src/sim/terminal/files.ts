@@ -1,7 +1,7 @@
 /** What lies on every machine of a cluster for who looks after it: nothing here reads what they say. */
 import type { Host } from "../kernel/host";
 import type { Program } from "../kernel/process";
-import type { Folders } from "../userland/files";
+import { ProgramFile, type Folders } from "../userland/files";
 import { Late } from "../../shared/late";
 
 /** The text of one, on a machine; `api`: where its API server is. */
@@ -17,6 +17,12 @@ export const gzipped = new Late<(text: string) => string>("what packs files");
 
 /** Falco, which watches a machine's containers once somebody starts it. */
 export const falcoProgram = new Late<Program>("Falco");
+
+/** Puts there what every machine has in `/usr`, the workstation too. */
+export function furnishUsr({ disk }: Host): void {
+  for (const shell of ["bash", "sh"]) disk.provision(`/usr/bin/${shell}`, new ProgramFile());
+  for (const folder of ["lib", "sbin"]) disk.provision(`/usr/${folder}/`, "");
+}
 
 export const KERNEL_CONFIG = "/boot/config-6.12.48";
 
@@ -38,6 +44,9 @@ export const MACHINE_FILES = [
   "/etc/group",
   "/etc/resolv.conf",
   "/etc/shadow",
+  "/etc/ssh/sshd_config",
+  "/etc/sudoers",
+  "/etc/sudoers.d/README",
   "/etc/sysctl.d/README",
   "/etc/modules-load.d/README",
   "/etc/ssl/certs/ca-certificates.crt",

@@ -1,9 +1,11 @@
 /** Who there is on a system, by its files. */
+import { longHash } from "../../shared/hash";
 import type { Files } from "./files";
 import type { System } from "./system";
 
 export interface Account extends NonNullable<System["user"]> {
   readonly home: string;
+  readonly shell: string;
 }
 
 const rows = (files: Files, table: string): readonly (readonly string[])[] =>
@@ -15,9 +17,22 @@ export function accountOf(files: Files, user: string): Account | undefined {
     ([name, , id]) => name !== "" && (name === user || id === user),
   );
   if (row === undefined) return undefined;
-  const [name = "", , uid, gid, , home = "/"] = row;
+  const [name = "", , uid, gid, , home = "/", shell = ""] = row;
   const groups = rows(files, "/etc/group")
     .filter(([, , , members = ""]) => members.split(",").includes(name))
     .map(([, , id]) => Number(id));
-  return { name, uid: Number(uid), gid: Number(gid), groups, home };
+  return { name, uid: Number(uid), gid: Number(gid), groups, home, shell };
 }
+
+/** The names of all groups that somebody is in. */
+export const groupNamesOf = (files: Files, { gid, groups }: System["user"]): readonly string[] =>
+  rows(files, "/etc/group").flatMap(([name = "", , id]) =>
+    [gid, ...groups].includes(Number(id)) ? name : [],
+  );
+
+/** What `/etc/shadow` keeps of a password. */
+export const secretOf = (user: string, password: string): string =>
+  `$y$${longHash(`${user} ${password}`, 5)}`;
+
+export const isPasswordOf = (files: Files, user: string, password: string): boolean =>
+  rows(files, "/etc/shadow").some(([name, secret]) => name === user && secret === secretOf(user, password));

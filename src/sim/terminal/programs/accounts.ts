@@ -1,12 +1,13 @@
 /** Who has an account on a machine: `useradd -m will`, `usermod -aG docker will`, `getent passwd will`. */
-import { longHash } from "../../../shared/hash";
 import type { Task } from "../../kernel/task";
+import { secretOf } from "../../userland/accounts";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 
 const USERS = "/etc/passwd";
 const GROUPS = "/etc/group";
+const SECRETS = "/etc/shadow";
 /** The first number that people get. */
 const FIRST = 1000;
 
@@ -52,6 +53,7 @@ const LONG = {
   system: "r",
   "disabled-password": "D",
   gecos: "c",
+  comment: "c",
   "no-create-home": "M",
   home: "d",
   remove: "r",
@@ -78,14 +80,29 @@ function addUser(io: ShellIo, name: string, given: Options): number {
   return missing === undefined ? 0 : misused(io, `group '${missing}' does not exist`, 6);
 }
 
+/** On a machine `adduser` asks for a password, and who the new one is. */
+function* interview(io: ShellIo, name: string, given: Options): Task<number> {
+  if (io.name !== "adduser" || io.known("sudo") === undefined || given.has("r")) return 0;
+  if (!given.has("D")) yield* io.run(["passwd", name]);
+  if (given.has("c")) return 0;
+  io.out(`Changing the user information for ${name}\nEnter the new value, or press ENTER for the default\n`);
+  const answers: string[] = [];
+  for (const question of ["Full Name", "Room Number", "Work Phone", "Home Phone", "Other"]) {
+    io.out(`\t${question} []: `);
+    answers.push((yield* io.input.line()) ?? "");
+  }
+  io.out("Is the information correct? [Y/n] ");
+  yield* io.input.line();
+  return yield* io.run(["usermod", "-c", answers.join(",").replace(/,$/, "").replaceAll(":", ""), name]);
+}
+
 const useradd: ShellProgram = function* useradd(io) {
-  yield* [];
   const given = wanted(io, "sGgucd");
   if (given.problem !== undefined) return misused(io, given.problem, 2);
   const [name, group] = given.rest;
   if (name === undefined) return misused(io, "name a user", 2);
   // `adduser NAME GROUP`
-  if (group === undefined) return addUser(io, name, given);
+  if (group === undefined) return addUser(io, name, given) || (yield* interview(io, name, given));
   const missing = join(io, name, [group], true);
   return missing === undefined ? 0 : misused(io, `The group \`${missing}' does not exist.`);
 };
@@ -125,6 +142,7 @@ const userdel: ShellProgram = function* userdel(io) {
     users.filter((row) => row !== user),
   );
   join(io, name, [], false);
+  if (io.files.isFile(SECRETS)) keepSecret(io, name, undefined);
   write(
     io,
     GROUPS,
@@ -190,7 +208,22 @@ function* getent(io: ShellIo): Task<number> {
   return found.length === 0 ? 2 : 0;
 }
 
-/** `passwd will`: asks twice, and notes that there is a password. Nothing here asks for one. */
+function keepSecret(io: ShellIo, name: string, secret: string | undefined): void {
+  const others = rowsOf(io, SECRETS).filter(([known]) => known !== name);
+  const own = secret === undefined ? [] : [[name, secret, "20454", "0", "99999", "7", "", "", ""]];
+  write(io, SECRETS, [...others, ...own]);
+}
+
+/** `echo will:secret | chpasswd` */
+function* chpasswd(io: ShellIo): Task<number> {
+  for (const [, name = "", password = ""] of (yield* io.input.rest()).matchAll(/^([^:\n]+):(.*)$/gm)) {
+    if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
+    keepSecret(io, name, secretOf(name, password));
+  }
+  return 0;
+}
+
+/** `passwd will`: asks twice. */
 function* passwd(io: ShellIo): Task<number> {
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? io.place.system.user.name;
   if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
@@ -201,9 +234,7 @@ function* passwd(io: ShellIo): Task<number> {
     given.push(yield* io.input.line());
   }
   if (!isLocked && (!given[0] || given[0] !== given[1])) return misused(io, "password unchanged", 10);
-  const secret = isLocked ? "!" : `$y$${longHash(`${name} ${given[0]}`, 5)}`;
-  const others = rowsOf(io, "/etc/shadow").filter(([known]) => known !== name);
-  write(io, "/etc/shadow", [...others, [name, secret, "20454", "0", "99999", "7", "", "", ""]]);
+  keepSecret(io, name, isLocked ? "!" : secretOf(name, given[0] ?? ""));
   io.err(isLocked ? "passwd: password changed.\n" : "passwd: password updated successfully\n");
   return 0;
 }
@@ -219,5 +250,6 @@ export const accountTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
   ["groupdel", groupadd],
   ["gpasswd", gpasswd],
   ["passwd", passwd],
+  ["chpasswd", chpasswd],
   ["getent", getent],
 ]);

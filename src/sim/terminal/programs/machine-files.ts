@@ -82,6 +82,47 @@ const servingPair = (name: string): { certificate: string; key: string } =>
     dns: [name],
   });
 
+/** Debian's own: name, number, group, home, and the shell of those that have one. */
+const USERS = (
+  "root:0:0:/root:/bin/bash daemon:1:1:/usr/sbin bin:2:2:/bin sys:3:3:/dev sync:4:65534:/bin:/bin/sync " +
+  "games:5:60:/usr/games man:6:12:/var/cache/man lp:7:7:/var/spool/lpd mail:8:8:/var/mail " +
+  "news:9:9:/var/spool/news uucp:10:10:/var/spool/uucp proxy:13:13:/bin www-data:33:33:/var/www " +
+  "backup:34:34:/var/backups list:38:38:/var/list irc:39:39:/run/ircd _apt:42:65534:/nonexistent " +
+  "nobody:65534:65534:/nonexistent"
+)
+  .split(" ")
+  .map((user) => user.split(":"));
+
+const passwdLine = ([name, uid, gid, home, shell = "/usr/sbin/nologin"]: readonly string[]): string =>
+  `${name}:x:${uid}:${gid}:${name}:${home}:${shell}\n`;
+
+const GROUPS =
+  "root:0 daemon:1 bin:2 sys:3 adm:4 tty:5 disk:6 lp:7 mail:8 news:9 uucp:10 man:12 proxy:13 sudo:27 " +
+  "www-data:33 backup:34 list:38 irc:39 shadow:42 staff:50 games:60 users:100 nogroup:65534";
+
+const SUDOERS = `# Change this file with visudo, which checks it.
+Defaults\tenv_reset
+
+# WHO WHERE=(AS WHOM) WHAT
+root\tALL=(ALL:ALL) ALL
+%admin\tALL=(ALL) ALL
+%sudo\tALL=(ALL:ALL) ALL
+
+@includedir /etc/sudoers.d
+`;
+
+const SSHD_CONFIG = `# The first value of a keyword counts. Those behind a # are the defaults.
+# A change counts after: systemctl restart ssh
+Include /etc/ssh/sshd_config.d/*.conf
+
+PermitRootLogin yes
+#PubkeyAuthentication yes
+#PasswordAuthentication yes
+KbdInteractiveAuthentication no
+UsePAM yes
+Subsystem\tsftp\t/usr/lib/openssh/sftp-server
+`;
+
 type Text = (name: string, api: string, host: Host) => string;
 
 const plugin =
@@ -112,12 +153,16 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/os-release": () =>
     'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\n' +
     'VERSION="13 (trixie)"\nVERSION_CODENAME=trixie\nID=debian\n',
-  "/etc/passwd": () =>
-    "root:x:0:0:root:/root:/bin/bash\ndaemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin\n" +
-    "nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
-  "/etc/group": () => "root:x:0:\ndaemon:x:1:\nsudo:x:27:\nnogroup:x:65534:\n",
+  "/etc/passwd": () => USERS.map(passwdLine).join(""),
+  "/etc/group": () =>
+    GROUPS.split(" ")
+      .map((group) => `${group.replace(":", ":x:")}:\n`)
+      .join(""),
   "/etc/resolv.conf": () => `nameserver ${RESOLVER}\n`,
-  "/etc/shadow": () => ["root", "daemon", "nobody"].map((name) => `${name}:*:20454:0:99999:7:::\n`).join(""),
+  "/etc/shadow": () => USERS.map(([name]) => `${name}:*:20454:0:99999:7:::\n`).join(""),
+  "/etc/ssh/sshd_config": () => SSHD_CONFIG,
+  "/etc/sudoers": () => SUDOERS,
+  "/etc/sudoers.d/README": () => "# sudo reads the files here that have no dot in their names.\n",
   "/etc/ssl/certs/ca-certificates.crt": () => "",
   "/etc/crictl.yaml": () =>
     `runtime-endpoint: ${RUNTIME}\nimage-endpoint: ${RUNTIME}\ntimeout: 10\ndebug: false\n`,

@@ -1,6 +1,8 @@
 /** Services whose units somebody has written: their commands run on the machine, and write to its journal. */
 import { byLines } from "../../../shared/by-lines";
+import { baseName } from "../../../shared/path";
 import { Future } from "../../kernel/future";
+import { endText, NO_PROGRAM } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import { Signal, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
@@ -11,10 +13,10 @@ import { newState } from "../../userland/shell-state";
 import { Group, type Child } from "../../userland/signals";
 import type { Screen, System } from "../../userland/system";
 import { streamsOf } from "../shell";
+import { systemFor } from "./sudo";
 import { endsOn, OWN_UNITS, settingsOf, writtenOn, type Settings } from "./units";
 
-/** What systemd says of a program that cannot be run. */
-const NO_PROGRAM = 203;
+const ROOT = { name: "root", uid: 0, gid: 0, groups: [] };
 const BEGINS: Micros = 50 * MS;
 const WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'])+/g;
 const QUOTED = /"((?:[^"\\]|\\.)*)"|'([^']*)'/g;
@@ -54,18 +56,14 @@ function variablesOf({ files }: System, said: Settings): Map<string, string> {
 function endingWith({ exited }: Process, system: System): System {
   const running = new Set<Child>();
   exited.addWaiter({ settled: () => running.forEach((child) => child.hear("KILL")) });
-  return {
-    ...system,
-    get processes() {
-      return system.processes;
-    },
-    start(words, program) {
-      const child = system.start(words, program);
-      running.add(child);
-      child.done.addWaiter({ settled: () => running.delete(child) });
-      return child;
-    },
+  const start: System["start"] = (words, program) => {
+    const child = system.start(words, program);
+    running.add(child);
+    child.done.addWaiter({ settled: () => running.delete(child) });
+    return child;
   };
+  // What is made from it has all else of it.
+  return Object.create(system, { start: { value: start } }) as System;
 }
 
 /** Runs its commands one after the other, up to the first that fails. @returns the exit code of that */
@@ -95,6 +93,13 @@ function* runCommands(process: Process, system: System, said: Settings): Task<nu
   for (const line of [...said("ExecStartPre"), ...said("ExecStart")]) {
     const words = commandOf(line, variables);
     process.commandLine = () => words.join(" ");
+    const [path = ""] = words;
+    const isThere = system.files.isFile(path) || system.find(baseName(path)) !== undefined;
+    if (path.startsWith("/") && !isThere && !line.startsWith("-")) {
+      out(`${process.name}.service: Unable to locate executable '${path}': No such file or directory\n`);
+      out(`${process.name}.service: Failed at step EXEC spawning ${path}: No such file or directory\n`);
+      return NO_PROGRAM;
+    }
     const { Interpreter } = programs.get();
     const code = yield* new Interpreter(place, newState("", variables, { cwd }), streamsOf(screen)).words(
       words,
@@ -123,7 +128,7 @@ const programOf = (system: System, name: string): Program =>
     const remains = code === 0 && /^(?:yes|true|on|1)$/.test(said("RemainAfterExit").at(-1) ?? "");
     ends.set(name, { code, boot: host.boots });
     const note = (text: string): void => host.journal.add({ at: process.now, unit: name, pid: 1, text });
-    if (code !== 0) note(`${name}.service: Main process exited, code=exited, status=${code}`);
+    if (code !== 0) note(endText(name, code));
     if (code !== 0) note(`${name}.service: Failed with result 'exit-code'.`);
     if (!remains) host.stopUnit(name);
     yield* new Future<void>(process.kernel);
@@ -156,7 +161,7 @@ export function findUnits({ process: { host }, place: { system } }: ShellIo): vo
     writtenOn(host).add(name);
     host.addUnit({
       name,
-      program: programOf(system, name),
+      program: programOf(systemFor(system, ROOT), name),
       get restartDelay() {
         return delayOf(settingsOf(system, name));
       },

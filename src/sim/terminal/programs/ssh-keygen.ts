@@ -1,4 +1,4 @@
-/** ssh-keygen: makes a pair of keys. Their numbers are noise, as those of all keys of this world. */
+/** ssh-keygen makes a pair of keys, ssh-copy-id brings one to a machine. Their numbers are noise, as all keys' here. */
 import { decodeBytes, encodeBytes, utf8 } from "../../api/notation/base64";
 import { pemText } from "../../api/pki/pem";
 import { resolvePath } from "../../../shared/path";
@@ -7,6 +7,7 @@ import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
+import { quoted } from "./sudo";
 
 type Bytes = readonly number[];
 
@@ -35,6 +36,22 @@ function publicKey(kind: (typeof KINDS)[number], bits: number, seed: string): By
 }
 
 const NAMES = { ed25519: "ssh-ed25519", rsa: "ssh-rsa", ecdsa: "ecdsa-sha2-nistp256" } as const;
+
+/** What stands in a private key before its public half. */
+const PRIVATE: Bytes = [...utf8("openssh-key-v1\0"), ...words("none"), ...words("none")];
+
+/** The public half of a private key, as `authorized_keys` has it; undefined: this is no such key. */
+export function publicHalfOf(text = ""): string | undefined {
+  const encoded = /-BEGIN OPENSSH PRIVATE KEY-+([^-]+)/.exec(text)?.[1] ?? "";
+  const [, , high = 0, low = 0, ...rest] =
+    decodeBytes(encoded.replaceAll(/\s/g, ""))?.slice(PRIVATE.length) ?? [];
+  return rest.length === 0 ? undefined : encodeBytes(rest.slice(0, high * 256 + low));
+}
+
+const usualKey = ({ env }: ShellIo, kind: string): string => `${env.get("HOME") ?? "/root"}/.ssh/id_${kind}`;
+
+/** Where ssh looks for keys by itself. */
+export const usualKeys = (io: ShellIo): readonly string[] => KINDS.map((kind) => usualKey(io, kind));
 
 /** What a public key of RSA has beside its large number, in bytes. */
 const RSA_FRAME = 23;
@@ -70,7 +87,7 @@ export function* sshKeygen(io: ShellIo): Task<number> {
   const say = (line: string): void => void (given.has("q") || io.out(`${line}\n`));
   say(`Generating public/private ${kind} key pair.`);
   const { system } = io.place;
-  const usual = `/root/.ssh/id_${kind}`;
+  const usual = usualKey(io, kind);
   const said = given.value("f") ?? (yield* ask(`Enter file in which to save the key (${usual}): `));
   const path = resolvePath(io.cwd, said === "" ? usual : said);
   if (io.files.isFile(path)) {
@@ -84,13 +101,7 @@ export function* sshKeygen(io: ShellIo): Task<number> {
   const seed = `${system.hostname} ${path} ${io.process.now}`;
   const key = publicKey(kind, bits, seed);
   const comment = given.value("C") ?? `${system.user.name}@${system.hostname}`;
-  const secret = [
-    ...utf8("openssh-key-v1\0"),
-    ...words("none"),
-    ...words("none"),
-    ...part(key),
-    ...noise(`${seed} d`, 96),
-  ];
+  const secret = [...PRIVATE, ...part(key), ...noise(`${seed} d`, 96)];
   io.files.mkdir(path.slice(0, path.lastIndexOf("/")) || "/");
   io.files.write(path, pemText("OPENSSH PRIVATE KEY", secret));
   io.files.chmod?.(path, 0o600);
@@ -99,5 +110,43 @@ export function* sshKeygen(io: ShellIo): Task<number> {
   say(`Your public key has been saved in ${said === "" ? usual : said}.pub`);
   say(`The key fingerprint is:`);
   say(`${fingerprint(key)} ${comment}`);
+  return 0;
+}
+
+/** `ssh-copy-id -i KEY will@worker-1` */
+export function* sshCopyId(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "f", values: "ipo" });
+  const [destination] = given.rest;
+  if (given.problem !== undefined || destination === undefined)
+    return io.complain(
+      "Usage: /usr/bin/ssh-copy-id [-f] [-i identity_file] [-p port] [-o ssh_option] [user@]hostname",
+    );
+  const say = (text: string): void => io.err(`/usr/bin/ssh-copy-id: ${text}\n`);
+  const name =
+    given.value("i")?.replace(/\.pub$/, "") ?? usualKeys(io).find((path) => io.files.isFile(`${path}.pub`));
+  if (name === undefined) return (say("ERROR: No identities found"), 1);
+  const key = io.files.read(resolvePath(io.cwd, `${name}.pub`))?.trim();
+  if (key === undefined) return (say(`ERROR: failed to open ID file '${name}.pub': No such file`), 1);
+  say(`INFO: Source of key(s) to be installed: "${name}.pub"`);
+  const ssh = [
+    "ssh",
+    ...["p", "o"].flatMap((flag) => given.all(flag).flatMap((value) => [`-${flag}`, value])),
+  ];
+  if (!given.has("f")) {
+    say("INFO: attempting to log in with the new key(s), to filter out any that are already installed");
+    const attempt = [...ssh, "-oBatchMode=yes", "-oIdentitiesOnly=yes", "-i", name, destination, "exit"];
+    const said = (yield* io.output(`${quoted(attempt)} 2>&1`)).trim();
+    if (said.startsWith("ssh:")) return (say(`ERROR: ${said}`), 1);
+    if (!said.includes("Permission denied"))
+      return (say("WARNING: All keys were skipped because they already exist on the remote system."), 0);
+    say("INFO: 1 key(s) remain to be installed -- if you are prompted now it is to install the new keys");
+  }
+  const file = "~/.ssh/authorized_keys";
+  const script = `mkdir -p ~/.ssh && echo ${quoted([key])} >> ${file} && chmod 700 ~/.ssh && chmod 600 ${file}`;
+  if ((yield* io.run([...ssh, destination, script])) !== 0) return 1;
+  io.out(
+    `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with: "ssh ${quoted([destination])}"\n` +
+      "and check to make sure that only the key(s) you wanted were added.\n\n",
+  );
   return 0;
 }

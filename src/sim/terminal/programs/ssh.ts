@@ -1,90 +1,27 @@
-/** ssh and scp: the way to the machines of the cluster. Messages are OpenSSH's. */
-import { labHint } from "./lab-names";
-import { sshKeygen } from "./ssh-keygen";
+/** ssh: shells and commands on the machines of the cluster. Messages are OpenSSH's. */
+import { scp } from "./scp";
+import { sshCopyId, sshKeygen } from "./ssh-keygen";
+import { FAILED, unreachable, wayTo, type Way } from "./ssh-way";
+import { quoted } from "./sudo";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
-import { baseName, resolvePath } from "../../../shared/path";
-import { isRecord } from "../../../shared/record";
+import { resolvePath } from "../../../shared/path";
 import { PORTS } from "../../api/ports";
 import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
-import { SECOND, type Micros } from "../../kernel/time";
 import { CONNECT_TIMEOUT } from "../../userland/dial";
 import { emptyPipe } from "../../userland/pipe";
-import { resolve } from "../../userland/resolver";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { type SshFile, type SshInput, type SshNews, type SshRequest } from "../sshd";
+import type { SshInput, SshNews, SshRequest } from "../sshd";
 import { misused } from "../../userland/tools/inputs";
 import { CriClient } from "../../node/runtime/cri/client";
 import { sh } from "../../userland/sh";
 import type { System } from "../../userland/system";
 import { options, type Options, type OptionRules } from "../../userland/tools/options";
 
-/** Exit code of ssh itself, as against that of what ran there. */
-const FAILED = 255;
-/** A machine that is silent for so long is given up (ServerAliveInterval 15, ServerAliveCountMax 3). */
-const SILENCE: Micros = 45 * SECOND;
-
 const RULES: OptionRules = { flags: "tTqvAxXnN46Cf", values: "plioFEJLD", strict: true };
-
-/** A way to the sshd of a machine. */
-interface Way {
-  readonly host: string;
-  readonly port: number;
-  readonly connection: Connection;
-}
-
-/** Those that have a name here, or the first of many. */
-function machinesOf({ process: { host } }: ShellIo): readonly string[] {
-  const nodes = [...host.kernel.network.hosts.values()].filter(({ kind }) =>
-    /^(?:master|worker)$/.test(kind),
-  );
-  const names = nodes.map(({ name }) => name);
-  return names.length > 8 ? [...names.slice(0, 8), "…"] : names;
-}
-
-/** Prepares the connection; a number: it cannot be, and that is said. `program`: who asks. */
-function* wayTo(io: ShellIo, destination: string, given: Options, portFlag: string): Task<Way | number> {
-  const [, user, host = ""] = /^(?:([^@]*)@)?(.*)$/.exec(destination) ?? [];
-  const found = yield* resolve(io.process, host, io.place.system.names);
-  if (!found.ok) {
-    io.err(`ssh: Could not resolve hostname ${host}: Name or service not known\n`);
-    io.err(labHint(io, host));
-    if (io.place.typed) io.err(`The machines of this cluster: ${machinesOf(io).join(", ")}\n`);
-    return FAILED;
-  }
-  const port = Number(given.value(portFlag) ?? PORTS.ssh.port);
-  if (!Number.isInteger(port) || port < 1 || port > 65535) {
-    io.err(`Bad port '${given.value(portFlag)}'\n`);
-    return FAILED;
-  }
-  if ((user ?? given.value("l") ?? "root") !== "root") {
-    io.err(`${user ?? given.value("l")}@${host}: Permission denied (publickey).\n`);
-    return FAILED;
-  }
-  const seconds = given.all("o").flatMap((o) => /^ConnectTimeout[= ](\d+)$/i.exec(o)?.[1] ?? []);
-  const dialTimeout = seconds[0] === undefined ? CONNECT_TIMEOUT : Number(seconds[0]) * SECOND;
-  return {
-    host,
-    port,
-    connection: io.process.connect(found.value.address, port, { dialTimeout, keepalive: SILENCE }),
-  };
-}
-
-const WHY: Readonly<Record<TransportError, string>> = {
-  refused: "Connection refused",
-  timeout: "Connection timed out",
-  lost: "Connection timed out",
-  reset: "Connection reset by peer",
-  closed: "Connection reset by peer",
-};
-
-function unreachable(io: ShellIo, { host, port }: Way, error: TransportError): number {
-  io.err(`ssh: connect to host ${host} port ${port}: ${WHY[error]}\n`);
-  return FAILED;
-}
 
 function* ssh(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
@@ -111,7 +48,7 @@ function* ssh(io: ShellIo): Task<number> {
   if (wanted && io.input.piped)
     io.err("Pseudo-terminal will not be allocated because stdin is not a terminal.\n");
   const tty = wanted && !io.input.piped;
-  const { begun, code, end } = yield* session(io, way.connection, command, tty);
+  const { begun, code, end } = yield* session(io, way, command, tty);
   if (begun !== undefined) return unreachable(io, way, begun);
   if (code !== undefined) {
     if (tty) io.err(`Connection to ${way.host} closed.\n`);
@@ -153,7 +90,7 @@ function* stay(
     opened.resolve(0);
     if (command !== undefined) {
       const alone = { ...io, process, input: emptyPipe(process.kernel) };
-      return (yield* session(alone, connection, command, false)).code ?? FAILED;
+      return (yield* session(alone, { ...way, connection }, command, false)).code ?? FAILED;
     }
     yield* exchange.inbox.receive();
     io.err(`Connection to ${way.host} closed by remote host.\n`);
@@ -176,11 +113,11 @@ interface Ended {
 /** A command on a machine, or a shell, before this program's own terminal. */
 function* session(
   io: ShellIo,
-  connection: Connection,
+  { connection, user }: { readonly connection: Connection; readonly user?: string },
   command: string | undefined,
   tty: boolean,
 ): Task<Ended> {
-  const request: SshRequest = { method: "session", command, tty, width: io.width };
+  const request: SshRequest = { method: "session", user, command, tty, width: io.width };
   const exchange = connection.start(request, { timeout: 0, quiet: false });
   const begun = yield* exchange.response;
   // Whoever answers without a stream is no sshd.
@@ -193,10 +130,9 @@ function* session(
 
 /** Leaves a container for the machine beneath it, where its sshd has a shell for this. */
 function* enter(io: ShellIo, machine: string, words: readonly string[]): Task<number> {
-  const command = words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(" ");
   const connection = io.process.connect(machine, PORTS.ssh.port, { dialTimeout: CONNECT_TIMEOUT });
   const tty = io.isTerminal && !io.input.piped;
-  const { code = FAILED } = yield* session(io, connection, words.length === 0 ? undefined : command, tty);
+  const { code = FAILED } = yield* session(io, { connection }, quoted(words) || undefined, tty);
   return code;
 }
 
@@ -303,122 +239,6 @@ function* edited(io: ShellIo, name: string, text: string, say: (input: SshInput)
   say({ t: "edited", text: yield* io.edit(name, text) });
 }
 
-/** One end of a copy: a file here, or on a machine. */
-interface Place {
-  readonly host: string | undefined;
-  readonly path: string;
-}
-
-function placeOf(name: string): Place {
-  const colon = name.indexOf(":");
-  const slash = name.indexOf("/");
-  return colon < 0 || (slash >= 0 && slash < colon)
-    ? { host: undefined, path: name }
-    : { host: name.slice(0, colon), path: name.slice(colon + 1) };
-}
-
-function* scp(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "qvCBp346r", values: "PioF" });
-  if (given.problem !== undefined) return misused(io, given.problem);
-  const target = given.rest.at(-1);
-  const sources = given.rest.slice(0, -1);
-  if (target === undefined || sources.length === 0) {
-    io.err("usage: scp [-q] [-o ssh_option] [-P port] source ... target\n");
-    return 1;
-  }
-  let code = 0;
-  for (const source of sources) {
-    const failed = yield* copied(io, given, placeOf(source), placeOf(target));
-    if (failed) code = 1;
-  }
-  return code;
-}
-
-/** Copies a folder into one that is there, or under a new name; true when anything failed. */
-function* copiedFolder(
-  io: ShellIo,
-  given: Options,
-  from: Place,
-  to: Place,
-  names: readonly string[],
-): Task<boolean> {
-  const isThere =
-    to.host === undefined
-      ? io.files.isFolder(resolvePath(io.cwd, to.path))
-      : (yield* asked(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
-  const folder = isThere ? `${to.path || "."}/${baseName(from.path.replace(/\/+$/, ""))}` : to.path;
-  let failed = false;
-  for (const entry of names) {
-    const name = entry.replace(/\/$/, "");
-    const inner = { ...from, path: `${from.path}/${name}` };
-    if (yield* copied(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
-  }
-  return failed;
-}
-
-/** Copies one file; true when that failed. */
-function* copied(io: ShellIo, given: Options, from: Place, to: Place): Task<boolean> {
-  let content: unknown;
-  const name = baseName(from.path);
-  const problem = (text: string): true => {
-    io.err(`scp: ${text}\n`);
-    return true;
-  };
-  if (from.host === undefined) {
-    const path = resolvePath(io.cwd, from.path);
-    content = io.files.content(path);
-    const names = io.files.list(path);
-    if (names !== undefined && given.has("r")) return yield* copiedFolder(io, given, from, to, names);
-    if (content === undefined)
-      return problem(
-        io.files.isFolder(path)
-          ? `local "${from.path}" is not a regular file`
-          : `stat local "${from.path}": No such file or directory`,
-      );
-  } else {
-    const answer = yield* asked(io, given, from.host, { method: "get", path: from.path });
-    if (answer === undefined) return true;
-    if (answer.names !== undefined && given.has("r"))
-      return yield* copiedFolder(io, given, from, to, answer.names);
-    if (answer.problem !== undefined) return problem(`${from.path}: ${answer.problem}`);
-    ({ content } = answer);
-  }
-  if (to.host !== undefined) {
-    const request = { method: "put", path: to.path, name, content } as const;
-    const answer = yield* asked(io, given, to.host, request);
-    if (answer === undefined) return true;
-    if (answer.problem !== undefined) return problem(`dest open "${to.path}": ${answer.problem}`);
-  } else {
-    const path = resolvePath(io.cwd, to.path);
-    const end = io.files.isFolder(path) ? resolvePath(path, name) : path;
-    if (typeof content === "string") io.files.write(end, content);
-    else io.files.put(end, content as object);
-  }
-  if (io.isTerminal && !given.has("q")) io.out(`${name.padEnd(Math.max(20, io.width - 30))} 100%\n`);
-  return false;
-}
-
-const isSshFile = (answer: unknown): answer is SshFile =>
-  isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
-
-/** What sshd answers; undefined when nothing does, which is said. */
-function* asked(
-  io: ShellIo,
-  given: Options,
-  destination: string,
-  request: SshRequest,
-): Task<SshFile | undefined> {
-  const way = yield* wayTo(io, destination, given, "P");
-  if (typeof way !== "number") {
-    const result = yield* way.connection.call(request, { timeout: 0, quiet: false });
-    way.connection.close();
-    if (result.ok && isSshFile(result.value)) return result.value;
-    unreachable(io, way, result.ok ? "reset" : result.error);
-  }
-  io.err("scp: Connection closed\n");
-  return undefined;
-}
-
 /** The ways out of a container. */
 export const leavingTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ["chroot", chroot],
@@ -428,5 +248,6 @@ export const leavingTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
 export const remoteTools: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ["ssh", ssh],
   ["scp", scp],
+  ["ssh-copy-id", sshCopyId],
   ["ssh-keygen", sshKeygen],
 ]);

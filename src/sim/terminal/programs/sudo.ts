@@ -1,45 +1,174 @@
-/** sudo and su: who sits here is root, and may be anybody else who has an account. */
+/** sudo, visudo and su. Root may be anybody who has an account; others need a password, or a line of `sudoers`. */
+import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
-import { accountOf, type Account } from "../../userland/accounts";
+import { SECOND, type Micros } from "../../kernel/time";
+import { accountOf, isPasswordOf, type Account } from "../../userland/accounts";
 import { sh } from "../../userland/sh";
 import type { ShellIo } from "../../userland/shell-io";
-import type { System } from "../../userland/system";
+import type { Screen, System } from "../../userland/system";
 import { misused } from "../../userland/tools/inputs";
-import { options } from "../../userland/tools/options";
+import { options, type Options } from "../../userland/tools/options";
+import { allowing, faultIn, filesOfSudo, grantsOf, grantText, SUDOERS } from "./sudoers";
 
 const SHELL = ["bash", "-l"];
+const TRIES = 3;
+/** For so long sudo asks nobody again at the same terminal. */
+const TRUST: Micros = 15 * 60 * SECOND;
+const trusted = new WeakMap<Screen, { readonly user: string; readonly until: Micros }>();
+
+/** The same system for somebody else. */
+export const systemFor = (system: System, user: System["user"]): System =>
+  // What is made from it has all else of it.
+  Object.create(system, { user: { value: user, enumerable: true } }) as System;
+
+/** What a shell says that lets nobody in; undefined: it is a real one. */
+export function refusalOf(shell: string): string | undefined {
+  if (baseName(shell) === "nologin") return "This account is currently not available.\n";
+  return baseName(shell) === "false" ? "" : undefined;
+}
 
 /** Runs a shell as somebody else. `fresh`: with the variables of a login alone. */
 function* as(io: ShellIo, account: Account, args: readonly string[], fresh: boolean): Task<number> {
   const { name, home } = account;
   const kept = [...io.env].filter(([key]) => !fresh || /^(?:PATH|TERM|SHELL|COLUMNS)$/.test(key));
   const env = new Map([...kept, ["HOME", home], ["USER", name]] as const);
-  const system = Object.create(io.place.system, { user: { value: account, enumerable: true } }) as System;
+  const system = systemFor(io.place.system, account);
   const cwd = fresh && io.files.isFolder(home) ? home : io.cwd;
   return yield* sh({ ...io, name: "bash", args, env, cwd, place: { ...io.place, system } });
 }
 
-const quoted = (words: readonly string[]): string =>
+export const quoted = (words: readonly string[]): string =>
   words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(" ");
 
+/** Asks for the password of who calls sudo. @returns false: it was not given, and that is said */
+function* isProven(io: ShellIo, given: Options): Task<boolean> {
+  const { screen, system } = io.place;
+  const user = system.user.name;
+  const before = trusted.get(screen);
+  if (before?.user === user && io.process.now < before.until) return true;
+  if (!given.has("n") && !given.has("S") && !screen.tty)
+    misused(
+      io,
+      "a terminal is required to read the password; " +
+        "either use the -S option to read from standard input or configure an askpass helper",
+    );
+  let wrong = 0;
+  for (; !given.has("n") && (given.has("S") || screen.tty) && wrong < TRIES; wrong++) {
+    const prompt = `${wrong > 0 ? "Sorry, try again.\n" : ""}${given.value("p") ?? `[sudo] password for ${user}: `}`;
+    (given.has("S") ? io : screen).err(prompt);
+    const password = yield* (given.has("S") ? io.input : screen.keyboard).line();
+    if (password === undefined) break;
+    if (!isPasswordOf(io.files, user, password)) continue;
+    trusted.set(screen, { user, until: io.process.now + TRUST });
+    return true;
+  }
+  misused(
+    io,
+    wrong === 0 ? "a password is required" : `${wrong} incorrect password attempt${wrong > 1 ? "s" : ""}`,
+  );
+  return false;
+}
+
+/** `sudo -l`, `sudo -l -U will` */
+function* list(io: ShellIo, given: Options): Task<number> {
+  const { system } = io.place;
+  const { hostname, user: caller } = system;
+  const name = given.value("U") ?? caller.name;
+  const user = accountOf(io.files, name);
+  if (user === undefined) return misused(io, `unknown user ${name}`);
+  const own = grantsOf(system, caller).flatMap(({ commands }) => commands);
+  if (caller.uid !== 0 && own.every((one) => one.needsPassword) && !(yield* isProven(io, given))) return 1;
+  if (caller.uid !== 0 && own.length === 0)
+    return io.complain(`Sorry, user ${caller.name} may not run sudo on ${hostname}.`);
+  const grants = grantsOf(system, user);
+  if (given.rest.length > 0) {
+    const target = accountOf(io.files, given.value("u") ?? "root");
+    if (target === undefined || allowing(io.files, grants, target, given.rest) === undefined) return 1;
+    io.out(`${withPath(io, given.rest)}\n`);
+  } else if (grants.length === 0) io.out(`User ${name} is not allowed to run sudo on ${hostname}.\n`);
+  else {
+    io.out(`User ${name} may run the following commands on ${hostname}:\n`);
+    for (const grant of grants) io.out(`    ${grantText(grant)}\n`);
+  }
+  return 0;
+}
+
+const withPath = ({ cwd }: ShellIo, [name = "", ...args]: readonly string[]): string =>
+  [resolvePath(name.includes("/") ? cwd : "/usr/bin", name), ...args].join(" ");
+
+/** @returns false: who calls sudo may not run this as that one, and that is said */
+function* isAllowed(io: ShellIo, given: Options, target: Account, words: readonly string[]): Task<boolean> {
+  const { system } = io.place;
+  const { name, uid } = system.user;
+  if (uid === 0) return true;
+  const grants = grantsOf(system, system.user);
+  const found = allowing(io.files, grants, target, words);
+  if (found?.needsPassword !== false && !(yield* isProven(io, given))) return false;
+  if (grants.length === 0) io.err(`${name} is not in the sudoers file.\n`);
+  else if (found === undefined)
+    io.err(
+      `Sorry, user ${name} is not allowed to execute '${withPath(io, words)}' ` +
+        `as ${target.name} on ${system.hostname}.\n`,
+    );
+  return found !== undefined;
+}
+
 export function* sudo(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "EHSPbiknsv", values: "ugp", strict: true });
+  const given = options(io.args, { flags: "EHSPbiklnsv", values: "ugpU", strict: true });
   if (given.problem !== undefined) return misused(io, given.problem);
+  const { system, screen } = io.place;
+  if (given.has("k")) trusted.delete(screen);
+  if (given.has("l")) return yield* list(io, given);
   const isShell = given.has("i") || given.has("s");
   if (given.rest.length === 0 && !isShell)
     return given.has("v") || given.has("k") ? 0 : misused(io, "a command is missing");
   // `sudo NAME=value COMMAND`
   const words = /^\w+=/.test(given.rest[0] ?? "") ? ["env", ...given.rest] : given.rest;
   const user = given.value("u") ?? "root";
-  if (user === io.place.system.user.name) return yield* io.run(words.length === 0 ? SHELL : words);
+  if (user === system.user.name) return yield* io.run(words.length === 0 ? SHELL : words);
   const account = accountOf(io.files, user);
   if (account === undefined) return misused(io, `unknown user ${user}`);
+  const asked = isShell ? ["/bin/bash", ...(words.length === 0 ? [] : ["-c", ...words])] : words;
+  if (!(yield* isAllowed(io, given, account, asked))) return 1;
+  const refusal = given.has("i") ? refusalOf(account.shell) : undefined;
+  if (refusal !== undefined) return (io.out(refusal), 1);
   return yield* as(io, account, words.length === 0 ? ["-l"] : ["-c", quoted(words)], given.has("i"));
+}
+
+/** `visudo`, `visudo -c`, `visudo -f /etc/sudoers.d/will`: what sudo could not read is not saved. */
+export function* visudo(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "cqs", values: "f", long: { check: "c", file: "f" } });
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const named = given.value("f") ?? given.rest[0];
+  const path = resolvePath(io.cwd, named ?? SUDOERS);
+  const isRight = (file: string, text: string): boolean => {
+    if (faultIn(text) > 0) io.err(`${file}:${faultIn(text)}: syntax error\n`);
+    return faultIn(text) === 0;
+  };
+  if (given.has("c")) {
+    for (const file of named === undefined ? filesOfSudo(io.files) : [path]) {
+      const text = io.files.read(file);
+      if (text === undefined) return misused(io, `unable to open ${file}: No such file or directory`);
+      if (!isRight(file, text)) return 1;
+      if (!given.has("q")) io.out(`${file}: parsed OK\n`);
+    }
+    return 0;
+  }
+  if (io.place.system.user.uid !== 0) return misused(io, `${path}: Permission denied`);
+  const text = yield* io.edit(path, io.files.read(path) ?? "");
+  if (text === undefined) return 0;
+  if (!isRight(path, text)) return 1;
+  io.files.write(path, text);
+  return 0;
 }
 
 /** `su -`, `su - root -c COMMAND`, `su will` */
 export function* su(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "lmp", values: "cs", long: { login: "l", command: "c" } });
+  const given = options(io.args, {
+    flags: "lmp",
+    values: "cs",
+    long: { login: "l", command: "c", shell: "s" },
+  });
   if (given.problem !== undefined) return misused(io, given.problem);
   const user = given.rest.find((word) => word !== "-") ?? "root";
   const command = given.value("c");
@@ -58,6 +187,14 @@ export function* su(io: ShellIo): Task<number> {
       io,
       `user ${user} does not exist or the user entry does not contain all the required fields`,
     );
+  if (uid !== 0) {
+    io.err("Password: ");
+    if (!isPasswordOf(io.files, user, (yield* io.input.line()) ?? ""))
+      return misused(io, "Authentication failure");
+  }
+  // Root alone may choose another shell.
+  const refusal = refusalOf((uid === 0 ? given.value("s") : undefined) ?? account.shell);
+  if (refusal !== undefined) return (io.out(refusal), 1);
   const isLogin = given.has("l") || io.args.includes("-");
   return yield* as(io, account, command === undefined ? ["-l"] : ["-c", command], isLogin);
 }

@@ -7,6 +7,7 @@ import { matches } from "../../userland/glob";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
+import { readSshdFiles } from "../sshd";
 import { unitNamed } from "./journalctl";
 import { awaited, findUnits, whyNoService } from "./own-units";
 import { endsOn, filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
@@ -85,8 +86,9 @@ function show({ io, given, unit }: Call): number {
 
 function restart({ io, name }: Call): number {
   const { host } = io.process;
-  // sshd has nothing to read anew, and its sessions outlive it.
-  if (name !== "sshd") host.stopUnit(name);
+  // The sessions of sshd outlive it.
+  if (name === "sshd") readSshdFiles(host);
+  else host.stopUnit(name);
   host.startUnit(name);
   return 0;
 }
@@ -135,7 +137,7 @@ const VERBS: typeof QUESTIONS = {
   "reload-or-restart": restart,
   "try-restart": (call) => (call.unit.MainPID === 0 ? 0 : restart(call)),
   reload({ io, name, unit }) {
-    if (name === "sshd") return 0;
+    if (name === "sshd") return (readSshdFiles(io.process.host), 0);
     io.err(`Failed to reload ${unit.Id}: Job type reload is not applicable for unit ${unit.Id}.\n`);
     return INACTIVE;
   },

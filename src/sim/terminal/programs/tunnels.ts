@@ -6,7 +6,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { resolve, type Names } from "../../userland/resolver";
 import type { Options } from "../../userland/tools/options";
-import type { Forwarding, SshRequest } from "../sshd";
+import type { SshRequest } from "../sshd";
 
 export interface Tunnel {
   readonly port: number;
@@ -46,13 +46,19 @@ function* relay(process: Process, asked: Exchange, far: Connection): Task {
 }
 
 /** Passes a request on. @returns false: its connection leads nowhere */
-function isPassedOn(process: Process, exchange: Exchange): boolean {
+export function isPassedOn(process: Process, exchange: Exchange): boolean {
   const far = onward.get(exchange.connection);
   if (far !== undefined) process.spawn("tunnel", relay(process, exchange, far));
   return far !== undefined;
 }
 
-function* forward(process: Process, names: Names, exchange: Exchange, { host, port }: Destination): Task {
+/** sshd's end. */
+export function* forward(
+  process: Process,
+  names: Names,
+  exchange: Exchange,
+  { host, port }: Destination,
+): Task {
   const found = yield* resolve(process, host, names);
   // A client's certificate travels inside the tunnel.
   const { identity } = exchange.connection;
@@ -66,9 +72,6 @@ function* forward(process: Process, names: Names, exchange: Exchange, { host, po
   const how = error === "refused" ? "Connection refused" : "Connection timed out";
   exchange.respond({ problem: found.ok ? how : "Name or service not known" } satisfies SocksAnswer);
 }
-
-/** sshd's end. */
-export const forwarding: Forwarding = { isPassedOn, forward };
 
 /** The tunnels that are asked for: `[ADDRESS:]PORT:HOST:PORT` behind -L, `[ADDRESS:]PORT` behind -D. */
 export function tunnelsIn(given: Options): Result<readonly Tunnel[], string> {

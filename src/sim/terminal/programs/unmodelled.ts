@@ -18,7 +18,6 @@ const INSTEAD: Readonly<Record<string, string>> = {
   tcpdump:
     "Kubarium has no packets to catch: the stage shows each message; ss -tln and iptables-save help, too",
   pstree: "Kubarium's processes have no parents: ps -ef lists them, crictl ps says whose they are",
-  "ssh-copy-id": "Kubarium's machines let you in without a key: go on with ssh",
   tmux: "Kubarium's terminal has no panes: a command with & behind it runs beside the next one",
   multipass: MACHINES,
   vagrant: MACHINES,

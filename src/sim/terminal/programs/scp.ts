@@ -1,0 +1,130 @@
+/** scp: files to and from the machines of the cluster. */
+import { baseName, resolvePath } from "../../../shared/path";
+import { isRecord } from "../../../shared/record";
+import type { Task } from "../../kernel/task";
+import type { ShellIo } from "../../userland/shell-io";
+import { misused } from "../../userland/tools/inputs";
+import { options, type Options } from "../../userland/tools/options";
+import type { SshFile } from "../sshd";
+import { unreachable, wayTo, type Way } from "./ssh-way";
+
+/** The options of a call, and where it has logged in: it asks for no password twice. */
+interface Given extends Options {
+  readonly ways: Map<string, Way | number>;
+}
+
+/** One end of a copy: a file here, or on a machine. */
+interface Place {
+  readonly host: string | undefined;
+  readonly path: string;
+}
+
+function placeOf(name: string): Place {
+  const colon = name.indexOf(":");
+  const slash = name.indexOf("/");
+  return colon < 0 || (slash >= 0 && slash < colon)
+    ? { host: undefined, path: name }
+    : { host: name.slice(0, colon), path: name.slice(colon + 1) };
+}
+
+export function* scp(io: ShellIo): Task<number> {
+  const given: Given = { ...options(io.args, { flags: "qvCBp346r", values: "PioF" }), ways: new Map() };
+  if (given.problem !== undefined) return misused(io, given.problem);
+  const target = given.rest.at(-1);
+  const sources = given.rest.slice(0, -1);
+  if (target === undefined || sources.length === 0) {
+    io.err("usage: scp [-q] [-o ssh_option] [-P port] source ... target\n");
+    return 1;
+  }
+  let code = 0;
+  for (const source of sources) {
+    const failed = yield* copied(io, given, placeOf(source), placeOf(target));
+    if (failed) code = 1;
+  }
+  return code;
+}
+
+/** Copies a folder into one that is there, or under a new name; true when anything failed. */
+function* copiedFolder(
+  io: ShellIo,
+  given: Given,
+  from: Place,
+  to: Place,
+  names: readonly string[],
+): Task<boolean> {
+  const isThere =
+    to.host === undefined
+      ? io.files.isFolder(resolvePath(io.cwd, to.path))
+      : (yield* asked(io, given, to.host, { method: "get", path: to.path }))?.names !== undefined;
+  const folder = isThere ? `${to.path || "."}/${baseName(from.path.replace(/\/+$/, ""))}` : to.path;
+  let failed = false;
+  for (const entry of names) {
+    const name = entry.replace(/\/$/, "");
+    const inner = { ...from, path: `${from.path}/${name}` };
+    if (yield* copied(io, given, inner, { ...to, path: `${folder}/${name}` })) failed = true;
+  }
+  return failed;
+}
+
+/** Copies one file; true when that failed. */
+function* copied(io: ShellIo, given: Given, from: Place, to: Place): Task<boolean> {
+  let content: unknown;
+  const name = baseName(from.path);
+  const problem = (text: string): true => {
+    io.err(`scp: ${text}\n`);
+    return true;
+  };
+  if (from.host === undefined) {
+    const path = resolvePath(io.cwd, from.path);
+    content = io.files.content(path);
+    const names = io.files.list(path);
+    if (names !== undefined && given.has("r")) return yield* copiedFolder(io, given, from, to, names);
+    if (content === undefined)
+      return problem(
+        io.files.isFolder(path)
+          ? `local "${from.path}" is not a regular file`
+          : `stat local "${from.path}": No such file or directory`,
+      );
+  } else {
+    const answer = yield* asked(io, given, from.host, { method: "get", path: from.path });
+    if (answer === undefined) return true;
+    if (answer.names !== undefined && given.has("r"))
+      return yield* copiedFolder(io, given, from, to, answer.names);
+    if (answer.problem !== undefined) return problem(`${from.path}: ${answer.problem}`);
+    ({ content } = answer);
+  }
+  if (to.host !== undefined) {
+    const request = { method: "put", path: to.path, name, content } as const;
+    const answer = yield* asked(io, given, to.host, request);
+    if (answer === undefined) return true;
+    if (answer.problem !== undefined) return problem(`dest open "${to.path}": ${answer.problem}`);
+  } else {
+    const path = resolvePath(io.cwd, to.path);
+    const end = io.files.isFolder(path) ? resolvePath(path, name) : path;
+    if (typeof content === "string") io.files.write(end, content);
+    else io.files.put(end, content as object);
+  }
+  if (io.isTerminal && !given.has("q")) io.out(`${name.padEnd(Math.max(20, io.width - 30))} 100%\n`);
+  return false;
+}
+
+const isSshFile = (answer: unknown): answer is SshFile =>
+  isRecord(answer) && Object.keys(answer).every((key) => /^(?:content|names|problem)$/.test(key));
+
+/** What sshd answers; undefined when nothing does, which is said. */
+function* asked(
+  io: ShellIo,
+  given: Given,
+  destination: string,
+  request: { readonly method: "get" | "put"; readonly path: string },
+): Task<SshFile | undefined> {
+  const way = given.ways.get(destination) ?? (yield* wayTo(io, destination, given, "P"));
+  given.ways.set(destination, way);
+  if (typeof way !== "number") {
+    const result = yield* way.connection.call({ ...request, user: way.user }, { timeout: 0, quiet: false });
+    if (result.ok && isSshFile(result.value)) return result.value;
+    unreachable(io, way, result.ok ? "reset" : result.error);
+  }
+  io.err("scp: Connection closed\n");
+  return undefined;
+}

@@ -1,0 +1,90 @@
+/** Whom sshd lets in: by `sshd_config` as it was when the service started, by keys and by passwords. */
+import { compareText } from "../../../shared/compare";
+import { resolvePath } from "../../../shared/path";
+import type { Connection } from "../../kernel/connection";
+import type { Process } from "../../kernel/process";
+import { accountOf, groupNamesOf, isPasswordOf, type Account } from "../../userland/accounts";
+import type { Files } from "../../userland/files";
+import { matches } from "../../userland/glob";
+import { sshdFiles, type SshLogin, type SshVerdict } from "../sshd";
+
+/** All values of a keyword; the first one counts, but for lists. */
+type Settings = (keyword: string) => readonly string[];
+
+function settingsOf({ host }: Process): Settings {
+  const files = sshdFiles.get(host) ?? new Map<string, unknown>();
+  const linesAt = (path: string): readonly (readonly string[])[] => {
+    const text = files.get(path);
+    // A file that nobody has written says nothing that would matter, but for what it takes in.
+    const said = typeof text === "string" ? text : "Include sshd_config.d/*.conf";
+    // What follows `Match` is for some clients alone.
+    const [common = ""] = said.split(/^\s*Match\s/im);
+    return common.split("\n").map((line) =>
+      line
+        .replace(/#.*/, "")
+        .trim()
+        .split(/[\s=]+/),
+    );
+  };
+  const lines = linesAt("/etc/ssh/sshd_config").flatMap((line) =>
+    line[0]?.toLowerCase() === "include"
+      ? [...files.keys()]
+          .filter((path) => matches(path, resolvePath("/etc/ssh", line[1] ?? "")))
+          .sort(compareText)
+          .flatMap(linesAt)
+      : [line],
+  );
+  return (keyword) =>
+    lines.flatMap(([first = "", ...values]) => (first.toLowerCase() === keyword.toLowerCase() ? values : []));
+}
+
+/** Why the lists of users and groups keep somebody out; undefined: they do not. */
+function whyUnlisted(said: Settings, files: Files, account: Account, from: string): string | undefined {
+  const isListed = (keyword: string): boolean =>
+    said(keyword).some((one) =>
+      keyword.endsWith("Users")
+        ? matches(one.includes("@") ? `${account.name}@${from}` : account.name, one)
+        : groupNamesOf(files, account).some((group) => matches(group, one)),
+    );
+  const isMissing = (keyword: string): boolean => said(keyword).length > 0 && !isListed(keyword);
+  if (isListed("DenyUsers")) return "listed in DenyUsers";
+  if (isMissing("AllowUsers")) return "not listed in AllowUsers";
+  if (isListed("DenyGroups")) return "a group is listed in DenyGroups";
+  return isMissing("AllowGroups") ? "none of user's groups are listed in AllowGroups" : undefined;
+}
+
+function isProven(files: Files, { name, home }: Account, { password, keys, isOperator }: SshLogin): boolean {
+  if (password !== undefined) return isPasswordOf(files, name, password);
+  const known = (files.read(`${home}/.ssh/authorized_keys`) ?? "").replaceAll(/^\s*#.*/gm, "").split(/\s+/);
+  return (isOperator && name === "root") || keys.some((key) => known.includes(key));
+}
+
+/** A client never hears why it is refused: the journal does. */
+export function verdictOn(
+  login: SshLogin,
+  sshd: Process,
+  files: Files,
+  { source: from }: Connection,
+): SshVerdict {
+  const said = settingsOf(sshd);
+  const methods = [
+    ...(said("PubkeyAuthentication")[0] === "no" ? [] : ["publickey"]),
+    ...(said("PasswordAuthentication")[0] === "no" ? [] : ["password"]),
+  ];
+  const verdict = (isIn: boolean, line?: string): SshVerdict => {
+    if (line !== undefined) sshd.output?.(line);
+    return { isIn, methods };
+  };
+  const { user } = login;
+  const method = login.password === undefined ? "publickey" : "password";
+  const account = accountOf(files, user);
+  if (account?.name !== user) return verdict(false, `Invalid user ${user} from ${from}`);
+  const why = whyUnlisted(said, files, account, from);
+  if (why !== undefined) return verdict(false, `User ${user} from ${from} not allowed because ${why}`);
+  if (!methods.includes(method) || !isProven(files, account, login))
+    return verdict(false, method === "password" ? `Failed password for ${user} from ${from}` : undefined);
+  const [root = "prohibit-password"] = said("PermitRootLogin");
+  if (account.uid === 0 && root !== "yes" && (method === "password" || !root.endsWith("-password")))
+    return verdict(false, `ROOT LOGIN REFUSED FROM ${from}`);
+  return verdict(true, `Accepted ${method} for ${user} from ${from}`);
+}

@@ -1,0 +1,113 @@
+/** How ssh and scp find a machine, and log into it. */
+import { resolvePath } from "../../../shared/path";
+import { isRecord } from "../../../shared/record";
+import { PORTS } from "../../api/ports";
+import type { Connection, TransportError } from "../../kernel/connection";
+import type { Task } from "../../kernel/task";
+import { SECOND, type Micros } from "../../kernel/time";
+import { CONNECT_TIMEOUT } from "../../userland/dial";
+import { resolve } from "../../userland/resolver";
+import type { ShellIo } from "../../userland/shell-io";
+import type { Options } from "../../userland/tools/options";
+import type { SshLogin, SshVerdict } from "../sshd";
+import { labHint } from "./lab-names";
+import { publicHalfOf, usualKeys } from "./ssh-keygen";
+
+/** Exit code of ssh itself, as against that of what ran there. */
+export const FAILED = 255;
+/** A machine that is silent for so long is given up (ServerAliveInterval 15, ServerAliveCountMax 3). */
+const SILENCE: Micros = 45 * SECOND;
+const TRIES = 3;
+
+/** A way to the sshd of a machine. */
+export interface Way {
+  readonly user: string;
+  readonly host: string;
+  readonly port: number;
+  readonly connection: Connection;
+}
+
+/** Those that have a name here, or the first of many. */
+function machinesOf({ process: { host } }: ShellIo): readonly string[] {
+  const nodes = [...host.kernel.network.hosts.values()].filter(({ kind }) =>
+    /^(?:master|worker)$/.test(kind),
+  );
+  const names = nodes.map(({ name }) => name);
+  return names.length > 8 ? [...names.slice(0, 8), "…"] : names;
+}
+
+/** Connects and logs in; a number: that cannot be, and it is said. */
+export function* wayTo(
+  io: ShellIo,
+  destination: string,
+  given: Options,
+  portFlag: string,
+): Task<Way | number> {
+  const [, user = given.value("l") ?? io.place.system.user.name, host = ""] =
+    /^(?:([^@]*)@)?(.*)$/.exec(destination) ?? [];
+  const found = yield* resolve(io.process, host, io.place.system.names);
+  if (!found.ok) {
+    io.err(`ssh: Could not resolve hostname ${host}: Name or service not known\n`);
+    io.err(labHint(io, host));
+    if (io.place.typed) io.err(`The machines of this cluster: ${machinesOf(io).join(", ")}\n`);
+    return FAILED;
+  }
+  const port = Number(given.value(portFlag) ?? PORTS.ssh.port);
+  if (!Number.isInteger(port) || port < 1 || port > 65535) {
+    io.err(`Bad port '${given.value(portFlag)}'\n`);
+    return FAILED;
+  }
+  const seconds = Number(optionOf(given, "ConnectTimeout"));
+  const dialTimeout = seconds > 0 ? seconds * SECOND : CONNECT_TIMEOUT;
+  const connection = io.process.connect(found.value.address, port, { dialTimeout, keepalive: SILENCE });
+  return yield* logIn(io, given, { user, host, port, connection });
+}
+
+const WHY: Readonly<Record<TransportError, string>> = {
+  refused: "Connection refused",
+  timeout: "Connection timed out",
+  lost: "Connection timed out",
+  reset: "Connection reset by peer",
+  closed: "Connection reset by peer",
+};
+
+export function unreachable(io: ShellIo, { host, port }: Way, error: TransportError): number {
+  io.err(`ssh: connect to host ${host} port ${port}: ${WHY[error]}\n`);
+  return FAILED;
+}
+
+/** The value of `-o NAME=VALUE`. */
+const optionOf = (given: Options, name: string): string | undefined =>
+  given.all("o").flatMap((one) => new RegExp(`^${name}[= ](.+)$`, "i").exec(one)?.[1] ?? [])[0];
+
+const isVerdict = (answer: unknown): answer is SshVerdict => isRecord(answer) && "isIn" in answer;
+
+/** Offers keys, then asks at the terminal for a password. @returns a number: in vain, and that is said */
+function* logIn(io: ShellIo, given: Options, way: Way): Task<Way | number> {
+  const { user, host, connection } = way;
+  const { screen, system } = io.place;
+  const named = given.all("i").map((name) => resolvePath(io.cwd, name));
+  const keys = (named.length > 0 ? named : usualKeys(io)).flatMap(
+    (path) => publicHalfOf(io.files.read(path)) ?? [],
+  );
+  const isOperator = system.user.uid === 0 && optionOf(given, "IdentitiesOnly") !== "yes";
+  let password: string | undefined;
+  const mayAsk =
+    screen.tty &&
+    optionOf(given, "BatchMode") !== "yes" &&
+    optionOf(given, "PasswordAuthentication") !== "no";
+  for (let asked = 0; ; asked++) {
+    const login: SshLogin = { method: "login", user, keys, isOperator, password };
+    const answer = yield* connection.call(login, { timeout: 0, quiet: false });
+    if (!answer.ok || !isVerdict(answer.value))
+      return unreachable(io, way, answer.ok ? "reset" : answer.error);
+    const { isIn, methods } = answer.value;
+    if (isIn) return way;
+    if (!mayAsk || asked === TRIES || !methods.includes("password")) {
+      io.err(`${user}@${host}: Permission denied (${methods.join(",")}).\n`);
+      return FAILED;
+    }
+    screen.err(`${asked > 0 ? "Permission denied, please try again.\n" : ""}${user}@${host}'s password: `);
+    password = (yield* screen.keyboard.line()) ?? "";
+  }
+}

@@ -1,0 +1,130 @@
+/** `/etc/sudoers`: who may run what as whom. Programs count by their names, wherever they lie. */
+import { baseName } from "../../../shared/path";
+import { groupNamesOf } from "../../userland/accounts";
+import type { Files } from "../../userland/files";
+import { matches } from "../../userland/glob";
+import type { System } from "../../userland/system";
+
+export const SUDOERS = "/etc/sudoers";
+
+/** What one line grants. */
+export interface Grant {
+  /** `ALL`, `ALL : ALL`, `www-data, backup` */
+  readonly runAs: string;
+  readonly commands: readonly { readonly text: string; readonly needsPassword: boolean }[];
+}
+
+const RULE =
+  /^([^\s=,]+(?:\s*,\s*[^\s=,]+)*)\s+([^\s=,]+(?:\s*,\s*[^\s=,]+)*)\s*=\s*(?:\(([^)]*)\))?\s*(\S.*)$/;
+const ALIAS = /^(?:User|Runas|Host|Cmnd|Cmd)_Alias\s+(\w+)\s*=(.*)$/;
+const INCLUDE = /^[@#]include(dir)?\s+(\S+)/;
+const TAGS = /^(?:[A-Z_]+\s*:\s*)*/;
+
+const linesOf = (text: string): readonly string[] =>
+  text
+    .replaceAll("\\\n", " ")
+    .split("\n")
+    .map((line) => line.replace(/(?:^|\s)#(?!include).*/, "").trim());
+const itemsOf = (list: string): readonly string[] => list.split(",").map((item) => item.trim());
+
+function isRule(line: string): boolean {
+  const commands = RULE.exec(line)?.[4];
+  return (
+    commands !== undefined &&
+    itemsOf(commands).every((one) => /^!?\s*(?:\/|[A-Z]\w*$)/.test(one.replace(TAGS, "")))
+  );
+}
+
+/** The number of the first line that sudo cannot read; 0: there is none. */
+export const faultIn = (text: string): number =>
+  linesOf(text).findIndex(
+    (line) => !(/^(?:$|Defaults)/.test(line) || ALIAS.test(line) || INCLUDE.test(line) || isRule(line)),
+  ) + 1;
+
+/** The files that a line takes in. Of a folder those do not count that have a dot in their names, or end with `~`. */
+function includedBy(files: Files, line: string): readonly string[] {
+  const [, isFolder, path] = INCLUDE.exec(line) ?? [];
+  if (path === undefined) return [];
+  if (isFolder === undefined) return [path];
+  return (files.list(path) ?? []).filter((name) => !/[./]|~$/.test(name)).map((name) => `${path}/${name}`);
+}
+
+export const filesOfSudo = (files: Files): readonly string[] => [
+  SUDOERS,
+  ...linesOf(files.read(SUDOERS) ?? "").flatMap((line) => includedBy(files, line)),
+];
+
+/** Of a list the last item counts that fits; `!` before it says no. */
+const isListed = (items: readonly string[], fits: (item: string) => boolean): boolean =>
+  items.findLast((item) => item === "ALL" || fits(item.replace(/^!\s*/, "")))?.startsWith("!") === false;
+
+const isUserIn = (files: Files, items: readonly string[], user: System["user"]): boolean =>
+  isListed(
+    items,
+    (item) => item === user.name || groupNamesOf(files, user).some((group) => item === `%${group}`),
+  );
+
+/** What somebody is granted on a system, in the order of its files. */
+export function grantsOf({ files, hostname }: System, user: System["user"]): readonly Grant[] {
+  const lines = linesOf(files.read(SUDOERS) ?? "").flatMap((line) => [
+    line,
+    ...includedBy(files, line).flatMap((path) => linesOf(files.read(path) ?? "")),
+  ]);
+  const aliases = new Map(lines.map((line) => ALIAS.exec(line) ?? []).map(([, name, list]) => [name, list]));
+  const meant = (list: string): readonly string[] =>
+    itemsOf(list).flatMap((item) => {
+      const not = item.startsWith("!") ? "!" : "";
+      const known = aliases.get(item.slice(not.length));
+      return known === undefined ? item : itemsOf(known).map((one) => not + one);
+    });
+  return lines.filter(isRule).flatMap((line) => {
+    const [, users = "", hosts = "", runAs = "root", list = ""] = RULE.exec(line) ?? [];
+    if (!isUserIn(files, meant(users), user) || !isListed(meant(hosts), (one) => matches(hostname, one)))
+      return [];
+    // A tag holds for the rest of its line.
+    let needsPassword = true;
+    const commands = itemsOf(list).flatMap((item) => {
+      const [tags = ""] = TAGS.exec(item) ?? [];
+      if (tags.includes("PASSWD")) needsPassword = !tags.includes("NOPASSWD");
+      return meant(item.slice(tags.length)).map((text) => ({ text, needsPassword }));
+    });
+    return {
+      runAs: runAs
+        .split(":")
+        .map((part) => meant(part).join(", "))
+        .join(" : "),
+      commands,
+    };
+  });
+}
+
+function isCommand(text: string, [name = "", ...args]: readonly string[]): boolean {
+  const [program = "", ...wanted] = text.replace(/^!\s*/, "").split(/\s+/);
+  if (program === "ALL") return true;
+  if (!matches(baseName(name), baseName(program))) return false;
+  return wanted.length === 0 || matches(args.join(" "), wanted[0] === '""' ? "" : wanted.join(" "));
+}
+
+/** What has the last word about a command; undefined: it is not allowed. */
+export function allowing(
+  files: Files,
+  grants: readonly Grant[],
+  target: System["user"],
+  words: readonly string[],
+): Grant["commands"][number] | undefined {
+  const last = grants
+    .filter(({ runAs }) => isUserIn(files, itemsOf(runAs.split(":")[0] ?? ""), target))
+    .flatMap(({ commands }) => commands)
+    .findLast(({ text }) => isCommand(text, words));
+  return last?.text.startsWith("!") === true ? undefined : last;
+}
+
+/** As `sudo -l` shows it. */
+export function grantText({ runAs, commands }: Grant): string {
+  const shown = commands.map(({ text, needsPassword }, i) =>
+    needsPassword === (commands[i - 1]?.needsPassword ?? true)
+      ? text
+      : `${needsPassword ? "" : "NO"}PASSWD: ${text}`,
+  );
+  return `(${runAs}) ${shown.join(", ")}`;
+}
