@@ -10,6 +10,7 @@ import type { Node, Pod, PodCondition, PodStatus } from "../../api/types";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
+import { NO_PROGRAM } from "../../kernel/host";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../runtime/cri/client";
@@ -34,7 +35,7 @@ import { PodKiller } from "./pods/pod-killer";
 import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
-import { commandLineOf, launched, noRuntimeAt } from "./launch";
+import { commandLineOf, launched, NOT_LOCATED, noRuntimeAt } from "./launch";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
@@ -57,10 +58,11 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const { configFile } = typeof found === "string" ? options : found;
     if (configFile !== undefined) process.commandLine = () => commandLineOf(process.host.disk);
     const told = typeof found === "string" ? found : configured(process, found);
-    if (typeof told === "string") {
-      klogS(process, "E", "run.go:72", "command failed", { err: told });
-      process.exit(1, "Error");
-    } else yield* new Kubelet(process, told).run();
+    if (typeof told !== "string") return yield* new Kubelet(process, told).run();
+    const isMissing = told.startsWith(NOT_LOCATED);
+    if (isMissing) process.print(told);
+    else klogS(process, "E", "run.go:72", "command failed", { err: told });
+    process.exit(isMissing ? NO_PROGRAM : 1, "Error");
   };
 }
 

@@ -8,6 +8,8 @@ export const KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 const BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
 const PROGRAM = "/usr/bin/kubelet";
+/** So systemd begins to say that there is no kubelet to start. */
+export const NOT_LOCATED = "kubelet.service: Unable to locate executable";
 
 export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): string =>
   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ` +
@@ -20,7 +22,7 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   const text = written.join("\n");
   const program = Array.from(text.matchAll(/^ExecStart=(\S+)/gm)).at(-1)?.[1] ?? PROGRAM;
   if (disk.read(program) === undefined)
-    return `kubelet.service: Unable to locate executable '${program}': No such file or directory`;
+    return `${NOT_LOCATED} '${program}': No such file or directory`;
   const flags = written.flatMap(flagsIn);
   const unknown = flags
     .map((flag) => flag.replace(/=.*/, ""))

@@ -139,10 +139,8 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
       : `${unit.ActiveState} (${unit.SubState})${hasFailed ? " (Result: exit-code)" : ""}`;
   row("Active:", changed === undefined ? state : `${state} ${since(changed, now)}`);
   if (hasFailed) {
-    const end = entries.slice(-2).map((entry) => lineOf("", entry, true));
-    const how = /Unable to locate executable/.test(end[0] ?? "")
-      ? "code=exited, status=203/EXEC"
-      : /code=.*/.exec(end[1] ?? "")?.[0].replace(/=1$/, "=1/FAILURE");
+    const [end = ""] = entries.slice(-1).map((entry) => lineOf("", entry, true));
+    const how = /code=.*/.exec(end)?.[0].replace(/=1$/, "=1/FAILURE");
     const pid = entries.findLast((entry) => entry.pid !== 1)?.pid;
     if (pid !== undefined && unit.ExecStart !== "")
       row("Process:", `${pid} ExecStart=${unit.ExecStart} (${how})`);
