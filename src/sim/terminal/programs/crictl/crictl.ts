@@ -8,12 +8,14 @@ import { TemplateError } from "../../../kubectl/print/template/parse";
 import { toYaml } from "../../../kubectl/print/yaml";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { logPath } from "../../../node/runtime/cri/log-file";
-import type { CriCalls, CriMethod, ImageRecord, SandboxStatus } from "../../../node/runtime/cri/types";
+import type { ImageRecord } from "../../../node/runtime/cri/types";
 import { conversed } from "../../../kubectl/commands/conversed";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
-import { goOptions, type Options } from "../../../userland/tools/options";
+import { goOptions } from "../../../userland/tools/options";
+import { all, allPods, Fatal, named, namedContainers, namedPods, type Call } from "./call";
+import { create, runPod, start } from "./making";
 import {
   containerDetails,
   containerLabels,
@@ -23,18 +25,7 @@ import {
   podLabels,
   podRecord,
 } from "./records";
-import { print, printContainers, printImages, printPods, sandboxOf, type Found } from "./tables";
-
-/** Something that the runtime has refused, or does not have. */
-class Fatal extends Error {}
-
-interface Call {
-  readonly io: ShellIo;
-  readonly cri: CriClient;
-  readonly given: Options;
-  /** Asks the runtime. @throws Fatal with its words */
-  ask<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
-}
+import { print, printContainers, printImages, printPods, sandboxOf } from "./tables";
 
 const LONG = {
   all: "a",
@@ -65,6 +56,8 @@ const LONG = {
   since: "C",
   digests: "x",
   sync: "s",
+  "with-pull": "w",
+  runtime: "R",
   "runtime-endpoint": "r",
 } as const;
 
@@ -72,6 +65,7 @@ type Command = readonly [run: (call: Call) => Task, flags: string, values: strin
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   config: [config, "", "SGr", "Get and set crictl client configuration options"],
+  create: [create, "w", "r", "Create a new container"],
   exec: [exec, "its", "r", "Run a command in a running container"],
   images: [images, "qx", "or", "List images"],
   info: [info, "", "or", "Display information of the container runtime"],
@@ -85,6 +79,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   rm: [remove, "fa", "r", "Remove one or more containers"],
   rmi: [removeImages, "aq", "r", "Remove one or more images"],
   rmp: [removePods, "fa", "r", "Remove one or more pods"],
+  runp: [runPod, "", "Rr", "Run a new pod"],
+  start: [start, "", "r", "Start one or more created containers"],
   stats: [stats, "a", "or", "List container(s) resource usage statistics"],
   stop: [stop, "", "tr", "Stop one or more running containers"],
   stopp: [stopPods, "", "r", "Stop one or more running pods"],
@@ -172,18 +168,6 @@ function written({ io, given }: Call, value: () => object, usual = "table"): boo
   return true;
 }
 
-function* all({ ask }: Call): Task<readonly Found[]> {
-  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
-  return listed
-    .flatMap((pod) => pod.containers.map((container): Found => ({ pod, container })))
-    .toSorted((a, b) => b.container.createdAt - a.container.createdAt);
-}
-
-function* allPods({ ask }: Call): Task<readonly SandboxStatus[]> {
-  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
-  return listed.flatMap(({ sandboxes }) => sandboxes).toSorted((a, b) => b.createdAt - a.createdAt);
-}
-
 const isLike = (text: string, wanted: string | undefined): boolean =>
   text.toLowerCase().includes((wanted ?? "").replace(/^\^|\$$/g, "").toLowerCase());
 
@@ -229,27 +213,6 @@ function* pods(call: Call): Task {
   if (given.has("q")) for (const { id } of shown) io.out(`${id}\n`);
   else printPods(io, shown);
 }
-
-/** Those that are named by the beginnings of their IDs. @throws Fatal when there is none */
-function named<T>(call: Call, from: readonly T[], idOf: (one: T) => string, what: string): readonly T[] {
-  const { rest } = call.given;
-  if (rest.length === 0) throw new Fatal("ID cannot be empty");
-  return rest.map((id) => {
-    const found = from.find((one) => idOf(one).startsWith(id));
-    if (found !== undefined) return found;
-    throw new Fatal(
-      `rpc error: code = NotFound desc = an error occurred when try to find ${what} "${id}": not found`,
-    );
-  });
-}
-
-const namedContainers = function* namedContainers(call: Call): Task<readonly Found[]> {
-  return named(call, yield* all(call), ({ container }) => container.id, "container");
-};
-
-const namedPods = function* namedPods(call: Call): Task<readonly SandboxStatus[]> {
-  return named(call, yield* allPods(call), ({ id }) => id, "sandbox");
-};
 
 function* inspect(call: Call): Task {
   const known = yield* call.ask("ContainerDetails", {});

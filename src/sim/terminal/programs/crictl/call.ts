@@ -1,0 +1,56 @@
+/** What the commands of crictl share: the way to the runtime, and finding what is named. */
+import type { Task } from "../../../kernel/task";
+import type { CriClient } from "../../../node/runtime/cri/client";
+import type { CriCalls, CriMethod, SandboxStatus } from "../../../node/runtime/cri/types";
+import type { ShellIo } from "../../../userland/shell-io";
+import type { Options } from "../../../userland/tools/options";
+import type { Found } from "./tables";
+
+/** Something that the runtime has refused, or does not have. */
+export class Fatal extends Error {}
+
+export interface Call {
+  readonly io: ShellIo;
+  readonly cri: CriClient;
+  readonly given: Options;
+  /** Asks the runtime. @throws Fatal with its words */
+  ask<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
+}
+
+export function* all({ ask }: Call): Task<readonly Found[]> {
+  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
+  return listed
+    .flatMap((pod) => pod.containers.map((container): Found => ({ pod, container })))
+    .toSorted((a, b) => b.container.createdAt - a.container.createdAt);
+}
+
+export function* allPods({ ask }: Call): Task<readonly SandboxStatus[]> {
+  const listed = yield* ask("ListPodSandbox", { podUids: undefined });
+  return listed.flatMap(({ sandboxes }) => sandboxes).toSorted((a, b) => b.createdAt - a.createdAt);
+}
+
+/** Those that are named by the beginnings of their IDs. @throws Fatal when there is none */
+export function named<T>(
+  call: Call,
+  from: readonly T[],
+  idOf: (one: T) => string,
+  what: string,
+): readonly T[] {
+  const { rest } = call.given;
+  if (rest.length === 0) throw new Fatal("ID cannot be empty");
+  return rest.map((id) => {
+    const found = from.find((one) => idOf(one).startsWith(id));
+    if (found !== undefined) return found;
+    throw new Fatal(
+      `rpc error: code = NotFound desc = an error occurred when try to find ${what} "${id}": not found`,
+    );
+  });
+}
+
+export const namedContainers = function* namedContainers(call: Call): Task<readonly Found[]> {
+  return named(call, yield* all(call), ({ container }) => container.id, "container");
+};
+
+export const namedPods = function* namedPods(call: Call): Task<readonly SandboxStatus[]> {
+  return named(call, yield* allPods(call), ({ id }) => id, "sandbox");
+};
