@@ -1,10 +1,10 @@
-/** What redirections can name beside files: the console, and in bash `/dev/tcp/HOST/PORT`. */
+/** What redirections can name beside files: the console, the kernel's log, and in bash `/dev/tcp/HOST/PORT`. */
 import type { Task } from "../kernel/task";
 import { CONNECT_TIMEOUT, dialled } from "./dial";
 import { Pipe } from "./pipe";
 import { resolve } from "./resolver";
 import type { Place, ShellState } from "./shell-io";
-import { LONGEST_FILE, type Devices, type Opened } from "./streams";
+import { LONGEST_FILE, type Devices, type Opened, type Write } from "./streams";
 import { exchanged } from "./tools/network-tools";
 
 /** What is written there is sent once somebody reads: servers here take whole requests. */
@@ -34,6 +34,18 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   return { input, write };
 }
 
+/** Machines have that device, and their privileged containers. Each line is an entry; `<3>` before it is its level. */
+export function kernelLogOf({ process, system }: Place): Write | string | undefined {
+  if (system.machine !== undefined && (system.isPrivileged !== true || system.isSandboxed === true))
+    return undefined;
+  if (system.user.uid !== 0) return "Permission denied";
+  return (lines) => {
+    for (const [line] of lines.matchAll(/.{1,1024}/g))
+      process.host.journal.add({ at: process.now, unit: "kernel", pid: 0, text: line.replace(/^<\d+>/, "") });
+    return true;
+  };
+}
+
 export const devicesOf = ({
   place,
   state,
@@ -43,6 +55,7 @@ export const devicesOf = ({
 }): Devices => ({
   kernel: place.process.kernel,
   console: place.system.console,
+  kernelLog: () => kernelLogOf(place),
   kept: state.descriptors,
   socket: (path) => socketAt(place, state.isBash ? path : ""),
 });

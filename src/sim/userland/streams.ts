@@ -13,6 +13,8 @@ import { filled, type Pipe } from "./pipe";
 /** Most characters of one file. */
 export const LONGEST_FILE = 4_000_000;
 
+export const KERNEL_LOG = "/dev/kmsg";
+
 /** Where text goes. False: nobody reads it any more. */
 export type Write = (text: string, ref?: ObjectRef) => boolean;
 
@@ -47,6 +49,8 @@ export interface Refusal {
 export interface Devices {
   readonly kernel: Kernel;
   readonly console: ((text: string) => void) | undefined;
+  /** What `/dev/kmsg` is to who writes there, or why they may not; undefined: no such device. */
+  readonly kernelLog: () => Write | string | undefined;
   /** What `exec` has opened. */
   readonly kept: Descriptors | undefined;
   /** What a name below `/dev/tcp` leads to, or why it leads nowhere; undefined: it is no such name. */
@@ -145,7 +149,7 @@ function opened(
 export const absence = (files: Folders, path: string): string =>
   files.isFolder(path) ? "Is a directory" : NO_FILE;
 
-function device(path: string, streams: Streams, { console }: Devices): Write | undefined {
+function device(path: string, streams: Streams, { console, kernelLog }: Devices): Write | string | undefined {
   switch (path) {
     case "/dev/null":
       return () => true;
@@ -157,6 +161,8 @@ function device(path: string, streams: Streams, { console }: Devices): Write | u
     case "/dev/fd/2":
     case "/proc/self/fd/2":
       return streams.err;
+    case KERNEL_LOG:
+      return kernelLog();
     case "/proc/1/fd/1":
     case "/proc/1/fd/2":
       return console && ((text) => (console(text), true));

@@ -4,7 +4,8 @@ import type { Task } from "../../kernel/task";
 import { dateText, timeOfFile } from "../dates";
 import { FileError, nameOf, statOf, type FileStat } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { LONGEST_FILE } from "../streams";
+import { kernelLogOf } from "../devices";
+import { KERNEL_LOG, LONGEST_FILE } from "../streams";
 import { misused } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
@@ -286,8 +287,10 @@ function* install(io: ShellIo): Task<number> {
 function* tee(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "ai" });
   if (given.problem !== undefined) return misused(io, given.problem);
-  const files = given.rest
-    .map((name) => resolvePath(io.cwd, name))
+  const paths = given.rest.map((name) => resolvePath(io.cwd, name));
+  const log = paths.includes(KERNEL_LOG) ? kernelLogOf(io.place) : undefined;
+  if (typeof log === "string") throw new FileError(KERNEL_LOG, log);
+  const files = paths
     .filter((path) => !path.startsWith("/dev/"))
     .map((path) => ({ path, text: given.has("a") ? (io.files.read(path) ?? "") : "" }));
   for (const { path, text } of files) io.files.write(path, text);
@@ -299,6 +302,7 @@ function* tee(io: ShellIo): Task<number> {
       if (file.text.length > LONGEST_FILE) throw new FileError(file.path, "No space left on device");
       io.files.write(file.path, file.text);
     }
+    log?.(piece.text);
     io.out(piece.text, piece.ref);
   }
 }

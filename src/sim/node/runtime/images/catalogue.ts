@@ -20,6 +20,7 @@ import { CASSANDRAS } from "./cassandra";
 import { CERT_MANAGERS } from "./cert-manager/images";
 import { CERTGENS } from "./ingress-nginx/certgen";
 import { INGRESS_NGINXES } from "./ingress-nginx/images";
+import { PROBLEM_DETECTOR } from "./problem-detector/detector";
 import { JENKINSES } from "./jenkins";
 import { DASHBOARD } from "./dashboard";
 import { ARTIFACT } from "./artifacts";
@@ -110,6 +111,7 @@ export const CATALOGUE: readonly Entry[] = [
   METRICS_ADAPTER,
   ARTIFACT,
   DASHBOARD,
+  PROBLEM_DETECTOR,
   ...OPERATORS,
   ...NETWORK_PLUGINS,
   ...POLICY_ENGINES,

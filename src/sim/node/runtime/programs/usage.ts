@@ -23,6 +23,11 @@ export function takeMemory(process: Process, context: ContainerContext, bytes: n
   const limit = context.container.resources.memoryLimit;
   const overLimit = limit > 0 && bytes > limit;
   if (overLimit || podIsFull(context) || (limit === 0 && bytes > 64 * 1024 * 1024 && hostIsFull(process))) {
+    const [name, size] = [context.commandLine.replace(/^\S*\/|:? .*/gs, ""), `${Math.ceil(bytes / 1024)}kB`];
+    const text =
+      `${overLimit || podIsFull(context) ? "Memory cgroup out" : "Out"} of memory: ` +
+      `Killed process ${process.pid} (${name}) total-vm:${size}, anon-rss:${size}, file-rss:0kB`;
+    process.host.journal.add({ at: process.now, unit: "kernel", pid: 0, text });
     process.exit(137, "OOMKilled");
   }
 }
