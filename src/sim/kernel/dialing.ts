@@ -79,7 +79,8 @@ export class Dial {
     else if (!incoming && this.#isStopped(here, target, false)) {
       this.#later(wait, () => this.#seek(to, false, 2 * wait));
     } else {
-      if (isMasked && host !== here) this.#masquerade = here.ip;
+      if (host !== here && (isMasked || here.masks?.(target.ip) === true))
+        this.#connection.seenFrom = this.#masquerade = here.ip;
       this.#hop(here, host, target, wait);
     }
   }

@@ -102,6 +102,8 @@ export class Host {
   packetFilter: PacketFilter | undefined;
   /** As the packet rules. Who changes what it says tells the connections. */
   ownFilter: OwnFilter | undefined;
+  /** As the packet rules. Does what leaves for this address get the machine's own as its source? */
+  masks: ((ip: string) => boolean) | undefined;
   /** CPU time of those processes that have ended. */
   #cpuOfEnded: Micros = 0;
   readonly #units: Unit[] = [];
@@ -196,6 +198,7 @@ export class Host {
     this.forwards.clear();
     this.packetFilter = undefined;
     this.ownFilter = undefined;
+    this.masks = undefined;
     this.disk.powerCut();
     this.kernel.network.hostChanged(this);
   }

@@ -20,6 +20,7 @@ import { CASSANDRAS } from "./cassandra";
 import { CERT_MANAGERS } from "./cert-manager/images";
 import { CERTGENS } from "./ingress-nginx/certgen";
 import { INGRESS_NGINXES } from "./ingress-nginx/images";
+import { IP_MASQ_AGENT } from "./ip-masq-agent";
 import { PROBLEM_DETECTOR } from "./problem-detector/detector";
 import { JENKINSES } from "./jenkins";
 import { DASHBOARD } from "./dashboard";
@@ -111,6 +112,7 @@ export const CATALOGUE: readonly Entry[] = [
   METRICS_ADAPTER,
   ARTIFACT,
   DASHBOARD,
+  IP_MASQ_AGENT,
   PROBLEM_DETECTOR,
   ...OPERATORS,
   ...NETWORK_PLUGINS,

@@ -8,6 +8,7 @@ import type { ShellIo } from "../../../userland/shell-io";
 import { misused } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
 import { tablesOn, type ChainRule } from "../../../node/kube-proxy/chains";
+import { masqueradeOn } from "../../../node/runtime/cri/masquerade";
 import { resolve } from "../../../userland/resolver";
 import { CHANGES, NO_CHAIN } from "./changes";
 import { chainsOn, enforce, FILTER_CHAINS } from "./own-rules";
@@ -36,14 +37,19 @@ function listedIn({ process: { host } }: ShellIo, name: Table): Listed {
     ours.flatMap(([chain, { rules, early }]) =>
       rules.filter((_, i) => i < early === isEarly).map((rule) => asListed(chain, rule)),
     );
+  const masking = name === "nat" ? masqueradeOn(host) : [];
   const named = ofProxy.flatMap(({ chain, jump }) => [chain, jump.replace(/ .*/, "")]);
-  const others = [...named.filter((chain) => chain.startsWith("KUBE-")), ...ours.map(([chain]) => chain)];
+  const others = [
+    ...named.filter((chain) => chain.startsWith("KUBE-")),
+    ...ours.map(([chain]) => chain),
+    ...masking.map(({ chain }) => chain),
+  ];
   const policies = new Map(ours.map(([chain, { policy }]) => [chain, policy]));
   const chains = [...BUILT_IN[name], ...others.sort(compareText)].map(
     (chain) =>
       [chain, BUILT_IN[name].includes(chain) ? (policies.get(chain) ?? "ACCEPT") : undefined] as const,
   );
-  return { chains: new Map(chains), rules: [...ownRules(true), ...ofProxy, ...ownRules(false)] };
+  return { chains: new Map(chains), rules: [...ownRules(true), ...ofProxy, ...masking, ...ownRules(false)] };
 }
 
 /** `-A KUBE-SERVICES -d 10.96.0.10/32 -p udp -m comment --comment "…" -m udp --dport 53 -j KUBE-SVC-…` */
@@ -143,6 +149,7 @@ export function* iptables(io: ShellIo): Task<number> {
   const letter = letterOf(words[at] ?? "");
   const { host } = io.process;
   if (table === "nat") {
+    if (letter === "F" && !words[at + 1]?.startsWith("KUBE-")) host.masks = undefined;
     // A kube-proxy that runs writes them again at once.
     if (letter === "F" && !host.processes.has("kube-proxy")) host.packetRules = undefined;
     return "FXZ".includes(letter) ? 0 : misused(io, "kube-proxy alone writes the table nat here", 2);
@@ -213,6 +220,7 @@ function shown({
     comment === undefined ? "" : `/* ${comment} */`,
     (when ?? "")
       .replaceAll(/(?:! )?-[io] \S+/g, "")
+      .replace(/-m addrtype (!?) ?--(\S+) /, "ADDRTYPE match $2 $1")
       .replaceAll(/-m (\w+) --dport (\d+)/g, "$1 dpt:$2")
       .replaceAll(/-m (\w+)(?: --|$)/g, "$1 ")
       .trim()
