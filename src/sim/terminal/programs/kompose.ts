@@ -5,7 +5,7 @@ import { at, isRecord, listIn, textIn } from "../../../shared/record";
 import type { Task } from "../../kernel/task";
 import { programs } from "../../userland/programs";
 import type { ShellIo } from "../../userland/shell-io";
-import { goOptions } from "../../userland/tools/options";
+import { goOptions, type Options } from "../../userland/tools/options";
 
 const FILES = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];
 const TYPES = ["ClusterIP", "NodePort", "LoadBalancer"];
@@ -14,6 +14,21 @@ const RESTARTS: ReadonlyMap<unknown, string> = new Map([
   ["no", "Never"],
   ["on-failure", "OnFailure"],
 ]);
+
+/** What it can make of a service. It still takes `replicationController`, and makes nothing of that. */
+const CONTROLLERS = ["Deployment", "DaemonSet", "StatefulSet"];
+/** Flags of old, by their letters here. */
+const DEPRECATED = [
+  ["d", "deployment"],
+  ["D", "daemon-set"],
+  ["R", "replication-controller"],
+] as const;
+
+/** What flags say of all services. */
+interface Wishes {
+  readonly controller: string | undefined;
+  readonly replicas: number | undefined;
+}
 
 interface Manifest {
   readonly apiVersion: string;
@@ -29,7 +44,7 @@ const nameOf = (text: string): string => text.toLowerCase().replaceAll(/[._]/g, 
 const labelsOf = (name: string): object => ({ "io.kompose.service": name });
 
 const manifest = (kind: string, name: string, spec: object): Manifest => ({
-  apiVersion: kind === "Deployment" ? "apps/v1" : "v1",
+  apiVersion: CONTROLLERS.includes(kind) ? "apps/v1" : "v1",
   kind,
   metadata: { labels: labelsOf(name), name },
   spec,
@@ -65,7 +80,12 @@ function portsOf(text: string): readonly { port: number; target: number; protoco
   }));
 }
 
-function manifestsOf(name: string, service: unknown): readonly Manifest[] {
+function manifestsOf(name: string, service: unknown, wishes: Wishes): readonly Manifest[] {
+  const labels = new Map(pairsOf(at(service, "labels")));
+  const usual = at(service, "deploy.mode") === "global" ? "daemonset" : "deployment";
+  const controller = labels.get("kompose.controller.type") ?? wishes.controller ?? usual;
+  const kind = CONTROLLERS.find((one) => one.toLowerCase() === controller);
+  const isStateful = wishes.controller === "statefulset";
   const ports = portTexts(service).flatMap(portsOf);
   const mounts = listIn(at(service, "volumes")).map((one, i) => {
     const parts = isRecord(one) ? [textIn(one, "source"), textIn(one, "target")] : plain(one).split(":");
@@ -85,14 +105,21 @@ function manifestsOf(name: string, service: unknown): readonly Manifest[] {
   const volumes = some(
     mounts.map((one) => ({ name: one.name, persistentVolumeClaim: { claimName: one.name } })),
   );
-  const pod = { containers: [container], restartPolicy, volumes };
+  const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "100Mi" } } };
+  const pod = { containers: [container], restartPolicy, volumes: isStateful ? undefined : volumes };
+  const claims = mounts.map((one) => manifest("PersistentVolumeClaim", one.name, claim));
   const workload = {
-    replicas: at(service, "deploy.replicas") ?? 1,
+    replicas: kind === "DaemonSet" ? undefined : (wishes.replicas ?? at(service, "deploy.replicas") ?? 1),
     selector: { matchLabels: labelsOf(name) },
-    strategy: volumes && { type: "Recreate" },
+    serviceName: kind === "StatefulSet" ? name : undefined,
+    strategy: kind === "Deployment" ? volumes && { type: "Recreate" } : undefined,
     template: { metadata: { labels: labelsOf(name) }, spec: pod },
+    volumeClaimTemplates: isStateful
+      ? some(claims.map(({ metadata, spec }) => ({ metadata, spec })))
+      : undefined,
   };
-  const asked = new Map(pairsOf(at(service, "labels"))).get("kompose.service.type")?.toLowerCase();
+  const asked = isStateful ? "headless" : labels.get("kompose.service.type")?.toLowerCase();
+  const clusterIP = asked === "headless" ? "None" : undefined;
   const type = TYPES.find((one) => one.toLowerCase() === asked);
   const doors = ports.map(({ port, target, protocol }) => ({
     name: String(port),
@@ -100,23 +127,94 @@ function manifestsOf(name: string, service: unknown): readonly Manifest[] {
     protocol: protocol === "TCP" ? undefined : protocol,
     targetPort: target,
   }));
-  const door = { ports: doors, selector: labelsOf(name), type };
-  const claim = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "100Mi" } } };
+  if (doors.length === 0 && clusterIP !== undefined)
+    doors.push({ name: "headless", port: 55_555, protocol: undefined, targetPort: 0 });
+  const door = { clusterIP, ports: doors, selector: labelsOf(name), type };
+  const workloads = kind === undefined ? [] : [manifest(kind, name, workload)];
   return [
     ...(doors.length === 0
       ? []
       : [manifest("Service", type === "LoadBalancer" ? `${name}-tcp` : name, door)]),
-    restartPolicy === "Always" ? manifest("Deployment", name, workload) : manifest("Pod", name, pod),
-    ...mounts.map((one) => manifest("PersistentVolumeClaim", one.name, claim)),
+    ...(restartPolicy !== "Always" && wishes.controller === undefined
+      ? [manifest("Pod", name, pod)]
+      : workloads),
+    ...(isStateful ? [] : claims),
   ];
+}
+
+/** A text: what is wrong with the flags. */
+function wishesOf(io: ShellIo, given: Options): Wishes | string {
+  const old = DEPRECATED.filter(([letter]) => given.has(letter)).map(([, name]) => name);
+  for (const name of old) io.err(`Flag --${name} has been deprecated, use --controller\n`);
+  const provider = given.value("P")?.toLowerCase() ?? "kubernetes";
+  if (provider === "openshift")
+    return "Kubarium has no OpenShift, and its kompose writes for Kubernetes alone: leave out --provider";
+  if (provider !== "kubernetes")
+    return `${provider} is an unsupported provider. Supported providers are: 'kubernetes', 'openshift'.`;
+  if (given.has("c") && given.has("s")) return "Error: chart cannot be generated when --stdout is specified";
+  const count = given.value("N");
+  if (count !== undefined && !/^\d{1,9}$/.test(count))
+    return /^-\d+$/.test(count)
+      ? "Error: --replicas cannot be negative"
+      : `invalid argument "${count}" for "--replicas" flag`;
+  const controller = given.value("C")?.toLowerCase() ?? old[0]?.replace("-", "");
+  if (controller !== undefined && !CONTROLLERS.some((one) => one.toLowerCase() === controller))
+    io.err(
+      `Kubarium: kompose makes no workloads for ${controller}; it does for ${CONTROLLERS.join(", ").toLowerCase()}\n`,
+    );
+  return { controller, replicas: count === undefined ? undefined : Number(count) };
+}
+
+/** What a chart has beside its templates. */
+function writeChart(io: ShellIo, name: string): void {
+  const folder = resolvePath(io.cwd, name);
+  io.files.write(`${folder}/README.md`, "This chart was created by Kompose\n");
+  io.files.write(
+    `${folder}/Chart.yaml`,
+    `name: ${name}\ndescription: A generated Helm Chart for ${name} from Skippbox Kompose\nversion: 0.0.1\n` +
+      `apiVersion: v2\nkeywords:\n  - ${name}\nsources:\nhome:\n`,
+  );
+  io.err(`INFO chart created in "${name}/"\n`);
+}
+
+/** @param first the compose file after which a chart is called */
+function write(io: ShellIo, given: Options, all: readonly Manifest[], first: string): void {
+  const { yaml } = programs.get();
+  const textOf = (one: Manifest): string => {
+    const json = JSON.stringify(one, undefined, 2);
+    return given.has("j") ? `${json}\n` : yaml.write(JSON.parse(json));
+  };
+  const chart = given.has("c") ? (given.value("o") ?? first.replace(/\.[^./]*$/, "")) : undefined;
+  const out = chart === undefined ? (given.value("o") ?? ".") : `${chart}/templates/`;
+  const together = all.map((one) => `---\n${textOf(one)}`).join("");
+  if (given.has("s")) io.out(together);
+  else if (!out.endsWith("/") && !io.files.isFolder(resolvePath(io.cwd, out)))
+    io.files.write(resolvePath(io.cwd, out), together);
+  else
+    for (const one of all) {
+      const file = `${one.metadata.name}-${one.kind.toLowerCase()}.${given.has("j") ? "json" : "yaml"}`;
+      io.files.write(resolvePath(io.cwd, `${out}/${file}`), textOf(one));
+      io.err(`INFO Kubernetes file "${out === "." ? "" : out.replace(/\/?$/, "/")}${file}" created\n`);
+    }
+  if (chart !== undefined) writeChart(io, chart);
 }
 
 export function* kompose(io: ShellIo): Task<number> {
   yield* [];
   const given = goOptions(io.args, {
-    flags: "js",
-    values: "fo",
-    long: { file: "f", out: "o", json: "j", stdout: "s" },
+    flags: "jscdDR",
+    values: "foCNP",
+    long: {
+      file: "f",
+      out: "o",
+      json: "j",
+      stdout: "s",
+      chart: "c",
+      controller: "C",
+      replicas: "N",
+      provider: "P",
+      ...Object.fromEntries(DEPRECATED.map(([letter, name]) => [name, letter])),
+    },
   });
   const fatal = (why: string): number => {
     io.err(`FATA ${why}\n`);
@@ -127,7 +225,12 @@ export function* kompose(io: ShellIo): Task<number> {
     return 0;
   }
   if (given.problem !== undefined || given.rest[0] !== "convert")
-    return fatal("Here: kompose convert, with --file, --out, --json and --stdout; kompose version");
+    return fatal(
+      "Here: kompose convert, with --file, --out, --json, --stdout, --chart, --controller and --replicas; " +
+        "kompose version",
+    );
+  const wishes = wishesOf(io, given);
+  if (typeof wishes === "string") return fatal(wishes);
   const { yaml } = programs.get();
   const read = (file: string): string | undefined => io.files.read(resolvePath(io.cwd, file));
   const files = some(given.all("f")) ?? FILES.filter((file) => read(file) !== undefined).slice(0, 1);
@@ -146,22 +249,8 @@ export function* kompose(io: ShellIo): Task<number> {
   if (odd !== undefined) return fatal(`Unable to load files: invalid port: ${odd}`);
   const all = [...services]
     .sort(([a], [b]) => compareText(a, b))
-    .flatMap(([name, one]) => manifestsOf(name, one));
+    .flatMap(([name, one]) => manifestsOf(name, one, wishes));
   all.sort((a, b) => Number(b.kind === "Service") - Number(a.kind === "Service"));
-  const textOf = (one: Manifest): string => {
-    const json = JSON.stringify(one, undefined, 2);
-    return given.has("j") ? `${json}\n` : yaml.write(JSON.parse(json));
-  };
-  const out = given.value("o") ?? ".";
-  const together = all.map((one) => `---\n${textOf(one)}`).join("");
-  if (given.has("s")) io.out(together);
-  else if (!out.endsWith("/") && !io.files.isFolder(resolvePath(io.cwd, out)))
-    io.files.write(resolvePath(io.cwd, out), together);
-  else
-    for (const one of all) {
-      const file = `${one.metadata.name}-${one.kind.toLowerCase()}.${given.has("j") ? "json" : "yaml"}`;
-      io.files.write(resolvePath(io.cwd, `${out}/${file}`), textOf(one));
-      io.err(`INFO Kubernetes file "${out === "." ? "" : out.replace(/\/?$/, "/")}${file}" created\n`);
-    }
+  write(io, given, all, files[0] ?? "");
   return 0;
 }
