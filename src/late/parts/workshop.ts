@@ -7,6 +7,8 @@ import { capsh } from "../../sim/terminal/programs/capsh";
 import { cfssl, cfssljson } from "../../sim/terminal/programs/cfssl";
 import { argo } from "../../sim/terminal/programs/argo";
 import { cilium } from "../../sim/terminal/programs/cilium";
+import { easyrsa } from "../../sim/userland/tools/openssl/easyrsa";
+import { updateCaCertificates } from "../../sim/userland/tools/openssl/trust";
 import { flux } from "../../sim/terminal/programs/flux/flux";
 import { git } from "../../sim/terminal/programs/git";
 import { grpcurl } from "../../sim/terminal/programs/grpcurl";
@@ -56,6 +58,7 @@ workshopPrograms.provide(
     ["argo", argo],
     ["bc", bc],
     ["bom", bom],
+    ["easyrsa", easyrsa],
     ["falco", falco],
     ["cilium", cilium],
     ["flux", flux],
@@ -95,6 +98,7 @@ workshopPrograms.provide(
     ["sysdig", sysdig],
     ["tkn", tkn],
     ["trivy", (io) => trivy(io, absenceOf)],
+    ["update-ca-certificates", updateCaCertificates],
     ["vault", vault],
     ["zcat", gzip],
     ["zgrep", zgrep],

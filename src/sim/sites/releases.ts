@@ -47,6 +47,10 @@ const RELEASES: readonly Release[] = [
     packed: { folder: "", programs: "etcd etcdctl etcdutl" },
   },
   {
+    address: new RegExp(`^${MIRROR}/easy-rsa/easy-rsa\\.tar\\.gz$`),
+    packed: { folder: "easy-rsa-master/easyrsa3", programs: "easyrsa" },
+  },
+  {
     address: /^get\.helm\.sh\/helm-(?<version>v[\d.]+)-(?<folder>linux-\w+)\.tar\.gz$/,
     packed: { folder: "", programs: "helm" },
   },

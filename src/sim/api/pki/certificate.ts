@@ -20,6 +20,8 @@ export interface Certificate {
   /** What the key may be used for, as requests for certificates call it: `digital signature`, `client auth`. */
   readonly usages: readonly string[];
   readonly names: AltNames;
+  /** Those of `EXTENSIONS` that whoever reads it must understand; default: `CRITICAL`. */
+  readonly critical?: readonly string[];
 }
 
 /** Uses of a key by the number of their bit. */
@@ -50,6 +52,9 @@ export const EXTENSIONS = {
   extendedKeyUsage: "2.5.29.37",
 } as const;
 
+/** What programs in Go mark so. */
+export const CRITICAL: readonly string[] = [EXTENSIONS.keyUsage, EXTENSIONS.constraints];
+
 const YES: Bytes = [1, 1, 255];
 const DAY = 86_400;
 /** From this year on times have four digits for it. */
@@ -75,25 +80,26 @@ export function certificateBody(certificate: Certificate, signer: Bytes): Bytes 
   );
 }
 
-function extensionsOf({ usages, isAuthority, names }: Certificate): Bytes[] {
+function extensionsOf({ usages, isAuthority, names, critical = CRITICAL }: Certificate): Bytes[] {
   const made: Bytes[] = [];
+  const add = (id: string, value: Bytes): number =>
+    made.push(sequence(oid(id), critical.includes(id) ? YES : [], octets(value)));
   const flags = KEY_USAGES.map((usage) => usages.includes(usage));
   const last = flags.lastIndexOf(true);
   if (last >= 0) {
     const bytes = Array.from({ length: (last >> 3) + 1 }, (_, i) =>
       flags.slice(8 * i, 8 * i + 8).reduce((sum, flag, bit) => (flag ? sum | (128 >> bit) : sum), 0),
     );
-    made.push(sequence(oid(EXTENSIONS.keyUsage), YES, octets(element(TAG.bits, [7 - (last & 7)], bytes))));
+    add(EXTENSIONS.keyUsage, element(TAG.bits, [7 - (last & 7)], bytes));
   }
   const extended = usages.flatMap((usage) => {
     const id = EXTENDED_USAGES[usage];
     return id === undefined ? [] : [oid(id)];
   });
-  if (extended.length > 0)
-    made.push(sequence(oid(EXTENSIONS.extendedKeyUsage), octets(sequence(...extended))));
-  made.push(sequence(oid(EXTENSIONS.constraints), YES, octets(isAuthority ? sequence(YES) : sequence())));
+  if (extended.length > 0) add(EXTENSIONS.extendedKeyUsage, sequence(...extended));
+  add(EXTENSIONS.constraints, isAuthority ? sequence(YES) : sequence());
   if (Object.values(names).some((list: readonly string[]) => list.length > 0))
-    made.push(sequence(oid(EXTENSIONS.altNames), octets(encodeAltNames(names))));
+    add(EXTENSIONS.altNames, encodeAltNames(names));
   return made;
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { encodeBase64 } from "../notation/base64";
 import { EPOCH_SECONDS, ETCD, issue, KUBERNETES, makeAuthority } from "./authorities";
-import { writeCertificate } from "./certificate";
+import { EXTENSIONS, writeCertificate } from "./certificate";
 import { holderOf } from "./holder";
 import { keyText, newKey, type KeyKind } from "./keys";
 import { NO_NAMES } from "./names";
@@ -89,6 +89,7 @@ describe("certificates", () => {
       isAuthority: false,
       usages: ["digital signature", "decipher only", "server auth", "client auth"],
       names: { ...NO_NAMES, uris: ["spiffe://x"] },
+      critical: [EXTENSIONS.keyUsage],
     };
     const text = writeCertificate(certificate, KUBERNETES.key.publicKey);
     expect(readCertificate(text)).toEqual(certificate);

@@ -20,8 +20,10 @@ export const readCertificate = (text: string): Certificate | undefined =>
     const [notBefore, notAfter] = partsOf(validity).map(secondsOf);
     const wrapped = rest.find(({ tag }) => tag === TAG.parts + 3);
     const extensions = new Map<string, Bytes>();
+    const critical: string[] = [];
     for (const extension of wrapped === undefined ? [] : partsOf(elementsIn(wrapped.content)[0])) {
       const fields = partsOf(extension);
+      if (fields.length > 2) critical.push(oidOf(fields[0]));
       extensions.set(oidOf(fields[0]), contentOf(fields.at(-1), TAG.octets));
     }
     const named = extensions.get(EXTENSIONS.altNames);
@@ -38,6 +40,7 @@ export const readCertificate = (text: string): Certificate | undefined =>
       isAuthority: constraints !== undefined && partsOf(elementsIn(constraints)[0])[0]?.content[0] === 255,
       usages: usagesIn(extensions),
       names: named === undefined ? NO_NAMES : decodeAltNames(named),
+      critical,
     };
   });
 

@@ -1,5 +1,5 @@
 /** `openssl req`, `x509` and `verify`. */
-import { writeCertificate, type Certificate } from "../../../api/pki/certificate";
+import { EXTENSIONS, writeCertificate, type Certificate } from "../../../api/pki/certificate";
 import type { Bytes } from "../../../api/pki/der";
 import type { KeyKind, PrivateKey } from "../../../api/pki/keys";
 import { keyText } from "../../../api/pki/keys";
@@ -15,6 +15,7 @@ import type { ShellIo } from "../../shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
 import { Desk, Refusal } from "./desk";
 import { certificateText, extensionsText, namesText, requestText, timeText } from "./print";
+import { certificatesIn, TRUSTED } from "./trust";
 
 const DAY = 86_400;
 const REQ_FLAGS =
@@ -58,11 +59,12 @@ export function* req(io: ShellIo): Task<number> {
     desk.write(writeRequest({ subject, names: extensions.names }, key));
     return 0;
   }
-  const isAuthority = extensions.isAuthority ?? true;
+  // As the section v3_ca of the system's configuration says.
+  const usual = { isAuthority: true, critical: [...extensions.critical, EXTENSIONS.constraints] };
   desk.write(
     made(desk, { subject, publicKey: key.publicKey, names: extensions.names }, subject, key.publicKey, {
       ...extensions,
-      isAuthority,
+      ...(extensions.isAuthority === undefined && usual),
     }),
   );
   return 0;
@@ -129,12 +131,12 @@ function blockOf(text: string, ...labels: readonly string[]): string {
 }
 
 /** A certificate for whoever asked, signed by the holder of a public key. */
-function made(
+export function made(
   desk: Desk,
   { subject, publicKey }: CertificateRequest,
   issuer: Subject,
   signer: Bytes,
-  { names, usages, isAuthority }: Extensions,
+  { names, usages, isAuthority, critical }: Extensions,
 ): string {
   const days = Number(desk.value("days") ?? 30);
   if (!Number.isInteger(days) || days < -1 || days > 1_000_000)
@@ -157,6 +159,7 @@ function made(
       isAuthority: isAuthority ?? false,
       usages: [...usages],
       names,
+      critical,
     },
     signer,
   );
@@ -249,15 +252,16 @@ function* sign(desk: Desk): Task<number> {
 
 export function* verify(io: ShellIo): Task<number> {
   const desk = new Desk(io, "verbose", "CAfile");
-  const authority = readCertificate(
-    desk.has("CAfile") ? desk.read(desk.value("CAfile") ?? "", "certificates") : "",
+  const named = desk.has("CAfile") ? desk.read(desk.value("CAfile") ?? "", "certificates") : "";
+  const authorities = certificatesIn(named + (io.files.read(TRUSTED) ?? "")).flatMap(
+    (one) => readCertificate(one) ?? [],
   );
   let code = 0;
   for (const name of desk.rest) {
     const text = desk.read(name, "certificate file");
     const certificate = readCertificate(text);
     if (certificate === undefined) throw new Refusal(`Could not read certificate file from ${name}`);
-    const isKnown = authority !== undefined && isSignedBy(text, authority.publicKey);
+    const isKnown = authorities.some(({ publicKey }) => isSignedBy(text, publicKey));
     const problem = !isKnown
       ? "error 20 at 0 depth lookup: unable to get local issuer certificate"
       : certificate.notAfter < desk.now

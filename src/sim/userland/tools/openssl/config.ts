@@ -1,5 +1,5 @@
 /** What openssl's configuration files say of names and uses (`-config`, `-extfile`), and `-addext`. */
-import { EXTENDED_USAGES, KEY_USAGES } from "../../../api/pki/certificate";
+import { EXTENDED_USAGES, EXTENSIONS, KEY_USAGES } from "../../../api/pki/certificate";
 import { NO_NAMES, type AltNames, type Subject } from "../../../api/pki/names";
 
 type Section = ReadonlyMap<string, string>;
@@ -42,7 +42,15 @@ export interface Extensions {
   readonly names: AltNames;
   readonly usages: readonly string[];
   readonly isAuthority: boolean | undefined;
+  readonly critical: readonly string[];
 }
+
+const CALLED: Readonly<Record<string, string>> = {
+  keyUsage: EXTENSIONS.keyUsage,
+  extendedKeyUsage: EXTENSIONS.extendedKeyUsage,
+  basicConstraints: EXTENSIONS.constraints,
+  subjectAltName: EXTENSIONS.altNames,
+};
 
 const USES: Readonly<Record<string, string>> = {
   digitalSignature: "digital signature",
@@ -71,6 +79,7 @@ export function extensionsOf(section: Section, config: Config): Extensions {
     names: altNames(names),
     usages: usages.filter((usage) => known.has(usage)),
     isAuthority: constraints === undefined ? undefined : /CA\s*:\s*TRUE/i.test(constraints),
+    critical: Object.entries(CALLED).flatMap(([name, id]) => (list(name)[0] === "critical" ? [id] : [])),
   };
 }
 

@@ -1,6 +1,6 @@
 /** Keys, requests and certificates as `-text` shows them. */
 import { civilFromDays } from "../../../api/notation/civil";
-import type { Certificate } from "../../../api/pki/certificate";
+import { CRITICAL, EXTENSIONS, type Certificate } from "../../../api/pki/certificate";
 import { TAG, type Bytes } from "../../../api/pki/der";
 import { bitsOf, contentOf, elementsIn, oidOf, partsOf } from "../../../api/pki/der-reader";
 import { RSA } from "../../../api/pki/keys";
@@ -90,18 +90,24 @@ const EXTENDED: Readonly<Record<string, string>> = {
   timestamping: "Time Stamping",
 };
 
-export function extensionsText({ usages, isAuthority, names }: Certificate, indent: string): string {
+export function extensionsText(
+  { usages, isAuthority, names, critical = CRITICAL }: Certificate,
+  indent: string,
+): string {
   const list = (table: Readonly<Record<string, string>>): string =>
     usages.flatMap((usage) => table[usage] ?? []).join(", ");
   const parts = [
-    ["Key Usage: critical", list(USAGES)],
-    ["Extended Key Usage: ", list(EXTENDED)],
-    ["Basic Constraints: critical", `CA:${isAuthority ? "TRUE" : "FALSE"}`],
-    ["Subject Alternative Name: ", namesText(names)],
+    ["Key Usage", EXTENSIONS.keyUsage, list(USAGES)],
+    ["Extended Key Usage", EXTENSIONS.extendedKeyUsage, list(EXTENDED)],
+    ["Basic Constraints", EXTENSIONS.constraints, `CA:${isAuthority ? "TRUE" : "FALSE"}`],
+    ["Subject Alternative Name", EXTENSIONS.altNames, namesText(names)],
   ] as const;
   return parts
-    .filter(([, text]) => text !== "")
-    .map(([title, text]) => `${indent}X509v3 ${title}\n${indent}    ${text}\n`)
+    .filter(([, , text]) => text !== "")
+    .map(
+      ([title, id, text]) =>
+        `${indent}X509v3 ${title}: ${critical.includes(id) ? "critical" : ""}\n${indent}    ${text}\n`,
+    )
     .join("");
 }
 

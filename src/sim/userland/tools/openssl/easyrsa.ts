@@ -1,0 +1,125 @@
+/** easyrsa 3.0: an authority in the folder `pki`, and what it issues. */
+import { own } from "../../../../shared/own";
+import { resolvePath } from "../../../../shared/path";
+import { keyText } from "../../../api/pki/keys";
+import type { Subject } from "../../../api/pki/names";
+import { readCertificate } from "../../../api/pki/read-certificate";
+import { requestText } from "../../../api/pki/request";
+import type { Task } from "../../../kernel/task";
+import type { ShellIo } from "../../shell-io";
+import { options, type Options } from "../options";
+import { made } from "./certificates";
+import { extensionsOf, type Extensions } from "./config";
+import { Desk, Refusal } from "./desk";
+
+const LONG = { batch: "b", "req-cn": "c", "subject-alt-name": "s", days: "d", "pki-dir": "p" };
+
+interface Wish {
+  readonly io: ShellIo;
+  readonly given: Options;
+  readonly pki: string;
+  readonly desk: Desk;
+}
+
+const extensions = (said: Readonly<Record<string, string>>): Extensions =>
+  extensionsOf(new Map(Object.entries(said)), new Map());
+
+function notice({ io, given }: Wish, text: string): void {
+  if (!given.has("b")) io.out(`\n${text}\n\n`);
+}
+
+function* initPki(wish: Wish): Task {
+  const { io, given, pki } = wish;
+  if (io.files.isFolder(pki) && !given.has("b")) {
+    io.out(`\nWARNING!!!\n\nYou are about to remove the EASYRSA_PKI at: ${pki}\n\n  Confirm removal: `);
+    if ((yield* io.input.line())?.trim() !== "yes") throw new Refusal("Aborting without confirmation.");
+  }
+  if (io.files.isFolder(pki)) io.files.rmdir(pki);
+  for (const name of ["private", "reqs"]) io.files.mkdir(`${pki}/${name}`);
+  notice(
+    wish,
+    `init-pki complete; you may now create a CA or requests.\nYour newly created PKI dir is: ${pki}`,
+  );
+}
+
+function mustBeReady({ io, given, pki }: Wish): void {
+  if (!io.files.isFolder(`${pki}/private`))
+    throw new Refusal("EASYRSA_PKI does not exist (perhaps you need to run init-pki)?");
+  if (!given.rest.includes("nopass")) throw new Refusal("Kubarium's keys have no pass phrases: add nopass");
+}
+
+function* buildCa(wish: Wish): Task {
+  const { io, given, pki, desk } = wish;
+  mustBeReady(wish);
+  if (io.files.isFile(`${pki}/ca.crt`))
+    throw new Refusal("Unable to create a CA as you already seem to have one set up.");
+  let name = given.value("c") ?? "ChangeMe";
+  if (!given.has("b")) {
+    io.err("Common Name (eg: your user, host, or server name) [Easy-RSA CA]:");
+    name = (yield* io.input.line())?.trim() || "Easy-RSA CA";
+  }
+  const subject: Subject = [["CN", name]];
+  const key = desk.newKey("rsa:2048");
+  const may = extensions({ basicConstraints: "CA:true", keyUsage: "cRLSign, keyCertSign" });
+  const request = { subject, publicKey: key.publicKey, names: may.names };
+  io.files.write(`${pki}/ca.crt`, made(desk, request, subject, key.publicKey, may));
+  io.files.write(`${pki}/private/ca.key`, keyText(key));
+  io.files.mkdir(`${pki}/issued`);
+  notice(
+    wish,
+    "CA creation complete and you may now import and sign cert requests.\n" +
+      `Your new CA certificate file for publishing is at:\n${pki}/ca.crt`,
+  );
+}
+
+/** A key, its request and its certificate. */
+const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
+  function* build(wish: Wish): Task {
+    yield* [];
+    const { io, given, pki, desk } = wish;
+    mustBeReady(wish);
+    const authority = readCertificate(io.files.read(`${pki}/ca.crt`) ?? "");
+    if (authority === undefined)
+      throw new Refusal("Missing expected CA file: ca.crt (perhaps you need to run build-ca?)");
+    const signer = desk.key(desk.read(`${pki}/private/ca.key`, "CA private key"), "ca.key");
+    const name = given.rest[1] ?? "";
+    const paths = [
+      `${pki}/reqs/${name}.req`,
+      `${pki}/private/${name}.key`,
+      `${pki}/issued/${name}.crt`,
+    ] as const;
+    const taken = paths.find((path) => io.files.isFile(path));
+    if (taken !== undefined)
+      throw new Refusal(`File already exists. Aborting build to avoid overwriting this file: ${taken}`);
+    const may = extensions({ extendedKeyUsage, keyUsage, subjectAltName: given.all("s").join(",") });
+    const key = desk.newKey("rsa:2048");
+    const subject: Subject = [["CN", name]];
+    const request = { subject, publicKey: key.publicKey, names: may.names };
+    io.files.write(paths[2], made(desk, request, authority.subject, signer.publicKey, may));
+    io.files.write(paths[0], requestText(request, key));
+    io.files.write(paths[1], keyText(key));
+    io.err(`writing new private key to '${paths[1]}'\n-----\nSignature ok\n`);
+  };
+
+const COMMANDS: Readonly<Record<string, (wish: Wish) => Task>> = {
+  "init-pki": initPki,
+  "build-ca": buildCa,
+  "build-server-full": buildFull("serverAuth", "digitalSignature,keyEncipherment"),
+  "build-client-full": buildFull("clientAuth", "digitalSignature"),
+};
+
+export function* easyrsa(io: ShellIo): Task<number> {
+  const given = options(io.args, { flags: "b", values: "csdp", long: LONG });
+  const command = own(COMMANDS, given.rest[0] ?? "");
+  try {
+    if (given.problem !== undefined) throw new Refusal(given.problem);
+    if (command === undefined) throw new Refusal(`Here: ${Object.keys(COMMANDS).join(", ")}`);
+    const desk = new Desk({ ...io, args: ["easyrsa", "-days", given.value("d") ?? "3650"] }, "", "days");
+    yield* command({ io, given, pki: resolvePath(io.cwd, given.value("p") ?? "pki"), desk });
+    return 0;
+  } catch (e) {
+    if (!(e instanceof Refusal)) throw e;
+    io.err(`\nEasy-RSA error:\n\n${e.message}\n`);
+    return 1;
+  }
+}
