@@ -11,20 +11,25 @@ export function* lsof(io: ShellIo): Task<number> {
   yield* [];
   const given = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
   if (given.problem !== undefined) return misused(io, given.problem);
-  if (!given.has("i"))
-    return misused(io, "Kubarium knows who listens, not which files are open: lsof -i, lsof -i :PORT");
+  if (!given.has("i")) {
+    io.err("lsof: Kubarium knows who listens, not which files are open: it lists sockets alone\n");
+    if (given.rest.length > 0) return 1;
+  }
   const asked = given.value("i") || given.rest[0] || "";
   const [, first = "1", last = first] = /:(\d+)(?:-(\d+))?$/.exec(asked) ?? [undefined, "1", String(PORTS)];
   const { host } = io.process;
-  const { address, user } = io.place.system;
+  const { address, user, machine, processes } = io.place.system;
   const rows: string[] = [];
   const pids = new Set<number>();
   for (let port = Number(first); port <= Math.min(Number(last), PORTS); port++) {
     const { process } = host.listener(address, port) ?? {};
     if (process === undefined) continue;
-    const { pid } = process;
+    const line = process.commandLine?.() || process.name;
+    // A container counts its processes itself, and does not see those of others.
+    const pid = machine === undefined ? process.pid : processes.find((one) => one.command === line)?.pid;
+    if (pid === undefined) continue;
     if ((given.value("p") ?? String(pid)) !== String(pid)) continue;
-    const command = baseName((process.commandLine?.() || process.name).split(" ")[0] ?? "").slice(0, 9);
+    const command = baseName(line.split(/:? /)[0] ?? "").slice(0, 9);
     if (!command.startsWith(given.value("c") ?? "")) continue;
     pids.add(pid);
     const who = `${command.padEnd(9)} ${String(pid).padStart(7)} ${user.name.padStart(4)}`;

@@ -107,6 +107,24 @@ const COLOURS: Readonly<Record<string, string>> = {
   darkblue: "#130f40",
 };
 
+/** What the tutorial has people read: our own words for what `bootcamp` does. */
+const BOOTCAMP = `const http = require("http");
+
+const pod = process.env.HOSTNAME;
+// The image with the tag v2 has a 2 here.
+const version = 1;
+
+// Whoever asks is told which pod has answered, and its version.
+const server = http.createServer((request, response) => {
+  response.writeHead(200, { "Content-Type": "text/plain" });
+  response.end("Hello Kubernetes bootcamp! | Running on: " + pod + " | v=" + version + "\\n");
+});
+
+server.listen(8080, () => {
+  console.log("Kubernetes Bootcamp App Started At:", new Date(), "| Running On: ", pod);
+});
+`;
+
 const bootcamp = (names: string, tags: string): Entry =>
   hello(names, tags, {
     port: 8080,
@@ -122,7 +140,7 @@ const bootcamp = (names: string, tags: string): Entry =>
         ],
       },
     },
-    image: { cmd: [], files: { "/server.js": "// Answers each request with the name of its pod.\n" } },
+    image: { cmd: [], files: { "/server.js": BOOTCAMP } },
   });
 
 /** The status that each was told to have, with a POST to `/health`. */
