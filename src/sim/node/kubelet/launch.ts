@@ -21,8 +21,7 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   const written = flagFiles(disk).filter((file) => typeof file === "string");
   const text = written.join("\n");
   const program = Array.from(text.matchAll(/^ExecStart=(\S+)/gm)).at(-1)?.[1] ?? PROGRAM;
-  if (disk.read(program) === undefined)
-    return `${NOT_LOCATED} '${program}': No such file or directory`;
+  if (disk.read(program) === undefined) return `${NOT_LOCATED} '${program}': No such file or directory`;
   const flags = written.flatMap(flagsIn);
   const unknown = flags
     .map((flag) => flag.replace(/=.*/, ""))

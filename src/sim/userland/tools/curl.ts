@@ -13,6 +13,7 @@ import type { ShellIo } from "../shell-io";
 import { cookiesFor, withCookie } from "./cookies";
 import { misused } from "./inputs";
 import { options, type Options } from "./options";
+import { TRUSTED } from "./openssl/trust";
 
 type Answered = HttpOutcome & { readonly ok: true };
 
@@ -259,7 +260,8 @@ function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<Htt
   const query =
     given.has("G") && parts.length > 0 ? `${url.path.includes("?") ? "&" : "?"}${parts.join("&")}` : "";
   const to = { ...url, path: url.path + query };
-  const authority = given.value("C");
+  const authority =
+    given.value("C") ?? (url.scheme === "https" && io.files.isFile(TRUSTED) ? TRUSTED : undefined);
   const trust = given.has("k")
     ? "anybody"
     : authority && (io.files.read(resolvePath(io.cwd, authority)) ?? "");

@@ -107,23 +107,30 @@ export const simulated: Words["simulated"] = {
         "Kyverno befolgt ClusterPolicies, Policies, ValidatingPolicies und " +
         "MutatingPolicies; es prüft keine Images und keine Pod Security, und von seinen anderen Arten keine. Istio " +
         "und Linkerd stellen Proxys neben die Pods; am Verkehr ändert das nichts.",
+      "Open Policy Agent stellt Richtlinien und Daten bereit, und kube-mgmt füllt ihn aus ConfigMaps und dem " +
+        "Cluster. Er kennt keine Bundles, kein eval und kein with, und opa test liest Richtlinien nur ein.",
       "Operatoren von Datenbanken, Warteschlangen und Ähnlichem (CloudNativePG, Zalando, Percona, MySQL, MongoDB, " +
         "CockroachDB, Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) machen die Pods, Services und " +
         "Claims ihrer Cluster und erhalten deren Zahl. Sie sichern nichts und wechseln keine Primärinstanz. " +
         "Vault behält Geheimnisse, und " +
-        "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter. " +
+        "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter; " +
+        "eines unbekannten Alters gilt als neu. " +
         "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
         "kubernetes-workload und startet keine ScaledJobs.",
+      "Der Node Problem Detector führt keine Plugins aus und hat keine Metriken. Im Log des Kernels stehen " +
+        "OOM-Kills und was nach /dev/kmsg geschrieben wird. ip-masq-agent verbirgt Adressen nur zwischen " +
+        "Maschinen des Clusters.",
       "Der Vertical Pod Autoscaler geht nach den Messungen des letzten Tages, einer pro Minute, und vergisst sie " +
         "mit seinem Pod.",
       "etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5.",
       "kubeadm reset, init und join machen aus leeren Maschinen einen neuen Cluster: einen Master und Worker. Er " +
         "hat die Zertifizierungsstelle des alten, Services ab 10.96.0.0 und von Anfang an ein Netz für Pods; die " +
-        "Pods von Flannel und Weave fügen nur ihre Datei hinzu. Aus einer Konfigurationsdatei liest init " +
+        "Pods von Flannel und Weave fügen nur ihre Dateien hinzu, und Weave gibt der Bridge ihren Namen. " +
+        "Aus einer Konfigurationsdatei liest init " +
         "die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und Volumes sowie die " +
         "Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen ein Zertifikat nur " +
         "mit serverTLSBootstrap, antworten auch ohne es und erneuern keines. Das für die API gibt ihnen nur " +
-        "kubeadm join.",
+        "kubeadm join. Ein Cluster behält seine Zertifizierungsstelle, was auch in ihre Dateien geschrieben wird.",
       "Profile von seccomp verbieten oder protokollieren nur diese Aufrufe: execve, accept, mkdir, rmdir, unlink, " +
         "rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der " +
         "Maschine des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.",
@@ -164,10 +171,10 @@ export const simulated: Words["simulated"] = {
         "wo der Cluster sie findet (auch in eine Registry an der Adresse der Workstation, ohne TLS); " +
         "kind load bringt sie auf seine Maschinen. Schritte, die unbekannte Programme " +
         "aufrufen, gelten als getan, und ein Ersatz läuft für das, was sie machten. Es gibt keine Netzwerke und " +
-        "keine Compose-Dateien.",
+        "keine Compose-Dateien. Eine Registry mit Port nimmt Images ohne Anmeldung an.",
       "minikube und kind erzeugen keine Cluster: Ihre Befehle wirken auf den vorhandenen, und Löschen nimmt ihm nur " +
         "den Namen. Die extraMounts von kind werden einmal kopiert; von seinen Patches für kubeadm zählen " +
-        "Node-Labels sowie zusätzliche Flags und Volumes der Control Plane.",
+        "Node-Labels, Flags der Kubelets sowie zusätzliche Flags und Volumes der Control Plane.",
       "Vom Internet gibt es die Manifeste, die die Dokumentation nennt (k8s.io/examples/…), in unseren Worten, " +
         "für kubectl, curl und wget auf Maschinen und in Pods.",
       "Große Cluster (über 200 Worker am Anfang) bekommen die Adressen der Pods aus 10.128.0.0/10.",
@@ -200,7 +207,8 @@ export const simulated: Words["simulated"] = {
         "kein >(…), kein flock auf einem Deskriptor " +
         "und keine angehaltenen Jobs; eine volle Pipe beendet " +
         "ihren Schreiber, statt ihn aufzuhalten; Maschinen haben kein Python; " +
-        "kustomize kennt keine fremden Plugins; Schlüssel von openssl sind nur der Form nach " +
+        "kustomize kennt keine fremden Plugins; kompose schreibt nichts für OpenShift; easyrsa fragt nach keiner " +
+        "Passphrase; Schlüssel von openssl sind nur der Form nach " +
         "echt. " +
         "etcdctl zeigt Werte als JSON und kennt keine Größen.",
       "Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und " +
@@ -216,12 +224,17 @@ export const simulated: Words["simulated"] = {
         "Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und " +
         "starten neu, sooft sie auch scheitern; Timer gibt es nicht.",
       "iptables nimmt eigene Regeln in der Tabelle filter einer Maschine, nach Adressen, Ports, Schnittstellen und " +
-        "Zuständen. Es zählt und protokolliert keine Pakete; ufw begrenzt keine Raten. Die Bühne zeigt, was aus " +
-        "so einer Regel folgt, nennt sie aber nicht als Grund.",
-      "ssh erreicht die Maschinen des Clusters als root, ohne Schlüssel oder Passwörter. Es gibt Dateien der " +
+        "Zuständen. Es zählt und protokolliert keine Pakete; ufw begrenzt keine Raten.",
+      "ssh lässt root ohne eigenen Schlüssel herein; andere brauchen einen Schlüssel oder ein Passwort, das beim " +
+        "Tippen sichtbar ist. Von sshd_config zählen nur PermitRootLogin, die Arten der Anmeldung und die Listen " +
+        "von Benutzern und Gruppen. sudo erkennt Programme am Namen, nicht am Pfad. Dateirechte und systemctl " +
+        "halten keinen Benutzer einer Maschine auf.",
+      "Auf Maschinen gibt es Dateien der " +
         "Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete; eine " +
         "Shell dort hat weder Tab noch Verlauf. Falco hat fünf seiner Regeln und sieht, welche Programme Container " +
-        "starten und welche Dateien sie öffnen; sysdig sieht dasselbe.",
+        "starten und welche Dateien sie öffnen; sysdig sieht dasselbe. strace zeigt die Aufrufe für " +
+        "Dateien, Programme und Signale, ohne ihre Ergebnisse. lsof zeigt nur Sockets, und Prozesse haben keine " +
+        "Speicherkarten.",
       "Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von " +
         "ihnen war; eines, das mit anderem Namen oder anderer Adresse wiederhergestellt wurde, zeigt diese " +
         "weiter.",

@@ -96,22 +96,27 @@ export const simulated = {
         "Kyverno obeys ClusterPolicies, Policies, ValidatingPolicies and MutatingPolicies; it checks no " +
         "images or Pod Security, and none of its other kinds. Istio and Linkerd put proxies beside pods, " +
         "which changes no traffic.",
+      "Open Policy Agent serves policies and data, and kube-mgmt fills it from ConfigMaps and the cluster. " +
+        "It has no bundles, no eval and no with, and opa test only reads policies.",
       "Operators of databases, queues and the like (CloudNativePG, Zalando, Percona, MySQL, MongoDB, CockroachDB, " +
         "Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) make the pods, Services and claims of their " +
         "clusters and keep their number. They make no backups, and move no primary. " +
         "Vault keeps secrets, and no token of it expires. " +
-        "trivy knows some 40 vulnerabilities, and images by their age. Argo Rollouts runs no analyses. " +
+        "trivy knows some 40 vulnerabilities, and images by their age; one of unknown age counts as new. " +
+        "Argo Rollouts runs no analyses. " +
         "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
         "and runs no ScaledJobs.",
+      "The Node Problem Detector runs no plugins and has no metrics. The kernel’s log has OOM kills, and what is " +
+        "written to /dev/kmsg. ip-masq-agent hides addresses only between machines of the cluster.",
       "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod.",
       "etcdctl still restores snapshots, as it did until 3.5.",
       "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
         "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
-        "Flannel and Weave add only their file to that. " +
+        "Flannel and Weave add only their files to that, and Weave gives the bridge its name. " +
         "Of a configuration file, init reads the subnets, the version, the addresses, extra flags, variables " +
         "and volumes, and the kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a " +
         "certificate only with serverTLSBootstrap, answer without it too, and renew none. Only kubeadm join gives " +
-        "them the one for the API.",
+        "them the one for the API. A cluster keeps its authority, whatever is written over its files.",
       "Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod " +
         "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
         "containerd is the only runtime that a kubelet can use.",
@@ -150,9 +155,10 @@ export const simulated = {
       "docker and podman on the workstation build images, run them, save them, and push them to where the cluster " +
         "finds them (a registry at the workstation’s address, too, without TLS); " +
         "kind load brings them to its machines. Steps that call unknown programs are taken as done, " +
-        "and a stand-in runs for what they made. There are no networks, no compose files.",
+        "and a stand-in runs for what they made. There are no networks, no compose files. " +
+        "A registry with a port takes pushes without a login.",
       "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
-        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels and " +
+        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels, the kubelets’ flags and " +
         "the control plane’s extra flags and volumes count.",
       "The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words. " +
         "kubectl, curl and wget can fetch them, on machines and in pods.",
@@ -185,7 +191,8 @@ export const simulated = {
         ">(…), no flock of a descriptor " +
         "and no halted jobs; a full pipe ends its writer instead of holding it " +
         "up; machines have no Python; kustomize knows no plugins " +
-        "of others; openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
+        "of others; kompose writes nothing for OpenShift; easyrsa asks for no pass phrases; " +
+        "openssl’s keys are real in form alone. etcdctl shows values as JSON and " +
         "knows no sizes.",
       "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
         "than 16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.",
@@ -198,12 +205,15 @@ export const simulated = {
         "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +
         "start again however often they fail; there are no timers.",
       "iptables takes rules of your own in the table filter of a machine, by addresses, ports, links and states. " +
-        "It counts and logs no packets; ufw limits no rates. The stage shows what follows from such a rule, " +
-        "but does not name it as the reason.",
-      "ssh reaches the cluster’s machines as root, without keys or passwords to keep. There are files of the " +
+        "It counts and logs no packets; ufw limits no rates.",
+      "ssh lets root in without a key of your own; others need a key or a password, which shows as it is typed. " +
+        "Of sshd_config only PermitRootLogin, the ways to log in and the lists of users and groups count. " +
+        "sudo knows programs by name, not by path. Rights of files and systemctl hold no user of a machine back.",
+      "Machines have files of the " +
         "control plane, logs and etcd’s data, and the services of packages; a shell there has " +
         "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +
-        "files they open; sysdig sees the same.",
+        "files they open; sysdig sees the same. strace shows the calls for files, programs and signals, " +
+        "without their results. lsof lists sockets alone, and processes have no memory maps.",
       "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +
         "one restored with another name or address keeps showing that.",
       "Volumes of the kind NFS can be mounted from servers that run in the cluster. There are no others.",
