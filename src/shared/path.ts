@@ -25,3 +25,10 @@ export function resolvePath(folder: string, path: string): string {
 /** Is it this folder, or does it lie in it? */
 export const isBelow = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(folder === "/" ? "/" : `${folder}/`);
+
+/** As on Debian, these folders of a machine are links to those of their names in `/usr`. */
+export const LINKS_INTO_USR: readonly string[] = ["/bin", "/lib", "/sbin"];
+
+/** Where a path of a machine lies on its disk. */
+export const machinePath = (path: string): string =>
+  LINKS_INTO_USR.some((link) => `${path}/`.startsWith(`${link}/`)) ? `/usr${path}` : path;

@@ -18,7 +18,6 @@ import { journalctl } from "../../sim/terminal/programs/journalctl";
 import { lsmod, modprobe, service, swapoff } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
 import { withLiveFiles } from "../../sim/cluster/live-files";
-import { withMergedUsr } from "../../sim/cluster/merged-usr";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
 import { liveFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
@@ -31,7 +30,7 @@ import { machinePrograms } from "../../sim/userland/programs";
 import { fetchManifest } from "../../sim/cluster/manifest-url";
 import { manifestAt } from "../../sim/node/kubelet/pods/static-pods";
 
-liveFiles.provide((host, disk) => withMergedUsr(withLiveFiles(host, disk)));
+liveFiles.provide(withLiveFiles);
 machineFile.provide(textOfMachineFile);
 machinePrograms.provide(
   new Map([

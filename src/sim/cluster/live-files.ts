@@ -87,7 +87,9 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
       const [program] = /^\/proc\/\d+\/exe$/.test(path)
         ? (read(path.replace(/exe$/, "cmdline"))?.split("\0") ?? [])
         : [];
-      return program?.includes("/") === false ? `/usr/local/bin/${program}` : program;
+      return program?.includes("/") === false
+        ? `/usr/local/bin/${program}`
+        : (program ?? disk.linkAt?.(path));
     },
     write(path, text) {
       const [files, there] = inner(path) ?? [disk, path];

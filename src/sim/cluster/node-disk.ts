@@ -1,5 +1,5 @@
 /** What kubeadm has put on a node's disk, as far as one who logs in may look for it, and what is installed there. */
-import { programText } from "../../shared/program-text";
+import { CNI_PLUGINS, programText } from "../../shared/program-text";
 import { CLUSTER_CA, issue, KUBERNETES } from "../api/pki/authorities";
 import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
@@ -10,6 +10,10 @@ import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
 import { ADDRESSES } from "./topology";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
+
+const PLUGINS = CNI_PLUGINS.map(
+  (name) => [`/opt/cni/bin/${name}`, new ReleasedFile(() => programText(name, "v1.8.0"))] as const,
+);
 
 /** What a workstation has to make clusters and images no other machine has before somebody installs it. */
 const isElsewhere = ({ disk, kind }: Host, name: string): boolean =>
@@ -44,6 +48,7 @@ export function furnishNode(
   for (const name of installed.keys())
     disk.provision(`/usr/bin/${name}`, new ReleasedFile(() => programText(name, installed.get(name) ?? "")));
   furnishUsr(host);
+  for (const [path, file] of PLUGINS) disk.provision(path, file);
   const isMaster = host.kind === "master";
   const known = isMaster ? masters : [host, ...masters];
   const hosts = known.map(({ name, ip }) => `${ip}\t${name}\n`).join("");

@@ -33,7 +33,9 @@ function labelsOf(node: unknown): readonly string[] {
 
 /** What patches give the kubelet of a node as flags, as a map or as a list. Its labels are set by the API. */
 function kubeletFlagsOf(node: unknown): readonly string[] {
+  const kind = textIn(node, "role") === "worker" ? "JoinConfiguration" : "InitConfiguration";
   return patchesOf(node)
+    .filter((patch) => patch["kind"] === kind)
     .map((patch) => at(patch, "nodeRegistration.kubeletExtraArgs"))
     .flatMap((args) =>
       isRecord(args) ? Object.entries(args) : recordsIn(args).map(({ name, value }) => [name, value]),
@@ -121,7 +123,7 @@ function* configure(io: ShellIo, file: string, config: unknown): Task<string> {
     // Pods run on all machines here: those that it does not describe need the files, too.
     for (const [i, node] of there.entries()) {
       yield* mount(io, described[i] ?? wanted.at(-1), node);
-      yield* tellKubelet(io, described[i] ?? wanted.at(-1), node);
+      yield* tellKubelet(io, described[i] ?? (role === "worker" ? described.at(-1) : undefined), node);
     }
     for (const [i, one] of described.entries()) {
       const node = there[i];

@@ -12,9 +12,13 @@ interface Lent {
 }
 
 const SITE = "/etc/nginx/conf.d/default.conf";
+const AVAILABLE = "/etc/nginx/sites-available/default";
 const PAGES = "/usr/share/nginx/html";
 
-/** Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. */
+/**
+ * Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. Images keep no links, so Debian's
+ * enabled site takes in the available one.
+ */
 const nginxFiles: Lent["files"] = ({ [SITE]: site = "", ...texts }, isAlpine) => {
   const sites = `/etc/nginx/${isAlpine ? "http.d" : "sites-enabled"}`;
   const main = (texts["/etc/nginx/nginx.conf"] ?? "").replace(
@@ -31,7 +35,8 @@ const nginxFiles: Lent["files"] = ({ [SITE]: site = "", ...texts }, isAlpine) =>
             "server {\n  listen 80 default_server;\n  location / {\n    return 404;\n  }\n}\n",
         }
       : {
-          [`${sites}/default`]: served,
+          [AVAILABLE]: served,
+          [`${sites}/default`]: `include ${AVAILABLE};\n`,
           "/var/www/html/index.nginx-debian.html": texts[`${PAGES}/index.html`] ?? "",
         }),
   };

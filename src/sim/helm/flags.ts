@@ -30,7 +30,7 @@ export const PLAIN_HTTP: Flag = {
 export const SOURCE_FLAGS: readonly Flag[] = [
   { name: "version", type: "string", help: "Which version of the chart; the newest one without it." },
   { name: "repo", type: "string", help: "Address of a repository that was not added." },
-  { name: "devel", type: "bool", help: "Also versions that are not released: here are none." },
+  { name: "devel", type: "bool", help: "Also versions that are not released." },
   PLAIN_HTTP,
 ];
 export const SKIP_KINDS: Flag = {

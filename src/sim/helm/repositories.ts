@@ -83,7 +83,8 @@ export function* located(context: Context, argument: string): Task<string> {
   if (/^https?:\/\/.*\.tgz$/.test(argument)) return yield* downloaded(io, argument);
   const chart = url === "" ? argument : yield* fromAddress(io, url, argument);
   if (url === "" && io.files.list(resolvePath(io, argument)) !== undefined) return argument;
-  return (yield* archiveOf(io, chart, context.flags.string("version"))) ?? chart;
+  const version = context.flags.string("version") || (context.flags.bool("devel") ? ">0.0.0-0" : "");
+  return (yield* archiveOf(io, chart, version)) ?? chart;
 }
 
 function* downloaded(io: ProgramIo, url: string): Task<string> {

@@ -207,7 +207,7 @@ export const search: Command = {
         VERSIONS,
         OUTPUT_FLAG,
         { name: "version", type: "string", help: "Only versions in this range: ^1.2." },
-        { name: "devel", type: "bool", help: "Also versions that are not released: here are none." },
+        { name: "devel", type: "bool", help: "Makes no difference: all versions are shown." },
       ],
       // eslint-disable-next-line require-yield
       *run(context) {

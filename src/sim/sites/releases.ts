@@ -1,7 +1,7 @@
 /** Programs that learners download: what stands for their files, archives of them, and checksums. */
 import { bytesOfText } from "../../shared/bytes-text";
 import { baseName } from "../../shared/path";
-import { programText } from "../../shared/program-text";
+import { CNI_PLUGINS, programText } from "../../shared/program-text";
 import { sha256 } from "../../shared/sha256";
 import { sha512 } from "../../shared/sha512";
 import { writeTar } from "../../shared/tar";
@@ -75,7 +75,7 @@ const RELEASES: readonly Release[] = [
     address: new RegExp(`${GITHUB}cni-plugins-[\\w.-]+\\.tgz$`),
     packed: {
       folder: ".",
-      programs: "bridge dhcp firewall host-local loopback macvlan portmap ptp static vlan",
+      programs: CNI_PLUGINS.join(" "),
     },
   },
   { address: new RegExp(`${GITHUB}(?<name>runc|cri-dockerd)(?:\\.a[mr][dm]64|_[\\w.~-]+\\.deb)$`) },

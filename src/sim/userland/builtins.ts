@@ -10,6 +10,8 @@ import { printing } from "./printing";
 import { getopts, mapfile, read } from "./reading";
 import type { ShellIo, ShellProgram } from "./shell-io";
 import { withTilde } from "./shell-state";
+import { ExpansionError } from "./values";
+import { readOnly, setVariable } from "./variables";
 
 function* cd(io: ShellIo): Task<number> {
   const { state } = io;
@@ -164,7 +166,12 @@ function* shift(io: ShellIo): Task<number> {
 function* calculate(io: ShellIo): Task<number> {
   let last: bigint | string = 0n;
   for (const arg of io.args) {
-    last = evaluate(arg, io.state.variables);
+    last = evaluate(arg, {
+      get: (name) => io.state.variables.get(name),
+      set(name, value) {
+        if (!setVariable(io, name, value)) throw new ExpansionError(readOnly(name));
+      },
+    });
     if (typeof last === "string") return io.complain(`let: ${last}`);
   }
   return Number(last === 0n);

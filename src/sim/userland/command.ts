@@ -24,6 +24,7 @@ import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
 import { behind, redirect } from "./streams";
 import { LONGEST_VALUE, STEP } from "./surroundings";
+import { readOnly } from "./variables";
 
 /** Functions may call functions so deep. */
 const DEEPEST_CALL = 100;
@@ -82,6 +83,9 @@ function* assign(
 ): Task<boolean> {
   const { marks, arrays } = shell.state;
   const at = shell.surroundings(given);
+  // A list that `readonly` itself is given comes after the mark.
+  const hasValue = arrays.has(name) || at.variable(name) !== undefined;
+  if (hasValue && marks.get(name)?.includes("r") === true) throw new ExpansionError(readOnly(name));
   if (list !== undefined) {
     const values = yield* expandWords(list, at);
     const before = at.array(name);

@@ -9,13 +9,24 @@ import { readOnly, setVariable } from "./variables";
 
 export const NAME = /^[A-Za-z_]\w*$/;
 
+const quoted = (text: string): string => `"${text.replaceAll(/["$`\\]/g, "\\$&")}"`;
+
 /** As `declare -p` shows a name; undefined: there is none. */
-function shown({ variables, exported, marks }: ShellState, name: string): string | undefined {
+function shown({ variables, arrays, exported, marks }: ShellState, name: string): string | undefined {
+  const array = arrays.get(name);
+  if (array !== undefined) {
+    const items = [...array.entries()].flatMap(([key, item]) =>
+      item === undefined ? [] : `[${key}]=${quoted(item)}`,
+    );
+    return isByName(array)
+      ? `declare -A ${name}=(${items.join(" ")} )\n`
+      : `declare -a ${name}=(${items.join(" ")})\n`;
+  }
   const value = variables.get(name);
   const all = `${marks.get(name) ?? ""}${exported.has(name) ? "x" : ""}`;
   if (value === undefined && all === "") return undefined;
   const flags = ["i", "r", "x", "l", "u"].filter((mark) => all.includes(mark)).join("");
-  return `declare -${flags || "-"} ${name}${value === undefined ? "" : `="${value.replaceAll(/["$`\\]/g, "\\$&")}"`}\n`;
+  return `declare -${flags || "-"} ${name}${value === undefined ? "" : `=${quoted(value)}`}\n`;
 }
 
 /** `export`, `readonly`, `declare` and `local`: names, with or without a value. */

@@ -4,6 +4,7 @@ import { isRecord } from "../../shared/record";
 import { FOLDERS_HOME } from "../api/kinds/storage-class";
 import type { Disk } from "../kernel/disk";
 import { ProgramFile, statedSize, type Folders } from "./files";
+import { withMergedUsr } from "./merged-usr";
 import { programs } from "./programs";
 
 /** The whole disk may hold so many characters, one file so many: a page's memory is not a machine's disk. */
@@ -66,7 +67,9 @@ function rightsOn(disk: Disk): Rights {
  * The files of a machine's disk as those see them who work on it. What lies on a disk under an absolute path is a
  * file, a log of records too; a name that ends in a slash is a folder that was made or is empty now.
  */
-export function diskFiles(disk: Disk): Folders {
+export const diskFiles = (disk: Disk): Folders => withMergedUsr(filesOn(disk));
+
+function filesOn(disk: Disk): Folders {
   const below = (path: string): string[] => [...disk.list(inside(path)), ...disk.listLogs(inside(path))];
   const content = (path: string): unknown => (path === "/" ? undefined : (disk.read(path) ?? disk.log(path)));
   const isFolder = (path: string): boolean => path === "/" || below(path).length > 0;

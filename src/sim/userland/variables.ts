@@ -1,4 +1,4 @@
-/** Gives a variable a value. Assignments, loops, `read` and `declare` all come through here. */
+/** Gives a plain variable a value, for assignments, loops, `let`, `read` and `declare`. */
 import { SECOND } from "../kernel/time";
 import { evaluate } from "../shell/arithmetic";
 import type { Place, ShellState } from "./shell-io";

@@ -31,6 +31,7 @@ export function configurationOf(options: KubeletOptions) {
     clusterDomain: clusterDomainOf(options),
     kind: "KubeletConfiguration",
     maxPods: options.maxPods ?? MAX_PODS,
+    rotateCertificates: true,
     staticPodPath: options.manifestDirectory ?? MANIFESTS,
   };
 }

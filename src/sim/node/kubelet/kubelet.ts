@@ -359,6 +359,7 @@ class Kubelet {
       services: new ServiceVariables(this.#process, this.#client),
       place,
       placeOf: (uid, volume) => this.#volumes.lasting?.placeOf(uid, volume),
+      look: (uid) => this.#volumes.look(uid),
     });
   }
 

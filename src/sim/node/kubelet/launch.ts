@@ -1,4 +1,5 @@
 /** What starts a kubelet and leads it to the API: its unit and its kubeconfig, once somebody has changed them. */
+import { machinePath } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import type { Disk } from "../../kernel/disk";
 import type { KubeletOptions } from "./options";
@@ -21,7 +22,8 @@ export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | 
   const written = flagFiles(disk).filter((file) => typeof file === "string");
   const text = written.join("\n");
   const program = Array.from(text.matchAll(/^ExecStart=(\S+)/gm)).at(-1)?.[1] ?? PROGRAM;
-  if (disk.read(program) === undefined) return `${NOT_LOCATED} '${program}': No such file or directory`;
+  if (disk.read(machinePath(program)) === undefined)
+    return `${NOT_LOCATED} '${program}': No such file or directory`;
   const flags = written.flatMap(flagsIn);
   const unknown = flags
     .map((flag) => flag.replace(/=.*/, ""))

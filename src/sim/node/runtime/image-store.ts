@@ -231,6 +231,7 @@ function recordOf(catalog: Image, reference: ImageReference): ImageRecord {
     layers: layers.map((layer) => layer.id),
     ...(catalog.user === undefined ? {} : { user: catalog.user }),
     ...(catalog.anything === undefined ? {} : { standsIn: true }),
+    ...(catalog.asksApi === true && { asksApi: true }),
   };
   if (records.size >= RECORDS_MAX) records.clear();
   records.set(reference.full, record);

@@ -113,6 +113,8 @@ const usermod: ShellProgram = function* usermod(io) {
   const [name = ""] = given.rest;
   const users = rowsOf(io, USERS);
   if (find(users, name) === undefined) return misused(io, `user '${name}' does not exist`, 6);
+  if (io.args.some((arg) => /^(?:-[LU]|--(?:un)?lock)$/.test(arg)))
+    lock(io, name, io.args.includes("-L") || io.args.includes("--lock"));
   const changes: Readonly<Record<number, string | undefined>> = {
     0: given.value("l"),
     2: given.value("u"),
@@ -214,6 +216,14 @@ function keepSecret(io: ShellIo, name: string, secret: string | undefined): void
   write(io, SECRETS, [...others, ...own]);
 }
 
+const secretIn = (io: ShellIo, name: string): string => find(rowsOf(io, SECRETS), name)?.[1] ?? "!";
+
+/** A `!` before it keeps a password from fitting. */
+function lock(io: ShellIo, name: string, isLocked: boolean): void {
+  const secret = secretIn(io, name).replace(/^!/, "");
+  keepSecret(io, name, isLocked || secret === "" ? `!${secret}` : secret);
+}
+
 /** `echo will:secret | chpasswd` */
 function* chpasswd(io: ShellIo): Task<number> {
   for (const [, name = "", password = ""] of (yield* io.input.rest()).matchAll(/^([^:\n]+):(.*)$/gm)) {
@@ -227,15 +237,26 @@ function* chpasswd(io: ShellIo): Task<number> {
 function* passwd(io: ShellIo): Task<number> {
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? io.place.system.user.name;
   if (find(rowsOf(io, USERS), name) === undefined) return misused(io, `user '${name}' does not exist`);
+  const [flag] = /^-[ludS]$/.exec(io.args.find((arg) => arg.startsWith("-")) ?? "") ?? [];
+  if (flag === "-S") {
+    const secret = secretIn(io, name);
+    io.out(`${name} ${secret === "" ? "NP" : /^[!*]/.test(secret) ? "L" : "P"} 2026-01-01 0 99999 7 -1\n`);
+    return 0;
+  }
+  if (flag !== undefined) {
+    if (flag === "-d") keepSecret(io, name, "");
+    else lock(io, name, flag === "-l");
+    io.err("passwd: password changed.\n");
+    return 0;
+  }
   const given: (string | undefined)[] = [];
-  const isLocked = io.args.includes("-l");
-  for (const question of isLocked ? [] : ["New password: ", "Retype new password: "]) {
+  for (const question of ["New password: ", "Retype new password: "]) {
     io.err(question);
     given.push(yield* io.input.line());
   }
-  if (!isLocked && (!given[0] || given[0] !== given[1])) return misused(io, "password unchanged", 10);
-  keepSecret(io, name, isLocked ? "!" : secretOf(name, given[0] ?? ""));
-  io.err(isLocked ? "passwd: password changed.\n" : "passwd: password updated successfully\n");
+  if (!given[0] || given[0] !== given[1]) return misused(io, "password unchanged", 10);
+  keepSecret(io, name, secretOf(name, given[0] ?? ""));
+  io.err("passwd: password updated successfully\n");
   return 0;
 }
 

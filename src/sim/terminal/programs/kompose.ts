@@ -83,7 +83,7 @@ function portsOf(text: string): readonly { port: number; target: number; protoco
 function manifestsOf(name: string, service: unknown, wishes: Wishes): readonly Manifest[] {
   const labels = new Map(pairsOf(at(service, "labels")));
   const usual = at(service, "deploy.mode") === "global" ? "daemonset" : "deployment";
-  const controller = labels.get("kompose.controller.type") ?? wishes.controller ?? usual;
+  const controller = labels.get("kompose.controller.type")?.toLowerCase() ?? wishes.controller ?? usual;
   const kind = CONTROLLERS.find((one) => one.toLowerCase() === controller);
   const isStateful = wishes.controller === "statefulset";
   const ports = portTexts(service).flatMap(portsOf);

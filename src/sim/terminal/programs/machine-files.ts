@@ -1,7 +1,6 @@
 /** The texts of `MACHINE_FILES`, as kubeadm and Debian have them. */
 import { RESOLVER } from "../../userland/resolver";
 import { longHash } from "../../../shared/hash";
-import { programText } from "../../../shared/program-text";
 import { issue, makeAuthority } from "../../api/pki/authorities";
 import { NO_NAMES } from "../../api/pki/names";
 import { KUBERNETES_VERSION } from "../../api/version";
@@ -125,11 +124,6 @@ Subsystem\tsftp\t/usr/lib/openssh/sftp-server
 
 type Text = (name: string, api: string, host: Host) => string;
 
-const plugin =
-  (name: string): Text =>
-  () =>
-    programText(name, "v1.8.0");
-
 const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
   "/etc/apt/sources.list.d/kubernetes.list": () =>
     "deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] " +
@@ -173,10 +167,6 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
     `[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]\n  runtime_type = "io.containerd.runsc.v1"\n`,
   "/etc/cni/net.d/10-bridge.conflist": () => `${JSON.stringify(NETWORK, null, 2)}\n`,
   "/etc/kubernetes/kubelet.conf": kubeletConfig,
-  "/opt/cni/bin/bridge": plugin("bridge"),
-  "/opt/cni/bin/host-local": plugin("host-local"),
-  "/opt/cni/bin/loopback": plugin("loopback"),
-  "/opt/cni/bin/portmap": plugin("portmap"),
   "/var/lib/kubelet/cpu_manager_state": () =>
     '{"policyName":"none","defaultCpuSet":"","checksum":1353318690}',
   "/var/lib/kubelet/kubeadm-flags.env": () =>

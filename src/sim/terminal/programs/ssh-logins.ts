@@ -67,9 +67,10 @@ export function verdictOn(
   { source: from }: Connection,
 ): SshVerdict {
   const said = settingsOf(sshd);
+  const choice = (keyword: string): string | undefined => said(keyword)[0]?.toLowerCase();
   const methods = [
-    ...(said("PubkeyAuthentication")[0] === "no" ? [] : ["publickey"]),
-    ...(said("PasswordAuthentication")[0] === "no" ? [] : ["password"]),
+    ...(choice("PubkeyAuthentication") === "no" ? [] : ["publickey"]),
+    ...(choice("PasswordAuthentication") === "no" ? [] : ["password"]),
   ];
   const verdict = (isIn: boolean, line?: string): SshVerdict => {
     if (line !== undefined) sshd.output?.(line);
@@ -83,7 +84,7 @@ export function verdictOn(
   if (why !== undefined) return verdict(false, `User ${user} from ${from} not allowed because ${why}`);
   if (!methods.includes(method) || !isProven(files, account, login))
     return verdict(false, method === "password" ? `Failed password for ${user} from ${from}` : undefined);
-  const [root = "prohibit-password"] = said("PermitRootLogin");
+  const root = choice("PermitRootLogin") ?? "prohibit-password";
   if (account.uid === 0 && root !== "yes" && (method === "password" || !root.endsWith("-password")))
     return verdict(false, `ROOT LOGIN REFUSED FROM ${from}`);
   return verdict(true, `Accepted ${method} for ${user} from ${from}`);

@@ -5,7 +5,7 @@ import type { Task } from "../../kernel/task";
 import { MS } from "../../kernel/time";
 import { CriClient } from "../../node/runtime/cri/client";
 import { watchDeeds, type Deed } from "../../node/runtime/cri/deeds";
-import type { Folders } from "../../userland/files";
+import { interpreterOf, type Folders } from "../../userland/files";
 import type { ShellIo } from "../../userland/shell-io";
 import type { System } from "../../userland/system";
 import { misused } from "../../userland/tools/inputs";
@@ -59,7 +59,11 @@ const traced = (files: Folders, note: Note): Folders =>
   });
 
 function* run(io: ShellIo, words: readonly string[], note: Note): Task<number> {
-  const [name = "", ...args] = words;
+  const [first = ""] = words;
+  const script = first.includes("/")
+    ? interpreterOf(io.files.read(resolvePath(io.cwd, first)) ?? "")
+    : undefined;
+  const [name = "", ...args] = [...(script ?? []), ...words];
   const { system } = io.place;
   const program = system.find(baseName(name));
   if (program === undefined) return misused(io, `Can't stat '${name}': No such file or directory`);
@@ -118,7 +122,8 @@ export function* strace(io: ShellIo): Task<number> {
     .split(",");
   const counts = new Map<string, number>();
   const note: Note = (call, args) => {
-    if (wanted?.includes(call) === false) return;
+    const kind = /^(?:kill|write|exit_group)$/.test(call) ? call : "file";
+    if (wanted?.some((one) => ["all", call, kind].includes(one.replace("%", ""))) === false) return;
     counts.set(call, (counts.get(call) ?? 0) + 1);
     if (!given.has("c")) say(`${call}(${args})`);
   };

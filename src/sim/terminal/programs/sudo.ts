@@ -120,8 +120,8 @@ export function* sudo(io: ShellIo): Task<number> {
   if (given.has("k")) trusted.delete(screen);
   if (given.has("l")) return yield* list(io, given);
   const isShell = given.has("i") || given.has("s");
-  if (given.rest.length === 0 && !isShell)
-    return given.has("v") || given.has("k") ? 0 : misused(io, "a command is missing");
+  if (given.has("v")) return yield* list({ ...io, out() {} }, given);
+  if (given.rest.length === 0 && !isShell) return given.has("k") ? 0 : misused(io, "a command is missing");
   // `sudo NAME=value COMMAND`
   const words = /^\w+=/.test(given.rest[0] ?? "") ? ["env", ...given.rest] : given.rest;
   const user = given.value("u") ?? "root";

@@ -24,14 +24,19 @@ const linesOf = (text: string): readonly string[] =>
   text
     .replaceAll("\\\n", " ")
     .split("\n")
-    .map((line) => line.replace(/(?:^|\s)#(?!include).*/, "").trim());
+    .map((line) => line.replace(/(?:^|\s)#(?!include).*/, "").trim())
+    // Each further `(USER)` of a line begins a rule of its own.
+    .flatMap((line) => {
+      const [first = "", ...more] = line.split(/,\s*(?=\()/);
+      return [first, ...more.map((one) => first.slice(0, first.indexOf("=") + 1) + one)];
+    });
 const itemsOf = (list: string): readonly string[] => list.split(",").map((item) => item.trim());
 
 function isRule(line: string): boolean {
   const commands = RULE.exec(line)?.[4];
   return (
     commands !== undefined &&
-    itemsOf(commands).every((one) => /^!?\s*(?:\/|[A-Z]\w*$)/.test(one.replace(TAGS, "")))
+    itemsOf(commands).every((one) => /^!?\s*(?:\/|sudoedit\b|[A-Z]\w*$)/.test(one.replace(TAGS, "")))
   );
 }
 

@@ -17,6 +17,8 @@ import { TRUSTED } from "./openssl/trust";
 
 type Answered = HttpOutcome & { readonly ok: true };
 
+const VERSION = "8.14.1";
+
 const LONG = {
   silent: "s",
   "show-error": "S",
@@ -87,6 +89,10 @@ export const limitOf = (text: string | undefined): Micros =>
   Number(text) > 0 ? Math.round(Math.min(Number(text), 1e9) * SECOND) : 0;
 
 export function* curl(io: ShellIo): Task<number> {
+  if (io.args.includes("--version") || io.args.includes("-V")) {
+    io.out(`curl ${VERSION} (x86_64-pc-linux-gnu) libcurl/${VERSION}\nProtocols: http https\n`);
+    return 0;
+  }
   const given = options(io.args, {
     flags: "sSkivLfIOQgG0N46#Wq",
     values: "omHXwAduTCEKRryUJPMbcDeZ",
@@ -241,7 +247,10 @@ function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<Htt
   const parts = sends ? [...given.all("d").map((data) => dataOf(io, data)), ...encoded] : [];
   const body = json ?? (parts.length > 0 && !given.has("G") ? parts.join("&") : undefined);
   const type = json === undefined ? "application/x-www-form-urlencoded" : "application/json";
-  const headers: Record<string, string> = { "user-agent": given.value("A") ?? "curl/8.14.1", accept: "*/*" };
+  const headers: Record<string, string> = {
+    "user-agent": given.value("A") ?? `curl/${VERSION}`,
+    accept: "*/*",
+  };
   if (body !== undefined) headers["content-type"] = type;
   const user = given.value("u");
   if (user !== undefined) headers["authorization"] = `Basic ${credentials(user)}`;

@@ -108,7 +108,8 @@ export const simulated: Words["simulated"] = {
         "MutatingPolicies; es prüft keine Images und keine Pod Security, und von seinen anderen Arten keine. Istio " +
         "und Linkerd stellen Proxys neben die Pods; am Verkehr ändert das nichts.",
       "Open Policy Agent stellt Richtlinien und Daten bereit, und kube-mgmt füllt ihn aus ConfigMaps und dem " +
-        "Cluster. Er kennt keine Bundles, kein eval und kein with, und opa test liest Richtlinien nur ein.",
+        "Cluster. Er kennt keine Bundles, kein eval und kein with, und opa test liest Richtlinien nur ein. " +
+        "Unsichere Variablen und unbekannte Funktionen findet er erst, wenn er gefragt wird.",
       "Operatoren von Datenbanken, Warteschlangen und Ähnlichem (CloudNativePG, Zalando, Percona, MySQL, MongoDB, " +
         "CockroachDB, Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) machen die Pods, Services und " +
         "Claims ihrer Cluster und erhalten deren Zahl. Sie sichern nichts und wechseln keine Primärinstanz. " +
@@ -220,7 +221,8 @@ export const simulated: Words["simulated"] = {
         "tar -z packt, ohne zu komprimieren. socat kennt nur TCP und " +
         "arbeitet immer wie mit fork.",
       "Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. " +
-        "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration. " +
+        "Server wie nginx, vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration; " +
+        "Apache liest seinen Port. " +
         "Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und " +
         "starten neu, sooft sie auch scheitern; Timer gibt es nicht.",
       "iptables nimmt eigene Regeln in der Tabelle filter einer Maschine, nach Adressen, Ports, Schnittstellen und " +

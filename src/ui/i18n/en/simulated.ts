@@ -97,7 +97,8 @@ export const simulated = {
         "images or Pod Security, and none of its other kinds. Istio and Linkerd put proxies beside pods, " +
         "which changes no traffic.",
       "Open Policy Agent serves policies and data, and kube-mgmt fills it from ConfigMaps and the cluster. " +
-        "It has no bundles, no eval and no with, and opa test only reads policies.",
+        "It has no bundles, no eval and no with, and opa test only reads policies. " +
+        "It finds unsafe variables and unknown functions only when it is asked.",
       "Operators of databases, queues and the like (CloudNativePG, Zalando, Percona, MySQL, MongoDB, CockroachDB, " +
         "Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) make the pods, Services and claims of their " +
         "clusters and keep their number. They make no backups, and move no primary. " +
@@ -201,7 +202,7 @@ export const simulated = {
         "inotifywait looks once a second for any change. " +
         "tar -z packs without compressing. socat knows TCP alone, and always forks.",
       "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
-        "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration. " +
+        "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration; Apache reads its port. " +
         "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +
         "start again however often they fail; there are no timers.",
       "iptables takes rules of your own in the table filter of a machine, by addresses, ports, links and states. " +

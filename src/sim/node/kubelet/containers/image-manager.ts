@@ -78,8 +78,8 @@ export class ImageManager {
     }
   }
 
-  /** Gives the image's id. `cancel` settles when the pod is to end: waiting for a pull is over then. */
-  *ensure(pod: Pod, container: Needing, cancel: Future<void>): Task<Result<string, StartError>> {
+  /** Gives the image. `cancel` settles when the pod is to end: waiting for a pull is over then. */
+  *ensure(pod: Pod, container: Needing, cancel: Future<void>): Task<Result<ImageRecord, StartError>> {
     const image = container.image ?? "";
     const present = yield* this.#cri.call("ImageStatus", { image });
     if (!present.ok) {
@@ -94,7 +94,7 @@ export class ImageManager {
     const policy = container.imagePullPolicy ?? "IfNotPresent";
     if (present.value !== null && policy !== "Always") {
       this.#event(pod, container, "Normal", "Pulled", alreadyPresent(image) + known(present.value));
-      return ok(present.value.id);
+      return ok(present.value);
     }
     if (policy === "Never") {
       const message = `Container image "${image}" is not present with pull policy of Never`;
@@ -109,7 +109,7 @@ export class ImageManager {
     container: Needing,
     image: string,
     cancel: Future<void>,
-  ): Task<Result<string, StartError>> {
+  ): Task<Result<ImageRecord, StartError>> {
     const key = `${pod.metadata.uid}_${image}`;
     const from = this.#process.now;
     const until = this.backoff.waitsUntilUpdate(key, from);
@@ -146,7 +146,7 @@ export class ImageManager {
         `Image size: ${result.value.size} bytes.${known(result.value)}`;
       this.#event(pod, container, "Normal", "Pulled", message);
       this.onPulled?.();
-      return ok(result.value.id);
+      return ok(result.value);
     }
     const text = criErrorText(result.error);
     this.#event(pod, container, "Warning", "Failed", `Failed to pull image "${image}": ${text}`);

@@ -67,6 +67,8 @@ export interface PodRuntimeParts {
   readonly services: ServiceVariables;
   readonly place: PodPlace;
   readonly placeOf: LastingVolumes["placeOf"];
+  /** Puts all files of a pod there, also its token. */
+  readonly look: (uid: string) => Task;
 }
 
 /** Makes a pod's containers what its spec says (`pkg/kubelet/kuberuntime/kuberuntime_manager.go` SyncPod). */
@@ -206,6 +208,7 @@ export class PodRuntime {
     for (const wanted of [...imagesMounted(pod, container), container]) {
       const image = yield* this.#parts.images.ensure(pod, wanted, cancel);
       if (!image.ok) return err(this.#failed(pod, container, image.error.reason, image.error));
+      if (image.value.asksApi === true) yield* this.#parts.look(pod.metadata.uid);
     }
     if (cancel.settled) return err({ reason: "ContainerCreating", message: "" });
     const attempt = last === undefined ? restartsSoFar(reported, container.name) : last.attempt + 1;

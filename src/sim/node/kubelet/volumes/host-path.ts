@@ -1,3 +1,4 @@
+import { machinePath } from "../../../../shared/path";
 import type { Disk } from "../../../kernel/disk";
 import { ALL_DEVICES } from "../../runtime/cri/devices";
 
@@ -9,8 +10,8 @@ const SOCKETS = new Set(
 const FOLDERS = (
   "/boot /dev/disk/by-id /dev/disk/by-path /dev/hugepages /dev/mapper /dev/net /dev/pts /dev/shm /etc/apt " +
   "/etc/cni/net.d /etc/containerd /etc/kubernetes/manifests /etc/ssl/certs /etc/ssl/private /etc/systemd/system " +
-  "/etc/udev/rules.d /home /lib/modules /lib64 /media /mnt /opt/cni/bin /proc /root /run/containerd /run/dbus " +
-  "/run/lock /run/systemd /run/udev /sbin /srv /sys /tmp /usr/bin /usr/lib/modules /usr/lib/systemd " +
+  "/etc/udev/rules.d /home /lib64 /media /mnt /opt/cni/bin /proc /root /run/containerd /run/dbus " +
+  "/run/lock /run/systemd /run/udev /srv /sys /tmp /usr/bin /usr/lib/modules /usr/lib/systemd " +
   "/usr/local/bin /usr/sbin /usr/share/zoneinfo /usr/src /var/cache /var/lib/containerd " +
   "/var/lib/kubelet/device-plugins /var/lib/kubelet/plugins /var/lib/kubelet/plugins_registry " +
   "/var/lib/kubelet/pod-resources /var/lib/kubelet/pods /var/log/containers /var/log/journal /var/log/pods " +
@@ -24,7 +25,7 @@ const SHOWN = /^\/(?:proc|sys)\//;
  * made. @returns what is wrong
  */
 export function hostPathProblem(disk: Disk, path: string, type: string): string | undefined {
-  const plain = path.replace(/\/+$/, "");
+  const plain = machinePath(path.replace(/\/+$/, ""));
   const usual = plain.replace(/^\/var\/run(?=\/|$)/, "/run");
   const isFile = disk.read(plain) !== undefined || disk.log(plain) !== undefined;
   const isFolder = (): boolean =>

@@ -282,7 +282,7 @@ function tokenLives({ projected }: Volume): readonly number[] {
 
 /**
  * Runs a pod anything that could look for its token? The programs that images run by themselves do not, unless somebody
- * has made an account for them.
+ * has made an account for them; the image of one that does says so when it has been pulled.
  */
 function readsItsToken({ spec }: Pod): boolean {
   const hasAccount = (spec.serviceAccountName ?? "default") !== "default";

@@ -96,17 +96,20 @@ class Judge {
     if (wrong !== undefined) this.#say(wrong);
   }
 
-  /** The first rule that fits is told. */
-  *look(deed: Deed, now: Micros): Task {
+  /** Who does it, at this instant: the newest program that still runs, else the container's own. */
+  see(deed: Deed, now: Micros): Seen {
     const { sandbox, container } = deed;
     const key = `${sandbox.podUid} ${container.name}`;
-    const before = this.#running.get(key) ?? [];
-    const others = before.filter(({ isOver }) => isOver?.() === false);
-    // Most are over before anybody looks: the last one was it.
-    const all = deed.kind === "start" ? [...others, deed] : others.length > 0 ? others : before.slice(-1);
+    const others = (this.#running.get(key) ?? []).filter(({ isOver }) => isOver?.() === false);
+    const all = deed.kind === "start" ? [...others, deed] : others;
     this.#running.set(key, all);
     const { command = [...container.command, ...container.args].join(" "), tty = false } = all.at(-1) ?? {};
-    const seen = { deed, now, id: "container", command, tty };
+    return { deed, now, id: "container", command, tty };
+  }
+
+  /** The first rule that fits is told. */
+  *look(seen: Seen): Task {
+    const { sandbox, container } = seen.deed;
     const rule = this.#rules.find(({ holds }) => holds((name) => fieldOf(seen, name)));
     if (rule === undefined) return;
     const pods = yield* this.#cri.call("ListPodSandbox", { podUids: [sandbox.podUid] });
@@ -137,9 +140,16 @@ function* watch(
   say("Starting health webserver with threadiness 2, listening on 0.0.0.0:8765");
   say("Enabled event sources: syscall");
   const arrived = new Signal(process.kernel);
-  const waiting: Deed[] = [];
+  const waiting: Seen[] = [];
   const stop = watchDeeds(process.host, (deed) => {
-    waiting.push(deed);
+    // A file is opened once, however often it is written then.
+    const isAgain = ({ deed: one, now }: Seen): boolean =>
+      now === process.now &&
+      one.container === deed.container &&
+      one.kind === deed.kind &&
+      one.path === deed.path;
+    if (deed.kind === "write" && waiting.slice(-2).some(isAgain)) return;
+    waiting.push(judge.see(deed, process.now));
     arrived.notify();
   });
   const end = time === undefined ? Infinity : process.now + time;
@@ -149,7 +159,7 @@ function* watch(
       if (waiting.length === 0 && time === undefined) yield* arrived.wait();
       else if (waiting.length === 0) yield* within(arrived.wait(), end - process.now);
       judge.refresh();
-      for (const deed of waiting.splice(0)) yield* judge.look(deed, process.now);
+      for (const seen of waiting.splice(0)) yield* judge.look(seen);
     }
   } finally {
     stop();

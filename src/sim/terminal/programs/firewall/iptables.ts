@@ -149,7 +149,8 @@ export function* iptables(io: ShellIo): Task<number> {
   const letter = letterOf(words[at] ?? "");
   const { host } = io.process;
   if (table === "nat") {
-    if (letter === "F" && !words[at + 1]?.startsWith("KUBE-")) host.masks = undefined;
+    if (letter === "F" && /^(?:POSTROUTING|IP-MASQ-AGENT|)$/.test(words[at + 1] ?? ""))
+      host.masks = undefined;
     // A kube-proxy that runs writes them again at once.
     if (letter === "F" && !host.processes.has("kube-proxy")) host.packetRules = undefined;
     return "FXZ".includes(letter) ? 0 : misused(io, "kube-proxy alone writes the table nat here", 2);

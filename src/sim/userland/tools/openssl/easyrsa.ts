@@ -83,6 +83,8 @@ const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
       throw new Refusal("Missing expected CA file: ca.crt (perhaps you need to run build-ca?)");
     const signer = desk.key(desk.read(`${pki}/private/ca.key`, "CA private key"), "ca.key");
     const name = given.rest[1] ?? "";
+    if (!given.rest.slice(2).includes("nopass"))
+      throw new Refusal("Error: didn't find a file base name as the first argument.");
     const paths = [
       `${pki}/reqs/${name}.req`,
       `${pki}/private/${name}.key`,

@@ -155,5 +155,6 @@ export const PROBLEM_DETECTOR: Entry = {
   tools: "debian",
   entrypoint: ["/node-problem-detector", `--config.system-log-monitor=${KERNEL_MONITOR}`],
   files: { [KERNEL_MONITOR]: `${JSON.stringify(USUAL, undefined, 2)}\n` },
+  asksApi: true,
   programs: { "node-problem-detector": detector },
 };

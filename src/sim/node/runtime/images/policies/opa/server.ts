@@ -5,7 +5,7 @@ import type { ApiRequest } from "../../../../../api/requests/http";
 import { Policy, RegoError } from "../rego/evaluate";
 import { readModule } from "../rego/reader";
 import { RegoSyntaxError, type Module } from "../rego/syntax";
-import { partOf, withPart } from "../rego/values";
+import { isTooLarge, partOf, withPart } from "../rego/values";
 
 export interface Store {
   readonly policies: Map<string, { readonly raw: string; readonly module: Module }>;
@@ -49,7 +49,7 @@ function documentAt({ policies, data }: Store, path: readonly string[], input: u
       if (place.every((part, i) => part === (path[i] ?? part)))
         whole = withPart(whole, place, policy.ask(name, rule));
     }
-  return path.reduce(partOf, whole);
+  return path.reduce((part, key) => partOf(part, Array.isArray(part) ? Number(key) : key), whole);
 }
 
 function ofPolicies(store: Store, method: string, id: string, text: string): Said {
@@ -87,7 +87,7 @@ export function answer(store: Store, { method = "GET", path = "/", body = "" }: 
   if (door === "v1/policies") return ofPolicies(store, method, rest.join("/"), text);
   if ((door !== "v1/data" && door !== "/") || rest.length > DEEPEST) return [404, "404 page not found\n"];
   const sent = readJson(text);
-  if (sent === undefined && (text !== "" || method === "PUT"))
+  if (sent === undefined ? text !== "" || method === "PUT" : isTooLarge(sent))
     return [400, { code: "invalid_parameter", message: "body contains malformed input document" }];
   try {
     if (door === "v1/data") return ofData(store, method, rest, sent);

@@ -2,7 +2,7 @@
 import { own } from "../../../../../../shared/own";
 import { FUNCTIONS, SIGNS } from "./functions";
 import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
-import { isSame, partOf, partsOf, RegoSet } from "./values";
+import { isSame, isTooLarge, partOf, partsOf, RegoSet } from "./values";
 
 /** What names stand for, the newest first. */
 interface Scope {
@@ -32,6 +32,11 @@ function find(scope: Known, name: string): Known {
 
 const bind = (scope: Known, name: string, value: unknown): Scope => ({ name, value, rest: scope });
 
+function made<T>(value: T): T {
+  if (isTooLarge(value)) throw new RegoError("eval_cancel_error: Kubarium makes no values as large as this");
+  return value;
+}
+
 /** Answers questions about one input. */
 export class Policy {
   readonly #modules: ReadonlyMap<string, Module>;
@@ -52,7 +57,13 @@ export class Policy {
   /** What a rule comes to; undefined: it does not hold. */
   ask(module: string, rule: string): unknown {
     const found = this.#modules.get(module);
-    return found === undefined ? undefined : this.#valueOf(found, rule);
+    try {
+      return found === undefined ? undefined : this.#valueOf(found, rule);
+    } catch (e) {
+      // Long rules that call each other, each within the limits, may still fill the stack.
+      if (e instanceof RangeError) throw new RegoError("eval_cancel_error: these rules go too deep");
+      throw e;
+    }
   }
 
   #valueOf(module: Module, name: string): unknown {
@@ -97,6 +108,7 @@ export class Policy {
         for (const [at, inner] of key === undefined ? [] : this.#terms(module, key, scope))
           for (const [found] of value === undefined ? [[at]] : this.#terms(module, value, inner))
             entries.push([at, found]);
+    made(entries);
     if (rules.some(({ value }) => value !== undefined)) return Object.fromEntries(entries);
     return new RegoSet(entries.map(([at]) => at));
   }
@@ -197,7 +209,7 @@ export class Policy {
       case "array":
       case "set":
         for (const [items, inner] of this.#all(module, term.items, scope))
-          yield [term.kind === "set" ? new RegoSet(items) : items, inner];
+          yield [term.kind === "set" ? new RegoSet(made(items)) : made(items), inner];
         return;
       case "object": {
         const keys = term.entries.map(([key]) => key);
@@ -207,7 +219,7 @@ export class Policy {
             term.entries.map(([, value]) => value),
             outer,
           ))
-            yield [Object.fromEntries(names.map((name, i) => [String(name), values[i]])), inner];
+            yield [made(Object.fromEntries(names.map((name, i) => [String(name), values[i]]))), inner];
         return;
       }
       case "each":
@@ -222,6 +234,7 @@ export class Policy {
         ? [[undefined, inner] as const]
         : this.#terms(module, key, inner))
         for (const [part] of this.#terms(module, value, outer)) found.push([at, part]);
+    made(found);
     if (makes === "object") return Object.fromEntries(found);
     const parts = found.map(([, part]) => part);
     return makes === "set" ? new RegoSet(parts) : parts;
@@ -363,7 +376,7 @@ export class Policy {
     if (home === undefined || rules === undefined) {
       const known = own(FUNCTIONS, name);
       if (known === undefined) throw new RegoError(`rego_type_error: undefined function ${name}`);
-      return known(...args);
+      return made(known(...args));
     }
     this.#deeper();
     let usual: unknown;

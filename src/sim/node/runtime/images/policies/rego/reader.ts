@@ -11,6 +11,8 @@ interface Token {
 
 /** How far terms may lie in each other. */
 const DEEPEST = 100;
+/** How many items, lines and signs may lead to a term: each takes room while it is evaluated. */
+const LONGEST = 500;
 const END: Token = { kind: "end", text: "", row: 0, apart: true };
 const TOKEN = new RegExp(
   [
@@ -74,6 +76,7 @@ class Reader {
   #at = 0;
   #wildcards = 0;
   #depth = 0;
+  #length = 0;
 
   constructor(tokens: readonly Token[], isStrict: boolean) {
     this.#isStrict = isStrict;
@@ -103,6 +106,17 @@ class Reader {
     throw new RegoSyntaxError(`unexpected ${kind === "end" ? "eof " : `${text} `}token`, row);
   }
 
+  /** Reads a row of things; `more` is told of each. */
+  #row<T>(read: (more: () => void) => T): T {
+    const before = this.#length;
+    const found = read(() => {
+      if (++this.#length > LONGEST)
+        throw new RegoSyntaxError(`Kubarium reads no more than ${LONGEST} terms in a row`, this.#next.row);
+    });
+    this.#length = before;
+    return found;
+  }
+
   #name(): string {
     const { kind, text } = this.#next;
     if (kind !== "name") this.#fail();
@@ -112,12 +126,14 @@ class Reader {
 
   /** Things with commas between them, up to a bracket. */
   #list<T>(end: string, one: () => T): readonly T[] {
-    const found: T[] = [];
-    while (!this.#take(end)) {
-      found.push(one());
-      if (!this.#is(end)) this.#must(",");
-    }
-    return found;
+    return this.#row((more) => {
+      const found: T[] = [];
+      for (; !this.#take(end); more()) {
+        found.push(one());
+        this.#more(end);
+      }
+      return found;
+    });
   }
 
   module(): Module {
@@ -150,6 +166,7 @@ class Reader {
         this.#at++;
         this.#must("]");
       }
+    if (path.split(".").length > DEEPEST) this.#fail();
     return path;
   }
 
@@ -214,12 +231,14 @@ class Reader {
   }
 
   #body(end: string): Body {
-    const lines: Line[] = [];
-    while (!this.#take(end)) {
-      lines.push(...this.#line());
-      this.#take(";");
-    }
-    return lines;
+    return this.#row((more) => {
+      const lines: Line[] = [];
+      for (; !this.#take(end); more()) {
+        lines.push(...this.#line());
+        this.#take(";");
+      }
+      return lines;
+    });
   }
 
   #line(): readonly Line[] {
@@ -258,13 +277,14 @@ class Reader {
   #term(level = 0, bars = true): Term {
     const signs = SIGNS[level];
     if (signs === undefined) return this.#operand();
-    let left = this.#term(level + 1, bars);
-    for (;;) {
-      const { text, kind } = this.#next;
-      if (kind === "text" || !signs.includes(text) || (text === "|" && !bars)) return left;
-      this.#at++;
-      left = { kind: "pair", sign: text, left, right: this.#term(level + 1, bars) };
-    }
+    return this.#row((more) => {
+      for (let left = this.#term(level + 1, bars); ; more()) {
+        const { text, kind } = this.#next;
+        if (kind === "text" || !signs.includes(text) || (text === "|" && !bars)) return left;
+        this.#at++;
+        left = { kind: "pair", sign: text, left, right: this.#term(level + 1, bars) };
+      }
+    });
   }
 
   #operand(): Term {
@@ -277,8 +297,9 @@ class Reader {
 
   #withParts(whole: Term): Term {
     let term = whole;
-    for (;;) {
+    for (let parts = 0; ; parts++) {
       if (this.#next.apart) return term;
+      if (parts > DEEPEST) this.#fail();
       if (this.#take(".")) term = { kind: "part", of: term, at: { kind: "value", value: this.#name() } };
       else if (this.#take("[")) {
         term = { kind: "part", of: term, at: this.#term() };

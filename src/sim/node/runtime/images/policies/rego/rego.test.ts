@@ -84,3 +84,21 @@ describe("Rego", () => {
 it("refuses terms that lie too deep in each other", () => {
   expect(() => readModule(`package a x = ${"[".repeat(5000)}`)).toThrow(RegoSyntaxError);
 });
+
+it.each([
+  `a := ${"1 + ".repeat(2000)}1`,
+  `a { ${"true\n".repeat(3000)} }`,
+  `a := [${"1, ".repeat(3000)}]`,
+  `a := input${".b".repeat(20_000)}`,
+  `import data${".b".repeat(20_000)}`,
+])("refuses what is too long to be evaluated: %#", (rules) => {
+  expect(() => readModule(`package a\n${rules}`)).toThrow(RegoSyntaxError);
+});
+
+it.each(["[$, $]", '{"a": $, "b": $}', 'concat("", [$, $])', "[x | [1, 2][_]; x := $]"])(
+  "refuses a value that doubles: %s",
+  (twice) => {
+    const rules = Array.from({ length: 40 }, (_, i) => `a${i + 1} := ${twice.replaceAll("$", `a${i}`)}`);
+    expect(() => answer(`a0 := "x"\n${rules.join("\n")}\nanswer := a40`)).toThrow("no values as large");
+  },
+);

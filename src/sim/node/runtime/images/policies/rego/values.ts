@@ -70,6 +70,10 @@ export function partOf(whole: unknown, key: unknown): unknown {
 /** A copy that has something else at a path; undefined: nothing. */
 export function withPart(whole: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
+  if (Array.isArray(whole) && /^\d+$/.test(key) && Number(key) < whole.length) {
+    const item = withPart(whole[Number(key)], rest, value);
+    return whole.toSpliced(Number(key), 1, ...(item === undefined ? [] : [item]));
+  }
   const others = [...partsOf(whole)].filter(([name]) => typeof name === "string" && name !== key);
   const part = withPart(partOf(whole, key), rest, value);
   return Object.fromEntries(part === undefined ? others : [...others, [key, part]]);
@@ -78,3 +82,28 @@ export function withPart(whole: unknown, [key, ...rest]: readonly string[], valu
 /** As JSON, where sets are lists. */
 export const jsonOf = (value: unknown, indent = 0): string =>
   JSON.stringify(value, (_key, part: unknown) => (part instanceof RegoSet ? part.items : part), indent);
+
+const LARGEST = 1_000_000;
+const DEEPEST = 200;
+/** Of each value with parts: how much it has in all, and how deep. Parts may be shared, so that is remembered. */
+const extents = new WeakMap<object, readonly [size: number, depth: number]>();
+
+function extentOf(value: unknown, room: number): readonly [size: number, depth: number] {
+  if (typeof value !== "object" || value === null)
+    return [typeof value === "string" ? 1 + value.length : 1, 0];
+  const known = extents.get(value);
+  if (known !== undefined || room < 0) return known ?? [Infinity, Infinity];
+  let [size, depth] = [1, 0];
+  for (const [, part] of partsOf(value)) {
+    const [more, below] = extentOf(part, room - 1);
+    [size, depth] = [size + more, Math.max(depth, below + 1)];
+  }
+  extents.set(value, [size, depth]);
+  return [size, depth];
+}
+
+/** Would it take too long, or too much room, to print or to compare it? */
+export function isTooLarge(value: unknown): boolean {
+  const [size, depth] = extentOf(value, DEEPEST);
+  return size > LARGEST || depth > DEEPEST;
+}

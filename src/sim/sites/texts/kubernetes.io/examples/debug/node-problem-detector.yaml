@@ -15,7 +15,6 @@ spec:
       containers:
         - name: node-problem-detector
           image: registry.k8s.io/node-problem-detector:v0.1
-          args: [--logtostderr]
           securityContext: { privileged: true }
           resources:
             requests: { cpu: 20m, memory: 20Mi }

@@ -1,11 +1,7 @@
-/** As on Debian, `/bin`, `/lib` and `/sbin` of a machine are links to those in `/usr`. */
+/** The files of a machine, with its links into `/usr`. */
 import { compareText } from "../../shared/compare";
-import type { Folders } from "../userland/files";
-
-const LINKS = ["/bin", "/lib", "/sbin"];
-
-const real = (path: string): string =>
-  LINKS.some((link) => `${path}/`.startsWith(`${link}/`)) ? `/usr${path}` : path;
+import { LINKS_INTO_USR as LINKS, machinePath as real } from "../../shared/path";
+import type { Folders } from "./files";
 
 export const withMergedUsr = (files: Folders): Folders => ({
   read: (path) => files.read(real(path)),
