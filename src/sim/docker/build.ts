@@ -222,10 +222,11 @@ function settle(stage: Stage, name: string, text: string, values: ReadonlyMap<st
       return;
     case "CMD":
       stage.cmd = commandIn(text);
+      stage.hasOwnCmd = true;
       return;
     case "ENTRYPOINT":
       stage.entrypoint = commandIn(text);
-      stage.cmd = undefined;
+      if (!stage.hasOwnCmd) stage.cmd = undefined;
   }
 }
 

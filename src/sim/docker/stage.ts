@@ -38,6 +38,8 @@ export class Stage {
   args: ReadonlyMap<string, string> = new Map();
   entrypoint: readonly string[] | undefined;
   cmd: readonly string[] | undefined;
+  /** This stage has said it itself. */
+  hasOwnCmd = false;
   user: string | undefined;
   exposes: readonly number[];
   labels: Readonly<Record<string, string>>;
@@ -114,6 +116,7 @@ export class Stage {
       Object.values(files).reduce((sum, text) => sum + text.length, 0) + (this.isStrange ? 20 * MIB : 0);
     const {
       version: _,
+      cmd: _inherited,
       anything = this.isStrange ? imageOf({ image: STRANGE })?.anything : undefined,
       ...base
     } = this.#base;

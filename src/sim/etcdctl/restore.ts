@@ -51,6 +51,11 @@ export function* restore(session: Session, words: readonly string[]): Task<numbe
   });
   io.process.fact("etcd-restored", io.process.host.name, { revision: snapshot.image.store.revision + bump });
   log("snapshot/v3_snapshot.go:333", "restored snapshot", place);
+  // As real ones do, which surprises most people.
+  if (bump === 0)
+    io.err(
+      "Kubarium: API servers go on listing what they have cached. Restart them once etcd runs with this data.\n",
+    );
   return 0;
 }
 

@@ -353,8 +353,11 @@ export class Interpreter {
         return yield* this.#if(command);
       case "case":
         return yield* this.#case(command);
-      case "group":
-        return yield* (command.subshell ? this.#subshell(this.streams) : this).#script(command.body);
+      case "group": {
+        if (!command.subshell) return yield* this.#script(command.body);
+        const own = this.#subshell(this.streams);
+        return yield* own.#whole(own.#script(command.body));
+      }
       case "function":
         this.state.functions.set(command.name, command.body);
         return 0;

@@ -49,6 +49,8 @@ export interface Image {
   readonly programs?: Readonly<Record<string, Behaviour | Executable>>;
   /** Runs whatever name it does not know: nobody knows what is in it. */
   readonly anything?: Executable;
+  /** Tools beside these that all its tags have but the slim ones. */
+  readonly unlessSlim?: readonly string[];
   /** Its program asks the API also where nobody has made an account for it. */
   readonly asksApi?: boolean;
   readonly labels?: Readonly<Record<string, string>>;

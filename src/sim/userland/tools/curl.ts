@@ -270,7 +270,10 @@ function* asked(io: ShellIo, given: Options, url: Url, sends: boolean): Task<Htt
     given.has("G") && parts.length > 0 ? `${url.path.includes("?") ? "&" : "?"}${parts.join("&")}` : "";
   const to = { ...url, path: url.path + query };
   const authority =
-    given.value("C") ?? (url.scheme === "https" && io.files.isFile(TRUSTED) ? TRUSTED : undefined);
+    given.value("C") ??
+    io.env.get("CURL_CA_BUNDLE") ??
+    io.env.get("SSL_CERT_FILE") ??
+    (url.scheme === "https" && io.files.isFile(TRUSTED) ? TRUSTED : undefined);
   const trust = given.has("k")
     ? "anybody"
     : authority && (io.files.read(resolvePath(io.cwd, authority)) ?? "");

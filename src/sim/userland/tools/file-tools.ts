@@ -13,7 +13,7 @@ import { options, type OptionRules, type Options } from "./options";
 /** `ls -R` looks into so many folders. */
 const MOST_FOLDERS = 10_000;
 
-const LISTED = { flags: "la1RhFdtrSAinspL", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
+const LISTED = { flags: "la1RhFdtrSAinspLo", long: { all: "a", color: "p", directory: "d", recursive: "R" } };
 
 function* ls(io: ShellIo): Task<number> {
   const given = options(
@@ -85,7 +85,7 @@ function listNames(
     plain.sort((a, b) => (times.get(b) ?? 0) - (times.get(a) ?? 0));
   }
   if (given.has("r")) plain.reverse();
-  if (!given.has("l")) {
+  if (!given.has("l") && !given.has("o")) {
     if (!io.isTerminal || given.has("1")) for (const name of plain) io.out(`${name}\n`);
     else if (plain.length > 0) io.out(`${plain.join("  ")}\n`);
     return;
@@ -99,9 +99,11 @@ function listNames(
     const time = dateText(timeOfFile(io, stat), "%b %e %H:%M");
     const leads = stat.kind === "link" ? ` -> ${io.files.linkAt?.(path) ?? ""}` : "";
     const user = owner(io, stat.uid);
-    const group = owner(io, stat.gid, "/etc/group");
+    const group = given.has("o") ? "" : owner(io, stat.gid, "/etc/group");
     const links = stat.kind === "folder" ? 2 + (io.files.list(path) ?? []).filter(isFolderName).length : 1;
-    const who = wide ? `    ${links} ${user.padEnd(8)} ${group.padEnd(8)}` : ` ${links} ${user} ${group}`;
+    const who = wide
+      ? `    ${links} ${user.padEnd(8)} ${group.padEnd(8)}`
+      : ` ${links} ${user} ${group}`.trimEnd();
     io.out(`${modeText(stat)}${who} ${String(stat.size).padStart(wide ? 9 : 7)} ${time} ${name}${leads}\n`);
   }
 }

@@ -159,8 +159,8 @@ export const simulated = {
         "and a stand-in runs for what they made. There are no networks, no compose files. " +
         "A registry with a port takes pushes without a login.",
       "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
-        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels, the kubelets’ flags and " +
-        "the control plane’s extra flags and volumes count.",
+        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels, " +
+        "the kubelets’ flags and the control plane’s extra flags and volumes count.",
       "The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words. " +
         "kubectl, curl and wget can fetch them, on machines and in pods.",
       "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",

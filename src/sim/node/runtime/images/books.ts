@@ -10,7 +10,7 @@ import type { Answer, Asked } from "../programs/behaviour";
 import { namesOf, type Call, type Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
 import { bodyOf, html, JSON_TYPE, later, plain } from "./answers";
-import { debian, ordinary, type Entry } from "./entry";
+import { ordinary, runs, type Entry } from "./entry";
 import { hello } from "./hello";
 import { versionOf } from "../image-version";
 
@@ -73,7 +73,8 @@ const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): E
     port: 8080,
     size: 250,
     tools: "debian with curl",
-    more: { voice: kubiaVoice },
+    // node is its first process, and does not listen for the signal.
+    more: { voice: kubiaVoice, onTerm: { kind: "ignore" } },
     image: { more: ["ping", "ps", "wget"], title: "node app.js" },
     answer,
   });
@@ -152,16 +153,6 @@ const cowsay: Executable = function* (call) {
   call.out(`${edge("_")}< ${text} >\n${edge("-")}${whale.join("\n")}\n`);
   return 0;
 };
-
-const runs = (names: string, tags: string, program: string, executable: Executable): Entry => ({
-  names,
-  tags,
-  base: [debian],
-  size: 40 * MIB,
-  tools: "debian",
-  entrypoint: [program],
-  programs: { [program]: executable },
-});
 
 export const BOOKS: readonly Entry[] = [
   ...BOOKINFO,

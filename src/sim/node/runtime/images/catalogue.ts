@@ -60,6 +60,7 @@ import { TO_DO } from "./to-do";
 import { TOMCATS } from "./tomcat";
 import { CONTOURS } from "./contour";
 import { ZOOKEEPERS } from "./zookeeper";
+import { VOTING } from "./voting";
 
 export const CATALOGUE: readonly Entry[] = [
   ...SYSTEMS,
@@ -83,6 +84,7 @@ export const CATALOGUE: readonly Entry[] = [
   ...STRESS,
   ...CLIENTS,
   ...DEMOS,
+  ...VOTING,
   ...BOOKS,
   ...LUNCHES,
   TO_DO,

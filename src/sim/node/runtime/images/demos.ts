@@ -47,7 +47,7 @@ export function front(
   return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
 }
 
-const page = (title: string, text: string): Answer =>
+export const page = (title: string, text: string): Answer =>
   html(
     `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n` +
       `<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`,
@@ -133,17 +133,6 @@ export const DEMOS: readonly Entry[] = [
       path === "/catalogue"
         ? { status: 200, body: "", passes: { url: "http://catalogue/catalogue" } }
         : page("WeaveSocks", "We love socks!"),
-  }),
-  front("dockersamples/examplevotingapp_vote kodekloud/examplevotingapp_vote", {
-    port: 80,
-    answer: ({ method }, { context }) => ({
-      ...page("Cats vs Dogs!", `Processed by container ID ${context.sandbox.name}`),
-      ...(method === "POST" ? { asks: ["http://redis:6379/"] } : {}),
-    }),
-  }),
-  front("dockersamples/examplevotingapp_result kodekloud/examplevotingapp_result", {
-    port: 80,
-    answer: () => page("Cats vs Dogs -- Result", "No votes yet"),
   }),
   front("wordpress", {
     port: apachePorts,

@@ -22,3 +22,14 @@ export const ordinary = (more: Partial<Behaviour>): Behaviour => ({ ...ORDINARY,
 
 /** An image's first process, as `tini` and `dumb-init` are: starts what follows `--`. */
 export const init: Executable = (call) => call.run(call.words.slice(call.words.indexOf("--") + 1));
+
+/** An image of one program. */
+export const runs = (names: string, tags: string, program: string, executable: Executable): Entry => ({
+  names,
+  tags,
+  base: [debian],
+  size: 40 * MIB,
+  tools: "debian",
+  entrypoint: [program],
+  programs: { [program]: executable },
+});

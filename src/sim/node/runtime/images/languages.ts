@@ -146,6 +146,7 @@ const language = (
   base: [debian],
   size: size * MIB,
   tools: "debian with curl",
+  unlessSlim: ["free", "pgrep", "pkill", "ps", "top", "wget"],
   cmd: [Object.keys(programs)[0] ?? "sh"],
   programs,
   ...(version === undefined ? {} : { version }),

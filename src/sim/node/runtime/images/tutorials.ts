@@ -67,8 +67,9 @@ function httpbin(asked: Asked, call: Call): Answer {
   }
 }
 
-/** mongo-express: shows the databases of its server to those who know its own name and password. */
-function mongoExpress({ headers }: Asked, { variables }: Call): Answer {
+/** mongo-express: shows and makes the databases of its server, for those who know its own name and password. */
+function mongoExpress(asked: Asked, { variables }: Call): Answer {
+  const { headers, method } = asked;
   const set = (name: string, usual: string): string => variables.get(`ME_CONFIG_${name}`) ?? usual;
   const login = `${set("BASICAUTH_USERNAME", "admin")}:${set("BASICAUTH_PASSWORD", "pass")}`;
   const given = decodeBase64(headers["authorization"]?.replace(/^Basic /, "") ?? "");
@@ -79,15 +80,23 @@ function mongoExpress({ headers }: Asked, { variables }: Call): Answer {
     };
   const to = /\/\/(?:([^:@/]*):([^@/]*)@)?([^:/?]+)/.exec(variables.get("ME_CONFIG_MONGODB_URL") ?? "") ?? [];
   const [, user = set("MONGODB_ADMINUSERNAME", ""), password = set("MONGODB_ADMINPASSWORD", ""), host] = to;
+  const wanted = method === "POST" ? /(?:^|&)database=([\w-]+)/.exec(bodyOf(asked))?.[1] : undefined;
+  // A database is there once it has a collection.
+  const text = wanted === undefined ? "show dbs" : 'db.createCollection("delete_me")';
+  const form = '<form method="POST"><input name="database"><button>Create Database</button></form>';
   return {
     status: 200,
     body: "",
     passes: {
       url: `http://${host ?? set("MONGODB_SERVER", "mongo")}:${MONGO}/`,
       method: METHOD,
-      body: JSON.stringify({ text: "show dbs", user, password }),
-      read: (body) =>
-        page("Mongo Express", `Databases: ${/"error":"([^"]*)/.exec(body)?.[1] ?? namesIn(body)}`),
+      body: JSON.stringify({ text, user, password, database: wanted }),
+      read(body) {
+        const error = /"error":"([^"]*)/.exec(body)?.[1];
+        if (wanted !== undefined && error === undefined)
+          return { status: 302, headers: { location: "/" }, body: "" };
+        return page("Mongo Express", `Databases: ${error ?? namesIn(body)}\n${form}`);
+      },
     },
     otherwise: () => plain("Could not connect to database\n", 500),
   };

@@ -11,10 +11,13 @@ import { toolsOf, type Contained } from "./families";
 
 type Furnished = Pick<ContainerContext, "container" | "files">;
 
+const isSlim = ({ image, runs = image }: Furnished["container"]): boolean => /:[^/]*slim/.test(runs);
+
 /** Has a container a tool: from its image, or because somebody installed it? */
 export const hasTool = (context: Furnished, name: string): boolean =>
   toolsOf(context).has(name) ||
   imageOf(context.container)?.more?.includes(name) === true ||
+  (imageOf(context.container)?.unlessSlim?.includes(name) === true && !isSlim(context.container)) ||
   context.files.content(`/usr/bin/${name}`) === INSTALLED;
 
 /** What a container's image has of its own under a name, beside the tools of its family. */
