@@ -208,6 +208,7 @@ function* create(io: ShellIo, given: string | undefined, file: string | undefine
 function* remove(io: ShellIo, name: string): Task<number> {
   io.out(`Deleting cluster "${name}" ...\n`);
   if (!(yield* clusters(io)).includes(name)) return 0;
+  io.err("Only its name goes: the cluster stays, with all that is in it.\n");
   const { host } = io.process;
   keepNodePorts(host, []);
   keepKindNodes(

@@ -24,7 +24,7 @@ import { imageNamed, pulled } from "./images";
 
 const RUN = {
   flags: "dPitRrI",
-  values: "peEvnuwmxHN",
+  values: "peEvnuwmxHNMW",
   strict: true,
   long: {
     detach: "d",
@@ -37,6 +37,7 @@ const RUN = {
     env: "e",
     "env-file": "E",
     volume: "v",
+    mount: "M",
     name: "n",
     user: "u",
     workdir: "w",
@@ -44,8 +45,8 @@ const RUN = {
     entrypoint: "x",
     hostname: "H",
     restart: "N",
-    network: "N",
-    net: "N",
+    network: "W",
+    net: "W",
     label: "N",
     pull: "N",
     cpus: "N",
@@ -91,6 +92,8 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
     return refuse(
       `Conflict. The container name "/${name}" is already in use. You have to remove (or rename) that container.`,
     );
+  if (!/^(?:bridge|default|none|)$/.test(given.value("W") ?? ""))
+    io.err("Kubarium has one network for all containers: they reach each other by address, not by name.\n");
   const ports = given.all("p").map(portIn);
   const problem = yield* portProblem(cri, host, ports);
   if (problem !== undefined) return refuse(problem);
@@ -150,6 +153,13 @@ function portIn(text: string): Port {
   return { host: Number(host), container: Number(container) };
 }
 
+/** `type=bind,src=a,target=/b,readonly` as `-v` says it. */
+function asVolume(text: string): string {
+  const valueOf = (names: string): string => new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(text)?.[1] ?? "";
+  const to = valueOf("target|dst|destination");
+  return `${valueOf("src|source") || to.replaceAll("/", "_")}:${to}:${/,(?:ro|readonly)(?:=true)?(?:,|$)/.test(text) ? "ro" : "rw"}`;
+}
+
 function configOf(
   io: ShellIo,
   given: Options,
@@ -163,7 +173,7 @@ function configOf(
   const env = [...lines.filter((line) => /^\w/.test(line)), ...given.all("e")].map((pair) =>
     pair.includes("=") ? pair : `${pair}=${io.env.get(pair) ?? ""}`,
   );
-  const mounts = given.all("v").map((text) => {
+  const mounts = [...given.all("v"), ...given.all("M").map(asVolume)].map((text) => {
     const [from = "", to = from, mode] = text.split(":");
     const hostPath = /^[./~]/.test(from) ? resolvePath(io.cwd, from) : pathOfVolume(from);
     if (!io.files.isFile(hostPath) && !io.files.isFolder(hostPath)) io.files.mkdir(hostPath);

@@ -137,7 +137,7 @@ export function* execute(
   shell: Interpreter,
   words: readonly string[],
   given: ReadonlyMap<string, string>,
-  { bare = false, noFunction = false }: RunOptions = {},
+  { bare = false, noFunction = false, started }: RunOptions = {},
 ): Task<number> {
   const { state, place } = shell;
   const { system, group } = place;
@@ -176,6 +176,7 @@ export function* execute(
     return guarded(shell, baseName(run[0] ?? ""), program, makeIo(shell, process, self, run, env));
   });
   group.running.add(child);
+  started?.(child);
   const code = yield* child.done;
   group.running.delete(child);
   return code;

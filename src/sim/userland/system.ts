@@ -43,6 +43,8 @@ export interface System {
   start(words: readonly string[], program: (process: Process, child: Child) => Task<number>): Child;
   /** A number for a job that is more than one program. */
   newPid(): number;
+  /** From now on such a job is among those that run here. */
+  readonly adopt?: (job: Child) => void;
   /** What runs here, and can be sent signals. */
   readonly processes: readonly Child[];
   /** What it knows of the names of others. */

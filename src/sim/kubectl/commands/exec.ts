@@ -51,7 +51,7 @@ function* runSession(context: Context, command: readonly string[]): Task<number>
   const { pod, container } = yield* sessionPlace(context, "exec");
   const stdin = flags.bool("stdin");
   const tty = flags.bool("tty") && stdin && !context.io.input.piped;
-  if (flags.bool("tty") && !tty) {
+  if (flags.bool("tty") && stdin && !tty) {
     context.err("Unable to use a TTY - input is not a terminal or the right kind of file\n");
   }
   return yield* converse(context, "exec", pod, { container, command, stdin, tty });

@@ -250,5 +250,14 @@ export function imageOf({
 
 /** The layers of one tag of an image, lowest first. */
 export function layersOf(image: Image, reference: ImageReference): readonly Layer[] {
-  return [...image.base, { id: reference.full, size: image.size }];
+  // What makes a language's image large is what its small tags leave out.
+  const share =
+    image.unlessSlim === undefined
+      ? 1
+      : /alpine/.test(reference.full)
+        ? 12
+        : /slim/.test(reference.full)
+          ? 4
+          : 1;
+  return [...image.base, { id: reference.full, size: Math.round(image.size / share) }];
 }

@@ -252,8 +252,25 @@ function* dirname(io: ShellIo): Task<number> {
   return 0;
 }
 
+/** Linux follows so many links in one path. */
+const MOST_LINKS = 40;
+
+/** A path without links in it. */
+function followed({ files }: ShellIo, path: string): string {
+  let [done, left] = ["/", path.split("/")];
+  for (let links = 0; left.length > 0;) {
+    const next = resolvePath(done, left.shift() ?? "");
+    const target = links < MOST_LINKS ? files.linkAt?.(next) : undefined;
+    if (target === undefined) done = next;
+    else
+      [done, left, links] = [target.startsWith("/") ? "/" : done, [...target.split("/"), ...left], links + 1];
+  }
+  return done;
+}
+
 function* realpath(io: ShellIo): Task<number> {
-  for (const name of io.args.filter((arg) => !arg.startsWith("-"))) io.out(`${resolvePath(io.cwd, name)}\n`);
+  for (const name of io.args.filter((arg) => !arg.startsWith("-")))
+    io.out(`${followed(io, resolvePath(io.cwd, name))}\n`);
   return 0;
 }
 

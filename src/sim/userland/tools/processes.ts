@@ -109,8 +109,17 @@ function* byName(io: ShellIo): Task<number> {
   return Number(found.length === 0);
 }
 
+/** To all but the first process, and who asks. */
+function* killall5(io: ShellIo): Task<number> {
+  yield* [];
+  const signal = signalOf(optionsOf(io));
+  for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) one.signal(signal);
+  return 0;
+}
+
 export const processTools: ReadonlyMap<string, ShellProgram> = new Map([
   ["killall", byName],
+  ["killall5", killall5],
   ["pgrep", byPattern],
   ["pidof", byName],
   ["pkill", byPattern],

@@ -5,7 +5,7 @@ import { dateText, readDate, timeOfFile, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { signalName } from "../signals";
+import { signalName, type Child } from "../signals";
 import { owner } from "./file-tools";
 import { accountOf } from "../accounts";
 import { misused } from "./inputs";
@@ -342,13 +342,14 @@ function* timeout(io: ShellIo): Task<number> {
   const time = seconds(limit ?? "");
   if (time === undefined) return misused(io, `invalid time interval '${limit ?? ""}'`);
   if (command.length === 0) return misused(io, "missing operand");
-  const { group } = io.place;
-  const before = new Set(group.running);
-  const running = io.process.spawn("command", io.run(command));
+  const own: Child[] = [];
+  const running = io.process.spawn(
+    "command",
+    io.run(command, { noFunction: true, started: (child) => void own.push(child) }),
+  );
   const ended = yield* within(running.done, Math.round(time * SECOND));
   if (ended !== TIMED_OUT) return ended;
-  for (const child of [...group.running])
-    if (!before.has(child) && child !== io.child) child.signal(signalName(given.value("s") ?? "") ?? "TERM");
+  for (const child of own) child.signal(signalName(given.value("s") ?? "") ?? "TERM");
   yield* running.done;
   return TOO_LATE;
 }

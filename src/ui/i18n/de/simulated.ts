@@ -98,7 +98,8 @@ export const simulated: Words["simulated"] = {
         "MetalLB antwortet auf einem Node " +
         "für seine Adressen und spricht kein BGP. Argo CD übernimmt Manifeste, Charts und " +
         "Kustomizations, die die simulierte Welt hat (sein eigenes Guestbook). cert-manager signiert für Issuer " +
-        "der Arten selfSigned und ca, ohne CertificateRequests, Ingresses und Webhook. Traefik befolgt Ingresses, " +
+        "der Arten selfSigned und ca, auch für Ingresses, ohne CertificateRequests und Webhook. " +
+        "Traefik befolgt Ingresses, " +
         "und IngressRoutes ohne ihre Middlewares. " +
         "Von Contour gibt es den Schnellstart, für Ingresses: keine HTTPProxies.",
       "Der API-Server fragt Webhooks: Ein Schreiben scheitert, wenn hinter einem, der gefragt werden muss, niemand " +

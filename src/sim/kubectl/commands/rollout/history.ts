@@ -69,8 +69,10 @@ function revisionsText(revisions: readonly Revision[]): string {
   if (revisions.length === 0) return "No rollout history found.";
   const writer = new Tabwriter({ minWidth: 0, padding: 2 });
   writer.write("REVISION\tCHANGE-CAUSE\n");
-  for (const { number, changeCause } of revisions) {
-    writer.write(`${number}\t${changeCause === undefined || changeCause === "" ? "<none>" : changeCause}\n`);
+  for (const { number, changeCause, template, patch } of revisions) {
+    // Of a Deployment, its template may say it, too.
+    const inner = patch === undefined ? template.metadata?.annotations?.[CHANGE_CAUSE] : undefined;
+    writer.write(`${number}\t${changeCause || inner || "<none>"}\n`);
   }
   return writer.flush();
 }

@@ -157,9 +157,13 @@ const TIMECHECK = { Application: { Version: "1.0", Environment: "DEV" }, Timer: 
 const vweb = nginxWith("kiamol/ch09-vweb", "=v1 v2 v3", {});
 
 export const LUNCHES: readonly Entry[] = [
-  nginxWith("kiamol/ch02-hello-kiamol", "*", {
-    [`${PAGES}/index.html`]: page("<h1>Hello from Chapter 2!</h1>"),
-  }),
+  {
+    ...nginxWith("kiamol/ch02-hello-kiamol", "*", {
+      [`${PAGES}/index.html`]: page("<h1>Hello from Chapter 2!</h1>"),
+    }),
+    base: [alpine],
+    tools: "alpine with curl",
+  },
   {
     names: "kiamol/ch03-sleep",
     tags: "*",

@@ -119,7 +119,10 @@ metadata:
 rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates, certificates/status, certificaterequests, certificaterequests/status]
-    verbs: [get, list, watch, update, patch]
+    verbs: [get, list, watch, create, update, patch]
+  - apiGroups: [networking.k8s.io]
+    resources: [ingresses]
+    verbs: [get, list, watch]
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, update, delete, patch]

@@ -17,6 +17,7 @@ import type { RestClient } from "../../../../client/rest-client";
 import type { Kernel } from "../../../../kernel/kernel";
 import type { Task } from "../../../../kernel/task";
 import { SECOND } from "../../../../kernel/time";
+import { keepForIngresses } from "./ingresses";
 
 /** How often it looks for what has changed. */
 const INTERVAL = 2 * SECOND;
@@ -142,6 +143,7 @@ export class CertManager {
         }
       }
       const found = yield* this.#client.list(CERTIFICATES, undefined);
+      if (found.ok) yield* keepForIngresses(this.#client, CERTIFICATES, found.value.items);
       for (const wanted of found.ok ? found.value.items.filter(isComplete) : []) {
         const { name, kind = "Issuer" } = wanted.spec.issuerRef;
         const from = kind === "Issuer" ? (wanted.metadata.namespace ?? "") : "";

@@ -199,11 +199,15 @@ const POSTGRES_RULES: OptionRules = {
   },
 };
 
+/** Without them PostgreSQL takes all letters for small ones. */
+const inQuotes = (name: string): string =>
+  /^[a-z_]\w*$/.test(name) && name === name.toLowerCase() ? name : `"${name}"`;
+
 const postgresWords = (program: string): Dialect => ({
-  quoted: (name) => `public.${name}`,
+  quoted: (name) => `public.${inQuotes(name)}`,
   text: (value) => `'${value.replaceAll("'", "''")}'`,
   tables: "\\dt",
-  create: (table) => `\\create ${table}`,
+  create: (table) => `\\create ${inQuotes(table)}`,
   refusal: (login, why) => noPostgres(login, why, program),
 });
 

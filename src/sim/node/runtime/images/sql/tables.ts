@@ -61,6 +61,8 @@ export class Tables {
 
   make(database: string): void {
     this.#files.mkdir(this.#path(database));
+    // Copies of a server are made of files: an empty folder would be lost.
+    this.#files.write(`${this.#path(database)}/.made`, "");
   }
 
   drop(database: string, table?: string): void {

@@ -124,6 +124,11 @@ function addMain(
   return main;
 }
 
+function addJob({ all }: Processes, child: Child, of: Process): void {
+  all.set(child.pid, { child, of });
+  child.done.addWaiter({ settled: () => void all.delete(child.pid) });
+}
+
 /** The program of this name, or the one that lies at a path. */
 function programIn(
   context: ContainerContext,
@@ -144,7 +149,7 @@ function programIn(
 /** A container as shells see it. In its main program's eyes the first program that is started is that. */
 export function containerSystem(process: Process, context: ContainerContext, tty: boolean): System {
   const { kernel } = process;
-  const { sandbox, ip, files, user } = context;
+  const { sandbox, ip, files, user, container, host } = context;
   const processes = processesOf(process, context);
   const dialect = dialectOf(context);
   const newPid = (): number => (sandbox.hostPid === true ? kernel.newPid() : ++processes.last);
@@ -152,9 +157,9 @@ export function containerSystem(process: Process, context: ContainerContext, tty
   return {
     hostname: hostnameOf(context),
     address: ip,
-    machine: context.host.ip,
+    machine: host.ip,
     isSandboxed: sandbox.runtimeHandler === "runsc",
-    isPrivileged: context.container.privileged === true,
+    isPrivileged: container.privileged === true,
     mostCpu: () => shareOf(context, Infinity),
     hold: (bytes) => takeMore(process, context, bytes),
     user: { ...user, name: nameOf(files, user.uid) },
@@ -165,17 +170,18 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     aliases: new Map(),
     console: context.write,
     tell: (call, args) =>
-      tellOf(context.host, () => ({
+      tellOf(host, () => ({
         kind: "call",
         call,
         args,
         sandbox,
-        container: context.container,
+        container,
         uid: user.uid,
       })),
     find: (name, path) => programIn(context, name, path),
     known: () => [...toolsOf(context)],
     newPid,
+    adopt: (job) => addJob(processes, job, process),
     get processes() {
       for (const [pid, { of }] of processes.all) if (of?.alive === false) processes.all.delete(pid);
       const own = [...processes.all.values()].map(({ child }) => child);
@@ -198,7 +204,6 @@ export function containerSystem(process: Process, context: ContainerContext, tty
         (main?.done.settled === false ? main : undefined) ??
         new Child(kernel, { pid: newPid(), command, end });
       processes.all.set(child.pid, { child, of: process });
-      const { container, host } = context;
       // For its profile's log: a container that may start nothing does not run.
       if (child !== main) mayCall(host, container, "execve", words[0]);
       const isOver = (): boolean => child.done.settled;

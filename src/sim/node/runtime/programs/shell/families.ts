@@ -15,7 +15,7 @@ const COMMON = words(
     "touch tr true truncate uname " +
     "uniq wc which whoami xargs yes " +
     "cmp comm egrep fold groups gunzip gzip install md5sum nl rmdir sha1sum sha512sum shuf su zcat " +
-    "arch flock ionice mountpoint nice od pidof setsid sync tty unlink",
+    "arch flock ionice killall5 mountpoint nice od pidof setsid sync tty unlink",
 );
 const BUSYBOX = [
   ...COMMON,

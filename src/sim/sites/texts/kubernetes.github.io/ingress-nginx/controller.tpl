@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: ingress-nginx-controller
+  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -15,7 +15,7 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: ingress-nginx-controller
+  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -54,7 +54,7 @@ spec:
 apiVersion: apps/v1
 kind: {{ .Values.controller.kind }}
 metadata:
-  name: ingress-nginx-controller
+  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -91,13 +91,13 @@ spec:
           args:
             - /nginx-ingress-controller
             {{- if .Values.controller.publishService.enabled }}
-            - --publish-service=$(POD_NAMESPACE)/ingress-nginx-controller
+            - --publish-service=$(POD_NAMESPACE)/{{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
             {{- end }}
             - --watch-ingress-without-class={{ .Values.controller.watchIngressWithoutClass }}
             - --election-id=ingress-nginx-leader
             - --controller-class={{ .Values.controller.ingressClassResource.controllerValue }}
             - --ingress-class={{ .Values.controller.ingressClass }}
-            - --configmap=$(POD_NAMESPACE)/ingress-nginx-controller
+            - --configmap=$(POD_NAMESPACE)/{{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
           env:
             - name: POD_NAME
               valueFrom:
