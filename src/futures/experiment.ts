@@ -138,6 +138,8 @@ export interface Grounds {
   readonly back: { readonly time?: number; readonly length: number };
   /** What ran there runs on every machine. */
   readonly everywhere: object;
+  /** A master is lost, and the others are a majority. */
+  readonly "other-masters": object;
   /** What stands in its way, as "Why" says it. */
   readonly why: { readonly reason: Reason };
   /** Nobody can change anything meanwhile; `time` is undefined where that stays so. */

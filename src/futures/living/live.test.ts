@@ -134,6 +134,15 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });
 
+it("says why one of three masters is not missed", () => {
+  const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 3, workers: 1, workload: "none", traffic: 0 });
+  cluster.boot();
+  cluster.kernel.runUntil(60 * SECOND);
+  const [master] = variationsFor("lose master", new SceneBuilder(cluster).snapshot());
+  const future = live({ history: cluster.history, time: cluster.kernel.now }, master, 60 * SECOND);
+  expect(told(future)).toMatchObject({ finding: "nothing", grounds: ["other-masters"] });
+});
+
 it("blames no machine for copies that fail by themselves, and names the pod that holds up a drain", () => {
   const patch = (name: string, spec: object): string =>
     `kubectl patch deployment ${name} -p '${JSON.stringify({ spec: { template: { spec } } })}'`;

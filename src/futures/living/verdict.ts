@@ -231,8 +231,10 @@ function* mainGrounds(
         what.key === "lose" &&
         key === "nothing" &&
         !what.hosts.some((host) => watch.hostsOf().includes(host))
-      )
-        yield { key: "everywhere", values: {} };
+      ) {
+        const isMaster = what.hosts.some((name) => cluster.kernel.network.hosts.get(name)?.kind === "master");
+        yield { key: isMaster ? "other-masters" : "everywhere", values: {} };
+      }
   }
 }
 

@@ -155,6 +155,7 @@ export const futures: FutureWords = {
         ? `Diese Kopie ist nach ${span(length)} noch nicht zurück.`
         : `Nach ${span(time)} sind wieder alle Kopien da.`,
     everywhere: () => "Dort lief nur, was auf jeder Maschine läuft.",
+    "other-masters": () => "Die anderen Master machen weiter: Sie sind noch die Mehrheit.",
     frozen: ({ time }) =>
       time === undefined
         ? "Niemand kann mehr etwas ändern."

@@ -165,6 +165,7 @@ export const futures = {
         ? `That copy is not back after ${span(length)}.`
         : `It has all its copies again after ${span(time)}.`,
     everywhere: () => "It ran only what every machine has.",
+    "other-masters": () => "The other masters go on: they are still a majority.",
     frozen: ({ time }) =>
       time === undefined
         ? "Nobody can change anything any more."
