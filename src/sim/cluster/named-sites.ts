@@ -3,8 +3,8 @@ import type { Ingress } from "../api/types";
 import type { Site } from "../node/traffic/users";
 import type { Recorded } from "./recorded";
 
-/** The Service through which people reach the controller of Ingresses. */
-const DOOR = "ingress-nginx/ingress-nginx-controller";
+/** The Service through which people reach the controller of Ingresses; a chart puts its release's name before it. */
+const DOOR = /ingress-nginx[\w-]*-controller$/;
 
 interface Sought {
   readonly namespace: string;
@@ -24,7 +24,7 @@ function byIngress({ ingresses, services }: Recorded, { namespace, name }: Sough
     if (ip === undefined || place === undefined) continue;
     const isSafe = (ingress.spec.tls ?? []).length > 0;
     // Without a cloud the address is a machine's, and the door one of its node ports.
-    const door = services.get(DOOR)?.spec;
+    const door = [...services.values()].find(({ metadata }) => DOOR.test(metadata.name))?.spec;
     const ports = door?.type === "NodePort" ? door.ports : undefined;
     const port = isSafe ? 443 : 80;
     return { ip, port: ports?.find((p) => p.port === port)?.nodePort ?? port, ...place };

@@ -2,7 +2,7 @@
 import { resolvePath } from "../../shared/path";
 import type { Task } from "../kernel/task";
 import type { ImageRecord } from "../node/runtime/cri/types";
-import { findImage, imageOf, type Image } from "../node/runtime/image-catalog";
+import { findImage, imageOf, layersOf, type Image } from "../node/runtime/image-catalog";
 import { parseImageReference } from "../../shared/image-reference";
 import { loadImage } from "../node/runtime/image-store";
 import { PATH } from "../node/runtime/programs/shell/environment";
@@ -239,5 +239,6 @@ function begun(io: ShellIo, from: string): Stage | string {
   const image: Image | undefined = runs === undefined ? findImage(reference) : imageOf({ image: runs });
   if (image === undefined)
     return `${from}: failed to resolve source metadata for ${reference.full}: ${reference.full}: not found`;
-  return new Stage(runs ?? reference.full, image);
+  const size = runs === undefined ? (layersOf(image, reference).at(-1)?.size ?? 0) : image.size;
+  return new Stage(runs ?? reference.full, { ...image, size });
 }

@@ -13,12 +13,10 @@ interface Lent {
 
 const SITE = "/etc/nginx/conf.d/default.conf";
 const AVAILABLE = "/etc/nginx/sites-available/default";
+const ENABLED = "/etc/nginx/sites-enabled/default";
 const PAGES = "/usr/share/nginx/html";
 
-/**
- * Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. Images keep no links, so Debian's
- * enabled site takes in the available one.
- */
+/** Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. */
 const nginxFiles: Lent["files"] = ({ [SITE]: site = "", ...texts }, isAlpine) => {
   const sites = `/etc/nginx/${isAlpine ? "http.d" : "sites-enabled"}`;
   const main = (texts["/etc/nginx/nginx.conf"] ?? "").replace(
@@ -36,7 +34,7 @@ const nginxFiles: Lent["files"] = ({ [SITE]: site = "", ...texts }, isAlpine) =>
         }
       : {
           [AVAILABLE]: served,
-          [`${sites}/default`]: `include ${AVAILABLE};\n`,
+          [ENABLED]: served,
           "/var/www/html/index.nginx-debian.html": texts[`${PAGES}/index.html`] ?? "",
         }),
   };
@@ -55,4 +53,12 @@ export function lentBy(name: string, isAlpine: boolean): Required<Pick<Image, "p
   if (lent === undefined || image === undefined) return { programs: {}, files: {} };
   const programs = Object.entries(image.programs ?? {}).filter(([one]) => lent.programs.includes(one));
   return { programs: Object.fromEntries(programs), files: lent.files?.(textsOf(image), isAlpine) ?? {} };
+}
+
+/** Debian's enabled site is a link, which images do not keep: unless it was changed, it says what the other does. */
+export function withLinkedSite(files: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const [enabled, available] = [files[ENABLED], files[AVAILABLE]];
+  const isLinked =
+    available !== undefined && enabled !== undefined && enabled === lentBy("nginx", false).files[ENABLED];
+  return isLinked ? { ...files, [ENABLED]: available } : files;
 }

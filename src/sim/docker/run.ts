@@ -21,6 +21,7 @@ import {
 import { conversed } from "../kubectl/commands/conversed";
 import { shown } from "./containers";
 import { imageNamed, pulled } from "./images";
+import { err, ok, type Result } from "../../shared/result";
 
 const RUN = {
   flags: "dPitRrI",
@@ -153,11 +154,16 @@ function portIn(text: string): Port {
   return { host: Number(host), container: Number(container) };
 }
 
-/** `type=bind,src=a,target=/b,readonly` as `-v` says it. */
-function asVolume(text: string): string {
+/** `type=bind,src=a,target=/b,readonly` as `-v` says it; none where it lasts no longer than its container. */
+function asVolumes(io: ShellIo, text: string): Result<readonly string[], string> {
   const valueOf = (names: string): string => new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(text)?.[1] ?? "";
-  const to = valueOf("target|dst|destination");
-  return `${valueOf("src|source") || to.replaceAll("/", "_")}:${to}:${/,(?:ro|readonly)(?:=true)?(?:,|$)/.test(text) ? "ro" : "rw"}`;
+  const [from, to] = [valueOf("src|source"), valueOf("target|dst|destination")];
+  if (to === "") return err(`invalid argument "${text}" for "--mount" flag: target is required`);
+  const path = valueOf("type") === "bind" ? resolvePath(io.cwd, from) : undefined;
+  if (path !== undefined && io.files.stat(path) === undefined)
+    return err(`invalid mount config for type "bind": bind source path does not exist: ${path}`);
+  const mode = /(?:^|,)(?:ro|readonly)(?:=true)?(?:,|$)/.test(text) ? "ro" : "rw";
+  return ok(from === "" ? [] : [`${path ?? from}:${to}:${mode}`]);
 }
 
 function configOf(
@@ -173,7 +179,13 @@ function configOf(
   const env = [...lines.filter((line) => /^\w/.test(line)), ...given.all("e")].map((pair) =>
     pair.includes("=") ? pair : `${pair}=${io.env.get(pair) ?? ""}`,
   );
-  const mounts = [...given.all("v"), ...given.all("M").map(asVolume)].map((text) => {
+  const volumes = [...given.all("v")];
+  for (const text of given.all("M")) {
+    const found = asVolumes(io, text);
+    if (!found.ok) return found.error;
+    volumes.push(...found.value);
+  }
+  const mounts = volumes.map((text) => {
     const [from = "", to = from, mode] = text.split(":");
     const hostPath = /^[./~]/.test(from) ? resolvePath(io.cwd, from) : pathOfVolume(from);
     if (!io.files.isFile(hostPath) && !io.files.isFolder(hostPath)) io.files.mkdir(hostPath);

@@ -4,7 +4,7 @@ import { imageOf, keepBuilt, textsOf, type Image } from "../node/runtime/image-c
 import { parseImageReference } from "../../shared/image-reference";
 import { toolsIn } from "../userland/tools/packages";
 import { longHash } from "../../shared/hash";
-import { lentBy } from "./lent";
+import { lentBy, withLinkedSite } from "./lent";
 
 /** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
 const STRANGE = "docker.io/somebody/something:latest";
@@ -127,7 +127,7 @@ export class Stage {
       programs: { ...base.programs, ...Object.fromEntries(programs) },
       base: [...base.base, { id: this.from, size: base.size }],
       size,
-      files,
+      files: withLinkedSite(files),
       scripts: [...this.scripts],
       folder,
       exposes,

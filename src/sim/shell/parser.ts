@@ -380,7 +380,9 @@ class Parser {
       const [first] = found;
       if (first === undefined) words.push(token.word);
       else if (words.length > 0) words.push([{ kind: "text", text: first.name, quoted: false }]);
-      for (const one of found) (words.length === 0 ? assignments : declared).push(one);
+      for (const one of found)
+        if (words.length === 0) assignments.push(one);
+        else declared.push({ ...one, isDeclared: true });
     }
     if (assignments.length + words.length + redirects.length === 0)
       throw new ScriptFault(this.#token === undefined ? INCOMPLETE : unexpected(shown(this.#token)));

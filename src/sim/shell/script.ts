@@ -68,6 +68,8 @@ export interface Assignment {
   readonly value: Word;
   /** The values of an array: `NAME=(…)`. */
   readonly list?: readonly Word[];
+  /** It stands behind `declare` or its like, and is done once that has made the name. */
+  readonly isDeclared?: true;
 }
 
 export interface SimpleCommand {

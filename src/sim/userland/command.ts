@@ -78,14 +78,13 @@ function* expandCommand(words: readonly Word[], at: Surroundings): Task<string[]
 /** @param given where it goes when it is for one command alone. @returns false: it is too long */
 function* assign(
   shell: Interpreter,
-  { name, value, append, index, list }: Assignment,
+  { name, value, append, index, list, isDeclared }: Assignment,
   given: Map<string, string> | undefined,
 ): Task<boolean> {
   const { marks, arrays } = shell.state;
   const at = shell.surroundings(given);
-  // A list that `readonly` itself is given comes after the mark.
-  const hasValue = arrays.has(name) || at.variable(name) !== undefined;
-  if (hasValue && marks.get(name)?.includes("r") === true) throw new ExpansionError(readOnly(name));
+  if (isDeclared !== true && marks.get(name)?.includes("r") === true)
+    throw new ExpansionError(readOnly(name));
   if (list !== undefined) {
     const values = yield* expandWords(list, at);
     const before = at.array(name);
@@ -148,7 +147,12 @@ export function* execute(
   for (const [key, value] of given) env.set(key, value);
   const builtin = state.name === "" ? undefined : builtins.get(name);
   if (builtin !== undefined) {
-    const code = yield* guarded(shell, name, builtin, makeIo(shell, place.process, undefined, words, env));
+    const code = yield* guarded(
+      shell,
+      name,
+      builtin,
+      makeIo(shell, place.process, undefined, words, env, started),
+    );
     if (code === BROKEN_PIPE) shell.frame.leaving = { kind: "exit", levels: 0 };
     return code;
   }
@@ -173,7 +177,7 @@ export function* execute(
   const child = system.start(run, (process, self) => {
     // In a container it is a thread of another's process, whose output is the log.
     process.output ??= (line) => void shell.streams.err(`${typeof line === "string" ? line : line()}\n`);
-    return guarded(shell, baseName(run[0] ?? ""), program, makeIo(shell, process, self, run, env));
+    return guarded(shell, baseName(run[0] ?? ""), program, makeIo(shell, process, self, run, env, started));
   });
   group.running.add(child);
   started?.(child);
@@ -314,6 +318,27 @@ function handedOn(
   return new Map([...(bare ? [] : [...env].filter(isOwn)), ...more]);
 }
 
+/** Runs what a program asks for. @param outer who was told of that program */
+function* runFor(
+  shell: Interpreter,
+  env: ReadonlyMap<string, string>,
+  command: readonly string[],
+  options: RunOptions,
+  outer: RunOptions["started"],
+): Task<number> {
+  const { streams, place } = shell;
+  const input = options.stdin === undefined ? streams.input : filled(place.process.kernel, options.stdin);
+  const started = (child: Child): void => {
+    outer?.(child);
+    options.started?.(child);
+  };
+  const words = aliased(shell, command, undefined);
+  return yield* execute(shell.with({ ...streams, input }), words, handedOn(shell, env, options), {
+    ...options,
+    started,
+  });
+}
+
 /** What a program is given. */
 function makeIo(
   shell: Interpreter,
@@ -321,6 +346,7 @@ function makeIo(
   child: Child | undefined,
   words: readonly string[],
   env: ReadonlyMap<string, string>,
+  started: RunOptions["started"],
 ): ShellIo {
   const { state, place, streams, frame } = shell;
   const { system, screen } = place;
@@ -374,12 +400,7 @@ function makeIo(
       return true;
     },
     keepLocal: (name) => keepLocal(shell, name),
-    *run(command, options = {}) {
-      const { stdin } = options;
-      const input = stdin === undefined ? streams.input : filled(process.kernel, stdin);
-      const own = shell.with({ ...streams, input });
-      return yield* execute(own, aliased(shell, command, undefined), handedOn(shell, env, options), options);
-    },
+    run: (command, options = {}) => runFor(shell, env, command, options, started),
     runLine: (text) => shell.line(text),
     output: (text) => shell.captured(text),
     runHere: (text, isFile) => shell.nested(text, isFile),

@@ -15,12 +15,13 @@ const quoted = (text: string): string => `"${text.replaceAll(/["$`\\]/g, "\\$&")
 function shown({ variables, arrays, exported, marks }: ShellState, name: string): string | undefined {
   const array = arrays.get(name);
   if (array !== undefined) {
+    const fixed = marks.get(name)?.includes("r") === true ? "r" : "";
     const items = [...array.entries()].flatMap(([key, item]) =>
       item === undefined ? [] : `[${key}]=${quoted(item)}`,
     );
     return isByName(array)
-      ? `declare -A ${name}=(${items.join(" ")} )\n`
-      : `declare -a ${name}=(${items.join(" ")})\n`;
+      ? `declare -A${fixed} ${name}=(${items.join(" ")} )\n`
+      : `declare -a${fixed} ${name}=(${items.join(" ")})\n`;
   }
   const value = variables.get(name);
   const all = `${marks.get(name) ?? ""}${exported.has(name) ? "x" : ""}`;

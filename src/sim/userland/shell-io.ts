@@ -85,8 +85,8 @@ export interface RunOptions {
   readonly bare?: boolean;
   /** A function of that name does not count. */
   readonly noFunction?: boolean;
-  /** Is told of the program once it runs. */
-  readonly started?: (child: Child) => void;
+  /** Is told of the program once it runs, and of those that it runs in turn. */
+  readonly started?: ((child: Child) => void) | undefined;
 }
 
 /** What programs of a Unix system are given: more than a foreign one (kubectl) gets. */

@@ -25,10 +25,19 @@ const linesOf = (text: string): readonly string[] =>
     .replaceAll("\\\n", " ")
     .split("\n")
     .map((line) => line.replace(/(?:^|\s)#(?!include).*/, "").trim())
-    // Each further `(USER)` of a line begins a rule of its own.
+    // Each further `(USER)` of a line begins a rule of its own, with the tag that held before.
     .flatMap((line) => {
       const [first = "", ...more] = line.split(/,\s*(?=\()/);
-      return [first, ...more.map((one) => first.slice(0, first.indexOf("=") + 1) + one)];
+      const rules = [first];
+      for (const one of more) {
+        const tag =
+          rules
+            .at(-1)
+            ?.match(/(?:NO)?PASSWD\s*:/g)
+            ?.at(-1) ?? "";
+        rules.push(first.slice(0, first.indexOf("=") + 1) + one.replace(")", `) ${tag}`));
+      }
+      return rules;
     });
 const itemsOf = (list: string): readonly string[] => list.split(",").map((item) => item.trim());
 
@@ -90,7 +99,7 @@ export function grantsOf({ files, hostname }: System, user: System["user"]): rea
     let needsPassword = true;
     const commands = itemsOf(list).flatMap((item) => {
       const [tags = ""] = TAGS.exec(item) ?? [];
-      if (tags.includes("PASSWD")) needsPassword = !tags.includes("NOPASSWD");
+      if (tags.includes("PASSWD")) needsPassword = !/NOPASSWD(?!.*PASSWD)/.test(tags);
       return meant(item.slice(tags.length)).map((text) => ({ text, needsPassword }));
     });
     return {

@@ -269,8 +269,10 @@ function followed({ files }: ShellIo, path: string): string {
 }
 
 function* realpath(io: ShellIo): Task<number> {
-  for (const name of io.args.filter((arg) => !arg.startsWith("-")))
-    io.out(`${followed(io, resolvePath(io.cwd, name))}\n`);
+  for (const name of io.args.filter((arg) => !arg.startsWith("-"))) {
+    const path = resolvePath(io.cwd, name);
+    io.out(`${io.name === "realpath" && io.args.includes("-s") ? path : followed(io, path)}\n`);
+  }
   return 0;
 }
 

@@ -39,7 +39,10 @@ function vote(asked: Asked, { context, process, variables }: Call): Answer {
   const chosen = /(?:^|&)vote=(\w+)/.exec(bodyOf(asked))?.[1];
   if (chosen === undefined) return html("<h1>Bad Request</h1>\n", 400);
   const words = ["RPUSH", QUEUE, JSON.stringify({ voter_id: voter, vote: chosen })];
-  return { ...answer, passes: { ...command("redis", words), read: () => answer } };
+  // redis answers with the length of its list.
+  const read = (reply: string): Answer =>
+    typeof readJson(reply) === "number" ? answer : html("<h1>Internal Server Error</h1>\n", 500);
+  return { ...answer, passes: { ...command("redis", words), read } };
 }
 
 /** The page has at once what its script would be sent. */

@@ -119,7 +119,7 @@ metadata:
 rules:
   - apiGroups: [cert-manager.io]
     resources: [certificates, certificates/status, certificaterequests, certificaterequests/status]
-    verbs: [get, list, watch, create, update, patch]
+    verbs: [get, list, watch, create, update, patch, delete]
   - apiGroups: [networking.k8s.io]
     resources: [ingresses]
     verbs: [get, list, watch]

@@ -21,6 +21,7 @@ function certificatesOf({ metadata, spec }: Ingress) {
   };
   return (issuer === undefined ? [] : (spec?.tls ?? []))
     .filter(({ secretName, hosts = [] }) => secretName !== undefined && hosts.length > 0)
+    .filter((one, i, all) => all.findIndex(({ secretName }) => secretName === one.secretName) === i)
     .map(({ secretName = "", hosts }) => ({
       metadata: { name: secretName, namespace, ownerReferences: [owner] },
       spec: {
@@ -43,7 +44,15 @@ export function* keepForIngresses(
   known: readonly ApiObject[],
 ): Task {
   const found = yield* client.list(ingresses, undefined);
-  for (const wanted of found.ok ? found.value.items.flatMap(certificatesOf) : []) {
+  if (!found.ok) return;
+  const all = found.value.items.flatMap(certificatesOf);
+  for (const {
+    metadata: { name = "", namespace, ownerReferences: [owner] = [] },
+  } of known) {
+    const isWanted = all.some(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+    if (owner?.kind === ingresses.kind && !isWanted) yield* client.delete(def, namespace, name);
+  }
+  for (const wanted of all) {
     const { name, namespace, ownerReferences } = wanted.metadata;
     const there = known.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
     if (there === undefined)

@@ -1,7 +1,9 @@
+{{ $ending := ternary "-controller" "-ingress-nginx-controller" (contains "ingress-nginx" .Release.Name) -}}
+{{ $controller := print .Release.Name $ending | trunc 63 | trimSuffix "-" -}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
+  name: {{ $controller }}
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -15,7 +17,7 @@ data:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
+  name: {{ $controller }}
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -54,7 +56,7 @@ spec:
 apiVersion: apps/v1
 kind: {{ .Values.controller.kind }}
 metadata:
-  name: {{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
+  name: {{ $controller }}
   namespace: ingress-nginx
   labels:
     app.kubernetes.io/name: ingress-nginx
@@ -91,13 +93,13 @@ spec:
           args:
             - /nginx-ingress-controller
             {{- if .Values.controller.publishService.enabled }}
-            - --publish-service=$(POD_NAMESPACE)/{{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
+            - --publish-service=$(POD_NAMESPACE)/{{ $controller }}
             {{- end }}
             - --watch-ingress-without-class={{ .Values.controller.watchIngressWithoutClass }}
             - --election-id=ingress-nginx-leader
             - --controller-class={{ .Values.controller.ingressClassResource.controllerValue }}
             - --ingress-class={{ .Values.controller.ingressClass }}
-            - --configmap=$(POD_NAMESPACE)/{{ if not (contains "ingress-nginx" $.Release.Name) }}{{ $.Release.Name }}-ingress-nginx{{ else }}{{ $.Release.Name }}{{ end }}-controller
+            - --configmap=$(POD_NAMESPACE)/{{ $controller }}
           env:
             - name: POD_NAME
               valueFrom:

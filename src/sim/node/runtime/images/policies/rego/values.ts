@@ -70,6 +70,8 @@ export function partOf(whole: unknown, key: unknown): unknown {
 /** A copy that has something else at a path; undefined: nothing. */
 export function withPart(whole: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
   if (key === undefined) return value;
+  if (Array.isArray(whole) && key === "-" && value !== undefined)
+    return [...listIn(whole), withPart(undefined, rest, value)];
   if (Array.isArray(whole) && /^\d+$/.test(key) && Number(key) < whole.length) {
     const item = withPart(whole[Number(key)], rest, value);
     return whole.toSpliced(Number(key), 1, ...(item === undefined ? [] : [item]));
