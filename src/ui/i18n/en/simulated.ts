@@ -88,7 +88,8 @@ export const simulated = {
         "Calls of gRPC travel as JSON. MetalLB answers for its pools on one node, and speaks no BGP. " +
         "Argo CD syncs manifests, charts and kustomizations that the simulated world has (its own guestbook). " +
         "cert-manager signs for Issuers of the types selfSigned and ca, also for Ingresses, " +
-        "without CertificateRequests or webhook. Traefik obeys Ingresses, and IngressRoutes without their middlewares. " +
+        "without CertificateRequests or webhook. " +
+        "Traefik obeys Ingresses, and IngressRoutes without their middlewares. " +
         "Of Contour there is its quickstart, for Ingresses: no HTTPProxies.",
       "The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are " +
         "not modelled let everything pass. Gatekeeper refuses what its templates (Rego, CEL) forbid, and obeys " +
