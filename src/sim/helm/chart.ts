@@ -32,7 +32,7 @@ export const nameOf = (chart: Chart): string => textOf(chart.metadata["name"] ??
 
 /** Here is no way to charts elsewhere; this says which way there is. */
 const NO_REPOSITORIES =
-  "this cannot be had here: the simulated world has repositories of charts (helm repo add), and no archives.\n" +
+  "this cannot be had here: helm takes charts from repositories (helm repo add), and archives that end in .tgz.\n" +
   "Your own Helm works with this cluster: click the plug in the top bar, paste the line that it shows into your\n" +
   "own shell, and run helm there. Here, helm knows the charts on this disk: try helm create shop";
 
