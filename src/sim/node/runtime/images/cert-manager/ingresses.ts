@@ -7,7 +7,12 @@ import type { ApiObject, Ingress } from "../../../../api/types";
 import type { RestClient } from "../../../../client/rest-client";
 import type { Task } from "../../../../kernel/task";
 
-function certificatesOf({ metadata, spec }: Ingress) {
+interface Wanted {
+  readonly metadata: ApiObject["metadata"] & { readonly name: string };
+  readonly spec: object;
+}
+
+function certificatesOf({ metadata, spec }: Ingress): readonly Wanted[] {
   const { name, namespace, uid, annotations = {} } = metadata;
   const wide = annotations["cert-manager.io/cluster-issuer"];
   const issuer = wide ?? annotations["cert-manager.io/issuer"];
@@ -58,7 +63,7 @@ export function* keepForIngresses(
     if (there === undefined)
       yield* client.create(def, namespace, { apiVersion: def.apiVersion, kind: def.kind, ...wanted });
     else if (
-      there.metadata.ownerReferences?.[0]?.uid === ownerReferences[0]?.uid &&
+      there.metadata.ownerReferences?.[0]?.uid === ownerReferences?.[0]?.uid &&
       !deepEqual(at(there, "spec"), wanted.spec)
     )
       yield* client.patch(def, namespace, name, { type: "merge", body: { spec: wanted.spec } });
