@@ -3,11 +3,11 @@
  * (`replayed.ts`) from standard input and prints the hash of the run at that time. Equal runs have equal hashes, in
  * Node as in a browser. Where it goes differently than the run that was saved, it says so on standard error.
  */
-import { readFileSync } from "node:fs";
 import process from "node:process";
+import { text } from "node:stream/consumers";
 import { replayed } from "./replayed";
 
-const session = replayed(readFileSync(0, "utf8"));
+const session = replayed(await text(process.stdin));
 if (session.ok) {
   const { differsFrom } = session.value;
   if (differsFrom !== undefined)

@@ -1,6 +1,8 @@
 /** The files that are tried, as they were written. */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import path from "node:path";
+import process from "node:process";
+import { buffer } from "node:stream/consumers";
 import { compareText } from "../../shared/compare";
 import { firstPart } from "../../shared/path";
 import { at, isRecord } from "../../shared/record";
@@ -11,7 +13,7 @@ import { textOf } from "../../twin/reading/text";
 import { filesAt } from "../twin/files";
 
 /** Stands for what another program writes. */
-const STANDARD_INPUT = "-";
+const STANDARD_INPUT: ReadonlySet<string> = new Set(["-", "/dev/stdin", "/dev/fd/0"]);
 
 export interface Manifest {
   /** Where it was read. */
@@ -29,11 +31,14 @@ function manifestIn(place: string, bytes: Uint8Array): Manifest {
 }
 
 /** All files at these places; of folders those that kubectl would take. @throws when one cannot be read */
-export async function readManifests(places: readonly string[]): Promise<readonly Manifest[]> {
+export async function readManifests(
+  places: readonly string[],
+  command = "kubarium try",
+): Promise<readonly Manifest[]> {
   const found: Manifest[] = [];
   for (const place of places) {
-    if (place === STANDARD_INPUT) {
-      found.push(manifestIn("standard-input.yaml", readFileSync(0)));
+    if (STANDARD_INPUT.has(place)) {
+      found.push(manifestIn("standard-input.yaml", await buffer(process.stdin)));
       continue;
     }
     const kind = statSync(place, { throwIfNoEntry: false });
@@ -42,7 +47,7 @@ export async function readManifests(places: readonly string[]): Promise<readonly
     const all = filesAt([place]);
     if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
       throw new Error(
-        `${place} is for kustomize. Try what it makes: kubectl kustomize ${place} | npx kubarium try -`,
+        `${place} is for kustomize. Try what it makes: kubectl kustomize ${place} | ${command} -`,
       );
     const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
     if (files.length === 0) throw new Error(`there are no manifests in ${place}`);

@@ -38,6 +38,8 @@ ${CLUSTER_USAGE}
 
 Without --lose, --drain and --restart: each of each. All can be given several times.
 One master is enough as long as only workers are lost: then there is one, unless you say how many.
+For what fails, a file try-….kubarium.json is written. It holds the cluster and your manifests, with the values of
+Secrets replaced, and those of variables that look like secrets. Numbers, booleans and names of objects stay.
 Exit code 0: it holds; 1: it does not; 2: a file or a flag is wrong, or the API server refuses something.
 `;
 

@@ -1,6 +1,8 @@
 /** What came of a trial, for people and for machines. */
 import { escapedMarkup } from "../../shared/markup";
+import { printable } from "../printable";
 import type { Trouble } from "./arrival";
+import type { SecretsUsed } from "./secrets/choose";
 
 export interface Report {
   readonly holds: boolean;
@@ -13,6 +15,8 @@ export interface Report {
   readonly idle: readonly string[];
   /** None of the manifests has a pod here: that it holds says little. */
   readonly isEmpty: boolean;
+  /** With which values of their secrets the manifests were tried. */
+  readonly secrets: SecretsUsed;
   /** What never works; then no futures were lived. */
   readonly troubles: readonly Trouble[];
   /** Opens in the page, where something never works. */
@@ -50,16 +54,38 @@ export function tableOf(report: Report): string {
     lines.push(`${holds ? "holds" : "FAILS"}  ${what.padEnd(width)}  ${sentences.join(" ")}`);
     if (file !== undefined) lines.push(`${" ".repeat(width + 9)}See it: ${file}`);
   }
-  return [...lines, "", verdictText(report)].join("\n");
+  return [...lines, "", ...aboutFiles(report), verdictText(report)].map(printable).join("\n");
 }
+
+const ABOUT_FILES: Readonly<Record<SecretsUsed, readonly string[]>> = {
+  none: [
+    "Each file holds the cluster and your manifests as they are. No Secret or password was found to replace.",
+  ],
+  replaced: [
+    "Each file holds the cluster and your manifests. Values of Secrets, and of variables that look like secrets, are replaced.",
+    "Numbers, booleans, names of objects and all else stay as they are.",
+  ],
+  real: [
+    "Judged with the real values of your Secrets, as the manifests behave differently with others. So no file is written.",
+  ],
+};
+
+const hasFiles = ({ session, futures }: Report): boolean =>
+  session !== undefined || futures.some((future) => future.session !== undefined);
+
+/** What the files hold that were written, or why there are none. */
+export const aboutFiles = (report: Report): readonly string[] =>
+  hasFiles(report) || report.secrets === "real" ? ABOUT_FILES[report.secrets] : [];
 
 const troubleText = ({ id, reasons }: Trouble): string => `${titleOf(id)} never works. ${reasons.join(" ")}`;
 
-function verdictText({ holds, isEmpty, idle, untried, atLeast, troubles, futures: lived }: Report): string {
+function verdictText(report: Report): string {
+  const { holds, isEmpty, idle, untried, atLeast, troubles, futures: lived } = report;
   if (troubles.length > 0) return "It does not hold: not everything works, even when nothing happens.";
   const all = lived.length;
   const fail = lived.filter((future) => !future.holds).length;
-  if (!holds) return `It does not hold in ${fail} of ${all} futures. Drop a file on the page to see why.`;
+  const hint = hasFiles(report) ? " Drop a file on the page to see why." : "";
+  if (!holds) return `It does not hold in ${fail} of ${all} futures.${hint}`;
   if (isEmpty) return "Nothing fails, but that says little: nothing in these files has a pod here.";
   const copies = atLeast === 1 ? "a copy that works" : `${atLeast} copies that work`;
   const futures = all === 1 ? "the one future" : `each of ${all} futures`;
@@ -69,10 +95,10 @@ function verdictText({ holds, isEmpty, idle, untried, atLeast, troubles, futures
 
 export function junitOf({ troubles, futures }: Report): string {
   const cases = [
-    { name: "everything works", failure: troubles.map(troubleText).join("\n") },
+    { name: "everything works", failure: troubles.map(troubleText).map(printable).join("\n") },
     ...futures.map(({ what, holds, sentences }) => ({
-      name: what,
-      failure: holds ? "" : sentences.join(" "),
+      name: printable(what),
+      failure: holds ? "" : printable(sentences.join(" ")),
     })),
   ];
   const failures = cases.filter(({ failure }) => failure !== "").length;

@@ -504,6 +504,84 @@ it("asks no webhook to convert a custom kind", async () => {
   expect(report.troubles).toEqual([]);
 });
 
+describe("secrets", () => {
+  const secret = (stringData: Parts): Parts => ({
+    apiVersion: "v1",
+    kind: "Secret",
+    metadata: { name: "keys" },
+    stringData,
+  });
+  const envFrom = [{ secretRef: { name: "keys" } }];
+  const script = (name: string, text: string, more: Parts = {}): readonly Parts[] =>
+    site(name, 1, { ...shell(name, text), envFrom, ...more }).slice(0, 1);
+
+  it("are in no file, and clients still get in", async () => {
+    const { report, kept } = await tryThem(
+      "--lose each",
+      secret({
+        POSTGRES_USER: "postgres",
+        POSTGRES_PASSWORD: "zqx-1",
+        URL: "postgres://postgres:zqx-1@db:5432/postgres",
+      }),
+      ...site("db", 1, { image: "postgres:17", envFrom }, { service: { ports: [{ port: 5432 }] } }),
+      ...script("client", 'until psql $URL -c "select 1"; do sleep 2; done; touch /tmp/in; sleep 1d', {
+        image: "postgres:17",
+        readinessProbe: { exec: { command: ["cat", "/tmp/in"] } },
+      }),
+    );
+    expect(report).toMatchObject({ secrets: "replaced", troubles: [], holds: false });
+    expect([...kept.values()].join()).toContain("postgres:17");
+    expect([...kept.values()].join()).not.toContain("zqx");
+    expect(tableOf(report)).toContain("Each file holds");
+  });
+
+  it("are in no log that is quoted, and that stays text", async () => {
+    const { report, kept } = await tryThem(
+      "",
+      secret({ WORD: "zqxWord" }),
+      ...script("talks", 'echo "\u001B[2J\u0007 \r::warning::$WORD"; exit 1'),
+      ...site("image", 1, { image: "a\n::warning::b" }),
+    );
+    expect(kept.size).toBe(1);
+    for (const text of [tableOf(report), junitOf(report)]) {
+      expect(text).toContain("^[[2J\\u0007 \\r::warning::replaced001");
+      expect(text).not.toMatch(/zqx|^\s*::|[^\P{Cc}\n]/mu);
+    }
+  });
+
+  it("are used as they are where others change the verdict: then nothing is written or quoted", async () => {
+    const isReal = "[ ${#WORD} = 7 ]";
+    const piece = "echo $WORD | cut -c1-5";
+    const { report, kept } = await tryThem(
+      "",
+      secret({ WORD: "zqxWord" }),
+      ...script("needs", `${isReal} && sleep 1d`),
+      ...script("breaks", `${piece}; ${isReal} || sleep 1d`),
+      ...script("probed", "sleep 1d", {
+        readinessProbe: { exec: { command: ["sh", "-c", `${piece}; false`] } },
+      }),
+      ...script("hooked", "sleep 1d", {
+        lifecycle: { postStart: { exec: { command: ["sh", "-c", `${piece}; false`] } } },
+      }),
+      ...script("other", "echo no luck; false"),
+    );
+    expect(report.troubles.map(({ id }) => id.split("/")[2])).toEqual([
+      "breaks",
+      "probed",
+      "hooked",
+      "other",
+    ]);
+    expect(kept.size).toBe(0);
+    expect(JSON.stringify(report)).not.toContain("zqx");
+    expect(tableOf(report)).toMatch(/no luck.*no file is written/s);
+  });
+
+  it("are not in what the API server says", async () => {
+    const wrong = site("web", 1, { ...nginx, imagePullPolicy: "zqxWord" });
+    await expect(tryThem("", secret({ WORD: "zqxWord" }), ...wrong)).rejects.toThrow('"replaced001"');
+  });
+});
+
 describe("the program", () => {
   it.each([
     ["a.yaml --at-least x", "at-least must be"],
