@@ -12,6 +12,7 @@ import { missingRights } from "../../sim/apiserver/auth/missing-rights";
 import { settleApiServices } from "../../sim/apiserver/hooks/api-services";
 import { publishAuthentication } from "../../sim/apiserver/hooks/deferred";
 import { expectNewcomers } from "../../sim/apiserver/hooks/newcomers";
+import { reconcilePolicy } from "../../sim/apiserver/hooks/reconcile-policy";
 import { documentAt } from "../../sim/apiserver/http/documents";
 import { lateDoors } from "../../sim/apiserver/http/late-doors";
 import { proxyRequest } from "../../sim/apiserver/http/proxy";
@@ -64,4 +65,5 @@ lateDoors.provide({
   planResize,
   Impersonation,
   missingRights,
+  reconcilePolicy,
 });

@@ -29,3 +29,6 @@ export const clusterRoles = defineResource<ClusterRole>({
     return errors;
   },
 });
+
+/** With "false", API servers leave a built-in role or binding as it is when they start. */
+export const RBAC_AUTO_UPDATE = "rbac.authorization.kubernetes.io/autoupdate";

@@ -20,8 +20,12 @@ export function breakDown(rule: PolicyRule): PolicyRule[] {
   return parts;
 }
 
+/** What some rules allow and those that are held do not, broken down. */
+export const uncovered = (wanted: readonly PolicyRule[], held: readonly PolicyRule[]): PolicyRule[] =>
+  wanted.flatMap(breakDown).filter((part) => !held.some((rule) => covers(rule, part)));
+
 /** Whether a rule that somebody has allows all that a broken down rule does. */
-export function covers(held: PolicyRule, part: PolicyRule): boolean {
+function covers(held: PolicyRule, part: PolicyRule): boolean {
   const has = (list: readonly string[] | undefined, item: string): boolean =>
     list !== undefined && (list.includes("*") || list.includes(item));
   if (!has(held.verbs, part.verbs[0] as string)) return false;

@@ -1,6 +1,6 @@
 /** Which of the rights that somebody gives they do not have themselves. */
 import { compareText } from "../../../shared/compare";
-import { breakDown, covers } from "../../api/objects/policy-rules";
+import { uncovered } from "../../api/objects/policy-rules";
 import { forbidden } from "../../api/requests/status";
 import type { PolicyRule, Status } from "../../api/types";
 import type { Authorizer } from "./authorizer";
@@ -13,7 +13,7 @@ export function missingRights(
   wanted: readonly PolicyRule[],
 ): Status | undefined {
   const held = authorizer.rbac.rulesIn(user, namespace);
-  const lacking = wanted.flatMap(breakDown).filter((part) => !held.some((rule) => covers(rule, part)));
+  const lacking = uncovered(wanted, held);
   if (lacking.length === 0) return undefined;
   const texts = [...new Set(compact(lacking).map(ruleText))].sort(compareText);
   const why =

@@ -4,7 +4,7 @@
  * `pkg/registry/scheduling/rest/storage_scheduling.go`). Every API server makes what is missing when it starts.
  */
 import { clusterRoleBindings } from "../../api/kinds/cluster-role-binding";
-import { clusterRoles } from "../../api/kinds/cluster-role";
+import { clusterRoles, RBAC_AUTO_UPDATE } from "../../api/kinds/cluster-role";
 import { namespaces } from "../../api/kinds/namespace";
 import { priorityClasses } from "../../api/kinds/priority-class";
 import { roleBindings } from "../../api/kinds/role-binding";
@@ -19,6 +19,7 @@ import {
   type BootstrapBinding,
   type BootstrapRole,
 } from "../auth/bootstrap-policy";
+import { lateDoors } from "../http/late-doors";
 import { createObject } from "../registry/create";
 import { ownScope } from "../registry/scope";
 import type { Server } from "../server";
@@ -27,7 +28,7 @@ const SYSTEM_NAMESPACES = ["kube-system", "kube-public", "kube-node-lease", "def
 const NAMESPACE_CHECK = 1 * MINUTE;
 const RETRY = 500 * MS;
 const LABELS = { "kubernetes.io/bootstrapping": "rbac-defaults" };
-const ANNOTATIONS = { "rbac.authorization.kubernetes.io/autoupdate": "true" };
+const ANNOTATIONS = { [RBAC_AUTO_UPDATE]: "true" };
 const RBAC = "rbac.authorization.k8s.io";
 
 const PRIORITY_CLASSES = [
@@ -55,6 +56,14 @@ export function* bootstrap(server: Server): Task {
   for (const wanted of [...namespacesWanted(), ...policy, ...classesWanted()]) {
     while (!(yield* ensure(server, wanted))) yield RETRY;
   }
+  // Only a request or a dump changes a role, and both wait for the late parts.
+  const reconcile = lateDoors.given?.reconcilePolicy;
+  if (reconcile === undefined) return;
+  for (const wanted of policy)
+    while (!(yield* reconcile(server, wanted.def, wanted.object))) {
+      yield RETRY;
+      while (!(yield* ensure(server, wanted))) yield RETRY;
+    }
 }
 
 /**

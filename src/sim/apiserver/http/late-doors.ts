@@ -9,6 +9,7 @@ import type { Impersonation } from "../auth/impersonation";
 import type { settleApiServices } from "../hooks/api-services";
 import type { publishAuthentication } from "../hooks/deferred";
 import type { expectNewcomers } from "../hooks/newcomers";
+import type { reconcilePolicy } from "../hooks/reconcile-policy";
 import type { missingRights } from "../auth/missing-rights";
 import type * as certificates from "../registry/certificates";
 import type { Converting } from "../registry/conversion";
@@ -47,6 +48,7 @@ export interface LateDoors {
   readonly planResize: typeof planResize;
   readonly Impersonation: typeof Impersonation;
   readonly missingRights: typeof missingRights;
+  readonly reconcilePolicy: typeof reconcilePolicy;
 }
 
 export const lateDoors = new Late<LateDoors>("what only people ask an API server for");

@@ -1,6 +1,6 @@
 /** `kubectl auth reconcile` (kubectl `pkg/cmd/auth/reconcile.go`): roles and bindings give at least what files say. */
 import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/record";
-import { breakDown, covers } from "../../../api/objects/policy-rules";
+import { breakDown, uncovered } from "../../../api/objects/policy-rules";
 import type { PolicyRule } from "../../../api/types";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";
@@ -117,9 +117,7 @@ function merged({ flags }: Context, wanted: AnyObject, there: AnyObject): Outcom
   if (isRecord(wanted["roleRef"]) && !sameJson(wanted["roleRef"], there["roleRef"]))
     return { ...created(wanted), what: "recreate" };
   const [own, rules] = [rulesOf(there), rulesOf(wanted)];
-  const lacking = (of: readonly PolicyRule[], by: readonly PolicyRule[]): readonly PolicyRule[] =>
-    of.flatMap(breakDown).filter((part) => !by.some((rule) => covers(rule, part)));
-  const [missing, extra] = [lacking(rules, own), lacking(own, rules)];
+  const [missing, extra] = [uncovered(rules, own), uncovered(own, rules)];
   const subjects = [recordsIn(there["subjects"]), recordsIn(wanted["subjects"])] as const;
   const without = (of: Subjects, by: Subjects): Subjects =>
     of.filter((one) => !by.some((other) => sameJson(named(one), named(other))));
