@@ -1,5 +1,6 @@
 /** An experiment, as data: one past, several things that may happen next, and what came of each. */
 import type { Command, HistoryEntry } from "../sim/cluster/commands";
+import type { TwinFault } from "../scene/twin-faults";
 import type { Reason } from "../scene/why/reasons";
 
 /** The id of a command that nobody has carried out yet: each gets one of its own then. */
@@ -109,6 +110,8 @@ export interface Findings {
   readonly halted: object;
   /** Nobody could change anything; `time` is undefined where that stays so. */
   readonly frozen: { readonly time?: number };
+  /** A twin does not work well enough to tell. */
+  readonly "no-verdict": object;
   readonly nothing: object;
 }
 
@@ -144,6 +147,12 @@ export interface Grounds {
   readonly why: { readonly reason: Reason };
   /** Nobody can change anything meanwhile; `time` is undefined where that stays so. */
   readonly frozen: { readonly time?: number };
+  /** A twin's scheduler or controllers never led. */
+  readonly "no-leader": object;
+  /** Pods of these were ready in the dump, and do not work in its twin. */
+  readonly "not-started": Named;
+  /** No copy of these worked when the future began. */
+  readonly "was-down": Named;
   /** In kubectl's words. */
   readonly said: { readonly text: string };
 }
@@ -159,10 +168,12 @@ export interface Future {
   readonly begins: number;
   /** How long it was lived (µs). */
   readonly length: number;
-  /** At each instant the worst that holds for any workload but the cluster's own; the first begins at 0. */
+  /** At each instant the worst that holds for any workload but the cluster's own; the first begins at 0. Empty without a verdict. */
   readonly strip: readonly Stretch[];
   readonly finding: Finding;
   readonly grounds: readonly Ground[];
+  /** What failed a twin's self-check, if anything. */
+  readonly faults?: readonly TwinFault[];
   /** A drain was refused, or it or a rollout did not end, whatever else came of it. */
   readonly undone?: true;
   /** The fewest copies of a workload that answered, for those that had fewer than declared. */

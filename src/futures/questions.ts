@@ -80,6 +80,10 @@ function mixed(machines: readonly HostView[]): readonly HostView[] {
   return [...new Set([...firsts, ...machines])];
 }
 
+/** This question if the cluster has somebody to ask it of; else the first for which it has. */
+export const applicable = (wanted: Question, asked: Asked): Question =>
+  [wanted, ...QUESTIONS].find((question) => variationsFor(question, asked).length > 0) ?? wanted;
+
 /** The futures that answer a question; none where there is nobody to ask it of. */
 export function variationsFor(question: Question, asked: Asked): readonly Variation[] {
   const machines = Object.values(asked.hosts)

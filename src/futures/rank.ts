@@ -12,6 +12,7 @@ const ORDER: readonly (keyof Findings)[] = [
   "short-for-good",
   "short",
   "frozen",
+  "no-verdict",
   "nothing",
 ];
 

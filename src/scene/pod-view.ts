@@ -104,10 +104,12 @@ export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualP
   const alive = actual.containers.filter((c) => c.alive);
   if (alive.length === 0) return actual.containers.some((c) => c.exited) ? "exited" : "starting";
   if (alive.length < (pod?.spec.containers.length ?? actual.containers.length)) return "running";
-  // A container that declares a port is ready once it listens.
+  // A container that declares a port is ready once it listens. A stand-in has opened all that it can.
   const declares = (name: string): boolean =>
     (pod?.spec.containers.find((c) => c.name === name)?.ports ?? []).length > 0;
-  return alive.every((c) => !c.hangs && (c.listening || !declares(c.name))) ? "ready" : "running";
+  return alive.every((c) => !c.hangs && (c.listening || c.standsIn || !declares(c.name)))
+    ? "ready"
+    : "running";
 }
 
 function lookOf(pod: Pod, status: string, actual: ActualPod): PodLook {

@@ -40,7 +40,7 @@ export function subjectOf(kind: string, namespace: string, name: string): string
   return `${resourceOf(table)}/${namespace}/${name}`;
 }
 
-function sourceOfNow(cluster: Cluster): Source {
+export function sourceOfNow(cluster: Cluster): Source {
   const { recorded } = cluster;
   recorded.refresh();
   const tables = Object.values(TABLES).map((table) => [resourceOf(table), recorded[table]] as const);

@@ -57,6 +57,8 @@ export const GUESS_KEYS = [
   "ownersForgotten",
   "nodesMade",
   "nodesRenamed",
+  "controlPlaneUnblocked",
+  "imagesRenamed",
   "made",
   "revisionsMade",
   "disksRented",

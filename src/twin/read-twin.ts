@@ -5,6 +5,7 @@ import { readDump, type Dump, type DumpFile, type Progress } from "./reading/rea
 import { told } from "./reading/problem";
 import { grantAccess } from "./repair/access";
 import { Cluster, type Repair } from "./repair/cluster";
+import { unblockControlPlane } from "./repair/control-plane";
 import { deedsOf } from "./repair/deeds";
 import { makeNamed } from "./repair/named";
 import { makeNodes } from "./repair/made-nodes";
@@ -19,6 +20,7 @@ import {
 } from "./repair/owners";
 import { forgetContainers, forgetDevices, forgetProfiles, renewTokens } from "./repair/pods";
 import { leaveOutValues } from "./repair/privacy";
+import { renameRedactedImages } from "./repair/redacted-images";
 import { restoreRevisions } from "./repair/revisions";
 import { served } from "./repair/served";
 import { freeTakenNames } from "./repair/taken-names";
@@ -26,7 +28,7 @@ import { moveTimes, newestTime } from "./repair/times";
 import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volumes";
 
 /** Each sees what those before it left. What containers did is asked between the two lists. */
-const BEFORE: readonly Repair[] = [makeNodes, renewTokens];
+const BEFORE: readonly Repair[] = [makeNodes, renewTokens, renameRedactedImages, unblockControlPlane];
 const AFTER: readonly Repair[] = [
   rebuildOwners,
   rebuildDeployments,

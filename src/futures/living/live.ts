@@ -1,9 +1,11 @@
+import { twinFaults } from "../../scene/twin-faults";
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import type { Command, History } from "../../sim/cluster/commands";
 import { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";
 import { LENGTH, type Future, type Setting, type Variation } from "../experiment";
 import { fateCommands } from "./fates";
 import { settingCommand } from "./settings";
+import { withUnjudged } from "./unjudged";
 import { verdictOf } from "./verdict";
 import { Watch } from "./watch";
 
@@ -43,6 +45,7 @@ export function* liveFuture(
   if (variation.first !== undefined) yield* set(cluster, variation.first);
   const { what } = variation;
   const watch = new Watch(cluster, variation.only, what);
+  const faults = twinFaults.get()(cluster);
   const begun = kernel.now;
   const lines: TypedLine[] = [];
   const steps = [...variation.steps].sort((a, b) => a.after - b.after);
@@ -59,12 +62,13 @@ export function* liveFuture(
     watch.look();
     yield cluster;
   }
+  const verdict = { strip: watch.strip(), ...verdictOf({ cluster, what, watch, lines, length }) };
   return {
     id: variation.id,
     begins: begun - past,
     length,
-    strip: watch.strip(),
-    ...verdictOf({ cluster, what: variation.what, watch, lines, length }),
+    ...verdict,
+    ...withUnjudged(verdict, watch, faults, variation.only),
     entries: cluster.history.entries,
     hash: cluster.hash(),
   };

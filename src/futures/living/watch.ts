@@ -5,7 +5,7 @@ import { hasQuorum, standingOf } from "../../scene/standing";
 import { isMachinePart } from "../../scene/machine-part";
 import { saysUnready } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
-import { isPodReady } from "../../sim/api/objects/meta";
+import { isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
@@ -103,6 +103,7 @@ export class Watch {
   readonly #owners = new WeakMap<Pod, string>();
   /** Where the pods of these workloads were when the watch began. */
   readonly #places: readonly { readonly workload: string; readonly host: string }[];
+  readonly #down: readonly string[];
   readonly #frozen: { readonly from: Micros; readonly is: boolean }[] = [];
 
   /** `only`: workloads that are asked about; else all are. `what` is about to happen. */
@@ -114,6 +115,14 @@ export class Watch {
     this.#only = only && new Set(only);
     this.#begun = cluster.kernel.now;
     this.look();
+    const unfinished = new Set(
+      [...cluster.recorded.pods.values()]
+        .filter((pod) => !isPodTerminal(pod))
+        .map((pod) => this.#owners.get(pod)),
+    );
+    this.#down = [...this.#before]
+      .filter(([id, { ready, want }]) => ready === 0 && want > 0 && (hasNumber(id) || unfinished.has(id)))
+      .map(([id]) => id);
     this.#places = [...cluster.recorded.pods.values()]
       .map((pod) => ({ workload: workloadOf(cluster.recorded, pod), host: pod.spec.nodeName ?? "" }))
       .filter(({ workload, host }) => host !== "" && this.#workloads.has(workload));
@@ -128,6 +137,11 @@ export class Watch {
   /** By the ids of the workloads. */
   get workloads(): ReadonlyMap<string, readonly Since[]> {
     return this.#workloads;
+  }
+
+  /** Workloads that should have had a working copy when the watch began, and had none. */
+  get down(): readonly string[] {
+    return this.#down;
   }
 
   /** Since when nobody can write anything, or can again. */

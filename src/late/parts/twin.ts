@@ -1,5 +1,11 @@
 /** What somebody's own cluster begins with, read from its dump. */
+import { checkTwin, twinFaultsOf } from "../../scene/twin-check";
+import { twinFaults } from "../../scene/twin-faults";
+import { twinSettling } from "../../sim/cluster/cluster";
 import { Restored } from "../../sim/cluster/twin/restored";
 import { restoring } from "../../sim/cluster/twin/restoring";
+import { settle } from "../../sim/cluster/twin/settling";
 
 restoring.provide((config, hash) => new Restored(config, hash));
+twinSettling.provide((cluster) => settle(cluster, checkTwin));
+twinFaults.provide(twinFaultsOf);

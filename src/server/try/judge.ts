@@ -28,7 +28,7 @@ export function judgedFuture(
   return {
     what: whatText(what),
     future,
-    holds: below.length === 0 && future.undone !== true && !lacksRoom(future),
+    holds: finding.key !== "no-verdict" && below.length === 0 && future.undone !== true && !lacksRoom(future),
     sentences: [
       findingText(finding),
       ...grounds.map(groundText),

@@ -1,4 +1,4 @@
-/** `npx kubarium twin`: the page, with somebody's own cluster in it. */
+/** `kubarium twin`: the page, with somebody's own cluster in it. */
 import path from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
@@ -10,6 +10,7 @@ import { told } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";
 import { rename } from "../../twin/rename";
+import { selfCheck } from "../try/twin-check";
 import { filesAt } from "./files";
 import { listCluster } from "./kubectl";
 
@@ -58,7 +59,9 @@ export async function twinProgram(args: readonly string[], command: string, show
     return;
   }
   console.log(`${twin.name}: ${twin.machines.length} machines, ${twin.objects.length} objects`);
-  await show(flags, JSON.stringify(isRenamed ? rename(twin) : twin));
+  const shown = isRenamed ? rename(twin) : twin;
+  await show(flags, JSON.stringify(shown));
+  if (process.exitCode === undefined) for (const line of await selfCheck(shown)) console.log(line);
 }
 
 interface TwinOptions {

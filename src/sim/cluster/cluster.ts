@@ -1,5 +1,6 @@
 import { assert } from "../../shared/assert";
 import { FNV_START, hex8, mixText } from "../../shared/hash";
+import { Late } from "../../shared/late";
 import { ok, type Result } from "../../shared/result";
 import { muteEvents } from "../client/event-recorder";
 import { Kernel, type OnFault } from "../kernel/kernel";
@@ -22,6 +23,9 @@ import type { Answer, StreamCall, StreamSink } from "./workstation";
 const BOOT_LIMIT = 240 * SECOND;
 /** Stage opens this long after all that was installed is ready. */
 const SETTLE = 2 * SECOND;
+
+/** Ends the boot of a twin with its self-check. */
+export const twinSettling = new Late<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
 
 export interface ClusterOptions {
   /** Messages that the trace keeps. */
@@ -123,6 +127,7 @@ export class Cluster {
     }
     kernel.runUntil(kernel.now + SETTLE);
     muteEvents(kernel, false);
+    if (this.machines.restored !== undefined) yield* twinSettling.get()(this);
     this.#openedAt = kernel.now;
     this.#checkpoints.offer(kernel, this.recorded);
   }

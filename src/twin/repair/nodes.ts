@@ -66,8 +66,8 @@ export function machinesOf(cluster: Cluster): readonly TwinMachine[] {
     return machineOf(node, isOne && ++masters <= MOST_MASTERS ? "master" : "worker");
   });
   const own = all.filter(({ role }) => role === "master");
-  // Somebody answered when the dump was taken.
-  if (own.length > 0 && own.every(({ off }) => off === true))
+  // Somebody answered when the dump was taken: etcd had its majority.
+  if (own.length > 0 && 2 * own.filter(({ off }) => off === true).length >= own.length)
     return all.map(({ off, ...one }) => (off === true && one.role === "worker" ? { ...one, off } : one));
   if (own.length > 0) return all;
   const names = new Set(all.map(({ name }) => name));

@@ -1,13 +1,15 @@
 /** Whose cluster this is a twin of, from when, and what is not as it was there. */
-import { ChevronDown } from "lucide-react";
+import { ChevronDown, TriangleAlert } from "lucide-react";
 import { Popover } from "radix-ui";
 import type { ReactNode } from "react";
 import { perform } from "../actions/registry";
 import { whatIfAction } from "../actions/what-if";
 import { Button } from "../components/button";
 import { InTurn } from "../components/in-turn";
+import { TwinFaultList } from "../components/twin-fault-list";
 import { text } from "../i18n/text";
 import { twinWords } from "../i18n/twin";
+import { faultSummary, faultText } from "../i18n/twin-faults";
 import { momentText } from "../i18n/units";
 import { useCluster } from "../store/cluster-store";
 import type { TwinView } from "../../worker/protocol/protocol";
@@ -16,16 +18,27 @@ import type { TwinView } from "../../worker/protocol/protocol";
 const SHOWN = 12;
 
 function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
-  const { name, takenAt, guesses } = twin;
+  const { name, takenAt, guesses, faults } = twin;
   const words = twinWords();
+  const isWhole = faults.length === 0;
   const count = guesses.reduce((sum, { subjects }) => sum + subjects.length, 0);
   return (
     <Popover.Root>
       <Popover.Trigger asChild>
-        <Button data-twin title={words.stays}>
+        <Button data-twin title={isWhole ? words.stays : faultSummary(faults)}>
           <b className="max-w-[12em] truncate">{name}</b>
-          {takenAt !== undefined && <span className="max-[1700px]:hidden">{momentText(takenAt)}</span>}
-          {count > 0 && <span className="text-gold max-[1500px]:hidden">{words.guessCount(count)}</span>}
+          {!isWhole && (
+            <span className="flex items-center gap-1 text-bad" role="alert">
+              <TriangleAlert size={15} aria-hidden />
+              <span className="max-[1200px]:sr-only">{faultSummary(faults)}</span>
+            </span>
+          )}
+          {isWhole && takenAt !== undefined && (
+            <span className="max-[1700px]:hidden">{momentText(takenAt)}</span>
+          )}
+          {isWhole && count > 0 && (
+            <span className="text-gold max-[1500px]:hidden">{words.guessCount(count)}</span>
+          )}
           <ChevronDown size={13} aria-hidden />
         </Button>
       </Popover.Trigger>
@@ -37,6 +50,8 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
           collisionPadding={8}
         >
           {takenAt !== undefined && <b>{momentText(takenAt)}</b>}
+          {isWhole && <p className="m-0">{words.works}</p>}
+          <TwinFaultList faults={faults.map(faultText)} />
           {count > 0 && <h2 className="m-0 text-[15px]">{words.guessTitle}</h2>}
           {guesses.map(({ key, subjects }) => (
             <section key={key}>

@@ -47,9 +47,11 @@ export function Asked(): ReactNode {
   };
   const isSystem = (knob: Knob): boolean | undefined => scene.workloads[whose(knob)]?.system;
   const subjects: readonly Subject[] = [
-    ...QUESTIONS.filter((one) => variationsFor(one, scene).length > 0),
+    ...QUESTIONS.filter((one) => one === subject || variationsFor(one, scene).length > 0),
     // Where people have workloads, nobody means those of the cluster itself.
-    ...KNOBS.filter((knob) => whose(knob) !== "" && isSystem(knob) === isSystem("replicas")),
+    ...KNOBS.filter(
+      (knob) => knob === subject || (whose(knob) !== "" && isSystem(knob) === isSystem("replicas")),
+    ),
   ];
   const options = subjects.map((value) => ({
     value,

@@ -18,14 +18,24 @@ const FLAGS: Readonly<Record<Question, string>> = {
 
 export function CiLine({ question }: { readonly question: Question }): ReactNode {
   const words = futureWords();
-  const line = `npx kubarium try k8s/*.yaml ${FLAGS[question]}`;
+  const args = `k8s/*.yaml ${FLAGS[question]}`;
+  return (
+    <>
+      <Line hint={words.ciHint} line={`kubarium try ${args}`} />
+      <Line hint={words.checkoutHint} line={`npm run -s try -- ${args}`} />
+    </>
+  );
+}
+
+function Line({ hint, line }: { readonly hint: string; readonly line: string }): ReactNode {
+  const words = futureWords();
   const copy = async (): Promise<void> => {
     await copyText(line);
     toast("info", words.copied, line);
   };
   return (
     <div className="ci-line">
-      <p>{words.ciHint}</p>
+      <p>{hint}</p>
       <code>{line}</code>
       <Button onClick={() => attempt(words.copy, copy())}>{words.copy}</Button>
     </div>

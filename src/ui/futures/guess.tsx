@@ -51,7 +51,7 @@ export function Guessed(): ReactNode {
   const words = futureWords();
   const now = variations.find(({ isNow }) => isNow);
   const strip = futures.find(({ id }) => id === now?.id)?.strip;
-  if (guess === null || guess === undefined || strip === undefined) return null;
+  if (guess === null || guess === undefined || strip === undefined || strip.length === 0) return null;
   const end = endOf(strip, subject);
   const real = end === undefined ? words.never(exactSpanText(now?.length ?? LENGTH)) : exactSpanText(end);
   return <p className="from">{words.guessed(exactSpanText(guess), real)}</p>;

@@ -24,6 +24,7 @@ export function Strip({ future, label, guess, enter }: StripProps): ReactNode {
       tell={(time) => words.goThere(momentOf(time))}
       choose={enter}
     >
+      {strip.length === 0 && <i data-fare="none" style={{ flexGrow: 1 }} />}
       {strip.map(({ from, fare }, i) => (
         <i
           key={from}

@@ -6,9 +6,11 @@ import { LENGTH, type Future } from "../../futures/experiment";
 import { byHarm } from "../../futures/rank";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
+import { TwinFaultList } from "../components/twin-fault-list";
 import { useFocusBack } from "../hooks/focus";
 import { chanceText, findingText, futureWords, groundText, lostText } from "../i18n/futures";
 import { clockText, exactSpanText, spanText } from "../i18n/text";
+import { faultText } from "../i18n/twin-faults";
 import { currentScene } from "../store/cluster-store";
 import { endWondering, enter, isKnob, liveAll, stopLiving, tryChance, useFutures } from "../store/futures";
 import { Asked, nameOf } from "./asked";
@@ -142,6 +144,7 @@ export function WhatIf(): ReactNode {
         )}
         <Guessed />
       </header>
+      <TwinFaultList faults={futures[0]?.faults?.map(faultText) ?? []} />
       {isAsked && <Guess />}
       {error !== "" && <p role="alert">{error}</p>}
       {variations.length === 0 && <p>{words.none}</p>}

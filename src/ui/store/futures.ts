@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { KNOBS, type Future, type Knob, type Variation, type What } from "../../futures/experiment";
 import { turning, workloadsWith } from "../../futures/knobs";
-import { variationsFor, type Question } from "../../futures/questions";
+import { applicable, variationsFor, type Question } from "../../futures/questions";
 import { liveFutures, type Life, type Living } from "../../worker/client/futures";
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
@@ -95,7 +95,10 @@ const workers = (): number => {
 function begin(subject: Subject, workload: string | undefined): Partial<Wondering> {
   const scene = currentScene();
   if (scene === null) return { subject };
-  if (!isKnob(subject)) return { subject, variations: variationsFor(subject, scene) };
+  if (!isKnob(subject)) {
+    const question = applicable(subject, scene);
+    return { subject: question, variations: variationsFor(question, scene) };
+  }
   const whose = workload ?? workloadsWith(subject, scene.workloads)[0] ?? "";
   const variations = turning(subject, whose, scene.workloads[whose]);
   return { subject, workload: whose, guess: null, variations };

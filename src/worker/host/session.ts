@@ -1,3 +1,4 @@
+import { twinFaults } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { configError } from "../../sim/cluster/config";
@@ -271,7 +272,7 @@ export class Session {
       const from = {
         ...(parent === undefined ? {} : { parent }),
         ...(differsFrom === undefined ? {} : { differsFrom }),
-        ...(twin && { twin: viewOf(twin) }),
+        ...(twin && { twin: viewOf(twin, cluster) }),
       };
       return { t: "snapshot", scene: film.begin(), clock, seq, config, branch, ...from };
     }
@@ -360,7 +361,8 @@ export class Session {
   }
 }
 
-const viewOf = ({ name, takenAt, guesses }: Twin): TwinView => ({
+const viewOf = ({ name, takenAt, guesses }: Twin, cluster: Cluster): TwinView => ({
+  faults: twinFaults.get()(cluster),
   name,
   guesses,
   ...(takenAt !== undefined && { takenAt }),

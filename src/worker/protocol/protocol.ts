@@ -6,6 +6,7 @@
  * instead of queueing them.
  */
 import type { Part } from "./pieces";
+import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
 import type { Future, Variation } from "../../futures/experiment";
@@ -55,7 +56,7 @@ export interface BranchRecord {
 }
 
 /** What the page says of a twin. */
-export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses">;
+export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses"> & { readonly faults: readonly TwinFault[] };
 
 /** What the page asks of the worker. */
 export type PageRequest =

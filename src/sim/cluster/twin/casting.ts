@@ -80,6 +80,11 @@ export class Casting implements Cast {
     return own?.image === image ? own : this.#deeds.get(inAny(pod.namespace, name, image));
   }
 
+  /** From now on such containers just run, whatever their image does here. */
+  standIn(namespace: string, { name, image = "" }: Played): void {
+    this.#deeds.set(inAny(namespace, name, image), { namespace, container: name, image, does: "runs" });
+  }
+
   /** The images that a machine had when the dump was taken. */
   imagesOn(machine: string): readonly string[] {
     return [...(this.#onMachines.get(machine) ?? [])];

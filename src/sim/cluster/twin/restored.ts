@@ -4,7 +4,7 @@ import { longHash } from "../../../shared/hash";
 import { isRecord } from "../../../shared/record";
 import type { Twin, TwinMachine } from "../../../shared/twin";
 import { value } from "../../api/notation/quantity";
-import { isPodReady, objectKey } from "../../api/objects/meta";
+import { controllerOf, isPodReady, isPodTerminal, objectKey } from "../../api/objects/meta";
 import type { ApiObject, Node, PersistentVolume, Pod, Service } from "../../api/types";
 import { REGION } from "../../cloud/cloud-api";
 import { DISK_DRIVER } from "../../api/kinds/storage-class";
@@ -37,13 +37,14 @@ const FOUND_OUT: ReadonlySet<string> = new Set(["Ready", "ContainersReady"]);
 export class Restored {
   readonly network: ClusterNetwork;
   readonly casting: Casting;
+  /** The pods that were ready in the dump, and were not about to end. */
+  readonly serving: readonly Pod[];
   readonly #machines: ReadonlyMap<string, TwinMachine>;
   readonly #blocks: ReadonlyMap<string, string>;
   readonly #nodes: ReadonlyMap<string, Node>;
   /** Static pods as the API showed them. */
   readonly #mirrors: readonly Pod[];
   readonly #pods: readonly Pod[];
-  readonly #wereReady: readonly string[];
   readonly #volumes: readonly PersistentVolume[];
   readonly #data: StateImage;
 
@@ -60,9 +61,9 @@ export class Restored {
     const pods = all(twin, "Pod");
     this.#mirrors = pods.filter(isMirror);
     this.#pods = pods.filter((pod) => !isMirror(pod));
-    this.#wereReady = this.#pods
-      .filter((pod) => isPodReady(pod) && !this.isOff(pod.spec.nodeName))
-      .map((pod) => objectKey(pod));
+    this.serving = this.#pods.filter(
+      (pod) => isPodReady(pod) && !this.isOff(pod.spec.nodeName) && !isEnding(pod),
+    );
     const others = pods.filter((pod) => !isOurs(pod));
     const played = new Set(others.map((pod) => objectKey(pod)));
     this.casting = new Casting(
@@ -152,8 +153,8 @@ export class Restored {
   isAtRest(recorded: Recorded): boolean {
     recorded.refresh();
     if (recorded.revision < this.#data.store.revision) return false;
-    return this.#wereReady.every((key) => {
-      const pod = recorded.pods.get(key);
+    return this.serving.every((was) => {
+      const pod = recorded.pods.get(objectKey(was));
       return pod === undefined || isPodReady(pod);
     });
   }
@@ -198,6 +199,9 @@ export class Restored {
     };
   }
 }
+
+const isEnding = (pod: Pod): boolean =>
+  pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod) || controllerOf(pod)?.kind === "Job";
 
 const OWN_LABEL = /^(?:beta\.)?kubernetes\.io\/(?:arch|os|hostname)$/;
 

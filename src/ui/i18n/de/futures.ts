@@ -97,7 +97,8 @@ export const futures: FutureWords = {
   asTable: "Als Tabelle",
   asStrips: "Als Streifen",
   forCi: "Für CI",
-  ciHint: "Dieselbe Frage für Manifeste, bevor sie übernommen werden:",
+  ciHint: "Dieselbe Frage für Manifeste, bevor sie übernommen werden. Wenn Kubarium installiert ist:",
+  checkoutHint: "In einem Checkout von Kubarium:",
   copy: "Kopieren",
   copied: "Kopiert",
   goThere: (time) => `${time} · klicken, um dort zu sein`,
@@ -125,6 +126,7 @@ export const futures: FutureWords = {
     halted: () => "Der Rollout kommt nicht zum Ende",
     frozen: ({ time }) =>
       time === undefined ? "Niemand kann mehr etwas ändern" : `${span(time)} lang kann niemand etwas ändern`,
+    "no-verdict": () => "Kein Urteil",
     nothing: () => "Nichts fehlt",
   },
   grounds: {
@@ -160,6 +162,10 @@ export const futures: FutureWords = {
       time === undefined
         ? "Niemand kann mehr etwas ändern."
         : `${span(time)} lang kann niemand etwas ändern.`,
+    "no-leader": () => "Die Control Plane dieses Zwillings arbeitet nicht.",
+    "not-started": ({ names }) =>
+      `Nicht beurteilt: ${who(names)}. Pods davon konnten in diesem Zwilling nicht starten.`,
+    "was-down": ({ names }) => `Nicht beurteilt: ${who(names)}. Davon lief schon vorher keine Kopie.`,
     said: ({ text }) => text,
   },
 };

@@ -14,6 +14,20 @@ export const twin: TwinWords = {
   guessCount: (count) => (count === 1 ? "1 Sache ist geraten" : `${count} Sachen sind geraten`),
   guessTitle: "Was nicht so ist, wie es war",
   more: (count) => `und ${count} weitere`,
+  works:
+    "Selbsttest bestanden: Scheduler und Controller führen, und die Pods, die bereit waren, sind gestartet.",
+  faultTitle: "Was in deinem Cluster lief und in diesem Zwilling nicht gestartet ist",
+  planeDown: "Control Plane nicht gestartet",
+  podsDown: (count) => `${count} ${count === 1 ? "Pod" : "Pods"} nicht gestartet`,
+  faults: {
+    "no-leader": (name) => `${name} führt nicht.`,
+    "not-running": (name, count) =>
+      `${name}: ${count} ${count === 1 ? "Pod arbeitet" : "Pods arbeiten"} nicht.`,
+    "not-listening": (name, count) =>
+      `${name}: ${count} ${count === 1 ? "Pod lauscht" : "Pods lauschen"} nicht auf den angegebenen Ports.`,
+    deleted: (name, count) =>
+      `${name}: Ein Controller hat ${count} ${count === 1 ? "Pod" : "Pods"} gelöscht, und keiner kam nach.`,
+  },
   guesses: {
     noSuccessors:
       "Für die Besitzer dieser Pods handelt hier niemand. Geht ein Pod verloren, kommt keiner nach.",
@@ -21,6 +35,9 @@ export const twin: TwinWords = {
     ownersForgotten: "Ihre Besitzer fehlten. Sie stehen jetzt für sich.",
     nodesMade: "Diese Maschinen fehlten. Ihre Größen sind erfunden.",
     nodesRenamed: "So wie diese Maschinen heißt hier schon etwas anderes. Sie enden jetzt auf -node.",
+    controlPlaneUnblocked:
+      "Mit ihnen wäre die Control Plane hier nicht gestartet. Sie wurden geändert oder neu angelegt.",
+    imagesRenamed: "Die Datei verbirgt die Namen ihrer Images. Sie haben erfundene.",
     made: "Pods nennen sie, und sie fehlten. Sie sind erfunden.",
     revisionsMade: "Die Aufzeichnungen ihrer Versionen wurden aus ihren Pods gemacht.",
     disksRented: "Ihre Platten gehörten einer anderen Cloud. Hier gehören sie dieser, und sie sind leer.",

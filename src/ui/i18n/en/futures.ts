@@ -108,7 +108,8 @@ export const futures = {
   asTable: "As a table",
   asStrips: "As strips",
   forCi: "For CI",
-  ciHint: "The same question for manifests, before they are merged:",
+  ciHint: "The same question for manifests, before they are merged. With Kubarium installed:",
+  checkoutHint: "In a checkout of Kubarium:",
   copy: "Copy",
   copied: "Copied",
   goThere: (time: string) => `${time} · click to be there`,
@@ -138,6 +139,7 @@ export const futures = {
       time === undefined
         ? "Nobody can change anything any more"
         : `Nobody can change anything for ${span(time)}`,
+    "no-verdict": () => "No verdict",
     nothing: () => "Nothing is missed",
   } satisfies Words<Findings>,
   grounds: {
@@ -170,6 +172,9 @@ export const futures = {
       time === undefined
         ? "Nobody can change anything any more."
         : `Nobody can change anything for ${span(time)}.`,
+    "no-leader": () => "The control plane of this twin does not work.",
+    "not-started": ({ names }) => `Not judged: ${who(names)}, with pods that could not start in this twin.`,
+    "was-down": ({ names }) => `Not judged: ${who(names)}, with no working copy to begin with.`,
     said: ({ text }) => text,
   } satisfies Words<Omit<Grounds, "why">>,
 };

@@ -1,5 +1,7 @@
 /** Clusters that people bring along. */
+import type { TwinFault } from "../../../scene/twin-faults";
 import type { Guess } from "../../../shared/twin";
+import { plural } from "./plural";
 
 export const twin = {
   own: "Your own cluster",
@@ -15,6 +17,18 @@ export const twin = {
   guessCount: (count: number) => (count === 1 ? "1 thing is a guess" : `${count} things are guesses`),
   guessTitle: "What is not as it was",
   more: (count: number) => `and ${count} more`,
+  works: "Self-check passed: scheduler and controllers lead, and the pods that were ready have started.",
+  faultTitle: "What worked in your cluster and did not start in this twin",
+  planeDown: "Control plane did not start",
+  podsDown: (count: number) => `${plural(count, "pod", "pods")} did not start`,
+  faults: {
+    "no-leader": (name: string) => `${name} does not lead.`,
+    "not-running": (name, count) => `${name}: ${plural(count, "pod does", "pods do")} not work.`,
+    "not-listening": (name, count) =>
+      `${name}: ${plural(count, "pod does", "pods do")} not listen on the declared ports.`,
+    deleted: (name, count) =>
+      `${name}: a controller deleted ${plural(count, "pod", "pods")}, and none came instead.`,
+  } satisfies Record<TwinFault["key"], (name: string, count: number) => string>,
   guesses: {
     noSuccessors:
       "The owners of these pods are of a kind that nothing here acts for. A pod that is lost gets no successor.",
@@ -22,6 +36,9 @@ export const twin = {
     ownersForgotten: "Their owners were missing. They stand alone now.",
     nodesMade: "These machines were missing. Their sizes are made up.",
     nodesRenamed: "Something else here has the names of these machines. They end with -node now.",
+    controlPlaneUnblocked:
+      "These would have kept the control plane from starting here. They were changed or made anew.",
+    imagesRenamed: "The dump hides the names of their images. They have made-up ones.",
     made: "Pods name these, and they were missing. They are made up.",
     revisionsMade: "The records of their versions were made from their pods.",
     disksRented: "Their disks were of another cloud. Here they are of this one, and empty.",

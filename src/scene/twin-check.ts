@@ -1,0 +1,106 @@
+/** A twin's self-check: do scheduler and controllers lead, and does each pod work that was ready in the dump? */
+import { isRecord } from "../shared/record";
+import { isPodReady } from "../sim/api/objects/meta";
+import type { Pod } from "../sim/api/types";
+import type { Cluster } from "../sim/cluster/cluster";
+import { containersOn } from "../sim/node/runtime/shims";
+import { LogFile, logPath } from "../sim/node/runtime/cri/log-file";
+import { actualPods } from "./actual";
+import { leaderOf } from "./path";
+import { hostUid } from "./pod-timers";
+import { actualOf } from "./pod-view";
+import { sourceOfNow, subjectOf, type Source } from "./source";
+import type { TwinFault } from "./twin-faults";
+import { troublesOf } from "./why/pod";
+import { because, type Reason } from "./why/reasons";
+import { standingTroubles } from "./why/standing";
+import { workloadOf } from "./workload-views";
+
+const ELECTED = ["kube-scheduler", "kube-controller-manager"];
+const LONGEST_LINE = 600;
+const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\]/;
+
+/** The ids of what failed when each twin opened. What fails later is somebody's doing. */
+const failed = new WeakMap<Cluster, ReadonlySet<string>>();
+
+/** Checks a twin that is about to open, and keeps the result. @returns whether all works */
+export function checkTwin(cluster: Cluster): boolean {
+  const ids = new Set([...lacking(sourceOfNow(cluster)).keys(), ...leaderless(cluster)]);
+  failed.set(cluster, ids);
+  return ids.size === 0;
+}
+
+/** What failed the check and still does not work, the control plane first. Nothing for a cluster that is no twin. */
+export function twinFaultsOf(cluster: Cluster): readonly TwinFault[] {
+  const ids = failed.get(cluster);
+  if (ids === undefined || ids.size === 0) return [];
+  const source = sourceOfNow(cluster);
+  return [
+    ...leaderless(cluster)
+      .filter((id) => ids.has(id))
+      .map((id): TwinFault => ({ key: "no-leader", id, pods: [], reasons: whyNoLeader(source, id) })),
+    ...[...lacking(source)].filter(([id]) => ids.has(id)).map(([id, pods]) => podFault(source, id, pods)),
+  ];
+}
+
+const leaderless = (cluster: Cluster): readonly string[] =>
+  ELECTED.filter((process) => leaderOf(cluster, process) === undefined);
+
+function works({ kernel }: Cluster, pod: Pod): boolean {
+  const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
+  if (host === undefined || !isPodReady(pod) || pod.metadata.deletionTimestamp !== undefined) return false;
+  return actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
+}
+
+/** The dump's ready pods that do not work, by workload. One that was replaced or scaled away is not missing. */
+function lacking(source: Source): ReadonlyMap<string, readonly Pod[]> {
+  const { cluster } = source;
+  const byWorkload = (pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> => {
+    const groups = new Map<string, readonly Pod[]>();
+    for (const pod of pods) {
+      const id = workloadOf(cluster.recorded, pod);
+      groups.set(id, [...(groups.get(id) ?? []), pod]);
+    }
+    return groups;
+  };
+  const working = byWorkload(source.pods().filter((pod) => works(cluster, pod)));
+  const found = new Map<string, readonly Pod[]>();
+  for (const [id, pods] of byWorkload(cluster.machines.restored?.serving ?? [])) {
+    const uids = new Set(working.get(id)?.map(({ metadata }) => metadata.uid));
+    const count = Math.min(pods.length, replicasOf(source, id)) - uids.size;
+    if (count > 0) found.set(id, pods.filter(({ metadata }) => !uids.has(metadata.uid)).slice(0, count));
+  }
+  return found;
+}
+
+function replicasOf(source: Source, id: string): number {
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const owner = source.get(subjectOf(kind, namespace, name));
+  const spec = owner !== undefined && "spec" in owner ? owner.spec : undefined;
+  return isRecord(spec) && typeof spec["replicas"] === "number" ? spec["replicas"] : Infinity;
+}
+
+function podFault(source: Source, id: string, missing: readonly Pod[]): TwinFault {
+  const { cluster } = source;
+  const pods = missing.map(({ metadata }) => metadata.name);
+  const pod =
+    missing.map(({ metadata }) => source.podByUid(metadata.uid)).find((one) => one !== undefined) ??
+    source.pods().find((one) => workloadOf(cluster.recorded, one) === id && !works(cluster, one));
+  if (pod === undefined) return { key: "deleted", id, pods, reasons: [] };
+  const { really, reasons } = troublesOf(source, pod);
+  const standing = standingTroubles(source);
+  const all = standing.length > 0 ? standing : [...really, ...reasons];
+  return { key: all.length > 0 ? "not-running" : "not-listening", id, pods, reasons: all };
+}
+
+function whyNoLeader(source: Source, process: string): readonly Reason[] {
+  const standing = standingTroubles(source);
+  if (standing.length > 0) return standing;
+  const host = source.cluster.machines.masters.find(({ powered }) => powered);
+  if (host === undefined) return [];
+  const container = [...containersOn(host)].findLast(({ config }) => config.name === process);
+  const log =
+    container && host.disk.read(logPath(container.sandbox.config, process, container.config.attempt));
+  if (!(log instanceof LogFile)) return [because("process-down", { host: host.name, process })];
+  return [because("last-words", { text: log.tail(1, LONGEST_LINE).replace(KLOG_HEADER, "").trim() })];
+}

@@ -1,0 +1,53 @@
+/** The last stretch of a twin's boot, for one in which not all works at once. */
+import { objectKey } from "../../api/objects/meta";
+import { SECOND } from "../../kernel/time";
+import type { Cluster } from "../cluster";
+import type { Restored } from "./restored";
+
+/** Programs have until then to begin. */
+const PATIENCE = 60 * SECOND;
+/** Longer than any back-off of a kubelet: it tries all again, and says in Events what is wrong. */
+const GRACE = 320 * SECOND;
+
+/** Lets time pass until the twin passes its check, or has had its time. */
+export function* settle(
+  cluster: Cluster,
+  passes: (cluster: Cluster) => boolean,
+): Generator<void, void, undefined> {
+  const { kernel, machines } = cluster;
+  const { restored } = machines;
+  if (restored === undefined) return;
+  function* passesBy(end: number): Generator<void, boolean, undefined> {
+    while (!passes(cluster)) {
+      if (kernel.now >= end) return false;
+      kernel.runUntil(kernel.now + SECOND);
+      yield;
+    }
+    return true;
+  }
+  if (yield* passesBy(PATIENCE)) return;
+  kernel.external(() => standInForFailed(cluster, restored));
+  yield* passesBy(kernel.now + GRACE);
+}
+
+/**
+ * A modelled program may fail for want of what no dump has: files, custom kinds, a database outside. Its containers
+ * start again, and then do what the dump says. So do their successors.
+ */
+function standInForFailed(cluster: Cluster, { casting, serving }: Restored): void {
+  const failed = serving.flatMap((pod) => {
+    const { namespace, name } = pod.metadata;
+    const statuses = cluster.recorded.pods.get(objectKey(pod))?.status.containerStatuses;
+    return pod.spec.containers.flatMap((container) => {
+      if (casting.isReady(pod, container) !== undefined) return [];
+      const isReady = statuses?.some((one) => one.name === container.name && one.ready) === true;
+      const processes = cluster.containerProcesses(namespace, name, container.name);
+      const answers = processes.some(({ listening }) => listening > 0 || !container.ports?.length);
+      return isReady && answers ? [] : { namespace, container, processes };
+    });
+  });
+  for (const { namespace, container, processes } of failed) {
+    casting.standIn(namespace, container);
+    for (const process of processes) process.kill();
+  }
+}

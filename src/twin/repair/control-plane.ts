@@ -1,0 +1,56 @@
+/** A twin's control plane is newer than the dump's, and starts from nothing. What would keep it from starting goes. */
+import { clusterRoles, RBAC_AUTO_UPDATE } from "../../sim/api/kinds/cluster-role";
+import { clusterRoleBindings } from "../../sim/api/kinds/cluster-role-binding";
+import { namespaces } from "../../sim/api/kinds/namespace";
+import { resourceQuotas } from "../../sim/api/kinds/resource-quota";
+import type { ResourceDefinition } from "../../sim/api/resource";
+import type { StoredObject } from "../../sim/api/types";
+import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
+
+/** The built-in roles and bindings by which components work. */
+const OF_COMPONENTS =
+  /^system:(?:kube-scheduler|(?:kube|cloud)-controller-manager|node-proxier|controller:.+)$/;
+const SYSTEM_NAMESPACE = /^(?:default|kube-(?:system|public|node-lease))$/;
+const LEASES = "count/leases.coordination.k8s.io";
+
+export const unblockControlPlane: Repair = (cluster) => {
+  const drop = [...unreconcilable(cluster, clusterRoles), ...unreconcilable(cluster, clusterRoleBindings)];
+  const put = [...activeNamespaces(cluster), ...quotasWithoutLeases(cluster)];
+  return { drop, put, guesses: { controlPlaneUnblocked: [...drop, ...put].map(titleOf) } };
+};
+
+/** The API server could not add to these what they lack. It makes them anew. */
+function unreconcilable<T extends StoredObject>(cluster: Cluster, def: ResourceDefinition<T>): readonly T[] {
+  return cluster.of(def).filter((one) => {
+    const { name, annotations, finalizers = [] } = one.metadata;
+    if (!OF_COMPONENTS.test(name)) return false;
+    return (
+      annotations?.[RBAC_AUTO_UPDATE] === "false" ||
+      finalizers.length > 0 ||
+      def.validateCreate(one).length > 0
+    );
+  });
+}
+
+/** Nothing can be made in a namespace that is being deleted. */
+const activeNamespaces = (cluster: Cluster): readonly Whole[] =>
+  cluster.of(namespaces).flatMap(({ metadata: { deletionTimestamp, ...metadata }, ...namespace }) => {
+    const isEnding = deletionTimestamp !== undefined || namespace.status.phase === "Terminating";
+    return isEnding && SYSTEM_NAMESPACE.test(metadata.name)
+      ? { ...namespace, metadata, status: { phase: "Active" } }
+      : [];
+  });
+
+/** They count the dump's Leases, which a twin does not have; the controller that would count again needs one first. */
+const quotasWithoutLeases = (cluster: Cluster): readonly Whole[] =>
+  cluster.of(resourceQuotas).flatMap((quota) => {
+    const { metadata, spec, status } = quota;
+    if (spec?.hard?.[LEASES] === undefined || !SYSTEM_NAMESPACE.test(metadata.namespace)) return [];
+    return {
+      ...quota,
+      spec: { ...spec, hard: withoutLeases(spec.hard) },
+      status: { hard: withoutLeases(status.hard), used: withoutLeases(status.used) },
+    };
+  });
+
+const withoutLeases = ({ [LEASES]: _, ...rest }: Readonly<Record<string, string>> = {}): object => rest;

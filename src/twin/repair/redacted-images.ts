@@ -1,0 +1,32 @@
+/** Tools that hide addresses in a dump leave names of images that no kubelet takes: `***HIDDEN***:5000/shop`. */
+import { parseImageReference } from "../../shared/image-reference";
+import { pods } from "../../sim/api/kinds/pod";
+import { isPodReady } from "../../sim/api/objects/meta";
+import type { Container } from "../../sim/api/types";
+import { titleOf, type Repair } from "./cluster";
+import { containersOf, templateOf, withTemplate } from "./templates";
+
+/** An image that ran had a valid name: it gets one again, made of what is left. */
+export const renameRedactedImages: Repair = (cluster) => {
+  const ran = cluster.of(pods).flatMap((pod) => (isPodReady(pod) ? containersOf(pod.spec) : []));
+  const invalid = new Set(
+    ran.map(({ image }) => image).filter((image) => parseImageReference(image ?? "") === undefined),
+  );
+  const renamed = (container: Container): Container => {
+    if (!invalid.has(container.image)) return container;
+    const words = container.image?.toLowerCase().match(/[a-z\d]+/g) ?? ["image"];
+    return { ...container, image: `redacted.example/${words.join("-")}` };
+  };
+  const put = cluster.all.flatMap((object) => {
+    const template = templateOf(object);
+    if (!template?.spec || !containersOf(template.spec).some(({ image }) => invalid.has(image))) return [];
+    const { containers, initContainers } = template.spec;
+    const spec = {
+      ...template.spec,
+      containers: containers.map(renamed),
+      ...(initContainers && { initContainers: initContainers.map(renamed) }),
+    };
+    return withTemplate(object, { ...template, spec });
+  });
+  return { put, guesses: { imagesRenamed: put.map(titleOf) } };
+};

@@ -1,0 +1,22 @@
+import type { ReactNode } from "react";
+import { twinWords } from "../i18n/twin";
+
+/** What a twin's self-check found, a sentence each; nothing where all works. */
+export function TwinFaultList({ faults }: { readonly faults: readonly string[] }): ReactNode {
+  const { faultTitle } = twinWords();
+  if (faults.length === 0) return null;
+  return (
+    <div data-twin-faults>
+      <b className="text-bad">{faultTitle}</b>
+      <ul
+        tabIndex={0}
+        aria-label={faultTitle}
+        className="m-0 max-h-[30vh] list-disc overflow-auto pl-5 wrap-anywhere"
+      >
+        {faults.map((fault) => (
+          <li key={fault}>{fault}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}

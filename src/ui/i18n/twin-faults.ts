@@ -1,0 +1,15 @@
+/** What a twin's self-check found, in words. */
+import type { TwinFault } from "../../scene/twin-faults";
+import { twinWords } from "./twin";
+import { reasonText } from "./why";
+
+/** What does not work, and why. */
+export const faultText = ({ key, id, pods, reasons }: TwinFault): string =>
+  [twinWords().faults[key](id.replace("/", " "), pods.length), ...new Set(reasons.map(reasonText))].join(" ");
+
+/** All of them in a few words. */
+export function faultSummary(faults: readonly TwinFault[]): string {
+  const words = twinWords();
+  if (faults.some(({ key }) => key === "no-leader")) return words.planeDown;
+  return words.podsDown(faults.reduce((sum, { pods }) => sum + pods.length, 0));
+}
