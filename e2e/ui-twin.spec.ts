@@ -156,3 +156,32 @@ test("a phone says what was guessed of a twin, and asks what if", async ({ page 
   await page.locator(".thumb .selection").getByRole("button", { name: "Power on" }).click();
   await expect(page.locator("section[data-actual=off]")).toHaveCount(0);
 });
+
+test("a twin says which pods did not start, and gives no verdict on them", async ({ page }) => {
+  const master = {
+    ...node("solo", "a"),
+    metadata: { name: "solo", labels: { "node-role.kubernetes.io/master": "" } },
+  };
+  // It fails for want of a password, and may not start again.
+  const spec = {
+    nodeName: "solo",
+    restartPolicy: "Never",
+    containers: [{ name: "db", image: "postgres:17" }],
+  };
+  await openDump(page, [master, { ...pod("db", "solo"), spec }]);
+  await expect(page.locator("[data-twin]")).toContainText("1 pod did not start");
+  await page.locator("[data-twin]").click();
+  await expect(page.locator("[data-twin-faults]")).toContainText(/shop\/db.*password/);
+  await page.keyboard.press("Escape");
+  await page.getByRole("button", { name: "What if…" }).click();
+  await expect(page.getByRole("heading", { name: /each master loses its power/ })).toBeVisible();
+  await expect(page.locator("[data-future]")).toHaveAttribute("data-finding", "no-verdict");
+  await expect(page.locator(".futures [data-twin-faults]")).toContainText("shop/db");
+  await page.getByRole("button", { name: "For CI" }).click();
+  await expect(page.locator(".ci-line code")).toHaveText([
+    /^npx .* git\+/,
+    /^kubarium try /,
+    /^npm run -s try -- /,
+  ]);
+  expect(await faults(page)).toEqual([]);
+});

@@ -168,7 +168,7 @@ export interface Future {
   readonly begins: number;
   /** How long it was lived (µs). */
   readonly length: number;
-  /** At each instant the worst that holds for any workload but the cluster's own; the first begins at 0. Empty without a verdict. */
+  /** From 0 on, the worst that holds for any workload but the cluster's own. Empty without a verdict. */
   readonly strip: readonly Stretch[];
   readonly finding: Finding;
   readonly grounds: readonly Ground[];

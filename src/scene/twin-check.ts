@@ -1,8 +1,10 @@
 /** A twin's self-check: do scheduler and controllers lead, and does each pod work that was ready in the dump? */
 import { isRecord } from "../shared/record";
+import { parseTime } from "../sim/api/notation/time";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Pod } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
+import { SECOND } from "../sim/kernel/time";
 import { containersOn } from "../sim/node/runtime/shims";
 import { LogFile, logPath } from "../sim/node/runtime/cri/log-file";
 import { actualPods } from "./actual";
@@ -17,6 +19,8 @@ import { standingTroubles } from "./why/standing";
 import { workloadOf } from "./workload-views";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];
+/** A container in a crash loop is ready now and then: it counts once it has run for so long. */
+const STEADY = 15 * SECOND;
 const LONGEST_LINE = 600;
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\]/;
 
@@ -49,7 +53,11 @@ const leaderless = (cluster: Cluster): readonly string[] =>
 function works({ kernel }: Cluster, pod: Pod): boolean {
   const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
   if (host === undefined || !isPodReady(pod) || pod.metadata.deletionTimestamp !== undefined) return false;
-  return actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
+  const hasJustCrashed = pod.status.containerStatuses?.some(
+    ({ restartCount, state }) =>
+      restartCount > 1 && kernel.now - (parseTime(state?.running?.startedAt ?? "") ?? 0) < STEADY,
+  );
+  return hasJustCrashed !== true && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
 }
 
 /** The dump's ready pods that do not work, by workload. One that was replaced or scaled away is not missing. */

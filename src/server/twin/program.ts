@@ -10,6 +10,7 @@ import { told } from "../../twin/reading/problem";
 import { readDump, type DumpFile } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";
 import { rename } from "../../twin/rename";
+import { printable, printableLines } from "../printable";
 import { selfCheck } from "../try/twin-check";
 import { filesAt } from "./files";
 import { listCluster } from "./kubectl";
@@ -54,14 +55,14 @@ export async function twinProgram(args: readonly string[], command: string, show
     twin = await (context === undefined ? fromFiles(files) : fromContext(context));
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    console.error(error.message);
+    console.error(printableLines(error.message));
     process.exitCode = 1;
     return;
   }
-  console.log(`${twin.name}: ${twin.machines.length} machines, ${twin.objects.length} objects`);
+  console.log(`${printable(twin.name)}: ${twin.machines.length} machines, ${twin.objects.length} objects`);
   const shown = isRenamed ? rename(twin) : twin;
   await show(flags, JSON.stringify(shown));
-  if (process.exitCode === undefined) for (const line of await selfCheck(shown)) console.log(line);
+  if (process.exitCode === undefined) for (const line of await selfCheck(shown)) console.log(printable(line));
 }
 
 interface TwinOptions {

@@ -53,4 +53,5 @@ const quotasWithoutLeases = (cluster: Cluster): readonly Whole[] =>
     };
   });
 
-const withoutLeases = ({ [LEASES]: _, ...rest }: Readonly<Record<string, string>> = {}): object => rest;
+const withoutLeases = (amounts: object = {}): object =>
+  Object.fromEntries(Object.entries(amounts).filter(([name]) => name !== LEASES));

@@ -26,11 +26,11 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
     <Popover.Root>
       <Popover.Trigger asChild>
         <Button data-twin title={isWhole ? words.stays : faultSummary(faults)}>
-          <b className="max-w-[12em] truncate">{name}</b>
+          <b className={isWhole ? "max-w-[12em] truncate" : "max-w-[4em] truncate"}>{name}</b>
           {!isWhole && (
             <span className="flex items-center gap-1 text-bad" role="alert">
               <TriangleAlert size={15} aria-hidden />
-              <span className="max-[1200px]:sr-only">{faultSummary(faults)}</span>
+              <span className="max-w-[12em] truncate max-[1270px]:sr-only">{faultSummary(faults)}</span>
             </span>
           )}
           {isWhole && takenAt !== undefined && (

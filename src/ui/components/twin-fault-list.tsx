@@ -6,7 +6,7 @@ export function TwinFaultList({ faults }: { readonly faults: readonly string[] }
   const { faultTitle } = twinWords();
   if (faults.length === 0) return null;
   return (
-    <div data-twin-faults>
+    <div data-twin-faults className="mt-2 grid gap-2">
       <b className="text-bad">{faultTitle}</b>
       <ul
         tabIndex={0}

@@ -21,7 +21,8 @@ export function CiLine({ question }: { readonly question: Question }): ReactNode
   const args = `k8s/*.yaml ${FLAGS[question]}`;
   return (
     <>
-      <Line hint={words.ciHint} line={`kubarium try ${args}`} />
+      <Line hint={words.ciHint} line={`npx --yes --allow-git=root git+https://…/kubarium.git try ${args}`} />
+      <Line hint={words.installedHint} line={`kubarium try ${args}`} />
       <Line hint={words.checkoutHint} line={`npm run -s try -- ${args}`} />
     </>
   );

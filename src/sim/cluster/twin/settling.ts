@@ -7,7 +7,7 @@ import type { Restored } from "./restored";
 /** Programs have until then to begin. */
 const PATIENCE = 60 * SECOND;
 /** Longer than any back-off of a kubelet: it tries all again, and says in Events what is wrong. */
-const GRACE = 320 * SECOND;
+const GRACE = 330 * SECOND;
 
 /** Lets time pass until the twin passes its check, or has had its time. */
 export function* settle(
@@ -40,7 +40,8 @@ function standInForFailed(cluster: Cluster, { casting, serving }: Restored): voi
     const statuses = cluster.recorded.pods.get(objectKey(pod))?.status.containerStatuses;
     return pod.spec.containers.flatMap((container) => {
       if (casting.isReady(pod, container) !== undefined) return [];
-      const isReady = statuses?.some((one) => one.name === container.name && one.ready) === true;
+      const isReady =
+        statuses?.some((one) => one.name === container.name && one.ready && one.restartCount < 2) === true;
       const processes = cluster.containerProcesses(namespace, name, container.name);
       const answers = processes.some(({ listening }) => listening > 0 || !container.ports?.length);
       return isReady && answers ? [] : { namespace, container, processes };

@@ -97,7 +97,9 @@ export const futures: FutureWords = {
   asTable: "Als Tabelle",
   asStrips: "Als Streifen",
   forCi: "Für CI",
-  ciHint: "Dieselbe Frage für Manifeste, bevor sie übernommen werden. Wenn Kubarium installiert ist:",
+  ciHint:
+    "Dieselbe Frage für Manifeste, bevor sie übernommen werden. In der CI, mit der Adresse von Kubariums Repository:",
+  installedHint: "Wenn Kubarium installiert ist:",
   checkoutHint: "In einem Checkout von Kubarium:",
   copy: "Kopieren",
   copied: "Kopiert",

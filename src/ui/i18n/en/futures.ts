@@ -108,7 +108,9 @@ export const futures = {
   asTable: "As a table",
   asStrips: "As strips",
   forCi: "For CI",
-  ciHint: "The same question for manifests, before they are merged. With Kubarium installed:",
+  ciHint:
+    "The same question for manifests, before they are merged. In CI, with the address of Kubarium's repository:",
+  installedHint: "With Kubarium installed:",
   checkoutHint: "In a checkout of Kubarium:",
   copy: "Copy",
   copied: "Copied",
