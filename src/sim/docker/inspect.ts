@@ -1,6 +1,6 @@
 /** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
 import type { Task } from "../kernel/task";
-import { runTemplate } from "../kubectl/print/template/execute";
+import { nothingSpent, runTemplate } from "../kubectl/print/template/execute";
 import { FUNCTIONS, type Fn } from "../kubectl/print/template/functions";
 import { parseTemplates, TemplateError } from "../kubectl/print/template/parse";
 import type { CriClient } from "../node/runtime/cri/client";
@@ -30,7 +30,7 @@ export function printFound(io: ShellIo, found: readonly object[], template: stri
   try {
     const parsed = parseTemplates(template, new Set(Object.keys(DOCKERS)));
     const templates = new Map(parsed.map((one) => [one.name, one]));
-    const spent = { steps: 0, depth: 0 };
+    const spent = nothingSpent();
     for (const one of found)
       io.out(`${runTemplate("output", one, { functions: DOCKERS, templates, missing: "default", spent })}\n`);
     return 0;

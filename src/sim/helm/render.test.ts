@@ -175,6 +175,21 @@ describe("templates of charts", () => {
     expect(() => attempt(doubled)).toThrow("too large");
   });
 
+  it.each([
+    "{{ $l := list 1 }}{{ range until 40 }}{{ $l = concat $l $l }}{{ end }}",
+    "{{ $l := until 9999 }}{{ range $l }}{{ $l = append $l 1 }}{{ end }}",
+    "{{ $l := list }}{{ range until 15 }}{{ $l = list $l $l }}{{ end }}{{ range 9999 }}{{ deepEqual $l 1 }}{{ end }}",
+    "{{ $l := list $s }}{{ range until 12 }}{{ $l = concat $l $l }}{{ end }}{{ toJson $l }}",
+    "{{ range 2000000000 }}{{ end }}",
+    "{{ join $s (until 9999) }}",
+    '{{ replace "\\n" $s $s }}',
+    '{{ regexReplaceAll "\\n" $s $s }}',
+    "{{ indent 1000 $s }}",
+    '{{ printf "%2000000000d" 1 }}',
+  ])("stops %s", (template) => {
+    expect(() => attempt(`{{ $s := repeat 999999 "\\n" }}${template}`)).toThrow(/too (?:much|long)/);
+  });
+
   it("ends what would never end", () => {
     expect(() => attempt('{{ define "y" }}{{ include "y" . }}{{ end }}{{ include "y" . }}')).toThrow(
       "nested reference name: y",

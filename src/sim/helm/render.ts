@@ -3,7 +3,7 @@ import { own } from "../../shared/own";
 import { isGoMap, withFloats } from "../api/notation/go-float";
 import { encodeBase64 } from "../api/notation/base64";
 import type { Process } from "../kernel/process";
-import { runTemplate } from "../kubectl/print/template/execute";
+import { nothingSpent, runTemplate } from "../kubectl/print/template/execute";
 import { FUNCTIONS, type Fn } from "../kubectl/print/template/functions";
 import { parseTemplates, TemplateError, type Template } from "../kubectl/print/template/parse";
 import { toYaml } from "../kubectl/print/yaml";
@@ -69,7 +69,7 @@ export function render(chart: Chart, given: Values, situation: Situation): Reado
 
 class Renderer {
   readonly #situation: Situation;
-  readonly #spent = { steps: 0, depth: 0 };
+  readonly #spent = nothingSpent();
   readonly #templates = new Map<string, Template>();
   readonly #functions: Readonly<Record<string, Fn>>;
   readonly #names: ReadonlySet<string>;

@@ -1,4 +1,5 @@
 /** Functions of templates for numbers, lists, maps and what is missing, by the names that sprig gave them. */
+import { spend } from "../../../shared/work-budget";
 import { compareCodePoints } from "../../../shared/compare";
 import { own } from "../../../shared/own";
 import { deepEqual } from "../../api/deep-equal";
@@ -11,16 +12,27 @@ import { isTrue, type Fn } from "../../kubectl/print/template/functions";
 import { TemplateError } from "../../kubectl/print/template/parse";
 import { toYaml } from "../../kubectl/print/yaml";
 import { overlay, type Values } from "../values";
-import { numberOf, textOf } from "./text";
+import { joined, numberOf, textOf } from "./text";
 import { inRange, versionFields } from "./versions";
 
 /** More numbers than anybody counts in a chart. */
 const MOST = 10_000;
 
-const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+function listOf(value: unknown): unknown[] {
+  if (!Array.isArray(value)) return [];
+  spend(2 * value.length);
+  return value;
+}
+
+/** Keys or entries of a map, which cost more than items of a list. */
+function paidFor<T>(fields: T[]): T[] {
+  spend(50 * fields.length);
+  return fields;
+}
+
 const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const entriesOf = (map: unknown, keep: (key: string) => boolean): Values =>
-  Object.fromEntries(Object.entries(mapOf(map)).filter(([key]) => keep(key)));
+  Object.fromEntries(paidFor(Object.entries(mapOf(map))).filter(([key]) => keep(key)));
 
 const isSame = (a: unknown, b: unknown): boolean => deepEqual(finite(a), b);
 
@@ -41,6 +53,7 @@ const whole = numbers((a = 0) => Math.trunc(a));
 function counted(from: number, to: number, step: number): number[] {
   const length = step === 0 ? 0 : Math.max(Math.ceil((to - from) / step), 0);
   if (length > MOST) throw new TemplateError("error calling until: so many numbers are not to be had here");
+  spend(4 * length);
   return Array.from({ length }, (_, i) => from + i * step);
 }
 
@@ -107,7 +120,7 @@ function versionFits([range, version]: readonly unknown[]): boolean {
   return fits;
 }
 
-const split = (sign: unknown, text: unknown): string[] => textOf(text).split(textOf(sign));
+const split = (sign: unknown, text: unknown): string[] => paidFor(textOf(text).split(textOf(sign)));
 
 export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   add: numbers((...all) => all.reduce((sum, n) => sum + Math.trunc(n), 0)),
@@ -130,7 +143,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   ceil: floats((a = 0) => Math.ceil(a)),
   coalesce: (args) => args.find(isTrue),
   compact: ([list]) => listOf(list).filter(isTrue),
-  concat: (args) => args.flatMap(listOf),
+  concat: (args) => new Array<unknown>().concat(...args.map(listOf)),
   deepCopy: ([value]) => structuredCopy(finite(value)),
   deepEqual: ([a, b]) => isSame(a, b),
   default: ([otherwise, value]) => (isTrue(value) ? value : otherwise),
@@ -154,8 +167,9 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   initial: ([list]) => listOf(list).slice(0, -1),
   int: whole,
   int64: whole,
-  join: ([sign, list]) => (Array.isArray(list) ? list.map(textOf).join(textOf(sign)) : textOf(list)),
-  keys: (args) => args.flatMap((map) => sortedKeys(mapOf(map))),
+  join: ([sign, list]) =>
+    Array.isArray(list) ? joined(listOf(list).map(textOf), textOf(sign)) : textOf(list),
+  keys: (args) => args.flatMap((map) => paidFor(sortedKeys(mapOf(map)))),
   kindIs: ([name, value]) => kind(value) === name,
   kindOf: ([value]) => kind(value),
   last: ([list]) => listOf(list).at(-1),
@@ -209,7 +223,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   },
   until: numbersTo,
   untilStep: ([from, to, step]) => counted(numberOf(from), numberOf(to), numberOf(step)),
-  values: (args) => args.flatMap((map) => sortedKeys(mapOf(map)).map((key) => mapOf(map)[key])),
+  values: (args) => args.flatMap((map) => paidFor(sortedKeys(mapOf(map))).map((key) => mapOf(map)[key])),
   without: ([list, ...items]) => listOf(list).filter((one) => !items.some((item) => isSame(one, item))),
 };
 

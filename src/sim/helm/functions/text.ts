@@ -1,4 +1,5 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
+import { lengthOf, spend } from "../../../shared/work-budget";
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
 import { own } from "../../../shared/own";
 import { sha1 } from "../../../shared/sha1";
@@ -15,6 +16,7 @@ import { finiteText } from "../../kubectl/print/template/finite";
 const LONGEST = 1_000_000;
 
 export function textOf(value: unknown): string {
+  spend(lengthOf(value));
   if (typeof value === "string") return value;
   return value === null || value === undefined ? "" : finiteText(value);
 }
@@ -31,6 +33,11 @@ export const texts =
   (args) =>
     make(...args.map(textOf));
 
+export function joined(parts: readonly string[], sign: string): string {
+  spend(parts.length * sign.length);
+  return parts.join(sign);
+}
+
 const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** `fooBar baz` in parts: `foo`, `Bar`, `baz`. */
@@ -42,7 +49,7 @@ const words = (text: string): string[] =>
 
 function indent(width: unknown, text: unknown): string {
   const space = " ".repeat(Math.min(Math.max(numberOf(width), 0), 1000));
-  return space + textOf(text).replaceAll("\n", `\n${space}`);
+  return space + joined(textOf(text).split("\n"), `\n${space}`);
 }
 
 function repeated(count: unknown, text: unknown): string {
@@ -91,20 +98,26 @@ function wrapped(width: unknown, end: unknown, text: unknown): string {
     if (lines.length > 0 && longer.length <= numberOf(width)) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
-  return lines.join(textOf(end));
+  return joined(lines, textOf(end));
 }
 
-const found = (pattern: unknown, text: unknown): string[] =>
-  [...expression(pattern).all(textOf(text))].map(([[from, to]]) => textOf(text).slice(from, to));
+const found = (pattern: unknown, text: string): string[] =>
+  Array.from(expression(pattern).all(text), ([[from, to]]) => text.slice(from, to));
 
-function splitAt(pattern: unknown, text: unknown): string[] {
+function splitAt(pattern: unknown, text: string): string[] {
   const parts: string[] = [];
   let at = 0;
-  for (const [[from, to]] of expression(pattern).all(textOf(text))) {
-    parts.push(textOf(text).slice(at, from));
+  for (const [[from, to]] of expression(pattern).all(text)) {
+    parts.push(text.slice(at, from));
     at = to;
   }
-  return [...parts, textOf(text).slice(at)];
+  return [...parts, text.slice(at)];
+}
+
+function replacedAll(pattern: unknown, text: string, by: string): string {
+  const groups = by.split("$").length - 1;
+  for (const [[from, to]] of expression(pattern).all(text)) spend(100 + by.length + groups * (to - from));
+  return expression(pattern).replace(text, by, true);
 }
 
 function decoded(text: unknown): string {
@@ -141,18 +154,18 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   nospace: texts((text = "") => text.replace(/\s/g, "")),
   plural: ([one, many, count]) => (count === 1 ? one : many),
   quote: quoted(goQuote),
-  regexFind: ([pattern, text]) => found(pattern, text)[0] ?? "",
+  regexFind: ([pattern, text]) => found(pattern, textOf(text))[0] ?? "",
   regexFindAll: ([pattern, text, count]) =>
-    found(pattern, text).slice(0, numberOf(count) < 0 ? undefined : numberOf(count)),
+    found(pattern, textOf(text)).slice(0, numberOf(count) < 0 ? undefined : numberOf(count)),
   regexMatch: ([pattern, text]) => expression(pattern).test(textOf(text)),
   regexReplaceAll: ([pattern, text, by]) =>
-    expression(pattern).replace(textOf(text), textOf(by).replace(/\$\{(\w+)\}/g, "$$$1"), true),
+    replacedAll(pattern, textOf(text), textOf(by).replace(/\$\{(\w+)\}/g, "$$$1")),
   regexReplaceAllLiteral: ([pattern, text, by]) =>
-    expression(pattern).replace(textOf(text), textOf(by).replaceAll("$", "$$$$"), true),
+    replacedAll(pattern, textOf(text), textOf(by).replaceAll("$", "$$$$")),
   regexQuoteMeta: texts((text = "") => text.replace(/[\\.+*?()|[\]{}^$]/g, "\\$&")),
-  regexSplit: ([pattern, text]) => splitAt(pattern, text),
+  regexSplit: ([pattern, text]) => splitAt(pattern, textOf(text)),
   repeat: ([count, text]) => repeated(count, text),
-  replace: texts((from = "", to = "", text = "") => text.replaceAll(from, () => to)),
+  replace: texts((from = "", to = "", text = "") => text.replaceAll(from, () => textOf(to))),
   sha1sum: texts((text = "") => sha1(utf8(text))),
   sha256sum: texts((text = "") => sha256(utf8(text))),
   sha512sum: texts((text = "") => sha512(utf8(text))),

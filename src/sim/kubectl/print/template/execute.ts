@@ -1,4 +1,5 @@
 /** Carries out Go templates on objects (Go `text/template/exec.go`). */
+import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/work-budget";
 import { assertNever } from "../../../../shared/assert";
 import { isGoMap } from "../../../api/notation/go-float";
 import { goQuote } from "../../cli/quote";
@@ -27,20 +28,29 @@ export interface Surroundings {
   /** What a key is that a map lacks: `<no value>` whatever is asked of it, Go's nil, or an error. */
   readonly missing: "default" | "zero" | "error";
   /** What has been done so far, by all templates of one run. */
-  readonly spent: { steps: number; depth: number };
+  readonly spent: { steps: number; depth: number; readonly budget: WorkBudget };
 }
 
 /** No template that somebody means does more, nests deeper, or makes a longer text. */
 const MOST_STEPS = 200_000;
 const DEEPEST = 100;
 const LONGEST = 1_000_000;
+const MOST_WORK = 100_000_000;
+
+const tooMuch = (): TemplateError => new TemplateError("template: too much is to be done here");
+
+export const nothingSpent = (): Surroundings["spent"] => ({
+  steps: 0,
+  depth: 0,
+  budget: new WorkBudget(MOST_WORK, tooMuch),
+});
 
 /** Prepares a template. @throws TemplateError */
 export function compileTemplate(source: string, allowMissingKeys: boolean): (data: unknown) => string {
   const templates = new Map(parseTemplates(source, NAMES).map((t) => [t.name, t]));
   const missing = allowMissingKeys ? "default" : "error";
   return (data) =>
-    runTemplate("output", data, { functions: FUNCTIONS, templates, missing, spent: { steps: 0, depth: 0 } });
+    runTemplate("output", data, { functions: FUNCTIONS, templates, missing, spent: nothingSpent() });
 }
 
 /** @throws TemplateError */
@@ -53,7 +63,7 @@ export function runTemplate(name: string, data: unknown, surroundings: Surroundi
     throw new TemplateError(`rendering template has a nested reference name: ${name}`);
   spent.depth++;
   try {
-    return new Execution(template, surroundings, data).run();
+    return withBudget(spent.budget, () => new Execution(template, surroundings, data).run());
   } finally {
     spent.depth--;
   }
@@ -90,8 +100,7 @@ class Execution {
 
   #walk(nodes: readonly TemplateNode[], dot: unknown): void {
     for (const node of nodes) {
-      if (++this.#surroundings.spent.steps > MOST_STEPS || this.#out.length > LONGEST)
-        throw new TemplateError("template: too much is to be done here");
+      if (++this.#surroundings.spent.steps > MOST_STEPS || this.#out.length > LONGEST) throw tooMuch();
       this.#node(node, dot);
     }
   }
@@ -138,6 +147,7 @@ class Execution {
   #range(node: TemplateNode & { type: "if" | "with" | "range" }, dot: unknown): void {
     const scope = this.#variables.length;
     const value = this.#pipeline(node.pipeline, dot, true);
+    if (typeof value === "number" && value > MOST_STEPS) throw tooMuch();
     const entries = entriesOf(value);
     if (entries === undefined) {
       throw this.#error(
@@ -146,6 +156,7 @@ class Execution {
         node.pipeline.text,
       );
     }
+    spend(10 * entries.length);
     if (entries.length === 0) this.#walk(node.otherwise, dot);
     for (const [key, item] of entries) {
       this.#surroundings.spent.steps++;
@@ -207,6 +218,8 @@ class Execution {
     try {
       const made = value(args);
       if (typeof made === "string" && made.length > LONGEST) throw new TemplateError("the text is too long");
+      if (lengthOf(made) > LONGEST) throw new TemplateError("the list is too long");
+      if (typeof made === "string") spend(made.length);
       return made;
     } catch (e) {
       if (e instanceof TemplateError)

@@ -1,4 +1,5 @@
 /** With `set` a template can make a map that holds itself. Charts keep such maps; only going through one has no end. */
+import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isGoMap } from "../../../api/notation/go-float";
 import { goText } from "../../../api/notation/go-text";
 import { TemplateError } from "./parse";
@@ -8,13 +9,19 @@ const MOST_PARTS = 1_000_000;
 
 /** Why a value cannot be gone through to its end; undefined: it can. */
 export function whyEndless(value: unknown): string | undefined {
+  if (typeof value !== "object") {
+    spend(4 + lengthOf(value));
+    return undefined;
+  }
   const above = new Set<unknown>();
   let left = MOST_PARTS;
   const visit = (one: unknown): string | undefined => {
+    spend(16 + lengthOf(one));
     if (--left < 0 || above.size > DEEPEST) return "the value is too large";
     if (!Array.isArray(one) && !isGoMap(one)) return undefined;
     if (above.has(one)) return "encountered a cycle: a map holds itself";
     above.add(one);
+    if (!Array.isArray(one)) for (const key of Object.keys(one)) spend(key.length);
     for (const part of Object.values(one)) {
       const why = visit(part);
       if (why !== undefined) return why;
@@ -22,7 +29,7 @@ export function whyEndless(value: unknown): string | undefined {
     above.delete(one);
     return undefined;
   };
-  return typeof value === "object" ? visit(value) : undefined;
+  return visit(value);
 }
 
 /** @throws TemplateError where going through it has no end */

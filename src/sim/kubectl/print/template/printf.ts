@@ -1,4 +1,5 @@
 /** Go's Sprintf for what templates hand it: texts, numbers, booleans, lists and maps. */
+import { spend } from "../../../../shared/work-budget";
 import { goQuote } from "../../cli/quote";
 import { GoFloat } from "../../../api/notation/go-float";
 import { goSyntax, goType } from "../go-value";
@@ -17,6 +18,7 @@ export function printf(format: string, args: readonly unknown[]): string {
         flags,
         precision === undefined ? undefined : Number(precision),
       );
+      spend(made.length + Number(width ?? 0));
       return pad(made, flags, Number(width ?? 0));
     },
   );

@@ -5,7 +5,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { FUNCTIONS } from "../../../kubectl/print/template/functions";
 import { parseTemplates, TemplateError } from "../../../kubectl/print/template/parse";
-import { runTemplate } from "../../../kubectl/print/template/execute";
+import { nothingSpent, runTemplate } from "../../../kubectl/print/template/execute";
 import type { ShellIo } from "../../../userland/shell-io";
 import { ask, dataOf, isFine, type Data } from "./client";
 
@@ -66,7 +66,7 @@ function* render(
       const functions = { ...FUNCTIONS, secret: ([path]: readonly unknown[]) => secrets.get(String(path)) };
       const parsed = parseTemplates(contents, new Set(Object.keys(functions)));
       const all = new Map(parsed.map((one) => [one.name, one]));
-      const spent = { steps: 0, depth: 0 };
+      const spent = nothingSpent();
       const text = runTemplate("output", {}, { functions, templates: all, missing: "default", spent });
       io.files.write(textIn(template, "destination"), text);
     } catch (e) {

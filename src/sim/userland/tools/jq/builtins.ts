@@ -1,4 +1,5 @@
 /** Functions of jq that need more than its language has; the others are in `prelude`. */
+import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
 import { utf8 } from "../../../api/notation/base64";
 import { civilFromDays, daysFromCivil } from "../../../api/notation/civil";
@@ -6,7 +7,18 @@ import { compileExpression, ExpressionError } from "../../../../shared/expressio
 import { type At, type Native, type Results } from "./evaluate";
 import { textOf } from "./formats";
 import { deletePaths, getPath, indexes, setPath, type Path } from "./paths";
-import { calculate, compare, isTrue, JqError, keysOf, shown, toJson, typeOf } from "./values";
+import {
+  calculate,
+  compare,
+  isTrue,
+  JqError,
+  keysOf,
+  payForFields,
+  shown,
+  toJson,
+  typeOf,
+  visit,
+} from "./values";
 
 const DAY = 86_400;
 
@@ -26,6 +38,7 @@ const withOne = (make: (value: unknown, arg: unknown) => unknown): Native =>
 
 function text(value: unknown, what: string): string {
   if (typeof value !== "string") throw new JqError(`${shown(value)} ${what}`);
+  spend(2 * value.length);
   return value;
 }
 
@@ -36,6 +49,7 @@ function number(value: unknown): number {
 
 function list(value: unknown, what: string): readonly unknown[] {
   if (!Array.isArray(value)) throw new JqError(`${shown(value)} ${what}`);
+  spend(2 * value.length);
   return value as unknown[];
 }
 
@@ -43,13 +57,16 @@ function length(value: unknown): number {
   if (value === null || value === undefined) return 0;
   if (typeof value === "boolean") throw new JqError(`${shown(value)} has no length`);
   if (typeof value === "number") return Math.abs(value);
-  if (typeof value === "string") return Array.from(value).length;
+  if (typeof value === "string") return Array.from(textOf(value)).length;
+  if (isRecord(value)) payForFields(value);
   return Array.isArray(value) ? value.length : Object.keys(value).length;
 }
 
 function keys(value: unknown, sorted: boolean): unknown {
+  spend(2 * lengthOf(value));
   if (Array.isArray(value)) return value.map((_, i) => i);
   if (!isRecord(value)) throw new JqError(`${shown(value)} has no keys`);
+  payForFields(value);
   return sorted ? keysOf(value) : Object.keys(value);
 }
 
@@ -59,15 +76,14 @@ function has(value: unknown, key: unknown): boolean {
   throw new JqError(`Cannot check whether ${typeOf(value)} has a ${typeOf(key)} key`);
 }
 
-function contains(a: unknown, b: unknown): boolean {
+function contains(a: unknown, b: unknown, depth = 0): boolean {
+  visit(depth, 4 + (lengthOf(a) >> 3));
   if (typeof a === "string" && typeof b === "string") return a.includes(b);
   if (Array.isArray(a) && Array.isArray(b))
-    return b.every((wanted) => a.some((item) => typeOf(item) === typeOf(wanted) && contains(item, wanted)));
+    return b.every((wanted) => a.some((item) => contains(item, wanted, depth + 1)));
   if (isRecord(a) && isRecord(b))
-    return Object.keys(b).every(
-      (key) => Object.hasOwn(a, key) && typeOf(a[key]) === typeOf(b[key]) && contains(a[key], b[key]),
-    );
-  if (typeOf(a) !== typeOf(b))
+    return keysOf(b).every((key) => Object.hasOwn(a, key) && contains(a[key], b[key], depth + 1));
+  if (depth === 0 && typeOf(a) !== typeOf(b))
     throw new JqError(`${shown(a)} and ${shown(b)} cannot have their containment checked`);
   return compare(a, b) === 0;
 }
@@ -99,6 +115,11 @@ function toNumber(value: unknown): unknown {
   return Number(given);
 }
 
+function character(value: unknown): string {
+  const code = Math.trunc(number(value));
+  return String.fromCodePoint(code >= 0 && code <= 0x10_ffff ? code : 0xfffd);
+}
+
 function fromJson(value: unknown): unknown {
   try {
     return JSON.parse(text(value, "only strings can be parsed"));
@@ -108,15 +129,19 @@ function fromJson(value: unknown): unknown {
   }
 }
 
-function flat(value: unknown, depth: number): unknown[] {
-  return list(value, "cannot be flattened").flatMap((item) =>
-    Array.isArray(item) && depth > 0 ? flat(item, depth - 1) : [item],
-  );
+function flat(value: unknown, levels: number, into: unknown[] = [], depth = 0): unknown[] {
+  for (const item of list(value, "cannot be flattened")) {
+    visit(depth);
+    if (Array.isArray(item) && depth < levels) flat(item, levels, into, depth + 1);
+    else into.push(item);
+  }
+  return into;
 }
 
 function found(value: unknown, part: unknown): number[] | null {
   if (value === null) return null;
   if (typeof value === "string") {
+    spend(2 * value.length);
     const places: number[] = [];
     const wanted = text(part, "cannot be searched for");
     for (let i = value.indexOf(wanted); i >= 0 && wanted !== ""; i = value.indexOf(wanted, i + 1))
@@ -136,6 +161,7 @@ function match(value: unknown, given: unknown, flags: unknown): unknown[] {
     const names = groupNames(source);
     const found: unknown[] = [];
     for (const [whole, ...groups] of compileExpression(source, marks.includes("i")).all(input)) {
+      spend(100 * (1 + groups.length));
       const part = ([start, end]: readonly [number, number]): object => {
         const string = start < 0 ? null : input.slice(start, end);
         return { offset: start, length: string?.length ?? 0, string };
@@ -212,7 +238,7 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     "reverse/0",
     plain((value) =>
       typeof value === "string"
-        ? Array.from(value).toReversed().join("")
+        ? Array.from(textOf(value)).toReversed().join("")
         : [...list(value ?? [], "cannot be reversed, as it is not an array")].reverse(),
     ),
   ],
@@ -243,7 +269,7 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     plain((value) => text(value, "explode input must be a string").replace(/[a-z]/g, (c) => c.toUpperCase())),
   ],
   ["explode/0", plain((value) => Array.from(text(value, "cannot be exploded")).map((c) => c.codePointAt(0)))],
-  ["implode/0", plain((value) => String.fromCodePoint(...(list(value, "cannot be imploded") as number[])))],
+  ["implode/0", plain((value) => list(value, "cannot be imploded").map(character).join(""))],
   ["trim/0", plain((value) => text(value, "cannot be trimmed").trim())],
   ["ltrim/0", plain((value) => text(value, "cannot be trimmed").trimStart())],
   ["rtrim/0", plain((value) => text(value, "cannot be trimmed").trimEnd())],
@@ -295,6 +321,7 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
         .map((item) => {
           if (typeof item === "object" && item !== null)
             throw new JqError(`${shown(by)} and ${shown(item)} cannot be added`);
+          spend(lengthOf(by));
           return item === null ? "" : textOf(item);
         })
         .join(text(by, "cannot be used to join")),
@@ -352,7 +379,8 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
       const open: At[] = [input];
       for (let one = open.pop(); one !== undefined; one = open.pop()) {
         yield one;
-        if (filter !== undefined) open.push(...[...machine.call(filter, one)].reverse());
+        if (filter !== undefined)
+          for (const next of [...machine.call(filter, one)].reverse()) open.push(next);
       }
     },
   ],
@@ -360,6 +388,7 @@ export const NATIVES: ReadonlyMap<string, Native> = new Map<string, Native>([
     "range/3",
     function* range({ value }, args, machine): Results {
       const [from = [], to = [], by = []] = args.map((arg) => [...machine.values(arg, value)].map(number));
+      spend(from.length * to.length * (1 + by.length));
       for (const a of from)
         for (const b of to)
           for (const step of by)

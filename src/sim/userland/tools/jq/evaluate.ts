@@ -1,9 +1,10 @@
 /** Runs filters. Each gives any number of values, and says where in its input they lie, for `|=` and `del`. */
+import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
 import type { Definition, Filter, Pattern } from "./ast";
 import { formatted } from "./formats";
 import { deletePaths, get, getPath, setPath, withKey, type Path, type Step } from "./paths";
-import { calculate, isTrue, JqError, shown, toJson, typeOf, type Dict } from "./values";
+import { calculate, isTrue, JqError, JqStopped, shown, toJson, tooLong, typeOf, type Dict } from "./values";
 
 /** A value; `path`: where it lies in the input, as far as somebody asks and it does. */
 export interface At {
@@ -59,7 +60,7 @@ export class Machine {
 
   /** @throws JqError when it has gone on for too long */
   tick(): void {
-    if (++this.steps > MOST_STEPS) throw new JqError("Kubarium stops filters that take so long");
+    if (++this.steps > MOST_STEPS) throw tooLong();
   }
 
   /** Values are copied when they change: a long one costs more, and fields more than items. */
@@ -165,7 +166,7 @@ export class Machine {
       try {
         next = results.next();
       } catch (e) {
-        if (!(e instanceof JqError) || this.steps > MOST_STEPS) throw e;
+        if (!(e instanceof JqError) || e instanceof JqStopped) throw e;
         if (handler !== undefined) yield* this.run(handler, at(e.value), scope);
         return;
       }
@@ -190,7 +191,8 @@ export class Machine {
         ? [first]
         : [...this.run(first, at(input.value), scope)].map(({ value }) => formatted(format ?? "text", value));
     for (const begin of begins)
-      for (const { value } of this.#string(rest, format, input, scope)) yield at(begin + String(value));
+      for (const { value } of this.#string(rest, format, input, scope))
+        yield at(calculate("+", begin, value));
   }
 
   *#object(entries: readonly (readonly [Filter, Filter])[], made: Dict, input: At, scope: Scope): Results {
@@ -216,7 +218,7 @@ export class Machine {
           yield one;
         }
       } catch (e) {
-        if (!(e instanceof JqError) || this.steps > MOST_STEPS) throw e;
+        if (!(e instanceof JqError) || e instanceof JqStopped) throw e;
       }
       if (!found) yield* this.run(right, input, scope);
       return;
@@ -314,6 +316,7 @@ export class Machine {
     for (const [i, param] of def.params.entries()) {
       if (!param.startsWith("$")) continue;
       const values = [...this.values(args[i] as Closure, input.value)];
+      spend(64 * scopes.length * values.length);
       scopes = scopes.flatMap((scope) =>
         values.map((value) => ({ ...scope, variables: new Map(scope.variables).set(param.slice(1), value) })),
       );
@@ -343,6 +346,7 @@ function variable({ variables }: Scope, name: string): unknown {
 }
 
 function inside(of: At, key: unknown): At {
+  spend(12 + lengthOf(of.path));
   const value = get(of.value, key);
   return { value, path: of.path === undefined ? undefined : [...of.path, key as Step] };
 }

@@ -1,8 +1,13 @@
 /** `@base64`, `@csv` and the like. */
+import { spend } from "../../../../shared/work-budget";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
 import { JqError, shown, toJson, typeOf } from "./values";
 
-export const textOf = (value: unknown): string => (typeof value === "string" ? value : toJson(value));
+export function textOf(value: unknown): string {
+  if (typeof value !== "string") return toJson(value);
+  spend(8 * value.length);
+  return value;
+}
 
 const replaced = (text: string, signs: RegExp, by: Readonly<Record<string, string>>): string =>
   text.replace(signs, (sign) => by[sign] ?? sign);
@@ -13,9 +18,10 @@ const TSV = { "\t": "\\t", "\n": "\\n", "\r": "\\r", "\\": "\\\\" };
 function row(name: string, value: unknown, cell: (text: string) => string, separator: string): string {
   if (!Array.isArray(value))
     throw new JqError(`${shown(value)} cannot be ${name}-formatted, only an array can be`);
+  spend(value.length);
   return value
     .map((item: unknown) => {
-      if (typeof item === "string") return cell(item);
+      if (typeof item === "string") return cell(textOf(item));
       if (typeof item === "object" && item !== null)
         throw new JqError(`${shown(item)} is not valid in a ${name} row`);
       return item === null ? "" : toJson(item);
@@ -26,7 +32,7 @@ function row(name: string, value: unknown, cell: (text: string) => string, separ
 function quoted(value: unknown): string {
   if (typeof value === "object" && value !== null)
     throw new JqError(`${shown(value)} can not be escaped for shell`);
-  return typeof value === "string" ? `'${value.replaceAll("'", `'\\''`)}'` : toJson(value);
+  return typeof value === "string" ? `'${textOf(value).replaceAll("'", `'\\''`)}'` : toJson(value);
 }
 
 export function formatted(name: string, value: unknown): string {

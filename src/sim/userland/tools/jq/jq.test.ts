@@ -110,4 +110,28 @@ describe("jq", () => {
     terminal.run(line, 5);
     expect([terminal.err, terminal.code]).toEqual([err, code]);
   });
+
+  it.each([
+    ...[".", "tojson", "try tojson", ". == .", "flatten", "contains(.)", "error"].map(
+      (use) => `reduce range(40) as $i (1; [., .]) | ${use}`,
+    ),
+    ...[". + .", ".[:0] = .", '"\\(.)\\(.)"', "[., .] | tojson"].map(
+      (twice) => `reduce range(40) as $i ([1]; ${twice}) | length`,
+    ),
+    "reduce range(40) as $i ({}; {a: ., b: .}) | . * .",
+    "reduce range(20000) as $i (1; [.])",
+    "setpath([range(20000) | 0]; 1)",
+    "[range(50000)] | . - .",
+    '[range(9999)] | join("a" * 1e6)',
+    "def f($a; $b): 1; f(range(9999); range(9999))",
+  ])("stops %s", (filter) => {
+    terminal.run(`jq -n '${filter}'`, 5);
+    expect([terminal.err, terminal.code]).toEqual([expect.stringMatching(/Kubarium stops|too long/), 5]);
+  });
+
+  it("has room for a large cluster", () => {
+    const filter =
+      '[range(5000) | {name: "pod-\\(.)"}] | .[].a = 1 | sort_by(.name) | tojson | fromjson | length';
+    expect(terminal.run(`jq -n '${filter}'`, 5)).toBe("5000\n");
+  });
 });

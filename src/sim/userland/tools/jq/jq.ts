@@ -1,4 +1,5 @@
 /** `jq` 1.7: filters for JSON, on files and in pipes. */
+import { withBudget, WorkBudget } from "../../../../shared/work-budget";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../shell-io";
@@ -8,10 +9,12 @@ import { NATIVES } from "./builtins";
 import { JqUndefined, Machine } from "./evaluate";
 import { JqSyntaxError, parseDefinitions, parseFilter } from "./parse";
 import { PRELUDE } from "./prelude";
-import { isTrue, JqError, toJson } from "./values";
+import { isTrue, JqError, toJson, tooLong } from "./values";
 
 /** So many steps of a filter take a millisecond. */
 const STEPS = 2000;
+/** For each input, with all that is printed of it. */
+const MOST_WORK = 60_000_000;
 
 interface Settings {
   readonly flags: ReadonlySet<string>;
@@ -181,13 +184,19 @@ export function* jq(io: ShellIo): Task<number> {
   let last: unknown;
   for (const input of inputs) {
     let seen = 0;
+    const budget = new WorkBudget(MOST_WORK, tooLong);
+    const values = machine.values({ filter, scope }, input);
     try {
-      for (const value of machine.values({ filter, scope }, input)) {
+      for (;;) {
+        const { done, value } = withBudget(budget, () => values.next());
+        if (done === true) break;
         yield* io.work((machine.steps - seen) * 4);
         seen = machine.steps;
         last = value;
         const raw = typeof value === "string" && (flags.has("r") || flags.has("j"));
-        io.out((raw ? value : toJson(value, indent, flags.has("S"))) + (flags.has("j") ? "" : "\n"));
+        if (raw) budget.spend(value.length);
+        const text = raw ? value : withBudget(budget, () => toJson(value, indent, flags.has("S")));
+        io.out(text + (flags.has("j") ? "" : "\n"));
       }
     } catch (e) {
       if (e instanceof JqUndefined) {
@@ -197,6 +206,8 @@ export function* jq(io: ShellIo): Task<number> {
       if (!(e instanceof JqError)) throw e;
       io.err(`jq: error (at ${flags.has("n") ? "<unknown>" : "<stdin>:0"}): ${e.message}\n`);
       code = 5;
+    } finally {
+      values.return();
     }
     yield Math.ceil(machine.steps / STEPS) * 1000;
     machine.steps = 0;

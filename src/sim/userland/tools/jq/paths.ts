@@ -1,6 +1,7 @@
 /** Reaching into values, and putting others in the place of what is there. */
+import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
-import { compare, JqError, shown, typeOf, type Dict } from "./values";
+import { compare, JqError, payForFields, shown, typeOf, visit, type Dict } from "./values";
 
 /** A name, a number, or a part of a list. */
 export type Step = string | number | { readonly start: number | null; readonly end: number | null };
@@ -25,9 +26,11 @@ export function get(value: unknown, step: unknown): unknown {
   else if (typeof step === "number" && Array.isArray(value)) {
     const at = Math.floor(step);
     return (value as unknown[])[at < 0 ? value.length + at : at] ?? null;
-  } else if (isRecord(step) && (Array.isArray(value) || typeof value === "string"))
-    return value.slice(...rangeOf(step as { start: number | null; end: number | null }, value.length));
-  else if (Array.isArray(step) && Array.isArray(value)) return indexes(value, step);
+  } else if (isRecord(step) && (Array.isArray(value) || typeof value === "string")) {
+    const part = value.slice(...rangeOf(step as { start: number | null; end: number | null }, value.length));
+    if (Array.isArray(part)) spend(part.length >> 1);
+    return part;
+  } else if (Array.isArray(step) && Array.isArray(value)) return indexes(value, step);
   throw new JqError(
     `Cannot index ${typeOf(value)} with ${typeof step === "string" ? JSON.stringify(step) : typeOf(step)}`,
   );
@@ -50,6 +53,7 @@ const LONGEST_LIST = 1_000_000;
 
 /** The value with another at a path. */
 export function setPath(value: unknown, path: Path, change: (old: unknown) => unknown): unknown {
+  visit(path.length, 4 + (lengthOf(value) >> 3));
   const [step, ...rest] = path;
   if (step === undefined) return change(value);
   const fresh = setPath(get(value, step), rest, change);
@@ -57,12 +61,14 @@ export function setPath(value: unknown, path: Path, change: (old: unknown) => un
   const list = [...((value ?? []) as unknown[])];
   if (typeof step === "object") {
     if (!Array.isArray(fresh)) throw new JqError("A slice of an array can only be assigned another array");
+    spend(4 * (list.length + fresh.length));
     const [start, end] = rangeOf(step, list.length);
     return [...list.slice(0, start), ...(fresh as unknown[]), ...list.slice(end)];
   }
   const at = step < 0 ? list.length + step : Math.floor(step);
   if (at < 0) throw new JqError("Out of bounds negative array index");
   if (at > LONGEST_LIST) throw new JqError("Array index too large");
+  spend(at > list.length ? at - list.length : 0);
   while (list.length < at) list.push(null);
   list[at] = fresh;
   return list;
@@ -70,6 +76,7 @@ export function setPath(value: unknown, path: Path, change: (old: unknown) => un
 
 /** An object with one member more, whatever its name. */
 export function withKey(object: Dict, key: string, value: unknown): Dict {
+  payForFields(object);
   const copy = { ...object };
   if (key === "__proto__")
     Object.defineProperty(copy, key, { value, enumerable: true, configurable: true, writable: true });
@@ -84,6 +91,7 @@ export function deletePaths(value: unknown, paths: readonly Path[]): unknown {
 }
 
 function deletePath(value: unknown, path: Path): unknown {
+  visit(path.length, 4 + (lengthOf(value) >> 1));
   const [step, ...rest] = path;
   if (step === undefined || value === null || value === undefined) return null;
   if (rest.length > 0) {
@@ -91,6 +99,7 @@ function deletePath(value: unknown, path: Path): unknown {
     return inner === null ? value : setPath(value, [step], () => deletePath(inner, rest));
   }
   if (typeof step === "string" && isRecord(value)) {
+    payForFields(value);
     const { [step]: _gone, ...others } = value;
     return others;
   }

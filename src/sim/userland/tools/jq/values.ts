@@ -1,4 +1,5 @@
 /** Values as jq compares, adds and names them. */
+import { lengthOf, spend } from "../../../../shared/work-budget";
 import { compareCodePoints } from "../../../../shared/compare";
 import { isRecord } from "../../../../shared/record";
 
@@ -14,6 +15,33 @@ export class JqError extends Error {
   }
 }
 
+/** A limit of Kubarium's: no filter can catch it. */
+export class JqStopped extends JqError {}
+
+export const tooLong = (): JqStopped => new JqStopped("Kubarium stops filters that take so long");
+
+/** The stacks of engines differ. */
+const DEEPEST = 500;
+
+/** Pays for a look at one part of a value. Parts can be shared, so a value that was cheap to make may have billions. */
+export function visit(depth: number, units = 4): void {
+  if (depth > DEEPEST) throw new JqStopped("Kubarium stops at values that are nested so deep");
+  spend(units);
+}
+
+function payForText(value: unknown, depth: number): void {
+  visit(depth, 16 + depth + lengthOf(value));
+  if (Array.isArray(value)) for (const item of value) payForText(item, depth + 1);
+  else if (isRecord(value))
+    for (const key of Object.keys(value)) {
+      spend(key.length);
+      payForText(value[key], depth + 1);
+    }
+}
+
+/** Pays for a copy of an object. */
+export const payForFields = (value: object): void => spend(8 * Object.keys(value).length);
+
 export function typeOf(value: unknown): string {
   if (value === null || value === undefined) return "null";
   return Array.isArray(value) ? "array" : typeof value;
@@ -21,6 +49,7 @@ export function typeOf(value: unknown): string {
 
 /** JSON in the order of the objects; `indent`: spaces, or a tab. */
 export function toJson(value: unknown, indent = "", sorted = false): string {
+  payForText(value, 0);
   const plain = sorted ? inOrder(value) : value;
   return JSON.stringify(plain, (_, v: unknown) => finite(v), indent === "" ? undefined : indent) ?? "null";
 }
@@ -38,7 +67,10 @@ function inOrder(value: unknown): unknown {
   return Object.fromEntries(keysOf(value).map((key) => [key, inOrder(value[key])]));
 }
 
-export const keysOf = (value: Dict): string[] => Object.keys(value).sort(compareCodePoints);
+export function keysOf(value: Dict): string[] {
+  payForFields(value);
+  return Object.keys(value).sort(compareCodePoints);
+}
 
 /** As messages show a value: `object ({"a":1})`, shortened. */
 export function shown(value: unknown): string {
@@ -51,14 +83,15 @@ const rank = (value: unknown): number =>
   ORDER.indexOf(typeof value === "boolean" ? String(value) : typeOf(value));
 
 /** null < false < true < numbers < texts < lists < objects. */
-export function compare(a: unknown, b: unknown): number {
+export function compare(a: unknown, b: unknown, depth = 0): number {
+  visit(depth, 4 + (Math.min(lengthOf(a), lengthOf(b)) >> 3));
   const byType = rank(a) - rank(b);
   if (byType !== 0) return byType;
   if (typeof a === "number") return a === b ? 0 : a < (b as number) || Number.isNaN(a) ? -1 : 1;
   if (typeof a === "string") return compareCodePoints(a, b as string);
   if (Array.isArray(a) && Array.isArray(b)) {
     for (let i = 0; i < Math.min(a.length, b.length); i++) {
-      const order = compare(a[i], b[i]);
+      const order = compare(a[i], b[i], depth + 1);
       if (order !== 0) return order;
     }
     return a.length - b.length;
@@ -68,7 +101,7 @@ export function compare(a: unknown, b: unknown): number {
   const byKeys = compare(left, right);
   if (byKeys !== 0) return byKeys;
   for (const key of left) {
-    const order = compare(a[key], b[key]);
+    const order = compare(a[key], b[key], depth + 1);
     if (order !== 0) return order;
   }
   return 0;
@@ -78,8 +111,6 @@ export const isTrue = (value: unknown): boolean => value !== false && value !== 
 
 /** Texts in characters, lists in items. */
 const LONGEST = 10_000_000;
-const length = (value: unknown): number =>
-  typeof value === "string" || Array.isArray(value) ? value.length : 0;
 
 export function calculate(op: string, a: unknown, b: unknown): unknown {
   const wrong = (what: string): JqError => new JqError(`${shown(a)} and ${shown(b)} cannot be ${what}`);
@@ -101,10 +132,13 @@ export function calculate(op: string, a: unknown, b: unknown): unknown {
       if (a === null || a === undefined) return b;
       if (b === null || b === undefined) return a;
       if (both) return a + b;
-      if ((typeof a === "string" || Array.isArray(a)) && a.length + length(b) > LONGEST)
+      if ((typeof a === "string" || Array.isArray(a)) && a.length + lengthOf(b) > LONGEST)
         throw wrong("added: too long");
       if (typeof a === "string" && typeof b === "string") return a + b;
-      if (Array.isArray(a) && Array.isArray(b)) return [...(a as unknown[]), ...(b as unknown[])];
+      if (Array.isArray(a) && Array.isArray(b)) {
+        spend(2 * (a.length + b.length));
+        return a.concat(b);
+      }
       if (isRecord(a) && isRecord(b)) return { ...a, ...b };
       throw wrong("added");
     case "-":
@@ -123,7 +157,10 @@ export function calculate(op: string, a: unknown, b: unknown): unknown {
           throw new JqError(`${shown(a)} and ${shown(b)} cannot be divided because the divisor is zero`);
         return a / b;
       }
-      if (typeof a === "string" && typeof b === "string") return a === "" ? [] : a.split(b);
+      if (typeof a === "string" && typeof b === "string") {
+        spend(2 * a.length);
+        return a === "" ? [] : a.split(b);
+      }
       throw wrong("divided");
     default:
       if (!both) throw wrong("divided");
@@ -139,10 +176,13 @@ function repeated(text: string, times: number): string | null {
   return text.repeat(Math.max(1, Math.floor(times)));
 }
 
-function deepMerge(a: Dict, b: Dict): Dict {
+function deepMerge(a: Dict, b: Dict, depth = 0): Dict {
+  visit(depth, 32);
+  payForFields(a);
+  payForFields(b);
   const merged = Object.entries(b).map(([key, value]): [string, unknown] => {
     const old = Object.hasOwn(a, key) ? a[key] : undefined;
-    return [key, isRecord(old) && isRecord(value) ? deepMerge(old, value) : value];
+    return [key, isRecord(old) && isRecord(value) ? deepMerge(old, value, depth + 1) : value];
   });
   return { ...a, ...Object.fromEntries(merged) };
 }

@@ -1,4 +1,5 @@
 /** What a policy in Rego says: every way in which its rules hold, found by trying. */
+import { lengthOf, spend, withBudget, WorkBudget } from "../../../../../../shared/work-budget";
 import { own } from "../../../../../../shared/own";
 import { FUNCTIONS, SIGNS } from "./functions";
 import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
@@ -21,6 +22,11 @@ class Unsafe extends RegoError {}
 /** Steps that one question may take. */
 const MOST = 200_000;
 const DEEPEST = 100;
+const MOST_WORK = 50_000_000;
+/** The work of trying one part of a value. */
+const TRY = 150;
+
+const cancelled = (): RegoError => new RegoError("eval_cancel_error: caller cancelled query execution");
 
 const isBound = (scope: Known, name: string): boolean => find(scope, name)?.value !== undefined;
 
@@ -44,6 +50,7 @@ export class Policy {
   readonly #data: unknown;
   /** What rules without parameters came to. */
   readonly #values = new Map<Rule, unknown>();
+  readonly #budget = new WorkBudget(MOST_WORK, cancelled);
   #steps = 0;
   #depth = 0;
 
@@ -58,7 +65,7 @@ export class Policy {
   ask(module: string, rule: string): unknown {
     const found = this.#modules.get(module);
     try {
-      return found === undefined ? undefined : this.#valueOf(found, rule);
+      return found === undefined ? undefined : withBudget(this.#budget, () => this.#valueOf(found, rule));
     } catch (e) {
       // Long rules that call each other, each within the limits, may still fill the stack.
       if (e instanceof RangeError) throw new RegoError("eval_cancel_error: these rules go too deep");
@@ -134,7 +141,7 @@ export class Policy {
   }
 
   *#ways(module: Module, line: Line, scope: Known): Generator<Known> {
-    if (++this.#steps > MOST) throw new RegoError("eval_cancel_error: caller cancelled query execution");
+    if (++this.#steps > MOST) throw cancelled();
     switch (line.kind) {
       case "some":
         yield line.names.reduce((inner, name) => bind(inner, name, undefined), scope);
@@ -247,8 +254,10 @@ export class Policy {
       if (value !== undefined) yield [value, scope];
       return;
     }
-    for (const [key, part] of partsOf(whole))
+    for (const [key, part] of partsOf(whole)) {
+      spend(TRY);
       for (const inner of this.#match(module, at, key, scope, false)) yield [part, inner];
+    }
   }
 
   /** Every list of values of some terms. */
@@ -376,6 +385,7 @@ export class Policy {
     if (home === undefined || rules === undefined) {
       const known = own(FUNCTIONS, name);
       if (known === undefined) throw new RegoError(`rego_type_error: undefined function ${name}`);
+      for (const arg of args) spend(4 * lengthOf(arg));
       return made(known(...args));
     }
     this.#deeper();

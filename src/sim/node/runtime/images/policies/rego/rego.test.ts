@@ -102,3 +102,8 @@ it.each(["[$, $]", '{"a": $, "b": $}', 'concat("", [$, $])', "[x | [1, 2][_]; x 
     expect(() => answer(`a0 := "x"\n${rules.join("\n")}\nanswer := a40`)).toThrow("no values as large");
   },
 );
+
+it.each(["; ", " + "])("cancels ten nested loops, joined by %j", (sign) => {
+  const loops = Array.from({ length: 10 }, () => "l[_]").join(sign);
+  expect(() => answer(`l := [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]\nanswer := [1 | ${loops}]`)).toThrow("cancelled");
+});

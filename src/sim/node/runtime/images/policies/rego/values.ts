@@ -1,4 +1,5 @@
 /** Values of Rego: those of JSON, and sets. */
+import { lengthOf, spend } from "../../../../../../shared/work-budget";
 import { compareText } from "../../../../../../shared/compare";
 import { own } from "../../../../../../shared/own";
 import { isRecord, listIn } from "../../../../../../shared/record";
@@ -22,6 +23,7 @@ export class RegoSet {
 
 /** As policies print it: `{"a", "b"}`, `["a", 1]`, `{"key": "value"}`. The same for what is the same. */
 export function textOf(value: unknown): string {
+  spend(10 + lengthOf(value));
   if (value instanceof RegoSet) {
     const items = value.items.map(textOf);
     return items.length === 0 ? "set()" : `{${items.join(", ")}}`;
