@@ -143,10 +143,14 @@ export const simulated: Words["simulated"] = {
         "CockroachDB, Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) machen die Pods, Services und " +
         "Claims ihrer Cluster und erhalten deren Zahl. Sie sichern nichts und wechseln keine Primärinstanz. " +
         "Vault behält Geheimnisse, und " +
-        "seine Tokens laufen nicht ab. trivy kennt etwa 40 Schwachstellen, und Images nach ihrem Alter; " +
-        "eines unbekannten Alters gilt als neu. " +
+        "seine Tokens laufen nicht ab. " +
         "Argo Rollouts macht keine Analysen. KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und " +
         "kubernetes-workload und startet keine ScaledJobs.",
+      "trivy und bom prüfen nichts: Sie zeigen ein Lehrbeispiel aus etwa 40 Schwachstellen. Für einige gängige " +
+        "Images raten sie System und Funde nach Name und Tag. Alle anderen sind „not known“ und scheitern mit " +
+        "--exit-code.",
+      "Cassandra speichert keine Daten. nodetool status zeigt die Adressen aus dem DNS mit erfundenen Zuständen " +
+        "und Zahlen; seine anderen Befehle tun nichts.",
       "Der Node Problem Detector führt keine Plugins aus und hat keine Metriken. Im Log des Kernels stehen " +
         "OOM-Kills und was nach /dev/kmsg geschrieben wird. ip-masq-agent verbirgt Adressen nur zwischen " +
         "Maschinen des Clusters.",
@@ -186,6 +190,8 @@ export const simulated: Words["simulated"] = {
         "Alte Images mit Schema 1, etwa registry.k8s.io/busybox:latest, laufen hier; containerd 2 lehnt sie ab. " +
         "Alle anderen Registries antworten, auch die einer Firma. Ein Ersatz scheitert nie daran, dass eine " +
         "Datenbank oder eine eigene Art fehlt.",
+      "Ein Ersatz besteht Prüfungen, an denen das echte Programm scheitern kann. Er besteht runAsNonRoot, legt die " +
+        "Datei an, die seine Probe sucht, antwortet auf vertippte Pfade und gibt Prometheus eine gültige leere Seite.",
       "Ein Ersatz antwortet auf jeden Pfad mit 200, außer auf solche mit Wörtern wie „not-found“ oder „wrong“: 404. " +
         "Er legt das Log an, dem ein Container neben ihm mit tail folgt, und lässt es leer.",
       "Images mit Modell haben Programme ohne eines, etwa mongodump: Für sie läuft ein Ersatz.",

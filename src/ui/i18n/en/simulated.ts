@@ -130,10 +130,13 @@ export const simulated = {
         "Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) make the pods, Services and claims of their " +
         "clusters and keep their number. They make no backups, and move no primary. " +
         "Vault keeps secrets, and no token of it expires. " +
-        "trivy knows some 40 vulnerabilities, and images by their age; one of unknown age counts as new. " +
         "Argo Rollouts runs no analyses. " +
         "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
         "and runs no ScaledJobs.",
+      "trivy and bom scan nothing: they give a teaching sample of some 40 vulnerabilities. For a few common images " +
+        "they guess system and findings from name and tag. All others are “not known”, and fail with --exit-code.",
+      "Cassandra keeps no data. nodetool status lists the addresses in DNS with made-up states and figures; its " +
+        "other commands do nothing.",
       "The Node Problem Detector runs no plugins and has no metrics. The kernel’s log has OOM kills, and what is " +
         "written to /dev/kmsg. ip-masq-agent hides addresses only between machines of the cluster.",
       "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod.",
@@ -169,6 +172,8 @@ export const simulated = {
         "networks (.local, .lan, a single word), or of accounts at Docker Hub with a hyphen. Old images of schema " +
         "1, such as registry.k8s.io/busybox:latest, run here; containerd 2 refuses them. All other registries " +
         "answer, also a company’s own. A stand-in never fails for lack of a database or a custom kind.",
+      "A stand-in passes checks that the real program may fail. It passes runAsNonRoot, makes the file that its " +
+        "probe looks for, answers a mistyped path, and gives Prometheus a valid empty page.",
       "A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. " +
         "It makes the log that a container beside it follows with tail, and leaves it empty.",
       "Images with a model have programs without one, such as mongodump or redis-sentinel: a stand-in runs for these.",

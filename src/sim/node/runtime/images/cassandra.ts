@@ -4,6 +4,7 @@ import { resolve } from "../../../userland/resolver";
 import { MIB } from "../image-catalog";
 import type { Executable } from "../programs/call";
 import { behave } from "../programs/interpreter";
+import { doesNothing } from "../programs/shell/commands";
 import { NO_HTTP } from "./answers";
 import { debian, ordinary, type Entry } from "./entry";
 import { isOpen } from "./probes";
@@ -17,7 +18,7 @@ const ready: Executable = function* ready(call) {
 
 /** The ring: all whom the Service of the StatefulSet leads to. */
 const nodetool: Executable = function* nodetool(call) {
-  if (call.words[1] !== "status") return 0;
+  if (call.words[1] !== "status") return yield* doesNothing(call);
   const { name, fullName = name, dns } = call.context.sandbox;
   const names = { hosts: () => call.files.read("/etc/hosts"), dns };
   const found = yield* resolve(call.process, fullName.slice(name.length + 1) || "localhost", names);
@@ -33,6 +34,7 @@ const nodetool: Executable = function* nodetool(call) {
         .map((ip) => `UN  ${ip.padEnd(15)}  104.55 KiB  32      ${share.padEnd(16)}  ${rack}\n`)
         .join(""),
   );
+  call.err("Kubarium: a teaching sample. The addresses come from DNS; state, load and shares are made up.\n");
   return 0;
 };
 

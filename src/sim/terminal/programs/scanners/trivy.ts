@@ -20,6 +20,14 @@ const SHORT: Readonly<Record<string, string>> = {
   q: "quiet",
 };
 
+const SAMPLE =
+  "Kubarium: a teaching sample, not a real scan. System, packages and findings are guessed from name and tag.";
+
+const noticeOf = (image: string): string =>
+  scan(image) === undefined
+    ? `Kubarium: a teaching sample, not a real scan. ${image} is not known to it, and may be unsafe.`
+    : SAMPLE;
+
 /** Why an image is neither on a machine nor in a registry; undefined: it is. `name`: as it was typed. */
 export type AbsenceOf = (
   host: Host,
@@ -44,9 +52,9 @@ function wordsOf(args: readonly string[]): Words {
 }
 
 /** Those that are asked for: by severity, and whether there is a cure. */
-function wanted({ found }: Scanned, { flags }: Words): readonly Vulnerability[] {
+function wanted(scanned: Scanned | undefined, { flags }: Words): readonly Vulnerability[] {
   const severities = flags.get("severity")?.toUpperCase().split(",");
-  return found.filter(
+  return (scanned?.found ?? []).filter(
     ({ Severity, FixedVersion }) =>
       (severities === undefined || severities.includes(Severity)) &&
       (FixedVersion !== undefined || !flags.has("ignore-unfixed")),
@@ -56,14 +64,19 @@ function wanted({ found }: Scanned, { flags }: Words): readonly Vulnerability[] 
 const counted = (all: readonly Vulnerability[], severity: string): number =>
   all.filter((one) => one.Severity === severity).length;
 
-function report(scanned: Scanned, found: readonly Vulnerability[], { flags }: Words): string {
-  const { target, family } = scanned;
-  const count = found.length === 0 ? "0" : String(found.length);
+function report(
+  image: string,
+  scanned: Scanned | undefined,
+  found: readonly Vulnerability[],
+  { flags }: Words,
+): string {
+  const { target = image, family = "not known" } = scanned ?? {};
+  const count = scanned === undefined ? "not known" : String(found.length);
   const overview = frame([
     ["Target", "Type", "Vulnerabilities", "Secrets"],
     [target, family, count, "-"],
   ]);
-  const legend = "Legend:\n- '-': Not scanned\n- '0': Clean (no security findings detected)\n\n";
+  const legend = "Legend:\n- '-': Not scanned\n- '0': None in the sample\n\n";
   const head = `\nReport Summary\n\n${overview}${legend}`;
   if (found.length === 0) return head;
   const only = flags.get("severity")?.toUpperCase().split(",");
@@ -86,22 +99,27 @@ function report(scanned: Scanned, found: readonly Vulnerability[], { flags }: Wo
   return `${head}\n${target}\n${"=".repeat(target.length)}\nTotal: ${found.length} (${totals})\n\n${table}`;
 }
 
-const asJson = (name: string, { target, family }: Scanned, found: readonly Vulnerability[]): object => ({
+const asJson = (name: string, scanned: Scanned | undefined, found: readonly Vulnerability[]): object => ({
   SchemaVersion: 2,
   ArtifactName: name,
   ArtifactType: "container_image",
-  Results: [{ Target: target, Class: "os-pkgs", Type: family, Vulnerabilities: found }],
+  Comment: noticeOf(name),
+  Results:
+    scanned === undefined
+      ? []
+      : [{ Target: scanned.target, Class: "os-pkgs", Type: scanned.family, Vulnerabilities: found }],
 });
 
 /** What an image consists of, as far as it is known, in the words of CycloneDX or SPDX. */
-export function billOf(image: string, format: string): object {
-  const { packages } = scan(image);
+function billOf(image: string, format: string): object {
+  const packages = scan(image)?.packages ?? [];
   if (format.startsWith("spdx"))
     return {
       spdxVersion: "SPDX-2.3",
       dataLicense: "CC0-1.0",
       SPDXID: "SPDXRef-DOCUMENT",
       name: image,
+      comment: noticeOf(image),
       packages: [
         { name: image, SPDXID: "SPDXRef-Image", primaryPackagePurpose: "CONTAINER" },
         ...[...packages].map(([name, versionInfo]) => ({
@@ -116,14 +134,18 @@ export function billOf(image: string, format: string): object {
     bomFormat: "CycloneDX",
     specVersion: "1.6",
     version: 1,
-    metadata: { component: { type: "container", name: image } },
+    metadata: {
+      component: { type: "container", name: image },
+      properties: [{ name: "comment", value: noticeOf(image) }],
+    },
     components: [...packages].map(([name, version]) => ({ type: "library", name, version })),
   };
 }
 
-/** Writes it into a file if one was named. */
-function give(io: ShellIo, text: string, { flags }: Words): void {
+/** Writes it into a file if one was named. The notice that it holds reaches the screen, wherever the text goes. */
+function give(io: ShellIo, text: string, { flags }: Words, notice: string): void {
   const file = flags.get("output");
+  if (file !== undefined || !io.isTerminal) io.err(`WARN\t${notice}\n`);
   if (file === undefined) io.out(text);
   else io.files.write(file.startsWith("/") ? file : `${io.cwd.replace(/\/$/, "")}/${file}`, text);
 }
@@ -134,20 +156,22 @@ const log = (io: ShellIo, { flags }: Words, line: string): void => {
 
 function scanOne(io: ShellIo, image: string, words: Words): number {
   const format = words.flags.get("format") ?? "table";
+  const notice = noticeOf(image);
   if (/^(?:cyclonedx|spdx)/.test(format)) {
-    give(io, `${JSON.stringify(billOf(image, format), null, 2)}\n`, words);
+    give(io, `${JSON.stringify(billOf(image, format), null, 2)}\n`, words, notice);
     return 0;
   }
   const scanned = scan(image);
   const found = wanted(scanned, words);
   log(io, words, "[vuln] Vulnerability scanning is enabled");
-  log(io, words, `Detected OS\tfamily="${scanned.family}"`);
+  if (scanned !== undefined) log(io, words, `Guessed OS\tfamily="${scanned.family}"`);
   const text =
     format === "json"
       ? `${JSON.stringify(asJson(image, scanned, found), null, 2)}\n`
-      : report(scanned, found, words);
-  give(io, text, words);
-  return found.length > 0 ? Number(words.flags.get("exit-code") ?? 0) : 0;
+      : `${report(image, scanned, found, words)}${notice}\n`;
+  give(io, text, words, notice);
+  // Who asks for an exit code takes 0 for clean.
+  return scanned === undefined || found.length > 0 ? Number(words.flags.get("exit-code") ?? 0) : 0;
 }
 
 /** The image that a file is about: one that `docker save` wrote, or a bill of materials. */
@@ -234,8 +258,10 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words, absenceOf: A
       if (pods.length === 0) return io.complain("FATAL\tFatal error\tget k8s artifacts error: no pods found");
       const rows = new Map<string, readonly string[]>();
       for (const pod of pods) {
-        const all = [...new Set(imagesIn(pod))].flatMap((image) => wanted(scan(image), words));
-        const counts = SEVERITIES.toReversed().map((one) => String(counted(all, one) || ""));
+        const scans = [...new Set(imagesIn(pod))].map(scan);
+        const all = scans.flatMap((scanned) => wanted(scanned, words));
+        const doubt = scans.includes(undefined) ? "?" : "";
+        const counts = SEVERITIES.toReversed().map((one) => `${counted(all, one) || ""}${doubt}`);
         const key = `${textIn(at(pod, "metadata"), "namespace")} ${ownerOf(pod)}`;
         rows.set(key, [...key.split(" "), ...counts]);
       }
@@ -244,9 +270,11 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words, absenceOf: A
         for (const image of images) scanOne(io, image, words);
         return 0;
       }
-      io.out("\nSummary Report for the cluster\n==============================\n\nWorkload Assessment\n");
-      io.out(frame([["Namespace", "Resource", "C", "H", "M", "L", "U"], ...rows.values()]));
-      io.out("Severities: C=CRITICAL H=HIGH M=MEDIUM L=LOW U=UNKNOWN\n");
+      const text =
+        "\nSummary Report for the cluster\n==============================\n\nWorkload Assessment\n" +
+        frame([["Namespace", "Resource", "C", "H", "M", "L", "U"], ...rows.values()]) +
+        `Severities: C=CRITICAL H=HIGH M=MEDIUM L=LOW U=UNKNOWN\n?: an image is not known\n${SAMPLE}\n`;
+      give(io, text, words, SAMPLE);
       return 0;
     },
   };
@@ -280,6 +308,7 @@ function outline(io: ShellIo, path: string): number {
   io.out(` 📂 SPDX Document ${name}\n  │\n`);
   for (const [, one, version] of packages)
     if (one !== name) io.out(`  ├ CONTAINS PACKAGE ${one}@${version}\n`);
+  if (text.includes(noticeOf(name))) io.err(`WARN\t${noticeOf(name)}\n`);
   return 0;
 }
 
@@ -301,7 +330,8 @@ export function* bom(io: ShellIo): Task<number> {
   const text =
     words.flags.get("format") === "json"
       ? `${JSON.stringify(bill, null, 2)}\n`
-      : `SPDXVersion: SPDX-2.3\nDocumentName: ${image}\n\n${asTags.join("\n")}`;
-  give(io, text, words);
+      : `SPDXVersion: SPDX-2.3\nDocumentName: ${image}\nDocumentComment: <text>${noticeOf(image)}</text>\n\n` +
+        asTags.join("\n");
+  give(io, text, words, noticeOf(image));
   return 0;
 }

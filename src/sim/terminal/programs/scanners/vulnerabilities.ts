@@ -1,7 +1,9 @@
 /**
- * What is known to be wrong with images, from public databases. An image has what was mended after it was last built:
- * how old it is follows from its name and its version.
+ * A teaching sample of vulnerabilities, from public databases. An image has what was mended after it was last built:
+ * its age and its system are guessed from its name and its version.
  */
+import { parseImageReference } from "../../../../shared/image-reference";
+import { own } from "../../../../shared/own";
 
 /** `CVE severity library installed fixed month title`; a month is when it was mended; `-`: nobody will. */
 const KNOWN: Readonly<Record<string, string>> = {
@@ -57,7 +59,7 @@ CVE-2025-22871 CRITICAL stdlib 1.23.6 1.23.8 2504 net/http: request smuggling th
 CVE-2025-47907 HIGH stdlib 1.24.5 1.24.6 2508 database/sql: Postgres Scan race condition`,
 };
 
-/** When an image was last built, by the last part of its name: its versions, each with a month; others are new. */
+/** When an image was last built, by the last part of its name: its versions, each with a month. */
 const BUILT: Readonly<Record<string, string>> = {
   nginx:
     "0 1712 1.14 1904 1.16 2003 1.17 2005 1.18 2104 1.19 2105 1.20 2205 1.21 2206 1.22 2304 " +
@@ -66,8 +68,6 @@ const BUILT: Readonly<Record<string, string>> = {
     "0 1611 3.6 1905 3.8 2004 3.10 2104 3.12 2204 3.14 2305 3.16 2405 3.18.0 2305 3.18.1 2505 " +
     "3.19.0 2312 3.19.1 2510 3.20.0 2405 3.20.1 2512 3.21.0 2412 3.21.1 2512 3.22.0 2505 3.22.1 2512",
   debian: "0 1806 9 2206 10 2406 11 2508 12 2512",
-  ubuntu: "0 1904 18.04 2305 20.04 2505 22.04 2512",
-  busybox: "0 1712 1.28 1902 1.30 1910 1.32 2012 1.34 2212 1.36 2409 1.37 2512",
   httpd:
     "0 1712 2.4.33 1810 2.4.41 2003 2.4.46 2104 2.4.52 2203 2.4.57 2310 2.4.62 2501 2.4.63 2507 " +
     "2.4.65 2512",
@@ -88,10 +88,7 @@ const BUILT: Readonly<Record<string, string>> = {
 
 /** Where nothing has been built since a month, whatever its tag says. */
 const GIVEN_UP: readonly (readonly [RegExp, number])[] = [
-  [
-    /^(?:gcr\.io\/google[-_]containers|(?:registry\.k8s|k8s\.gcr)\.io)\/(?:nginx|busybox|redis|echoserver)\b/,
-    1712,
-  ],
+  [/^(?:gcr\.io\/google[-_]containers|(?:registry\.k8s|k8s\.gcr)\.io)\/(?:nginx|redis|echoserver)\b/, 1712],
   [/^gcr\.io\/google[-_]containers\//, 2007],
   [/^k8s\.gcr\.io\//, 2304],
   [/^(?:docker\.io\/)?kodekloud\/(?:simple-)?webapp/, 1912],
@@ -138,33 +135,48 @@ function isAtLeast(version: string, other: string): boolean {
 /** Packages that older systems do not have. */
 const SINCE: Readonly<Record<string, number>> = { libcrypto3: 2211 };
 
-/** Months are compared as numbers: 2104 is April 2021. */
-const NOW = 2601;
+/** Where the images of `BUILT` and of Kubernetes come from. Anybody else may put anything under such a name. */
+const MAKERS = new Set([
+  ...["library", "weaveworks", "bmuschko"].map((account) => `docker.io/${account}`),
+  ...["elasticsearch", "kibana", "logstash"].map((name) => `docker.elastic.co/${name}`),
+  "public.ecr.aws/docker/library",
+  "registry.k8s.io",
+  "k8s.gcr.io",
+]);
+const OF_KUBERNETES = /^kube-(?:apiserver|controller-manager|scheduler|proxy)$/;
+const NEWEST = /^(?:latest|stable|mainline|lts|alpine|slim)(?:-alpine|-slim)?$/;
 
-function builtAt(name: string, version: string | undefined): number {
-  if (version === undefined) return NOW;
+/** Months are compared as numbers: 2104 is April 2021. Infinity: not known. */
+function builtAt(name: string, tag: string, version: string | undefined): number {
+  const rows = own(BUILT, name)?.split(" ") ?? [];
+  if (version === undefined) return rows.length > 0 && NEWEST.test(tag) ? Number(rows.at(-1)) : Infinity;
   // A minor version of Kubernetes every four months, with patches for a year.
   const [, minor] = /^1\.(\d+)/.exec(version) ?? [];
-  if (name.startsWith("kube-") && minor !== undefined) {
+  if (OF_KUBERNETES.test(name) && minor !== undefined) {
     const months = 2020 * 12 + 2 + (Number(minor) - 18) * 4;
     return (Math.floor(months / 12) - 2000) * 100 + (months % 12) + 1;
   }
-  const rows = BUILT[name]?.split(" ") ?? [];
-  let built = NOW;
+  let built = Infinity;
   for (let i = 0; i < rows.length; i += 2)
     if (isAtLeast(version, rows[i] ?? "0")) built = Number(rows[i + 1]);
   return built;
 }
 
-/** What an image has that is known to be wrong. */
-export function scan(image: string): Scanned {
-  const [, name = "", tag = "latest"] = /([^/:@]+)(?::([^/@]+))?(?:@.*)?$/.exec(image) ?? [];
+/** What the sample has for an image; undefined: the image is not known. */
+export function scan(image: string): Scanned | undefined {
+  const [, name = "", tag = image.includes("@") ? "" : "latest"] =
+    /([^/:@]+)(?::([^/@]+))?(?:@.*)?$/.exec(image) ?? [];
+  const isOfMakers = MAKERS.has(parseImageReference(image)?.repository.replace(/\/[^/]+$/, "") ?? "");
   const version = /^v?(\d+(?:\.\d+)*)/.exec(tag)?.[1];
   // What comes before a release is up to a year older.
-  const byTag = builtAt(name, version) - (/^[\d.]+(?:a|b|rc)\d/.test(tag) ? 100 : 0);
-  const built = Math.min(byTag, GIVEN_UP.find(([where]) => where.test(image))?.[1] ?? NOW);
+  const byTag = builtAt(name, tag, version) - (/^[\d.]+(?:a|b|rc)\d/.test(tag) ? 100 : 0);
+  const built = Math.min(
+    isOfMakers ? byTag : Infinity,
+    GIVEN_UP.find(([where]) => where.test(image))?.[1] ?? Infinity,
+  );
+  if (built === Infinity) return undefined;
   const isGo = COMPONENT.test(name) && !(name.startsWith("kube-") && built < 2008);
-  const isSmall = tag.includes("alpine") || ["alpine", "busybox", "weave-kube"].includes(name);
+  const isSmall = tag.includes("alpine") || ["alpine", "weave-kube"].includes(name);
   const family = isGo ? "gobinary" : isSmall ? "alpine" : "debian";
   const systems = SYSTEMS[family]?.split(" ") ?? [];
   const at = systems.findIndex((month, i) => i % 2 === 0 && built <= Number(month));
