@@ -127,7 +127,8 @@ function shownOf(source: Source, pod: Pod): Inspection {
     ["image", pod.spec.containers.map((c) => c.image ?? "").join(", ")],
     ...standIns(source, pod),
   ];
-  return { ...base, summary };
+  const hasStandIn = summary.some(([key]) => key === "stand-in");
+  return { ...base, summary, ...(hasStandIn && { says: [because("stand-in", {})] }) };
 }
 
 /** Containers of images whose programs nobody here knows. */

@@ -74,6 +74,8 @@ export class PodViews {
       known.actual === actual &&
       known.node === node &&
       known.why === why &&
+      // A ReplicaSet is orphaned or adopted without any change of its pods.
+      (known.view.workload === "" || known.view.workload === workloadOf(this.#cluster.recorded, pod)) &&
       sameTimers(known.timers, timers)
     ) {
       return known;

@@ -1,3 +1,4 @@
+import { PageTerminal } from "../sim/testing/page-terminal";
 import { wayViews } from "./way-views";
 import type { Recorded } from "../sim/cluster/recorded";
 import { expect, it } from "vitest";
@@ -42,4 +43,28 @@ it("shows a Gateway whose definition asks for nothing", () => {
   const gateways = new Map([["a/b", { metadata: { namespace: "a", name: "b" } }]]);
   const views = wayViews({ ingresses: new Map(), gateways } as unknown as Recorded);
   expect(views).toMatchObject([{ id: "Gateway/a/b", selector: "", ports: "" }]);
+});
+
+it.each([
+  [
+    "traefik",
+    "helm repo add t https://traefik.github.io/charts; helm install traefik t/traefik -n traefik --create-namespace",
+    "traefik",
+  ],
+  ["contour", "kubectl apply -f https://projectcontour.io/quickstart/contour.yaml", "projectcontour"],
+])("knows which Ingresses %s serves", (name, install, namespace) => {
+  const { cluster } = new World({ masters: 1, workers: 1, cloud: true, traffic: 0 });
+  const terminal = new PageTerminal(cluster, "test");
+  const type = (line: string) => terminal.type(line).finish(400);
+  const classes = { named: `--class=${name}`, bare: "", typo: "--class=typo", far: "--class=external-lb" };
+  const why = () =>
+    Object.keys(classes).map(
+      (one) => inspect(cluster, { kind: "service", id: `Ingress/default/${one}` }).why.reasons[0]?.key,
+    );
+  for (const [one, flag] of Object.entries(classes))
+    type(`kubectl create ingress ${one} ${flag} --rule='${one}.example/*=web:80'`);
+  type(`kubectl apply -f https://k8s.io/examples/service/networking/external-lb.yaml; ${install}; sleep 90`);
+  expect(why()).toEqual(["leads-on", "leads-on", "unknown-class", "unmodelled-controller"]);
+  type(`kubectl delete deployments,daemonsets --all -n ${namespace}; sleep 60`);
+  expect(why()).toEqual(["no-controller", "no-controller", "no-controller", "unmodelled-controller"]);
 });

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { KubectlStation } from "../sim/testing/kubectl";
 import { World } from "../sim/testing/world";
 import { SECOND } from "../sim/kernel/time";
 import { inspect } from "./inspect";
@@ -80,4 +81,21 @@ it("has an update under way from the wish on until no old pod is left, also whil
   update(restarted("2026-01-02T00:00:00Z"));
   world.run(10 * SECOND);
   expect(row()).toMatchObject({ rolling: true, blockedBy: "paused", pods });
+});
+
+it("counts pods for whoever owns their ReplicaSet now", () => {
+  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const station = new KubectlStation(world);
+  const builder = new SceneBuilder(world.cluster);
+  const create = "create deployment web --image=nginx:1.27 --replicas=3";
+  for (const [line, kind] of [
+    [create, "Deployment"],
+    ["delete deployment web --cascade=orphan", "ReplicaSet"],
+    [create, "Deployment"],
+  ] as const) {
+    station.run(line);
+    world.run(20 * SECOND);
+    const rows = Object.values(builder.snapshot().workloads).filter(({ name }) => name.startsWith("web"));
+    expect(rows).toMatchObject([{ kind, believedReady: 3, reallyReady: 3 }]);
+  }
 });

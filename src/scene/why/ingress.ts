@@ -1,14 +1,17 @@
 /** Why an Ingress or a Gateway leads nowhere, or where it leads. */
+import { INGRESS_CLASS_ANNOTATION } from "../../sim/api/kinds/ingress";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ApiObject, Ingress, IngressClass, Service } from "../../sim/api/types";
 import type { Gateway } from "../../sim/node/runtime/images/gateway/kinds";
+import {
+  classProblem,
+  CONTROLLER_NAMES,
+  startedControllers,
+  type ClassOptions,
+} from "../../sim/node/runtime/images/ingress-nginx/classes";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
-
-const CONTROLLER = "k8s.io/ingress-nginx";
-const IMAGE = "ingress-nginx/controller";
-const OLD_CLASS = "kubernetes.io/ingress.class";
 
 export const whyWay = (source: Source, way: ApiObject): Why =>
   way.kind === "Gateway" ? whyGateway(source, way as Gateway) : whyIngress(source, way as Ingress);
@@ -25,16 +28,29 @@ function whyIngress(source: Source, ingress: Ingress): Why {
 }
 
 /** Is there anybody who acts on it? */
-function unserved(source: Source, { spec, metadata }: Ingress): Reason | undefined {
-  const runs = source
+function unserved(source: Source, ingress: Ingress): Reason | undefined {
+  const { spec, metadata, status } = ingress;
+  // Only IngressClasses are recorded under this name.
+  const classOf = (name: string) => source.get(`ingressclasses/${name}`) as IngressClass | undefined;
+  const takes = (one: ClassOptions): boolean =>
+    (one.watchNamespace ?? metadata.namespace) === metadata.namespace &&
+    classProblem(ingress, classOf, one) === undefined;
+  const started = startedControllers(source.cluster.kernel);
+  const running = source
     .pods()
-    .some((pod) => isPodReady(pod) && pod.spec.containers.some(({ image }) => image?.includes(IMAGE)));
-  const name = spec.ingressClassName ?? metadata.annotations?.[OLD_CLASS];
-  if (name === undefined) return runs ? because("no-class", {}) : because("no-controller", { name: "" });
-  const found = source.get(`ingressclasses/${name}`) as IngressClass | undefined;
-  if (found === undefined)
-    return runs ? because("unknown-class", { name }) : because("no-controller", { name });
-  return runs && found.spec.controller === CONTROLLER ? undefined : because("no-controller", { name });
+    .filter(isPodReady)
+    .flatMap((pod) => started.get(pod.metadata.uid) ?? []);
+  if (running.some(takes)) return undefined;
+  const name = metadata.annotations?.[INGRESS_CLASS_ANNOTATION] || (spec.ingressClassName ?? "");
+  if ([...started.values()].some(takes)) return because("no-controller", { name });
+  const controller = classOf(name)?.spec.controller;
+  if (controller === undefined && running.length > 0)
+    return name === "" ? because("no-class", {}) : because("unknown-class", { name });
+  const isForeign = controller !== undefined && !Object.values(CONTROLLER_NAMES).includes(controller);
+  // An address that no controller here has given comes from a real cluster.
+  return isForeign || status.loadBalancer?.ingress?.[0] !== undefined
+    ? because("unmodelled-controller", { name: controller ?? name })
+    : because("no-controller", { name });
 }
 
 /** Places that are answered with 503, as the controller's log says why. */

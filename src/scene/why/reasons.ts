@@ -100,6 +100,7 @@ export interface Reasons {
 
   // Ingresses and Gateways. `name`: of their class; "" for none.
   "no-controller": { readonly name: string };
+  "unmodelled-controller": { readonly name: string };
   "no-class": object;
   "unknown-class": { readonly name: string };
   "address-soon": object;
@@ -107,6 +108,9 @@ export interface Reasons {
   "leads-nowhere": { readonly place: string; readonly message: string };
   "in-its-words": { readonly message: string };
   "leads-on": { readonly address: string };
+
+  /** Which checks a pod passes only because its program is not modelled. */
+  "stand-in": object;
 
   // NetworkPolicies.
   /** One did not reach the other: the receiver's policies do not let it in, or the sender's do not let it out. */

@@ -108,13 +108,21 @@ const reasons: WhyWords["reasons"] = {
   "no-controller": ({ name }) =>
     `Es läuft kein Controller, der sich darum kümmert${name && ` (Klasse ${name})`}: ` +
     "Installiere einen, dann gibt es eine Adresse.",
+  "unmodelled-controller": ({ name }) =>
+    `Der Controller${name && ` (${name})`} wird hier nicht simuliert, daher kommt keine Anfrage durch. ` +
+    "In einem echten Cluster kann es funktionieren.",
   "no-class": () =>
     "Es ist keine Klasse genannt, und keine ist die voreingestellte: Kein Controller kümmert sich darum.",
   "unknown-class": ({ name }) => `Es gibt keine Klasse ${name}: Kein Controller kümmert sich darum.`,
-  "address-soon": () => "Der Controller kümmert sich darum und trägt binnen einer Minute die Adresse ein.",
+  "address-soon": () =>
+    "Der Controller kümmert sich darum. Sobald er eine Adresse hat, trägt er sie binnen einer Minute ein.",
   "leads-nowhere": ({ place, message }) => `Wer ${place} aufruft, bekommt 503${because(message)}`,
   "in-its-words": ({ message }) => `Der Controller sagt: ${message}`,
   "leads-on": ({ address }) => `Erreichbar unter ${address}, und alles, wohin es führt, ist da.`,
+
+  "stand-in": () =>
+    "Hier läuft ein Ersatz. Er besteht Prüfungen, an denen das echte Programm scheitern kann: runAsNonRoot, " +
+    "Probes auf Dateien und fast jeden Pfad, Abfragen von Prometheus.",
 
   stopped: ({ way, from, to, port, policies }) =>
     port === 53 && way === "out"

@@ -130,12 +130,20 @@ const reasons: WhyWords["reasons"] = {
 
   "no-controller": ({ name }) =>
     `No controller takes care of it${name && ` (class ${name})`}. Install one, and it gets an address.`,
+  "unmodelled-controller": ({ name }) =>
+    `Its controller${name && ` (${name})`} is not simulated here, so no request gets through. ` +
+    "In a real cluster it may work.",
   "no-class": () => "It names no class, and there is no default class: every controller ignores it.",
   "unknown-class": ({ name }) => `There is no class ${name}: every controller ignores it.`,
-  "address-soon": () => "Its controller knows it, and gives it an address within a minute.",
+  "address-soon": () =>
+    "Its controller knows it. Once the controller has an address, it passes that on within a minute.",
   "leads-nowhere": ({ place, message }) => `Requests for ${place} get the error 503${because(message)}`,
   "in-its-words": ({ message }) => `Its controller says: ${message}`,
   "leads-on": ({ address }) => `You can reach it at ${address}, and all its Services exist.`,
+
+  "stand-in": () =>
+    "A stand-in runs here. It passes checks that the real program may fail: runAsNonRoot, probes of files and of " +
+    "nearly any path, and scrapes by Prometheus.",
 
   stopped: ({ way, from, to, port, policies }) =>
     port === 53 && way === "out"

@@ -1,4 +1,5 @@
 /** The Envoy of Contour's quickstart. Upstream Contour tells it of Ingresses; here it watches them itself. */
+import { CONTROLLER_NAMES } from "./ingress-nginx/classes";
 import { MS } from "../../../kernel/time";
 import { MIB } from "../image-catalog";
 import type { Executable } from "../programs/call";
@@ -24,7 +25,7 @@ const envoy: Executable = (call) => {
     namespace,
     pod,
     uid,
-    controller: "projectcontour.io/ingress-controller",
+    controller: CONTROLLER_NAMES.contour,
     annotation: "contour",
     takesOthers: true,
     watchNamespace: undefined,

@@ -1,4 +1,5 @@
 /** Traefik: obeys Ingresses and its own IngressRoutes, at the entry points that its command line names. */
+import { CONTROLLER_NAMES } from "./ingress-nginx/classes";
 import type { ApiObject, Ingress } from "../../../api/types";
 import { isRecord, recordsIn } from "../../../../shared/record";
 import { defineResource } from "../../../api/resource";
@@ -106,7 +107,7 @@ const traefik: Executable = function* (call) {
       namespace,
       pod,
       uid,
-      controller: "traefik.io/ingress-controller",
+      controller: CONTROLLER_NAMES.traefik,
       annotation: "traefik",
       takesOthers: true,
       watchNamespace: undefined,

@@ -19,7 +19,7 @@ import { Signal, type Task } from "../../../../kernel/task";
 import { MS } from "../../../../kernel/time";
 import { certificateIn } from "../proxy/certificates";
 import { backendsFrom, backendsOfOld, endpointsOf, type Backends } from "../proxy/endpoints";
-import { classProblem, type ClassOptions } from "./classes";
+import { classProblem, startedControllers, type ClassOptions } from "./classes";
 import { ANY_HOST, serversOf, type Backend, type Server } from "./servers";
 
 /** `--sync-rate-limit` 0.3: no more than one change of the configuration in this time. */
@@ -50,8 +50,6 @@ export interface ControllerOptions extends ClassOptions {
   readonly namespace: string;
   readonly pod: string;
   readonly uid: string;
-  /** Only Ingresses of this namespace; default: all. */
-  readonly watchNamespace: string | undefined;
   /** `namespace/name` of its ConfigMap. */
   readonly settings?: string | undefined;
   /** `namespace/name` of the Service for what nobody has a rule for. */
@@ -86,6 +84,8 @@ export class Controller {
     const { process } = client;
     this.#process = process;
     this.#options = options;
+    const { uid, controller, annotation, takesOthers, watchNamespace } = options;
+    startedControllers(process.kernel).set(uid, { controller, annotation, takesOthers, watchNamespace });
     this.#changed = new Signal(process.kernel);
     this.#recorder = new EventRecorder(client, "nginx-ingress-controller");
     const scope = options.watchNamespace === undefined ? {} : { namespace: options.watchNamespace };

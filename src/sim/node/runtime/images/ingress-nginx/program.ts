@@ -1,4 +1,5 @@
 /** The main program of the image: a controller, and the nginx that it configures. */
+import { CONTROLLER_NAMES } from "./classes";
 import { klog, klogS } from "../../../../api/klog";
 import { SECOND, MS } from "../../../../kernel/time";
 import { MIB } from "../../image-catalog";
@@ -54,7 +55,7 @@ export const ingressController: Executable = function* (call) {
     namespace,
     pod,
     uid: call.context.sandbox.podUid,
-    controller: flagOf(words, "controller-class") ?? "k8s.io/ingress-nginx",
+    controller: flagOf(words, "controller-class") ?? CONTROLLER_NAMES.nginx,
     annotation: flagOf(words, "ingress-class") ?? "nginx",
     takesOthers: flagOf(words, "watch-ingress-without-class") === "true",
     watchNamespace: flagOf(words, "watch-namespace") || undefined,

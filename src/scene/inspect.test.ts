@@ -1,0 +1,20 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../sim/kernel/time";
+import { KubectlStation } from "../sim/testing/kubectl";
+import { World } from "../sim/testing/world";
+import { inspect } from "./inspect";
+
+it("says of a stand-in, and of no modelled program, which checks it is spared", () => {
+  const world = new World({ masters: 1, workers: 1, workload: "none" });
+  const station = new KubectlStation(world);
+  station.run("run shop --image=ghcr.io/acme/shop:1");
+  station.run("run web --image=nginx:1.27");
+  world.run(40 * SECOND);
+  const { cluster } = world;
+  cluster.recorded.refresh();
+  const says = (name: string) =>
+    inspect(cluster, { kind: "pod", uid: cluster.recorded.pods.get(`default/${name}`)?.metadata.uid ?? "" })
+      .says;
+  expect(says("shop")).toMatchObject([{ key: "stand-in" }]);
+  expect(says("web")).toBeUndefined();
+});
