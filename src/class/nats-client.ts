@@ -43,6 +43,8 @@ export async function connectNats(
     // Servers behind that one are not open to the page.
     ignoreClusterUpdates: true,
     maxReconnectAttempts: -1,
+    // Or two refused logins in a row end it for good, while the page says that it tries again.
+    ignoreAuthErrorAbort: true,
     reconnectDelayHandler: () => RETRY_MS * (0.5 + 4 * Math.random()),
     pingInterval: 10_000,
     maxPingOut: 2,
@@ -176,6 +178,7 @@ export class NatsClient {
       else if (type === "disconnect") this.#online = new Promise((resolve) => (back = resolve));
       if (type === "reconnect" || type === "disconnect") this.#tell(type === "reconnect");
     }
+    this.#tell(false);
   }
 
   /** Where nobody listens, NATS says so at once. It asks again, as who leads may leave without an answer. */

@@ -24,6 +24,8 @@ let nats: Awaited<ReturnType<typeof startNats>>;
 let room: RunningClass;
 const open: { close(): void }[] = [];
 const sockets: WebSocket[] = [];
+/** So many of the next logins come with a wrong password. */
+let wrongLogins = 0;
 
 class PageSocket extends WebSocket {
   constructor(url: string, protocols?: string[]) {
@@ -31,6 +33,13 @@ class PageSocket extends WebSocket {
     // Browsers need no listener.
     this.on("error", () => {});
     sockets.push(this);
+  }
+
+  override send(data: Uint8Array): void {
+    const text = new TextDecoder().decode(data);
+    const isWrong = wrongLogins > 0 && text.startsWith("CONNECT");
+    if (isWrong) wrongLogins--;
+    super.send(isWrong ? Buffer.from(text.replace(STUDENT.password, "wrong")) : data);
   }
 }
 
@@ -151,6 +160,19 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     last = await waits;
     await stage.class.append(history(1), last);
     await expect.poll(() => heard).toHaveLength(3);
+  });
+
+  it("comes back after the NATS server has refused its login several times", async () => {
+    const told: boolean[] = [];
+    logsOf(STUDENT, "refused").onConnected((connected) => told.push(connected));
+    await expect.poll(() => told).toEqual([false, true]);
+    // The shortest pauses between tries.
+    const random = vi.spyOn(Math, "random").mockReturnValue(0);
+    open.push({ close: () => random.mockRestore() });
+    wrongLogins = 3;
+    sockets.at(-1)?.terminate();
+    await expect.poll(() => told).toEqual([false, true, false, true]);
+    expect(wrongLogins).toBe(0);
   });
 
   it("is told what is wrong with a NATS server before the class comes", async () => {
