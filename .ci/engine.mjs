@@ -12,8 +12,8 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const FOLDERS = ["src/sim", "src/shared", "src/late"];
 /** The types of the API are made of these. */
 const FILES = [".ci/schema-facts.txt", ".ci/schema-kinds.mjs", ".ci/schemas.mjs"];
-/** What the simulation leans on. */
-const PACKAGES = ["@kubernetes/client-node", "diff", "fflate", "kubernetes-types", "re2js", "yaml"];
+/** These files read it. */
+const SCHEMA_PACKAGE = "@kubernetes/client-node";
 const ID = "virtual:engine";
 const DIGITS = 12;
 
@@ -34,6 +34,17 @@ export function engineOf(sources) {
   return hash.digest("hex").slice(0, DIGITS);
 }
 
+/** @returns {string[]} the packages that the simulation is made of, or may import */
+export function enginePackages() {
+  /** @type {{ zones: { path: string, packages?: string[] }[] }} */
+  const { zones } = JSON.parse(readFileSync(path.join(ROOT, ".ci/boundaries.json"), "utf8"));
+  const names = zones
+    .filter((zone) => !zone.path.endsWith(".test") && isOfEngine(`${zone.path}/any.ts`))
+    .flatMap((zone) => zone.packages ?? [])
+    .filter((name) => !name.endsWith(":"));
+  return [...new Set([SCHEMA_PACKAGE, ...names])].sort((a, b) => (a < b ? -1 : 1));
+}
+
 /** @returns {[string, string][]} */
 function sources() {
   const inFolders = FOLDERS.flatMap((folder) =>
@@ -44,7 +55,7 @@ function sources() {
   const files = [...inFolders, ...FILES].filter(isOfEngine).sort((a, b) => (a < b ? -1 : 1));
   /** @type {{ devDependencies: Record<string, string> }} */
   const { devDependencies } = JSON.parse(readFileSync(path.join(ROOT, "package.json"), "utf8"));
-  const versions = PACKAGES.map((name) => `${name} ${devDependencies[name]}`);
+  const versions = enginePackages().map((name) => `${name} ${devDependencies[name]}`);
   return [
     ["packages", versions.join("\n")],
     ...files.map(

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { engineOf, isOfEngine } from "./engine.mjs";
+import { engineOf, enginePackages, isOfEngine } from "./engine.mjs";
 
 it("counts what decides how a run goes, and nothing else", () => {
   const files = [
@@ -21,4 +21,11 @@ it("gives equal sources the same id, however their lines end", () => {
   expect(engineOf([["a", "one\r\ntwo\r\n"]])).toBe(id);
   expect(engineOf([["a", "one\ntwo"]])).not.toBe(id);
   expect(engineOf([["b", "one\ntwo\n"]])).not.toBe(id);
+});
+
+it("counts the packages that the simulation may import, and not those of its tests or of the page", () => {
+  const names = enginePackages();
+  for (const name of ["@prometheus-io/lezer-promql", "@kubernetes/client-node", "re2js", "yaml"])
+    expect(names).toContain(name);
+  for (const name of ["vitest", "fast-check", "react", "virtual:"]) expect(names).not.toContain(name);
 });
