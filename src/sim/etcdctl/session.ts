@@ -1,3 +1,4 @@
+import { parseGoDuration } from "../api/notation/go-duration";
 import type { ClientCertificate } from "../api/requests/http";
 import { holderOf } from "../api/pki/holder";
 import { EtcdClient } from "../etcd/client";
@@ -122,7 +123,8 @@ export class Session {
 
 function durationOf(text: string | undefined): Micros | undefined {
   if (text === undefined) return undefined;
-  const found = /^(\d+)(ms|s|m)$/.exec(text);
-  if (found === null) throw new CommandFailure(`invalid argument "${text}" for "--command-timeout" flag`);
-  return Number(found[1]) * { ms: SECOND / 1000, s: SECOND, m: 60 * SECOND }[found[2] as "ms" | "s" | "m"];
+  const found = parseGoDuration(text);
+  if (found === undefined)
+    throw new CommandFailure(`invalid argument "${text}" for "--command-timeout" flag`);
+  return found;
 }

@@ -1,10 +1,10 @@
+import { parseGoDuration } from "../../api/notation/go-duration";
 import { textIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { milliValue } from "../../api/notation/quantity";
 import { parseTime } from "../../api/notation/time";
 import type { RestClient } from "../../client/rest-client";
 import type { Task } from "../../kernel/task";
-import { SECOND } from "../../kernel/time";
 import type { PodUse } from "./replica-calculator";
 
 interface PodMetricsList {
@@ -35,7 +35,7 @@ export function* podUses(
     for (const { name, usage } of containers) {
       if (container === "" || name === container) milli += milliValue(usage[resource] ?? "0");
     }
-    uses.set(metadata.name, { milli, at: parseTime(timestamp), window: Number.parseFloat(window) * SECOND });
+    uses.set(metadata.name, { milli, at: parseTime(timestamp), window: parseGoDuration(window) ?? 0 });
   }
   if (uses.size === 0) return err("no metrics returned from resource metrics API");
   return ok(uses);

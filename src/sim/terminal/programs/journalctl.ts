@@ -1,4 +1,5 @@
 /** journalctl: what the services of the machine have written. */
+import { parseTimespan } from "./timespan";
 import type { JournalEntry } from "../../kernel/journal";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -55,9 +56,8 @@ export function lineOf(host: string, { at, unit, pid, text }: JournalEntry, isBa
 function sinceOf(text: string, now: number): number | undefined {
   if (text === "now") return now;
   if (text === "today" || text === "yesterday") return now - (now % 86_400) - (text === "today" ? 0 : 86_400);
-  const [, count, unit = ""] = /^-?\s*(\d+)\s*([smhd])\w*(?:\s+ago)?$/.exec(text) ?? [];
-  if (count === undefined) return readDate(text, now);
-  return now - Number(count) * ({ s: 1, m: 60, h: 3600, d: 86_400 }[unit] ?? 1);
+  const span = /^\d+$/.test(text) ? undefined : parseTimespan(text.replace(/^-| ago$/g, ""));
+  return span === undefined ? readDate(text, now) : now - span / SECOND;
 }
 
 /** Which entries are asked for; a text: what is wrong with the question. */

@@ -1,4 +1,5 @@
 /** Services whose units somebody has written: their commands run on the machine, and write to its journal. */
+import { parseTimespan } from "./timespan";
 import { byLines } from "../../../shared/by-lines";
 import { baseName } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
@@ -167,11 +168,8 @@ const programOf = (system: System, name: string): Program =>
 const SOONEST: Micros = SECOND;
 
 function delayOf(said: Settings): Micros {
-  const [, count = "0", unit] = /^(\d+)\s*(ms|m)?/.exec(said("RestartSec").at(-1) ?? "") ?? [];
-  return Math.max(
-    SOONEST,
-    Math.min(Number(count), 1e6) * (unit === "ms" ? MS : unit === "m" ? 60 * SECOND : SECOND),
-  );
+  const delay = parseTimespan(said("RestartSec").at(-1) ?? "") ?? 0;
+  return Math.max(SOONEST, Math.min(delay, 1e6 * SECOND));
 }
 
 /** @returns why a unit that somebody has written makes no service; undefined: it does */

@@ -1,3 +1,4 @@
+import { parseGoDuration } from "../../api/notation/go-duration";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { fetchUrl, parseUrl } from "../http";
@@ -7,14 +8,9 @@ import { options } from "./options";
 
 /** Each worker waits this long after an answer: enough to load a program, and little to reckon. */
 const PAUSE: Micros = 50 * MS;
-const UNITS: Readonly<Record<string, number>> = { ms: MS, s: SECOND, m: 60 * SECOND, h: 3600 * SECOND };
 
-function duration(text: string): Micros {
-  let sum = 0;
-  for (const [, number, unit = "s"] of text.matchAll(/(\d+(?:\.\d+)?)(ms|[smh])?/g))
-    sum += Number(number) * (UNITS[unit] ?? SECOND);
-  return sum;
-}
+/** A bare number is seconds, as ab and wrk take it. */
+const duration = (text: string): Micros => parseGoDuration(text) ?? parseGoDuration(`${text}s`) ?? 0;
 
 /** Programs that do the same, each with its own letter for how long. */
 const LENGTH: Readonly<Record<string, string>> = { ab: "t", hey: "z", siege: "t", wrk: "d" };

@@ -1,4 +1,5 @@
 /** agnhost, the many programs in one that Kubernetes' own tests and tutorials use. */
+import { parseGoDuration } from "../../../api/notation/go-duration";
 import { klogLine } from "../../../api/klog";
 import { formatTime } from "../../../api/notation/time";
 import { own } from "../../../../shared/own";
@@ -147,7 +148,7 @@ function* connect(call: Call): Task<number> {
 /** Prints a line a moment, as many as it is asked for, and then waits. */
 function* logsGenerator(call: Call): Task<number> {
   const total = Number(flagOf(call.words, "log-lines-total") ?? 1);
-  const duration = Number(/\d+/.exec(flagOf(call.words, "run-duration") ?? "1s")?.[0] ?? 1) * SECOND;
+  const duration = Math.max(0, parseGoDuration(flagOf(call.words, "run-duration") ?? "") ?? SECOND);
   for (let line = 0; line < total; line++) {
     const at = call.process.now;
     const number = line;

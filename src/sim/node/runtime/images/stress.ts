@@ -1,4 +1,5 @@
 /** Programs that use what they are told to: for lessons on requests, limits and autoscaling. */
+import { parseGoDuration } from "../../../api/notation/go-duration";
 import { textIn } from "../../../../shared/record";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
@@ -54,7 +55,7 @@ const consume: Executable = function* (call) {
   const total = bytesOf(flagOf(call.words, "mem-total") ?? "0");
   const step = bytesOf(flagOf(call.words, "mem-alloc-size") ?? "4Ki");
   const sleep = flagOf(call.words, "mem-alloc-sleep") ?? "1ms";
-  const seconds = (Number.parseFloat(sleep) || 0) / (sleep.endsWith("ms") ? 1000 : 1);
+  const seconds = Math.max(0, parseGoDuration(sleep) ?? 0) / SECOND;
   const cpus = Number(flagOf(call.words, "cpus") ?? 0);
   const sizes = ["mem-total", "mem-alloc-size"].map((name) => flagOf(call.words, name));
   call.err(

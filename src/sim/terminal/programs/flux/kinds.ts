@@ -1,4 +1,5 @@
 /** The kinds that `flux` knows: what it calls them, and what its flags make of them. */
+import { formatGoDuration, parseGoDuration } from "../../../kubectl/cli/duration";
 import type { Options } from "../../../userland/tools/options";
 
 export interface Kind {
@@ -49,8 +50,10 @@ export const FLAGS = {
 const isOn = (given: Options, flag: string): boolean => given.has(flag) && given.value(flag) !== "false";
 
 /** As Go prints it: `30m0s`. */
-const duration = (text: string | undefined): string | undefined =>
-  text?.replace(/^(\d+h)$/, "$10m").replace(/m$/, "m0s");
+function duration(text: string | undefined): string | undefined {
+  const length = parseGoDuration(text ?? "");
+  return typeof length === "number" ? formatGoDuration(length) : text;
+}
 
 const interval = (given: Options): string | undefined => duration(given.value("i") ?? "1m");
 

@@ -1,4 +1,5 @@
 /** cert-manager's controller: makes the certificates that are asked for, where an Issuer can sign here. */
+import { parseGoDuration } from "../../../../api/notation/go-duration";
 import { own } from "../../../../../shared/own";
 import { copyWith } from "../../../../api/copy";
 import { secrets } from "../../../../api/kinds/secret";
@@ -98,9 +99,7 @@ const KEYS: Readonly<Record<string, KeyKind>> = {
 
 /** `2160h` or `1h30m` in seconds. */
 function secondsIn(duration: string): number {
-  const units: Readonly<Record<string, number>> = { h: HOUR, m: 60, s: 1 };
-  const parts = [...duration.matchAll(/(\d+)([hms])/g)];
-  return parts.reduce((sum, [, count, unit = ""]) => sum + Number(count) * (units[unit] ?? 0), 0);
+  return Math.floor((parseGoDuration(duration) ?? 0) / SECOND);
 }
 
 /** Seconds until a certificate is renewed: two thirds of its time, unless it says what can be done. */

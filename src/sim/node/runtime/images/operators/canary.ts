@@ -1,4 +1,5 @@
 /** Argo Rollouts: brings a new version to a few pods first, and waits where its steps say so. */
+import { parseGoDuration } from "../../../../api/notation/go-duration";
 import { goText } from "../../../../api/notation/go-text";
 import { at, isRecord, recordsIn, textIn } from "../../../../../shared/record";
 import { longHash } from "../../../../../shared/hash";
@@ -22,12 +23,11 @@ const INTERVAL = 1 * SECOND;
 
 type Step = Readonly<Record<string, unknown>>;
 
-/** `30`, `"30s"`, `"1m"`; undefined: until somebody says so. */
+/** `30`, `"30s"`, `"1m30s"`; undefined: until somebody says so. */
 function durationOf(step: Step): number | undefined {
   const text = goText(at(step, "pause.duration") ?? "");
-  const [, amount, unit = "s"] = /^(\d+)([smh]?)$/.exec(text) ?? [];
-  if (amount === undefined) return undefined;
-  return Number(amount) * SECOND * ({ m: 60, h: 3600 }[unit] ?? 1);
+  const length = parseGoDuration(/^\d+$/.test(text) ? `${text}s` : text);
+  return length === undefined || length < 0 ? undefined : length - (length % SECOND);
 }
 
 export function* rollOut(client: RestClient): Task {

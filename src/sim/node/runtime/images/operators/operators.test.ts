@@ -117,6 +117,10 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 5, triggers: [{type: cpu, m
   ask(apply(rollout("nginx:1.29")));
   expect(ask(`sleep 30; ${images}`)).toBe("nginx:1.29 nginx:1.29");
   expect(ask("kubectl get rollout web -o jsonpath='{.status.phase}'")).toBe("Healthy");
+  const steps = '{"spec":{"strategy":{"canary":{"steps":[{"pause":{"duration":"1m30s"}}]}}}}';
+  ask(`kubectl patch rollout web --type=merge -p '${steps}'; ${apply(rollout("nginx:1.27"))}`);
+  const phase = "sleep 70; kubectl get rollout web -o jsonpath='{.status.phase}'";
+  expect([ask(phase), ask(phase)]).toEqual(["Paused", "Healthy"]);
   expect(ask("kubectl get hpa --no-headers")).toMatch(/^keda-hpa-api +Deployment\/api .* 1 +5 /);
 });
 
