@@ -1,5 +1,6 @@
 /** Reads a real cluster with the user's own kubectl: it knows their certificates, tokens, plugins and proxies. */
 import { spawn } from "node:child_process";
+import process from "node:process";
 import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, DUMP_REQUEST } from "../../shared/twin";
 
@@ -9,8 +10,24 @@ export interface Listed {
   readonly forbidden: readonly string[];
 }
 
-/** Lists a cluster once. @param context of the user's kubeconfig, always named: there is no default to fall for */
-export function listCluster(context: string, program = "kubectl"): Promise<Result<Listed, string>> {
+const FORBIDDEN = /^Error from server \(Forbidden\): ([\w.-]+) is forbidden/;
+/** How kubectl begins an error. Warnings, its log and the prompts of plugins begin otherwise. */
+const ERROR = /^(?:error:|Error from server|Error in configuration|Unable to connect|The connection to)/;
+/** An answer that broke off, in the words of Go's client. */
+const BROKEN =
+  /unexpected EOF|when reading response body|stream error|deadline exceeded|connection reset|couldn't get|unable to decode|invalid character/;
+const ASIDE = /^(?:Warning:|[IWE]\d{4} )/;
+
+/**
+ * Lists a cluster once. Any error but a forbidden kind fails: a twin of a part would give false verdicts.
+ * @param context of the user's kubeconfig, always named: there is no default to fall for
+ * @param show is given kubectl's stderr as it comes: plugins ask there to sign in
+ */
+export function listCluster(
+  context: string,
+  program = "kubectl",
+  show = (chunk: Uint8Array): void => void process.stderr.write(chunk),
+): Promise<Result<Listed, string>> {
   return new Promise((resolve) => {
     const kubectl = spawn(program, ["--context", context, ...DUMP_REQUEST], {
       stdio: ["inherit", "pipe", "pipe"],
@@ -18,7 +35,10 @@ export function listCluster(context: string, program = "kubectl"): Promise<Resul
     const said: Buffer[] = [];
     const complaints: Buffer[] = [];
     kubectl.stdout.on("data", (chunk: Buffer) => said.push(chunk));
-    kubectl.stderr.on("data", (chunk: Buffer) => complaints.push(chunk));
+    kubectl.stderr.on("data", (chunk: Buffer) => {
+      complaints.push(chunk);
+      show(chunk);
+    });
     kubectl.on("error", () =>
       resolve(
         err(
@@ -26,13 +46,25 @@ export function listCluster(context: string, program = "kubectl"): Promise<Resul
         ),
       ),
     );
-    kubectl.on("close", () => {
-      const json = Buffer.concat(said);
-      const complaint = Buffer.concat(complaints).toString();
-      const forbidden = [...complaint.matchAll(/\(Forbidden\): ([\w.-]+) is forbidden/g)].map(
-        ([, kind = ""]) => kind,
-      );
-      resolve(json.length === 0 ? err(complaint.trim() || "kubectl said nothing") : ok({ json, forbidden }));
-    });
+    kubectl.on("close", (code, signal) =>
+      resolve(outcomeOf(Buffer.concat(said), Buffer.concat(complaints).toString(), signal ?? code)),
+    );
   });
+}
+
+/** @param end kubectl's exit code, or the signal that ended it */
+function outcomeOf(json: Uint8Array, stderr: string, end: number | string | null): Result<Listed, string> {
+  const lines = stderr.split(/\r?\n/).filter((line) => line.trim() !== "");
+  const forbidden = lines.flatMap((line) => FORBIDDEN.exec(line)?.[1] ?? []);
+  // Of several errors, some have no prefix. They come last, after what plugins and the log said.
+  const first = lines.findIndex((line) => ERROR.test(line));
+  const errors = lines.filter(
+    (line, i) =>
+      !FORBIDDEN.test(line) && (BROKEN.test(line) || (first >= 0 && i >= first)) && !ASIDE.test(line),
+  );
+  const isRefused = errors.some((line) => line.startsWith("Error from server"));
+  const isExplained = end === 0 ? !isRefused : end === 1 && forbidden.length > 0 && errors.length === 0;
+  if (isExplained && json.length > 0) return ok({ json, forbidden });
+  const why = errors[0] ?? (isExplained ? "it listed nothing" : `it ended with ${end}`);
+  return err(`kubectl could not read the whole cluster, so there is no twin: ${why}`);
 }

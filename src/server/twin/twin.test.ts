@@ -74,18 +74,56 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
     return file;
   };
 
+  const quiet = (): void => undefined;
+
   it("is asked once, with the context", async () => {
     const program = player(`console.log(JSON.stringify(process.argv.slice(2)));
-      console.error('Error from server (Forbidden): nodes is forbidden: User "a" cannot list');`);
-    const listed = await listCluster("prod", program);
+      console.error('Error from server (Forbidden): nodes is forbidden: User "a" cannot list');
+      process.exitCode = 1;`);
+    const listed = await listCluster("prod", program, quiet);
     const { json, forbidden } = listed.ok ? listed.value : { json: "", forbidden: [] };
     expect(JSON.parse(String(json)).slice(0, 3)).toEqual(["--context", "prod", "get"]);
     expect(forbidden).toEqual(["nodes"]);
   });
 
+  const FORBIDDEN = "Error from server (Forbidden): nodes is forbidden: no";
+  const TIMEOUT = "Error from server (Timeout): too late (get pods)";
+
+  it.each([
+    [TIMEOUT, "process.exitCode = 1", TIMEOUT],
+    [`${TIMEOUT}\n${FORBIDDEN}`, "process.exitCode = 1", TIMEOUT],
+    [`${FORBIDDEN}\nsomething new`, "process.exitCode = 1", "something new"],
+    [`unexpected EOF\n${FORBIDDEN}`, "process.exitCode = 1", "unexpected EOF"],
+    ["", "process.exitCode = 3", "ended with 3"],
+    [FORBIDDEN, "process.kill(process.pid)", "ended with SIGTERM"],
+  ])("gives no twin of a part: %j, %s", async (said, end, why) => {
+    const program = player(`console.log("{}"); console.error(${JSON.stringify(said)}); ${end}`);
+    expect(await listCluster("x", program, quiet)).toEqual({
+      ok: false,
+      error: expect.stringContaining(why),
+    });
+  });
+
+  it("shows a prompt to sign in while it waits", async () => {
+    const answer = inDir("signed-in");
+    const program = player(`process.stderr.write("Enter the code ABCD: ");
+      const wait = (left) => require("node:fs").existsSync(${JSON.stringify(answer)})
+        ? console.log("{}") : left > 0 && setTimeout(wait, 10, left - 1);
+      wait(3000);`);
+    let shown = "";
+    const listed = await listCluster("x", program, (chunk) =>
+      writeFileSync(answer, (shown += String(chunk))),
+    );
+    expect([shown, listed.ok]).toEqual(["Enter the code ABCD: ", true]);
+  });
+
   it("says itself what is wrong; where there is none, people are told what to run", async () => {
-    const wrong = await listCluster("x", player("console.error('error: context \"x\" does not exist')"));
-    expect(wrong).toEqual({ ok: false, error: 'error: context "x" does not exist' });
+    const wrong = await listCluster(
+      "x",
+      player("console.error('error: context \"x\" does not exist')"),
+      quiet,
+    );
+    expect(wrong).toEqual({ ok: false, error: expect.stringContaining('error: context "x" does not exist') });
     const none = await listCluster("x", inDir("no-kubectl"));
     expect(none).toEqual({ ok: false, error: expect.stringContaining("> cluster.json") });
   });
