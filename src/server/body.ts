@@ -1,6 +1,7 @@
 import { err, ok, type Result } from "../shared/result";
 import { badRequest, requestEntityTooLarge, unsupportedMediaType } from "../sim/api/requests/status";
-import { inspectJson, MAX_DEPTH } from "../sim/api/text/json";
+import { isTooDeep, TOO_DEEP } from "../shared/max-depth";
+import { inspectJson } from "../sim/api/text/json";
 import { readYaml } from "../sim/api/text/yaml";
 import type { Status } from "../sim/api/types";
 import { decodeProtobuf } from "./protobuf/decode";
@@ -109,19 +110,10 @@ function fromYaml(body: Buffer): Result<Body, Status> {
   return ok({ value: read.value ?? undefined, duplicates: read.duplicates });
 }
 
-const TOO_DEEP = "exceeded max depth";
-
 function fromProtobuf(body: Buffer): Result<Body, Status> {
   const decoded = decodeProtobuf(body);
   if (!decoded.ok) return err(badRequest(decoded.error));
   // JSON may stand in a message.
-  if (tooDeep(decoded.value, MAX_DEPTH)) return err(badRequest(TOO_DEEP));
+  if (isTooDeep(decoded.value)) return err(badRequest(TOO_DEEP));
   return ok({ value: decoded.value, duplicates: [] });
-}
-
-function tooDeep(value: unknown, left: number): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  if (left === 0) return true;
-  for (const item of Object.values(value)) if (tooDeep(item, left - 1)) return true;
-  return false;
 }

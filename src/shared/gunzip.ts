@@ -1,7 +1,8 @@
 /** Unpacks what gzip has packed. */
-import { Gunzip } from "fflate";
+import { Gunzip, Inflate } from "fflate";
 
-const PIECE = 1024 * 1024;
+/** A piece may unpack to a thousand times its size before it is counted. */
+const PIECE = 32 * 1024;
 /** Head and end take so many bytes. */
 const FRAME = 18;
 
@@ -15,10 +16,23 @@ class TooMuch extends Error {}
 
 /** undefined: it is more than `most` bytes once it is unpacked. */
 export function gunzip(packed: Uint8Array, most: number): Gunzipped | undefined {
+  const found = unpack(Gunzip, packed, most);
+  return found && { ...found, isWhole: found.isWhole && packed.length > FRAME };
+}
+
+/** The same without gzip's head and end, as zip packs. */
+export const inflate = (packed: Uint8Array, most: number): Gunzipped | undefined =>
+  unpack(Inflate, packed, most);
+
+function unpack(
+  Stream: typeof Gunzip | typeof Inflate,
+  packed: Uint8Array,
+  most: number,
+): Gunzipped | undefined {
   const chunks: Uint8Array[] = [];
   let size = 0;
   let isWhole = false;
-  const stream = new Gunzip((chunk, isLast) => {
+  const stream = new Stream((chunk, isLast) => {
     chunks.push(chunk);
     size += chunk.length;
     if (size > most) throw new TooMuch();
@@ -37,5 +51,5 @@ export function gunzip(packed: Uint8Array, most: number): Gunzipped | undefined 
     bytes.set(chunk, at);
     at += chunk.length;
   }
-  return { bytes, isWhole: isWhole && packed.length > FRAME };
+  return { bytes, isWhole };
 }

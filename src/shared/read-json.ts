@@ -1,15 +1,16 @@
-/** Whoever goes through a deeper value, or writes it, runs out of stack. */
-const DEEPEST = 500;
+import { isTooDeep, MAX_DEPTH, MaxDepthError } from "./max-depth";
 
-const isShallow = (value: unknown, left: number): boolean =>
-  typeof value !== "object" ||
-  (left > 0 && Object.values(value ?? {}).every((one) => isShallow(one, left - 1)));
+/** `JSON.parse` for texts of users. @throws SyntaxError, also if it is too deep */
+export function parseJson(text: string): unknown {
+  const value: unknown = JSON.parse(text);
+  if (text.length > 2 * MAX_DEPTH && isTooDeep(value)) throw new MaxDepthError();
+  return value;
+}
 
 /** What a text in JSON means; undefined if it is none, or too deep. */
 export function readJson(text: string): unknown {
   try {
-    const value: unknown = JSON.parse(text);
-    return text.length < 2 * DEEPEST || isShallow(value, DEEPEST) ? value : undefined;
+    return parseJson(text);
   } catch {
     return undefined;
   }

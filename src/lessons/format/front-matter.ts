@@ -1,7 +1,8 @@
 /** The lines between `---` at the beginning of a lesson: what it is, and which cluster it wants. */
-import { parseDocument } from "yaml";
+import { Lexer, parseDocument, Parser } from "yaml";
 import { readConfig } from "../../sim/cluster/config";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
+import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../shared/max-depth";
 import { shown } from "../../shared/shown";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Course, Lesson } from "./lesson";
@@ -22,11 +23,13 @@ const LONGEST = 4000;
 /** Its content, or what the reader of YAML says of it. */
 function readYaml(text: string): unknown {
   try {
-    const document = parseDocument(text.slice(0, LONGEST));
-    return (
+    const head = text.slice(0, LONGEST);
+    shallowYamlTokens(new Lexer().lex(head), new Parser());
+    const document = parseDocument(head);
+    const content: unknown =
       document.errors[0]?.message.split("\n", 1)[0]?.replace(/ at line \d+, column \d+:?$/, "") ??
-      document.toJS()
-    );
+      document.toJS();
+    return isTooDeep(content) ? TOO_DEEP : content;
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }

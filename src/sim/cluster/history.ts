@@ -1,3 +1,4 @@
+import { isTooDeep } from "../../shared/max-depth";
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { shown } from "../../shared/shown";
@@ -162,11 +163,6 @@ function isTexts(value: unknown): boolean {
     value !== null &&
     Object.values(value).every((text) => typeof text === "string")
   );
-}
-
-function isTooDeep(value: unknown, left: number): boolean {
-  if (typeof value !== "object" || value === null) return false;
-  return left === 0 || Object.values(value).some((member) => isTooDeep(member, left - 1));
 }
 
 function numbersError(command: Command): string | undefined {

@@ -1,4 +1,5 @@
 /** From the text of a file to the values in it: JSON or YAML, one or many, with whatever else was written between. */
+import { MAX_DEPTH } from "../../shared/max-depth";
 import { endOfString, readJson } from "../../shared/read-json";
 import { inspectJson } from "../../sim/api/text/json";
 import { readYaml } from "../../sim/api/text/yaml";
@@ -101,6 +102,7 @@ function upToLastItem(text: string): string {
   let end = 0;
   let around: readonly string[] = [];
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
+    if (open.length > MAX_DEPTH) break;
     const [sign] = mark;
     if (sign === '"') {
       const next = endOfString(text, mark.index);
@@ -191,6 +193,9 @@ function judgedYaml(text: string, linesBefore: () => number): unknown {
   const read = readYaml(text);
   if (read.ok) return read.value;
   const line = Number(/\bline (\d+):/.exec(read.error)?.[1] ?? 1);
-  const what = read.error.replace(/^yaml: (?:line \d+: )?/, "");
+  // The twin keeps this sentence, so it quotes no value.
+  const what = read.error
+    .replace(/^yaml: (?:line \d+: )?/, "")
+    .replace(/^(invalid map key|unknown anchor).*/s, "$1");
   throw new Unreadable(`this is no YAML: ${what}`, linesBefore() + line);
 }

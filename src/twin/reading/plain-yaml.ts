@@ -2,6 +2,7 @@
  * A quick reader of the plain YAML that kubectl and its like write: blocks, texts and numbers. Whatever else YAML has
  * (anchors, tags, flows, comments behind values) is `Unusual`, and left to the reader that knows it all.
  */
+import { MAX_DEPTH } from "../../shared/max-depth";
 import { resolvePlain } from "../../sim/api/text/yaml-scalar";
 
 /** What is there takes another reader. */
@@ -18,7 +19,8 @@ export function readPlainYaml(lines: readonly string[], skips: ReadonlySet<strin
 const SPACE = 32;
 const HASH = 35;
 const DASH = 45;
-const DEEPEST = 400;
+/** A column can hold a map and a list. Further right, the other reader counts the depth. */
+const LAST_COLUMN = MAX_DEPTH / 2 - 2;
 
 /** What no plain text begins with. */
 const INDICATORS = /^(?:[&*!%@`#{}[\],|>"'\t]|[-?:](?:[ \t]|$))/;
@@ -64,7 +66,7 @@ class PlainReader {
   }
 
   #record(column: number, isRoot = false): Record<string, unknown> {
-    if (column > DEEPEST) throw new Unusual();
+    if (column > LAST_COLUMN) throw new Unusual();
     const made: Record<string, unknown> = {};
     for (;;) {
       const line = this.#lines[this.#at] ?? "";
@@ -108,7 +110,7 @@ class PlainReader {
   }
 
   #list(column: number, isJudged: boolean): unknown[] {
-    if (column > DEEPEST) throw new Unusual();
+    if (column > LAST_COLUMN) throw new Unusual();
     const made: unknown[] = [];
     do {
       const from = this.#at;

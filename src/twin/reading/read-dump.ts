@@ -40,7 +40,9 @@ export async function readDump(files: readonly DumpFile[], progress?: Progress):
 }
 
 function takeFile(file: Unpacked, found: ObjectsFound, problems: Problem[]): void {
-  for (const { path, bytes } of unpacked(file, isUseful)) {
+  const contents = unpacked(file, isUseful);
+  for (const problem of contents.problems) problems.push(problem);
+  for (const { path, bytes } of contents.files) {
     try {
       const hint = kindOfPath(path);
       const lost = (error: unknown): void => void problems.push(problemOf(path, error));

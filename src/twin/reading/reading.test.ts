@@ -9,6 +9,7 @@ import { madeUpCluster } from "../made-up";
 import { isUseful } from "./choose";
 import { readPlainYaml, Unusual } from "./plain-yaml";
 import { told } from "./problem";
+import { unpacked } from "./unpack";
 import { readDump, type Dump, type DumpFile } from "./read-dump";
 
 const CLUSTER = madeUpCluster({ masters: 1, workers: 2, pods: 8 });
@@ -322,4 +323,51 @@ describe("the quick reader of YAML", () => {
     const dump = await readDump([file("a.yaml", `items:\n${items.join("")}kind: List\n`)]);
     expect(names(dump)).toEqual(["Pod/default/a", "Pod/default/b"]);
   });
+});
+
+describe("an archive", () => {
+  const parts = { "nodes.json": strToU8(list(ofKind("Node"))), "pods.json": strToU8(list(ofKind("Pod"))) };
+  const PODS = ALL.filter((name) => name.startsWith("Pod/"));
+
+  it("has one budget with all archives in it", () => {
+    const blank = new Uint8Array(40_000).fill(32);
+    for (const inner of [gzipSync(blank), zipSync({ "pods.json": blank })]) {
+      const open = (entries: Record<string, Uint8Array>): number =>
+        unpacked({ path: "a.zip", bytes: zipSync(entries) }, isUseful, 100_000).files.length;
+      expect(open({ a: inner, b: inner })).toBe(2);
+      expect(() => open({ a: inner, b: inner, c: inner })).toThrow("when it is unpacked");
+    }
+  });
+
+  it.each([0, 6] as const)("loses only the entry that is damaged (level %i)", async (level) => {
+    const dump = await readDump([file("a.zip", zipSync(parts, { level }).fill(255, 60, 70))]);
+    expect(dump.problems.map(told)).toEqual(["nodes.json: this file is damaged in a.zip"]);
+    expect(names(dump)).toEqual(PODS);
+  });
+
+  it("loses only the archive in it that is cut off", async () => {
+    const bytes = zipSync({ "b.zip": zipSync(parts).subarray(0, 99), "pods.json": parts["pods.json"] });
+    const dump = await readDump([file("a.zip", bytes)]);
+    expect(dump.problems.map(told)).toEqual(["b.zip: the end of this archive is missing"]);
+    expect(names(dump)).toEqual(PODS);
+  });
+
+  it("is called encrypted when it is, once", async () => {
+    const bytes = Buffer.from(zipSync(parts));
+    const ENTRY = "PK\u0001\u0002";
+    for (const at of [bytes.indexOf(ENTRY), bytes.lastIndexOf(ENTRY)]) bytes[at + 8] = 1;
+    const { problems } = await readDump([file("a.zip", bytes)]);
+    expect(problems.map(told)).toEqual([
+      "a.zip: this archive is encrypted: unpack it first, then take the folder",
+    ]);
+  });
+});
+
+it.each([
+  ["JSON", `{"items":${"[".repeat(50_000)}${"]".repeat(50_000)}}`],
+  ["brackets in YAML", `items: ${"[".repeat(50_000)}`],
+  ["plain YAML", Array.from({ length: 201 }, (_, i) => `${" ".repeat(i)}a:\n`).join("")],
+])("refuses what is nested too deeply: %s", async (_form, text) => {
+  const { problems } = await readDump([file("a", text)]);
+  expect(problems.map(told)).toEqual([expect.stringContaining("exceeded max depth")]);
 });

@@ -1,79 +1,111 @@
 /** Files in archives, in archives in archives. */
-import { unzipSync } from "fflate";
-import { gunzip } from "../../shared/gunzip";
+import { gunzip, inflate, type Gunzipped } from "../../shared/gunzip";
 import { unpackTar } from "../../shared/tar";
-import { Unreadable } from "./problem";
+import { Unreadable, type Problem } from "./problem";
 import { formOf } from "./text";
+import { crc32, readZip, type ZipEntry } from "./zip";
 
-/** No more is unpacked of one file: it has to fit into a page. */
-const LARGEST = 1024 * 1024 * 1024;
+/** No more is unpacked of an archive and all archives in it: it has to fit into a page. */
+const BUDGET = 1024 * 1024 * 1024;
+/** What an entry costs beside its bytes: millions of empty ones are too many as well. */
+const PER_ENTRY = 1024;
 const DEEPEST = 4;
+
+const UNPACK_IT = "unpack it first, then take the folder";
+const TOO_LARGE = `more than 1 GB when it is unpacked: ${UNPACK_IT}`;
 
 export interface Unpacked {
   readonly path: string;
   readonly bytes: Uint8Array;
 }
 
+export interface Contents {
+  readonly files: readonly Unpacked[];
+  /** What could not be unpacked; it costs no other file. */
+  readonly problems: readonly Problem[];
+}
+
+type IsUseful = (path: string) => boolean;
+
 /**
  * The files in a file, or itself. `isUseful` chooses by name.
- * @throws Unreadable
+ * @throws Unreadable when they take more bytes than `budget`
  */
-export function* unpacked(
-  file: Unpacked,
-  isUseful: (path: string) => boolean,
-  depth = 0,
-): Generator<Unpacked> {
-  const form = formOf(file.bytes);
-  if (form === undefined || form === "picture") {
-    if (form === undefined) yield file;
-    return;
-  }
-  if (depth > DEEPEST) throw new Unreadable("this is an archive in an archive, too many times");
-  const inside = filesIn(file, form, isUseful);
-  for (const found of inside.files) yield* unpacked(found, isUseful, depth + 1);
-  if (!inside.isWhole) throw new Unreadable("the end of this archive is missing");
+export function unpacked(file: Unpacked, isUseful: IsUseful, budget = BUDGET): Contents {
+  const unpacker = new Unpacker(isUseful, budget);
+  unpacker.open(file, 0);
+  return unpacker;
 }
 
-interface Inside {
-  readonly files: readonly Unpacked[];
-  readonly isWhole: boolean;
-}
+class Unpacker implements Contents {
+  readonly files: Unpacked[] = [];
+  readonly problems: Problem[] = [];
+  readonly #isUseful: IsUseful;
+  #left: number;
 
-function filesIn({ path, bytes }: Unpacked, form: string, isUseful: (path: string) => boolean): Inside {
-  if (form === "gzip") {
-    const name = path.replace(/\.tgz$/i, ".tar").replace(/\.gz$/i, "");
-    const content = gunzip(bytes, LARGEST);
-    if (content === undefined) throw tooLarge();
-    return { files: [{ path: name, bytes: content.bytes }], isWhole: content.isWhole };
+  constructor(isUseful: IsUseful, budget: number) {
+    this.#isUseful = isUseful;
+    this.#left = budget;
   }
-  const files: Unpacked[] = [];
-  if (form === "tar") {
-    const isWhole = unpackTar(bytes, ({ name, kind, content }) => {
-      if (kind === "file" && isUseful(name)) files.push({ path: name, bytes: content });
+
+  open(file: Unpacked, depth: number): void {
+    const form = formOf(file.bytes);
+    if (form === undefined) this.files.push(file);
+    if (form === undefined || form === "picture") return;
+    if (depth > DEEPEST) this.#lose(file.path, "this is an archive in an archive, too many times");
+    else if (form !== "gzip" && form !== "tar" && form !== "zip")
+      this.#lose(file.path, `${form} cannot be read here: ${UNPACK_IT}`);
+    else if (!this.#each(file, form, (inner) => this.open(inner, depth + 1)))
+      this.#lose(file.path, "the end of this archive is missing");
+  }
+
+  /** @returns whether the archive is whole */
+  #each({ path, bytes }: Unpacked, form: "gzip" | "tar" | "zip", take: (file: Unpacked) => void): boolean {
+    if (form === "gzip") {
+      const content = this.#paid(gunzip(bytes, this.#left));
+      const isTar = formOf(content.bytes) === "tar";
+      take({ path: isTar ? path : path.replace(/\.gz$/i, ""), bytes: content.bytes });
+      return content.isWhole;
+    }
+    if (form === "tar")
+      return unpackTar(bytes, ({ name, kind, content }) => {
+        if (kind === "file" && this.#isUseful(name)) take({ path: name, bytes: content });
+      });
+    return readZip(bytes, (entry) => {
+      this.#spend(PER_ENTRY);
+      if (entry.name.endsWith("/") || !this.#isUseful(entry.name)) return;
+      if (entry.isEncrypted) this.#lose(path, `this archive is encrypted: ${UNPACK_IT}`);
+      else if (entry.method === undefined)
+        this.#lose(path, `this archive is packed in a rare way: ${UNPACK_IT}`);
+      else {
+        const content = this.#unzipped(entry);
+        if (content === undefined) this.#lose(entry.name, `this file is damaged in ${path}`);
+        else take({ path: entry.name, bytes: content });
+      }
     });
-    return { files, isWhole };
   }
-  if (form !== "zip")
-    throw new Unreadable(`${form} cannot be read here: unpack it first, then take the folder`);
-  let size = 0;
-  try {
-    const found = unzipSync(bytes, {
-      filter({ name, originalSize, compression }) {
-        if (name.endsWith("/") || !isUseful(name)) return false;
-        size += originalSize;
-        if (size > LARGEST) throw tooLarge();
-        if (compression !== 0 && compression !== 8)
-          throw new Unreadable("this archive is packed in a rare way");
-        return true;
-      },
-    });
-    for (const [name, content] of Object.entries(found)) files.push({ path: name, bytes: content });
-    return { files, isWhole: true };
-  } catch (e) {
-    if (e instanceof Unreadable) throw e;
-    return { files, isWhole: false };
+
+  #unzipped({ packed, method, crc }: ZipEntry): Uint8Array | undefined {
+    if (packed === undefined) return undefined;
+    const bytes = method === "stored" ? packed : this.#paid(inflate(packed, this.#left)).bytes;
+    // Many entries may name the same bytes, and these may unpack to nothing.
+    this.#spend(method === "stored" ? packed.length : Math.max(0, packed.length - bytes.length));
+    return crc32(bytes) === crc ? bytes : undefined;
+  }
+
+  #paid(content: Gunzipped | undefined): Gunzipped {
+    if (content === undefined) throw new Unreadable(TOO_LARGE);
+    this.#spend(content.bytes.length + PER_ENTRY);
+    return content;
+  }
+
+  #spend(bytes: number): void {
+    this.#left -= bytes;
+    if (this.#left < 0) throw new Unreadable(TOO_LARGE);
+  }
+
+  #lose(path: string, what: string): void {
+    const last = this.problems.at(-1);
+    if (last?.path !== path || last.what !== what) this.problems.push({ path, what });
   }
 }
-
-const tooLarge = (): Unreadable =>
-  new Unreadable("more than 1 GB when it is unpacked: unpack it first, then take the folder");

@@ -3,9 +3,7 @@
  * JavaScript cannot hold, and, where it is no JSON, what is wrong in the words of Go (`encoding/json`, scanner.go),
  * in which API servers say it.
  */
-
-/** Deeper than any real object; Go's own limit is 10,000. */
-export const MAX_DEPTH = 200;
+import { MAX_DEPTH, TOO_DEEP } from "../../../shared/max-depth";
 
 export interface JsonFindings {
   /** Paths of fields that are there more than once, as `spec.containers[0].name`. */
@@ -71,7 +69,7 @@ class Scanner {
   }
 
   #nested(read: () => void): void {
-    if (++this.#depth > MAX_DEPTH) throw new Problem("exceeded max depth");
+    if (++this.#depth > MAX_DEPTH) throw new Problem(TOO_DEEP);
     this.#at++;
     read();
     this.#depth--;

@@ -1,14 +1,18 @@
 /** Reads YAML as kubectl and the API server do (go-yaml v2): each document becomes what JSON can say. */
 import {
+  Composer,
   isAlias,
   isMap,
   isScalar,
   isSeq,
-  parseDocument,
+  Lexer,
+  Parser,
   type Document,
   type Scalar,
   type YAMLMap,
 } from "yaml";
+import { assertDefined } from "../../../shared/assert";
+import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/max-depth";
 import { numberProblem } from "./json";
 import { yamlProblem } from "./yaml-problem";
 import { resolvePlain } from "./yaml-scalar";
@@ -24,15 +28,16 @@ export type Read =
 
 /** The first document of a text. Errors in go-yaml's words, lines counted from its beginning. */
 export function readYaml(text: string): Read {
-  const { doc, text: read } = parse(text);
-  const problem = yamlProblem(text, doc.errors);
-  if (problem !== undefined) return { ok: false, error: `yaml: ${problem}` };
-  const duplicates = new Set<string>();
   try {
+    const { doc, text: read } = parse(text);
+    const problem = yamlProblem(text, doc.errors);
+    if (problem !== undefined) return { ok: false, error: `yaml: ${problem}` };
+    const duplicates = new Set<string>();
     const reading = { doc, text: read, duplicates, read: 0, aliased: 0, aliases: 0 };
     return { ok: true, value: valueOf(doc.contents, reading, "", 0), duplicates: [...duplicates] };
   } catch (e) {
-    if (e instanceof Unreadable) return { ok: false, error: `yaml: ${e.message}` };
+    if (e instanceof Unreadable || e instanceof MaxDepthError)
+      return { ok: false, error: `yaml: ${e.message}` };
     throw e;
   }
 }
@@ -45,6 +50,12 @@ const SETTINGS = {
   logLevel: "silent",
 } as const;
 
+function firstDocument(text: string): Document {
+  const tokens = shallowYamlTokens(new Lexer().lex(text), new Parser());
+  const [first] = new Composer(SETTINGS).compose(tokens, true, text.length);
+  return assertDefined(first);
+}
+
 /** More than anybody indents. */
 const DEEP = " ".repeat(200);
 /** Who has more of what stands too far left is told so: each is read anew. */
@@ -54,7 +65,7 @@ const QUOTED_OR_BRACKET = /"(?:\\.|[^"\\])*"|'[^']*'|[{}[\]]/gs;
 
 /** What is quoted or in brackets may go on in any column: the parser reads lines that stand too far left moved in. */
 function parse(text: string): Pick<Reading, "doc" | "text"> {
-  const first = { doc: parseDocument(text, SETTINGS), text };
+  const first = { doc: firstDocument(text), text };
   let { doc } = first;
   let moved = text;
   for (let round = 0; doc.errors.length > 0; round++) {
@@ -66,7 +77,7 @@ function parse(text: string): Pick<Reading, "doc" | "text"> {
     const inner = moved.slice(from, end);
     if (from < 0 || end < 0 || round === MOST_MOVED || inner.startsWith(`\n${DEEP}`)) return first;
     moved = moved.slice(0, from) + inner.replaceAll("\n", `\n${DEEP}`) + moved.slice(end);
-    doc = parseDocument(moved, SETTINGS);
+    doc = firstDocument(moved);
   }
   return { doc, text: moved };
 }
@@ -83,8 +94,6 @@ function endOfBrackets(text: string, from: number): number | undefined {
 
 /** What a parser lets pass, and go-yaml or JSON does not. */
 class Unreadable extends Error {}
-
-const MAX_DEPTH = 200;
 
 /** A document that is being read, and how much of it has been. */
 interface Reading {
@@ -109,7 +118,8 @@ function valueOf(node: unknown, reading: Reading, path: string, depth: number): 
   reading.read++;
   if (reading.aliases > 0) reading.aliased++;
   if (isBomb(reading)) throw new Unreadable("document contains excessive aliasing");
-  if (depth > MAX_DEPTH) throw new Unreadable("exceeded max depth");
+  // Aliases nest without brackets.
+  if (depth >= MAX_DEPTH && (isSeq(node) || isMap(node))) throw new MaxDepthError();
   if (isAlias(node)) {
     const target = node.resolve(reading.doc);
     if (target === undefined) throw new Unreadable(`unknown anchor '${node.source}' referenced`);

@@ -1,4 +1,6 @@
 /** `--overrides`: changes to what `run` and `expose` make (kubectl `pkg/cmd/util/override_options.go`). */
+import { MaxDepthError, TOO_DEEP } from "../../../shared/max-depth";
+import { parseJson } from "../../../shared/read-json";
 import { applyJsonPatch } from "../../api/patch/json-patch";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
 import { applyMergePatch } from "../../../shared/merge-patch";
@@ -30,8 +32,9 @@ export function overridden({ flags }: Context, object: AnyObject): AnyObject {
   }
   let patch: unknown;
   try {
-    patch = JSON.parse(text);
-  } catch {
+    patch = parseJson(text);
+  } catch (e) {
+    if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
     throw fail("Invalid JSON Patch");
   }
   try {

@@ -1,4 +1,6 @@
 /** `kubectl patch` (kubectl `pkg/cmd/patch/patch.go`). */
+import { MaxDepthError, TOO_DEEP } from "../../../shared/max-depth";
+import { parseJson } from "../../../shared/read-json";
 import { applyJsonPatch } from "../../api/patch/json-patch";
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
 import { applyMergePatch } from "../../../shared/merge-patch";
@@ -116,8 +118,9 @@ function patchText(context: Context): string {
 function bodyOf(text: string): unknown {
   if (/^\s*\{/.test(text)) {
     try {
-      return JSON.parse(text);
-    } catch {
+      return parseJson(text);
+    } catch (e) {
+      if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
       return readBroken(text);
     }
   }

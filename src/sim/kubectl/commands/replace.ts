@@ -1,4 +1,6 @@
 /** `kubectl replace` (kubectl `pkg/cmd/replace/replace.go`). */
+import { MaxDepthError, TOO_DEEP } from "../../../shared/max-depth";
+import { parseJson } from "../../../shared/read-json";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { Command } from "../cli/command";
@@ -166,8 +168,9 @@ function* raw(context: Context): Task<number> {
   if (text === undefined) throw fail(`open ${file}: no such file or directory`);
   let body: unknown;
   try {
-    body = JSON.parse(text);
-  } catch {
+    body = parseJson(text);
+  } catch (e) {
+    if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
     throw fail("the file of --raw must hold JSON");
   }
   const answer = yield* context.rest.call("PUT", flags.string("raw"), { body });

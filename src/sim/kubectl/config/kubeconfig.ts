@@ -2,7 +2,8 @@
  * The kubeconfig file: where clusters are, who the user is, which context is current (client-go
  * `tools/clientcmd`). Read from the workstation's disk for every command.
  */
-import { parse as parseYaml } from "yaml";
+import { Lexer, parse as parseYaml, Parser } from "yaml";
+import { isTooDeep, MaxDepthError, shallowYamlTokens, TOO_DEEP } from "../../../shared/max-depth";
 import { isRecord } from "../../../shared/record";
 import { fail } from "../cli/failure";
 import { parseGoDuration } from "../cli/duration";
@@ -93,7 +94,9 @@ function merge(first: Kubeconfig, then: Kubeconfig): Kubeconfig {
 export function parseKubeconfig(text: string, file: string): Kubeconfig {
   let parsed: unknown;
   try {
+    shallowYamlTokens(new Lexer().lex(text), new Parser());
     parsed = parseYaml(text) ?? {};
+    if (isTooDeep(parsed)) throw new MaxDepthError();
   } catch (e) {
     const where = /at line (\d+)/.exec(String(e))?.[1];
     const line = where === undefined ? "" : `line ${where}: `;
@@ -126,6 +129,7 @@ function notAConfig(file: string, parsed: unknown): Error {
 }
 
 function yamlProblem(error: string): string {
+  if (error.endsWith(TOO_DEEP)) return TOO_DEEP;
   return /tab/i.test(error) ? "found character that cannot start any token" : "could not find expected ':'";
 }
 

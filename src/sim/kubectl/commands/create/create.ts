@@ -1,4 +1,6 @@
 /** `kubectl create` (kubectl `pkg/cmd/create/create.go`). */
+import { MaxDepthError, TOO_DEEP } from "../../../../shared/max-depth";
+import { parseJson } from "../../../../shared/read-json";
 import type { Task } from "../../../kernel/task";
 import type { Command } from "../../cli/command";
 import { dryRunOf, operation, writeQuery } from "../../cli/dry-run";
@@ -104,8 +106,9 @@ function* raw(context: Context): Task<number> {
   const text = file === "-" ? yield* io.input.rest() : (io.files.read(file) ?? "");
   let body: unknown;
   try {
-    body = JSON.parse(text);
-  } catch {
+    body = parseJson(text);
+  } catch (e) {
+    if (e instanceof MaxDepthError) throw fail(TOO_DEEP);
     throw fail("the file of --raw must hold JSON");
   }
   const answer = yield* context.rest.call("POST", flags.string("raw"), { body });

@@ -1,0 +1,72 @@
+/** The directory of a zip archive. fflate's reader stops at the first bad entry, and sees neither locks nor checksums. */
+
+export interface ZipEntry {
+  readonly name: string;
+  readonly isEncrypted: boolean;
+  readonly method: "stored" | "deflate" | undefined;
+  readonly crc: number;
+  /** Undefined: it is not where the directory says. */
+  readonly packed: Uint8Array | undefined;
+}
+
+const SIGNATURES = { file: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, zip64: 0x07064b50 } as const;
+const END_SIZE = 22;
+const LONGEST_COMMENT = 0xffff;
+/** In place of a number that stands in the extra field of Zip64. */
+const ELSEWHERE = 0xffffffff;
+
+/** Little-endian; zero beyond the ends. */
+function numberAt(bytes: Uint8Array, at: number, size: number): number {
+  let value = 0;
+  for (let i = size - 1; i >= 0; i--) value = value * 256 + (bytes[at + i] ?? 0);
+  return value;
+}
+
+/** Hands over each entry. @returns whether the directory was whole */
+export function readZip(bytes: Uint8Array, take: (entry: ZipEntry) => void): boolean {
+  const read = (at: number, size: number): number => numberAt(bytes, at, size);
+  let end = bytes.length - END_SIZE;
+  for (; read(end, 4) !== SIGNATURES.end; end--)
+    if (end < Math.max(0, bytes.length - END_SIZE - LONGEST_COMMENT)) return false;
+  const end64 = read(end - 20, 4) === SIGNATURES.zip64 ? read(end - 12, 8) : undefined;
+  let left = end64 === undefined ? read(end + 10, 2) : read(end64 + 32, 8);
+  let at = end64 === undefined ? read(end + 16, 4) : read(end64 + 48, 8);
+  const decoder = new TextDecoder();
+  for (; read(at, 4) === SIGNATURES.entry; left--) {
+    const extra = at + 46 + read(at + 28, 2);
+    const comment = extra + read(at + 30, 2);
+    const short = [read(at + 24, 4), read(at + 20, 4), read(at + 42, 4)];
+    const [, size = 0, head = 0] = widened(short, bytes.subarray(extra, comment));
+    const start = head + 30 + read(head + 26, 2) + read(head + 28, 2);
+    const method = read(at + 10, 2);
+    take({
+      name: decoder.decode(bytes.subarray(at + 46, extra)),
+      isEncrypted: (read(at + 8, 2) & 1) === 1,
+      method: method === 0 ? "stored" : method === 8 ? "deflate" : undefined,
+      crc: read(at + 16, 4),
+      packed: read(head, 4) === SIGNATURES.file ? bytes.subarray(start, start + size) : undefined,
+    });
+    at = comment + read(at + 32, 2);
+  }
+  return left <= 0;
+}
+
+/** Both sizes and the place of an entry, with those that Zip64 keeps in the extra field number 1. */
+function widened(numbers: readonly number[], extra: Uint8Array): readonly number[] {
+  let at = 0;
+  while (at < extra.length && numberAt(extra, at, 2) !== 1) at += 4 + numberAt(extra, at + 2, 2);
+  let taken = 0;
+  return numbers.map((one) => (one === ELSEWHERE ? numberAt(extra, at + 4 + 8 * taken++, 8) : one));
+}
+
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  return crc;
+});
+
+export function crc32(bytes: Uint8Array): number {
+  let crc = -1;
+  for (let i = 0; i < bytes.length; i++) crc = (CRC_TABLE[(crc ^ (bytes[i] ?? 0)) & 255] ?? 0) ^ (crc >>> 8);
+  return ~crc >>> 0;
+}
