@@ -1,160 +1,165 @@
 /**
- * What people wrote into their cluster stays with them: values of environments, arguments, ConfigMaps and annotations
- * are left out, unless a program that is modelled here reads them. Each value has a number in its place, the same
- * wherever it stood: what was equal stays equal, or else controllers would see new versions everywhere.
+ * What people wrote into their cluster stays with them. Each object is gone through by its schema, and a text stays only
+ * if `allowlist.ts` says so. What was equal stays equal: clients still get in, and controllers see no new versions.
  */
+import { isRecord } from "../../shared/record";
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { controllerRevisions } from "../../sim/api/kinds/controller-revision";
+import { daemonSets } from "../../sim/api/kinds/daemon-set";
 import { dataOf, templateOf as templateIn } from "../../sim/api/objects/revision-data";
-import type {
-  ConfigMap,
-  Container,
-  Labels,
-  PodSpec,
-  PodTemplateSpec,
-  Probe,
-  StoredObject,
-} from "../../sim/api/types";
-import { titleOf, type Repair, type Whole } from "./cluster";
+import type { Shape, StructShape } from "../../sim/api/schema/shape";
+import { shapeOf } from "../../sim/api/schema/shapes";
+import type { ConfigMap, Container, ControllerRevision, StoredObject } from "../../sim/api/types";
+import { isKeptAnnotation, KEPT_FIELDS, NGINX } from "./allowlist";
+import { titleOf, type Cluster, type Repair, type Whole } from "./cluster";
 import { isModelled } from "./models";
+import { readingsOf, redactContainer, redactorOf, redactReading, RENEWED, TOLD } from "./redact-container";
+import type { Redactor } from "./redactor";
+import { reread } from "./served";
 import { containersOf, templateOf, withTemplate } from "./templates";
 
-/** Annotations that Kubernetes and what is modelled of it read. */
-const READ = /^(?:[^/]*\.)?(?:kubernetes|k8s)\.io\//;
+type Fields = Readonly<Record<string, unknown>>;
+
 /** It repeats the whole object. */
 const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-/** The cluster's own, made anew by the twin. */
-const RENEWED: ReadonlySet<string> = new Set(["kube-root-ca.crt", "extension-apiserver-authentication"]);
+/** Containers of `kubectl debug` have ended. The data of ConfigMaps and revisions is put in again. */
+const DROPPED: ReadonlySet<string> = new Set([
+  "ephemeralContainers",
+  "managedFields",
+  "mountOptions",
+  "data",
+  "binaryData",
+]);
+/** Secrets of a dump are never read: those of a twin are made up. */
+const APART: ReadonlySet<string> = new Set(["ConfigMap", "ControllerRevision", "Secret"]);
+/** As the API asks of a reason. */
+const ONE_WORD = /^(?:[A-Z][a-z]*)+$/;
 
 export const leaveOutValues: Repair = (cluster) => {
-  const hide = hider();
-  const read = configsRead(cluster.all);
-  const configs = cluster.of(configMaps).filter(({ metadata }) => !RENEWED.has(metadata.name));
-  const unread = configs.filter(({ metadata }) => !read.has(`${metadata.namespace}/${metadata.name}`));
-  const bare = (object: Whole): Whole => {
-    const made = { ...object, metadata: hiddenMeta(object.metadata, hide) };
-    const template = templateOf(made);
-    return template === undefined ? made : withTemplate(made, hiddenIn(template, hide));
-  };
+  const redactor = redactorOf(cluster);
+  const others = cluster.all.filter(({ kind }) => !APART.has(kind)).map((one) => redact(one, redactor));
+  const revisions = cluster.of(controllerRevisions).map((one) => redactRevision(one, redactor));
+  const read = textsRead(cluster, redactor);
+  const changed: ConfigMap[] = [];
+  const configs = cluster.of(configMaps).flatMap((one) => {
+    if (RENEWED.has(one.metadata.name)) return [];
+    const keys = Object.keys({ ...one.data, ...one.binaryData });
+    const data = Object.fromEntries(keys.map((key) => [key, read.get(one)?.get(key) ?? ""]));
+    if (keys.some((key) => data[key] !== one.data?.[key])) changed.push(one);
+    return { ...redact(one, redactor), ...(keys.length > 0 && { data }) };
+  });
   return {
     drop: cluster.of(configMaps).filter(({ metadata }) => RENEWED.has(metadata.name)),
-    put: [
-      ...cluster.all.filter(({ kind }) => kind !== "ConfigMap" && kind !== "ControllerRevision").map(bare),
-      ...cluster
-        .of(controllerRevisions)
-        .map((one) => ({ ...bare(one), data: dataOf(hiddenIn(templateIn(one), hide)) })),
-      ...configs.map(bare),
-      ...unread.map((one) => bare(withoutTexts(one))),
-    ],
-    guesses: { valuesLeftOut: unread.map(titleOf) },
+    put: [...others, ...revisions, ...configs],
+    guesses: { valuesLeftOut: changed.map(titleOf) },
   };
 };
 
-function withoutTexts({ binaryData, data, ...rest }: ConfigMap): Whole {
-  const keys = [...Object.keys(data ?? {}), ...Object.keys(binaryData ?? {})];
-  return keys.length === 0 ? rest : { ...rest, data: Object.fromEntries(keys.map((key) => [key, ""])) };
-}
-
-type Hide = (value: string) => string;
-
-function hider(): Hide {
-  const numbers = new Map<string, number>();
-  return (value) => {
-    if (value === "") return value;
-    let number = numbers.get(value);
-    if (number === undefined) numbers.set(value, (number = numbers.size + 1));
-    return `left-out-${number}`;
-  };
-}
-
-function hiddenMeta<M extends { annotations?: Labels }>(metadata: M, hide: Hide): M {
-  if (metadata.annotations === undefined) return metadata;
-  const kept = Object.entries(metadata.annotations).flatMap(([key, value]) =>
-    key === LAST_APPLIED ? [] : [[key, READ.test(key) ? value : hide(value)]],
-  );
-  const made = { ...metadata, annotations: Object.fromEntries(kept) };
-  // The API server keeps no empty ones, and templates are compared.
-  if (kept.length === 0) delete made.annotations;
-  return made;
-}
-
-/** ConfigMaps that a modelled program reads, as `namespace/name`. */
-function configsRead(objects: readonly StoredObject[]): ReadonlySet<string> {
-  const read = new Set<string>();
-  for (const object of objects) {
+/** What stays of the keys that modelled programs read. */
+function textsRead(
+  cluster: Cluster,
+  redactor: Redactor,
+): ReadonlyMap<ConfigMap, ReadonlyMap<string, string>> {
+  const read = new Map<ConfigMap, Map<string, string>>();
+  for (const object of cluster.all) {
     const spec = templateOf(object)?.spec;
     for (const container of containersOf(spec)) {
       if (spec === undefined || !isModelled(container, spec)) continue;
-      const mounted = new Set(container.volumeMounts?.map(({ name }) => name));
-      const names = [
-        ...(spec.volumes ?? []).flatMap(({ name, configMap, projected }) =>
-          mounted.has(name)
-            ? [configMap?.name, ...(projected?.sources ?? []).map((one) => one.configMap?.name)]
-            : [],
-        ),
-        ...(container.env ?? []).map(({ valueFrom }) => valueFrom?.configMapKeyRef?.name),
-        ...(container.envFrom ?? []).map(({ configMapRef }) => configMapRef?.name),
-      ];
-      for (const name of names) if (name !== undefined) read.add(`${object.metadata.namespace}/${name}`);
+      for (const reading of readingsOf(cluster, object.metadata.namespace, spec, container)) {
+        const { config, key } = reading;
+        const texts = read.get(config) ?? new Map<string, string>();
+        // What is a password to one reader is gone for all.
+        if (!texts.has(key) || texts.get(key) === config.data?.[key])
+          read.set(config, texts.set(key, redactReading(reading, redactor).kept));
+      }
     }
   }
   return read;
 }
 
-function hiddenIn({ metadata, spec }: PodTemplateSpec, hide: Hide): PodTemplateSpec {
-  return {
-    ...(metadata === undefined ? {} : { metadata: hiddenMeta(metadata, hide) }),
-    ...(spec === undefined ? {} : { spec: hiddenSpec(spec, hide) }),
+/** Its data may be anything, and has no schema: it is read as the template of a set. */
+function redactRevision(revision: ControllerRevision, redactor: Redactor): Whole {
+  const { apiVersion, kind } = daemonSets;
+  const set = reread(daemonSets, {
+    apiVersion,
+    kind,
+    metadata: revision.metadata,
+    spec: { template: templateIn(revision) },
+  });
+  const template = set?.spec.template.spec?.containers && templateOf(redact(set, redactor));
+  return { ...redact(revision, redactor), data: dataOf(template ?? {}) };
+}
+
+function redact(object: StoredObject, redactor: Redactor): StoredObject {
+  const shape = shapeOf(object.apiVersion, object.kind);
+  // Only texts are changed, and fields taken out that an object need not have.
+  return redactValue(withoutUnknownHooks(object), shape, "", redactor) as StoredObject;
+}
+
+/** Nobody knows what a hook does in a container that is not modelled. */
+function withoutUnknownHooks(object: StoredObject): StoredObject {
+  const template = templateOf(object);
+  const spec = template?.spec;
+  if (spec === undefined || !containersOf(spec).some(({ lifecycle }) => lifecycle)) return object;
+  const change = (container: Container): Container => {
+    const { lifecycle: _hooks, ...rest } = container;
+    return isModelled(container, spec) ? container : rest;
   };
+  const first = spec.initContainers && { initContainers: spec.initContainers.map(change) };
+  return withTemplate(object, {
+    ...template,
+    spec: { ...spec, containers: spec.containers.map(change), ...first },
+  });
 }
 
-function hiddenSpec(spec: PodSpec, hide: Hide): PodSpec {
-  const change = (container: Container): Container =>
-    isModelled(container, spec) ? container : hiddenContainer(container, hide);
-  // Those of `kubectl debug` have ended.
-  const { ephemeralContainers: _, ...lasting } = spec;
-  return {
-    ...lasting,
-    containers: spec.containers.map(change),
-    ...(spec.initContainers === undefined ? {} : { initContainers: spec.initContainers.map(change) }),
-  };
-}
-
-/** Names of flags stay: they say what a program was told of, and not what. */
-function hiddenWord(word: string, hide: Hide): string {
-  const flag = /^(-{1,2}[\w.-]+)(?:=([^]*))?$/.exec(word);
-  if (flag === null) return hide(word);
-  return flag[2] === undefined ? word : `${flag[1]}=${hide(flag[2])}`;
-}
-
-function hiddenContainer(container: Container, hide: Hide): Container {
-  const { command, args, env, lifecycle: _hooks, ...rest } = container;
-  const probes: Partial<Record<"livenessProbe" | "readinessProbe" | "startupProbe", Probe>> = {};
-  for (const kind of ["livenessProbe", "readinessProbe", "startupProbe"] as const) {
-    const probe = container[kind];
-    if (probe !== undefined) probes[kind] = hiddenProbe(probe, hide);
+/** Undefined: nothing of it stays. */
+function redactValue(value: unknown, shape: Shape | undefined, field: string, redactor: Redactor): unknown {
+  if (shape === undefined || shape === "object" || shape === "any" || shape === "bytes") return undefined;
+  if (typeof shape === "string") {
+    if (shape !== "string" || typeof value !== "string" || KEPT_FIELDS.has(field)) return value;
+    return field === "reason" && ONE_WORD.test(value) ? value : redactor.hide(value);
   }
-  return {
-    ...rest,
-    ...probes,
-    ...(command === undefined
-      ? {}
-      : { command: command.map((word, i) => (i === 0 ? word : hiddenWord(word, hide))) }),
-    ...(args === undefined ? {} : { args: args.map((word) => hiddenWord(word, hide)) }),
-    ...(env === undefined
-      ? {}
-      : { env: env.map((one) => (one.value === undefined ? one : { ...one, value: hide(one.value) })) }),
-  };
+  if ("list" in shape)
+    return Array.isArray(value) ? value.map((item) => redactValue(item, shape.list, field, redactor)) : value;
+  if (!isRecord(value)) return value;
+  if ("struct" in shape) return redactStruct(value, shape, redactor);
+  if (field === "annotations") return redactAnnotations(value, redactor);
+  const redactMember = (key: string, member: unknown): unknown =>
+    field === "parameters"
+      ? redactor.value(key, String(member))
+      : redactValue(member, shape.map, field, redactor);
+  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, redactMember(key, member)]));
 }
 
-function hiddenProbe(probe: Probe, hide: Hide): Probe {
-  const { exec, httpGet } = probe;
-  if (exec?.command !== undefined)
-    return {
-      ...probe,
-      exec: { command: exec.command.map((word, i) => (i === 0 ? word : hiddenWord(word, hide))) },
-    };
-  if (httpGet?.httpHeaders === undefined) return probe;
-  const httpHeaders = httpGet.httpHeaders.map((header) => ({ ...header, value: hide(header.value) }));
-  return { ...probe, httpGet: { ...httpGet, httpHeaders } };
+function redactStruct(value: Fields, { struct, fields, omitted }: StructShape, redactor: Redactor): Fields {
+  const told: Fields | undefined = struct === "Container" ? redactContainer(value, redactor).kept : undefined;
+  const made: Record<string, unknown> = {};
+  for (const [field, member] of Object.entries(value)) {
+    if (DROPPED.has(field)) continue;
+    let kept: unknown;
+    if (field === "message") kept = omitted?.has(field) === true ? undefined : "";
+    else if (told !== undefined && TOLD.has(field)) kept = told[field];
+    else
+      kept = redactValue(field === "conditions" ? lasting(member) : member, fields[field], field, redactor);
+    if (kept !== undefined) made[field] = kept;
+  }
+  return made;
+}
+
+/** Controllers say why they cannot make pods only when the condition is new. */
+function lasting(conditions: unknown): unknown {
+  if (!Array.isArray(conditions)) return conditions;
+  const kept = conditions.filter((one) => !isRecord(one) || one["type"] !== "ReplicaFailure");
+  return kept.length === 0 && conditions.length > 0 ? undefined : kept;
+}
+
+function redactAnnotations(annotations: Fields, redactor: Redactor): Fields | undefined {
+  const kept = Object.entries(annotations).flatMap(([key, value]) => {
+    if (isKeptAnnotation(key, String(value))) return [[key, value]];
+    // ingress-nginx would obey a placeholder. That of a header's value only has to be equal.
+    const isObeyed = key.startsWith(NGINX) && !key.endsWith("-header-value");
+    return key === LAST_APPLIED || isObeyed ? [] : [[key, redactor.hide(String(value))]];
+  });
+  // The API server keeps no empty ones, and templates are compared.
+  return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }

@@ -66,11 +66,7 @@ describe("a twin of a dump in which nothing is missing", () => {
   });
 
   it("has no values that people wrote into it, but equal ones stay equal", () => {
-    const modelled = new Set(["StatefulSet", "ControllerRevision"]);
-    const others = whole.objects.filter(
-      ({ kind, metadata }) => !modelled.has(kind) && !metadata.name.startsWith("db"),
-    );
-    expect(JSON.stringify(others)).not.toContain("hunter2");
+    expect(JSON.stringify(whole)).not.toContain("hunter2");
     const env = ["Deployment app-0", "Deployment app-1", "Pod logs-0"].map((title) => {
       const [kind = "", name = ""] = title.split(" ");
       return JSON.stringify(find(whole, kind, name)).match(/"PASSWORD","value":"([^"]*)"/)?.[1];

@@ -1,0 +1,144 @@
+/** What a twin keeps of all that a container is told: its command line, variables, probes, hooks and ConfigMaps. */
+import { configMaps } from "../../sim/api/kinds/config-map";
+import { ingressClasses } from "../../sim/api/kinds/ingress-class";
+import { services } from "../../sim/api/kinds/service";
+import type { ConfigMap, Container, PodSpec, Probe } from "../../sim/api/types";
+import type { Cluster } from "./cluster";
+import { isSetting, Redactor, wordsIn, type Redacted } from "./redactor";
+import { containersOf, templateOf } from "./templates";
+
+/** The cluster's own, made anew by the twin. */
+export const RENEWED: ReadonlySet<string> = new Set([
+  "kube-root-ca.crt",
+  "extension-apiserver-authentication",
+]);
+
+/** Kinds whose names programs are told. */
+const NAMED: ReadonlySet<string> = new Set([
+  "Namespace",
+  "Node",
+  "Pod",
+  "Service",
+  "ConfigMap",
+  "IngressClass",
+]);
+
+/** One that knows the names which stay in this cluster's twin. */
+export function redactorOf(cluster: Cluster): Redactor {
+  const { all } = cluster;
+  const keys = cluster.of(configMaps).flatMap(({ data }) => Object.keys(data ?? {}));
+  const texts = new Set([
+    ...all.flatMap(({ kind, metadata }) => (NAMED.has(kind) ? metadata.name : [])),
+    ...keys.flatMap((key) => [key, `$${key}`]),
+    ...cluster.of(ingressClasses).map(({ spec }) => spec.controller ?? ""),
+    ...cluster
+      .of(services)
+      .flatMap(({ spec }) => spec.ports ?? [])
+      .map(({ port, targetPort }) => `${port} ${targetPort ?? ""}`),
+  ]);
+  for (const object of all)
+    for (const { env = [], ports = [], volumeMounts = [] } of containersOf(templateOf(object)?.spec)) {
+      for (const { name } of env) texts.add(`$${name}`);
+      for (const { containerPort } of ports) texts.add(String(containerPort));
+      for (const { mountPath } of volumeMounts) texts.add(mountPath);
+    }
+  return new Redactor(new Set([...texts].flatMap((text = "") => wordsIn(text))));
+}
+
+const PROBES = ["livenessProbe", "readinessProbe", "startupProbe"] as const;
+const HOOKS = ["postStart", "preStop"] as const;
+
+export type Told = Pick<Container, "command" | "args" | "env" | "lifecycle" | (typeof PROBES)[number]>;
+export const TOLD: ReadonlySet<string> = new Set(["command", "args", "env", "lifecycle", ...PROBES]);
+
+export function redactContainer(container: Told, redactor: Redactor): Redacted<Told> {
+  const { command, args, env, lifecycle } = container;
+  const line = redactor.command([...(command ?? []), ...(args ?? [])]);
+  let { isLost } = line;
+  const kept: Told = {};
+  if (command !== undefined) kept.command = line.kept.slice(0, command.length);
+  if (args !== undefined) kept.args = line.kept.slice(command?.length ?? 0);
+  if (env !== undefined)
+    kept.env = env.map((one) => {
+      if (one.value === undefined) return one;
+      const value = redactor.value(one.name, one.value);
+      isLost ||= isSetting(one.name) && value !== one.value;
+      return { ...one, value };
+    });
+  for (const kind of PROBES) {
+    const probe = container[kind] && redactHandler(container[kind], redactor);
+    if (probe !== undefined) kept[kind] = probe.kept;
+    isLost ||= probe?.isLost === true;
+  }
+  for (const kind of HOOKS) {
+    const hook = lifecycle?.[kind] && redactHandler(lifecycle[kind], redactor);
+    // What is left of it would fail. No program needs its last hook to run well.
+    if (hook?.isLost === false) kept.lifecycle = { ...kept.lifecycle, [kind]: hook.kept };
+    isLost ||= hook?.isLost === true && kind === "postStart";
+  }
+  return { kept, isLost };
+}
+
+function redactHandler<T extends Pick<Probe, "exec" | "httpGet">>(
+  handler: T,
+  redactor: Redactor,
+): Redacted<T> {
+  const { exec, httpGet } = handler;
+  const command = exec?.command && redactor.command(exec.command);
+  const path = httpGet?.path === undefined ? undefined : redactor.path(httpGet.path);
+  const httpHeaders = httpGet?.httpHeaders?.map(({ name, value }) => ({
+    name,
+    value: redactor.value(name, value),
+  }));
+  const kept = {
+    ...handler,
+    ...(command && { exec: { command: command.kept } }),
+    ...(httpGet && {
+      httpGet: { ...httpGet, ...(path && { path: path.kept }), ...(httpHeaders && { httpHeaders }) },
+    }),
+  };
+  return { kept, isLost: command?.isLost === true || path?.isLost === true };
+}
+
+/** A key of a ConfigMap that a container reads. */
+export interface Reading {
+  readonly config: ConfigMap;
+  readonly key: string;
+  /** Undefined: as a file. */
+  readonly variable?: string;
+}
+
+export function readingsOf(
+  cluster: Cluster,
+  namespace: string | undefined,
+  spec: PodSpec,
+  container: Container,
+): readonly Reading[] {
+  const keysOf = (name = ""): readonly Reading[] => {
+    const config = RENEWED.has(name) ? undefined : cluster.find(configMaps, namespace, name);
+    return config
+      ? Object.keys({ ...config.data, ...config.binaryData }).map((key) => ({ config, key }))
+      : [];
+  };
+  const { env = [], envFrom = [], volumeMounts = [] } = container;
+  return [
+    ...(spec.volumes ?? [])
+      .filter((volume) => volumeMounts.some(({ name }) => name === volume.name))
+      .flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])])
+      .flatMap(({ configMap }) => keysOf(configMap?.name)),
+    ...env.flatMap(({ name, valueFrom: { configMapKeyRef: from } = {} }) =>
+      keysOf(from?.name).flatMap((one) => (one.key === from?.key ? { ...one, variable: name } : [])),
+    ),
+    ...envFrom
+      .flatMap(({ configMapRef }) => keysOf(configMapRef?.name))
+      .map((one) => ({ ...one, variable: one.key })),
+  ];
+}
+
+export function redactReading({ config, key, variable }: Reading, redactor: Redactor): Redacted {
+  const text = config.data?.[key];
+  if (text === undefined) return { kept: "", isLost: variable === undefined };
+  if (variable === undefined) return redactor.file(key, text);
+  const kept = redactor.value(variable, text);
+  return { kept, isLost: isSetting(variable) && kept !== text };
+}

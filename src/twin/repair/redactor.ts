@@ -1,0 +1,196 @@
+/** Puts numbered placeholders in the place of values: the same one wherever the same value stood. */
+import { ADDRESS_NAMES, COMMON_WORDS, SETTING_NAMES } from "./allowlist";
+
+export interface Redacted<T = string> {
+  readonly kept: T;
+  /** Something is gone that a program may need by its value. A password is not: it only has to be equal. */
+  readonly isLost: boolean;
+}
+
+/** Values of such names never stay, though they be a common word or a small number. */
+const SECRET =
+  /(?:pass(?:w(?:or)?d|phrase|code)?|pwd?|secret|token(?:.id)?|key|auth|credentials?|salt|pin)$/i;
+/** Switches that speak of a password and are none. */
+const SWITCH = /(?:^|[-_.])(?:allow|random|enabled?|disabled?|skip)(?:[-_.]|$)/i;
+const BOOLEAN = /^(?:true|false|yes|no|on|off|[01])$/i;
+const NUMBER = /^\d{1,6}(?:ms|[smhd]|[kmg][bi]?)?$/i;
+const REFERENCE = /^\$[({]?(\w+)[)}]?$/;
+const URL_PARTS = /^([a-z]+):\/\/(?:([^:/@]*)(?::(.*))?@)?([\w.$()-]+)(:\d{1,5})?([/?].*)?$/s;
+const LONG_FLAG = /^(?:--[a-z][a-z\d._-]{0,60}$|--[a-z][\w.-]{0,60}(?==[^=]))/;
+/** Programs whose short flags name a password, a user, a host or a database. */
+const CLIENT = /(?:^|\/)(?:mysql(?:admin)?|mariadb(?:-admin)?|psql|pg_isready|redis-cli|mongo(?:sh)?)$/;
+const CLIENT_FLAGS: Readonly<Record<string, string>> = {
+  "-p": "password",
+  "-a": "password",
+  "-u": "user",
+  "-U": "user",
+  "-d": "database",
+  "-h": "host",
+};
+/** Behind these, any program may be told a password. */
+const RISKY_FLAG = /^-[pPawuk]$/;
+
+const isSecret = (name: string): boolean => SECRET.test(name) && !/^(?:proxy|fastcgi)_pass$/.test(name);
+const lastWord = (name: string): string =>
+  name
+    .replace(/^(exit).code$/i, "$1")
+    .split(/[^A-Za-z]|(?<=[a-z])(?=[A-Z])/)
+    .at(-1)
+    ?.toLowerCase() ?? "";
+export const isSetting = (name: string): boolean => SETTING_NAMES.has(lastWord(name));
+const isListed = (name: string): boolean => isSetting(name) || ADDRESS_NAMES.has(lastWord(name));
+const whole = <T>(kept: T): Redacted<T> => ({ kept, isLost: false });
+
+/** The words of a text, without what parts addresses, paths and lists. */
+export const wordsIn = (text: string): readonly string[] =>
+  text.split(/[\s/:.,;=[\]]+/).filter((word) => word !== "");
+
+export class Redactor {
+  readonly #numbers = new Map<string, number>();
+  readonly #names: ReadonlySet<string>;
+
+  /** @param names words that the twin has anyway: of Services, ports and mounts; of variables, behind a `$` */
+  constructor(names: ReadonlySet<string>) {
+    this.#names = names;
+  }
+
+  hide(value: string): string {
+    if (value === "" || this.#isReference(value)) return value;
+    let number = this.#numbers.get(value);
+    if (number === undefined) this.#numbers.set(value, (number = this.#numbers.size + 1));
+    return `left-out-${number}`;
+  }
+
+  /** The value of a variable, or of anything else that has a name. */
+  value(name: string, text: string): string {
+    if (BOOLEAN.test(text) && (!isSecret(name) || SWITCH.test(name))) return text;
+    if (isSecret(name)) return this.hide(text);
+    // A number behind a user's name may be a password.
+    const isUser = /user(?:name)?$/i.test(name);
+    if (isListed(name) && !(isUser && text.includes(":")) && this.#isPlain(text, !isUser)) return text;
+    return this.#url(text) ?? this.hide(text);
+  }
+
+  /** The path of a request: each part for itself, and the query as one. */
+  path(text: string): Redacted {
+    const [path = "", ...query] = text.split("?");
+    const kept = path.replaceAll(/[^/]+/g, (part) => (this.#isPlain(part) ? part : this.hide(part)));
+    return {
+      kept: query.length === 0 ? kept : `${kept}?${this.hide(query.join("?"))}`,
+      isLost: kept !== path,
+    };
+  }
+
+  /** A program and its arguments. */
+  command(words: readonly string[]): Redacted<string[]> {
+    const isClient = words.slice(0, 2).some((word) => CLIENT.test(word));
+    const made = words.map((word, i) => {
+      if (i > 0 && words[0] === "echo") return { kept: this.hide(word), isLost: /[<>|;&]/.test(word) };
+      return this.#argument(word, words[i - 1] ?? "", isClient);
+    });
+    return { kept: made.map(({ kept }) => kept), isLost: made.some(({ isLost }) => isLost) };
+  }
+
+  /** A key of a ConfigMap. A file stays, without comments and passwords, if all its other words may. */
+  file(name: string, text: string): Redacted {
+    if (isSecret(name) || /\.html?$/.test(name)) return whole(this.value(name, text));
+    if (!/\s/.test(text)) return this.#needed(text, this.value(name, text));
+    const lines = text.split("\n").map((line) => this.#line(line));
+    return lines.includes(undefined) ? this.#lost(text) : whole(lines.join("\n"));
+  }
+
+  #line(line: string): string | undefined {
+    const [name = "", ...rest] = line.trim().split(/\s+/);
+    if (COMMON_WORDS.has(name) && isSecret(name))
+      return `${name} ${this.hide(rest.join(" ").replace(/^"(.*)"$/, "$1")) || '""'}`;
+    const said = line.replace(/(?:^|\s)#.*/s, "");
+    const words = wordsIn(said);
+    const isSaid = !words.some(isSecret) && (words.length > 1 || /^\s|^$|[{};]/.test(said));
+    return isSaid && this.#isPlain(said.replaceAll(/[{}]|""/g, " "), true) ? said : undefined;
+  }
+
+  #argument(word: string, before: string, isClient: boolean): Redacted {
+    const name = (isClient && before.startsWith("-") ? CLIENT_FLAGS[before] : undefined) ?? before;
+    if (isSecret(name) && !name.includes("=") && !SWITCH.test(name) && !this.#isReference(name)) {
+      // It may have been the next flag, or a port.
+      const isOther =
+        word.startsWith("-") || !before.startsWith("-") || (before === "-p" && NUMBER.test(word));
+      return { kept: this.hide(word), isLost: isOther };
+    }
+    if (word.startsWith("-")) return this.#flag(word, isClient);
+    if (RISKY_FLAG.test(name))
+      return NUMBER.test(word) && this.#names.has(word) ? whole(word) : this.#needed(word, this.hide(word));
+    return name === "-c" && word.includes(" ") ? this.#script(word) : this.#operand(name, word);
+  }
+
+  #flag(word: string, isClient: boolean): Redacted {
+    const single = /^-([a-z-]*)(?==|$)/i.exec(word);
+    const name = single?.[1] ?? "";
+    const isKnown = name.length <= 1 || COMMON_WORDS.has(name);
+    const flag = LONG_FLAG.exec(word)?.[0] ?? (isKnown ? single?.[0] : undefined);
+    if (flag === word) return whole(word);
+    if (flag === undefined) {
+      const short = word.slice(0, 2);
+      const meant = isClient ? CLIENT_FLAGS[short] : undefined;
+      return meant === undefined ? this.#lost(word) : whole(short + this.value(meant, word.slice(2)));
+    }
+    const text = word.slice(flag.length + 1);
+    const { kept, isLost } = RISKY_FLAG.test(flag) ? this.#lost(text) : this.#operand(flag, text);
+    return { kept: `${flag}=${kept}`, isLost };
+  }
+
+  #operand(name: string, text: string): Redacted {
+    if (isSecret(name) || /(?:user|username|database|dbname)$/.test(name))
+      return whole(this.value(name, text));
+    const isPlain = this.#isPlain(text, isListed(name)) && !wordsIn(text).some(isSecret);
+    return this.#needed(text, isPlain ? text : this.value(name, text));
+  }
+
+  /** One simple command stays, as probes have them. */
+  #script(text: string): Redacted {
+    const bare = text.trim().replaceAll(/"([\w${}.-]+)"/g, "$1");
+    if (/["'`\\\n;&|<>]/.test(bare)) return this.#lost(text);
+    const { kept, isLost } = this.command(bare.split(/\s+/));
+    return isLost ? this.#lost(text) : whole(kept.join(" "));
+  }
+
+  /** An address within the cluster still leads there, with the placeholder of its password. */
+  #url(text: string): string | undefined {
+    const [, scheme = "", user, password, host = "", port = "", path = ""] = URL_PARTS.exec(text) ?? [];
+    if (!COMMON_WORDS.has(scheme) || !this.#isPlain(host, true)) return undefined;
+    const secret = password === undefined ? "" : `:${this.hide(unescaped(password))}`;
+    const login = user === undefined ? "" : `${this.value("user", user)}${secret}@`;
+    return `${scheme}://${login}${host}${port}${this.path(path).kept}`;
+  }
+
+  #isPlain(text: string, withNumbers = false): boolean {
+    return wordsIn(text).every(
+      (word) =>
+        COMMON_WORDS.has(word.toLowerCase()) ||
+        this.#names.has(word) ||
+        this.#isReference(word) ||
+        (withNumbers && NUMBER.test(word)),
+    );
+  }
+
+  #isReference(word: string): boolean {
+    const name = REFERENCE.exec(word)?.[1];
+    return name !== undefined && this.#names.has(`$${name}`);
+  }
+
+  #lost(text: string): Redacted {
+    return this.#needed(text, this.hide(text));
+  }
+
+  #needed(text: string, kept: string): Redacted {
+    return { kept, isLost: kept !== text };
+  }
+}
+
+function unescaped(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}

@@ -1,0 +1,46 @@
+/** A program that is known here would fail for what a twin leaves out of its settings: a stand-in plays it instead. */
+import type { TwinDeed } from "../../shared/twin";
+import { pods } from "../../sim/api/kinds/pod";
+import { replicaSets } from "../../sim/api/kinds/replica-set";
+import { isPodTerminal } from "../../sim/api/objects/meta";
+import type { StoredObject } from "../../sim/api/types";
+import { imageOf } from "../../sim/node/runtime/image-catalog";
+import type { Cluster } from "./cluster";
+import { readingsOf, redactContainer, redactorOf, redactReading } from "./redact-container";
+import { containersOf, templateOf } from "./templates";
+
+/** Containers that run by the twin's own settings, whatever the dump's were. */
+const SYSTEM =
+  /^(?:etcd|kube-(?:apiserver|scheduler|proxy)|(?:kube|cloud)-controller-manager|coredns|metrics-server)$/;
+
+const keyOf = ({ namespace, container, image }: TwinDeed): string => `${namespace} ${container} ${image}`;
+
+/** The deeds, and one more for each such container that has none: also where no pod runs yet, as of a CronJob. */
+export function withStandIns(cluster: Cluster, deeds: readonly TwinDeed[]): readonly TwinDeed[] {
+  const redactor = redactorOf(cluster);
+  const cast = new Set(deeds.filter(({ pod }) => pod === undefined).map(keyOf));
+  const past = new Set<StoredObject>([
+    ...cluster.of(pods).filter(isPodTerminal),
+    ...cluster.of(replicaSets).filter(({ spec }) => spec.replicas === 0),
+  ]);
+  const all = [...deeds];
+  for (const object of cluster.all) {
+    const { namespace = "" } = object.metadata;
+    const spec = templateOf(object)?.spec;
+    if (spec === undefined || past.has(object)) continue;
+    for (const container of containersOf(spec)) {
+      const { name, image = "", restartPolicy } = container;
+      const ends = !spec.containers.includes(container) && restartPolicy !== "Always";
+      const deed: TwinDeed = { namespace, container: name, image, does: ends ? "ends" : "runs" };
+      if (cast.has(keyOf(deed)) || imageOf({ image }) === undefined) continue;
+      if (/^(?:kube-system$|openshift-)/.test(namespace) && SYSTEM.test(name)) continue;
+      const isLost =
+        redactContainer(container, redactor).isLost ||
+        readingsOf(cluster, namespace, spec, container).some((one) => redactReading(one, redactor).isLost);
+      if (!isLost) continue;
+      cast.add(keyOf(deed));
+      all.push(deed);
+    }
+  }
+  return all;
+}
