@@ -57,7 +57,11 @@ function containersWith(secret: string): object[] {
   const url = `postgres://u:${secret}@localhost/x?password=${secret}`;
   return [
     env({ POSTGRES_PASSWORD: secret, STRIPE_KEY: secret, X: secret, DB_USER: secret, DATABASE_URL: url }),
-    env({ JAVA_OPTS: `-Dpassword=${secret}`, HOOK_URL: `https://example.org/${secret}` }),
+    env({
+      PASSWORD_DB: secret,
+      JAVA_OPTS: `-Dpassword=${secret}`,
+      HOOK_URL: `https://example.org/${secret}`,
+    }),
     { args: ["--requirepass", secret, `--token=${secret}`, `-p${secret}`, `-Ddb.pw=${secret}`, url] },
     { args: ["-H", `Authorization: Bearer ${secret}`, "-u", `root:${secret}`, `--x=${secret}`] },
     { command: [`/start.sh --password ${secret}`] },

@@ -265,3 +265,9 @@ it("knows how to make a disk slow, and quick again", () => {
   const factors = ["slow", "mend"].map((verb) => commandOf(`${verb} disk of master-1`));
   expect(factors).toMatchObject([{ type: "slow-disk", host: "master-1", factor: 50 }, { factor: 1 }]);
 });
+
+it("refuses front matter that is nested too deeply", () => {
+  expect(JSON.stringify(readLesson(`---\ncluster: ${"[".repeat(3000)}\n---\nLook.`))).toContain(
+    "exceeded max depth",
+  );
+});

@@ -33,7 +33,7 @@ const DROPPED: ReadonlySet<string> = new Set([
 /** Secrets of a dump are never read: those of a twin are made up. */
 const APART: ReadonlySet<string> = new Set(["ConfigMap", "ControllerRevision", "Secret"]);
 /** As the API asks of a reason. */
-const ONE_WORD = /^(?:[A-Z][a-z]*)+$/;
+const ONE_WORD = /^(?:[A-Z][a-z\d]*)+$/;
 
 export const leaveOutValues: Repair = (cluster) => {
   const redactor = redactorOf(cluster);

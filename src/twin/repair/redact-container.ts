@@ -42,7 +42,7 @@ export function redactorOf(cluster: Cluster): Redactor {
       for (const { containerPort } of ports) texts.add(String(containerPort));
       for (const { mountPath } of volumeMounts) texts.add(mountPath);
     }
-  return new Redactor(new Set([...texts].flatMap((text = "") => wordsIn(text))));
+  return new Redactor(new Set([...texts].flatMap(wordsIn)));
 }
 
 const PROBES = ["livenessProbe", "readinessProbe", "startupProbe"] as const;
@@ -123,8 +123,11 @@ export function readingsOf(
   const { env = [], envFrom = [], volumeMounts = [] } = container;
   return [
     ...(spec.volumes ?? [])
-      .filter((volume) => volumeMounts.some(({ name }) => name === volume.name))
-      .flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])])
+      .flatMap((volume) =>
+        volumeMounts.some(({ name }) => name === volume.name)
+          ? [volume, ...(volume.projected?.sources ?? [])]
+          : [],
+      )
       .flatMap(({ configMap }) => keysOf(configMap?.name)),
     ...env.flatMap(({ name, valueFrom: { configMapKeyRef: from } = {} }) =>
       keysOf(from?.name).flatMap((one) => (one.key === from?.key ? { ...one, variable: name } : [])),

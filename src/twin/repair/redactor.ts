@@ -31,6 +31,12 @@ const CLIENT_FLAGS: Readonly<Record<string, string>> = {
 const RISKY_FLAG = /^-[pPawuk]$/;
 
 const isSecret = (name: string): boolean => SECRET.test(name) && !/^(?:proxy|fastcgi)_pass$/.test(name);
+/** Also `PASSWORD_DB`, but not `PASSWORD_FILE`. */
+const namesSecret = (name: string): boolean =>
+  isSecret(name) ||
+  (/^[\w.-]+$/.test(name) &&
+    /pass|pwd|secret|token/i.test(name) &&
+    !/(?:file|path|dir|enabled)$/i.test(name));
 const lastWord = (name: string): string =>
   name
     .replace(/^(exit).code$/i, "$1")
@@ -64,7 +70,7 @@ export class Redactor {
   /** The value of a variable, or of anything else that has a name. */
   value(name: string, text: string): string {
     if (BOOLEAN.test(text) && (!isSecret(name) || SWITCH.test(name))) return text;
-    if (isSecret(name)) return this.hide(text);
+    if (namesSecret(name)) return this.hide(text);
     // A number behind a user's name may be a password.
     const isUser = /user(?:name)?$/i.test(name);
     if (isListed(name) && !(isUser && text.includes(":")) && this.#isPlain(text, !isUser)) return text;
@@ -140,7 +146,7 @@ export class Redactor {
   }
 
   #operand(name: string, text: string): Redacted {
-    if (isSecret(name) || /(?:user|username|database|dbname)$/.test(name))
+    if (namesSecret(name) || /(?:user|username|database|dbname)$/.test(name))
       return whole(this.value(name, text));
     const isPlain = this.#isPlain(text, isListed(name)) && !wordsIn(text).some(isSecret);
     return this.#needed(text, isPlain ? text : this.value(name, text));
