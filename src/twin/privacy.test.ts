@@ -159,7 +159,7 @@ it("has decided on each field of text in the kinds that it takes", () => {
   const found = new Set<string>();
   /** Other kinds of volumes are replaced. */
   const FOREIGN =
-    /^(?!EmptyDir|ConfigMap|Secret|Projected|DownwardAPI|Image|HostPath|Persistent|Ephemeral|NFS|Local|CSIPersistent).*VolumeSource$/;
+    /^(?!Empty|Config|Secret|Proj|Down|Image|Host|Persistent|Ephemeral|NFS|Local|CSIPersistent).*VolumeSource$/;
   const look = (shape: Shape | undefined, field: string): void => {
     if (shape === "string") found.add(field);
     if (typeof shape !== "object") return;
@@ -172,7 +172,8 @@ it("has decided on each field of text in the kinds that it takes", () => {
   for (const { apiVersion, kind } of resources.filter(isTaken)) look(shapeOf(apiVersion, kind), "");
   const others =
     "annotations args bootID command data description error externalID fieldsType gmsaCredentialSpec manager message " +
-    "mountOptions operation parameters reason selfLink subresource targetContainerName userAnnotations volumeAttributes";
+    "mountOptions operation parameters reason selfLink subresource targetContainerName " +
+    "userAnnotations volumeAttributes";
   expect(found).toEqual(new Set([...KEPT_FIELDS, ...others.split(" ")]));
 });
 
@@ -209,6 +210,12 @@ describe("modelled programs", async () => {
       { "a.conf": "server { listen 8080; return 200 zqx; }" },
       asked,
     ),
+    pod(
+      "proxy",
+      "haproxy:2.4",
+      { volumeMounts: [{ name: "c", mountPath: "/usr/local/etc/haproxy" }] },
+      { volumes: [{ name: "c", hostPath: { path: "/etc/haproxy" } }] },
+    ),
     pod("script", "python:3.12", { command: ["python", "/srv/zqx.py"] }),
     object("Job", "report", {
       spec: {
@@ -220,7 +227,7 @@ describe("modelled programs", async () => {
   ]);
 
   it("are played by a stand-in only if they lose what they need", () => {
-    expect(twin.deeds.map(({ container }) => container)).toEqual(["own", "script", "report"]);
+    expect(twin.deeds.map(({ container }) => container)).toEqual(["own", "proxy", "script", "report"]);
   });
 
   it("run, and let in who had the password", () => {
@@ -235,7 +242,7 @@ describe("modelled programs", async () => {
       return typed.screen;
     };
     const pods = screenOf("kubectl get pods");
-    expect(pods.match(/1\/1 +Running +0 |Completed/g), pods).toHaveLength(7);
+    expect(pods.match(/1\/1 +Running +0 |Completed/g), pods).toHaveLength(8);
     expect(screenOf("kubectl exec cache -- redis-cli ping")).toContain("NOAUTH");
     expect(screenOf("kubectl exec cache -- sh -c 'redis-cli -a $WORD ping'")).toContain("PONG");
   });

@@ -15,7 +15,7 @@ const FORBIDDEN = /^Error from server \(Forbidden\): ([\w.-]+) is forbidden/;
 const ERROR = /^(?:error:|Error from server|Error in configuration|Unable to connect|The connection to)/;
 /** An answer that broke off, in the words of Go's client. */
 const BROKEN =
-  /unexpected EOF|when reading response body|stream error|deadline exceeded|connection reset|couldn't get|unable to decode|invalid character/;
+  /EOF|response body|stream error|deadline exceeded|connection reset|couldn't get|unable to decode|invalid char/;
 const ASIDE = /^(?:Warning:|[IWE]\d{4} )/;
 
 /**

@@ -1,4 +1,4 @@
-/** The directory of a zip archive. fflate's reader stops at the first bad entry, and sees neither locks nor checksums. */
+/** The directory of a zip archive. fflate's reader stops at the first bad entry, and checks no flag or checksum. */
 
 export interface ZipEntry {
   readonly name: string;

@@ -31,7 +31,7 @@ export const NGINX = "nginx.ingress.kubernetes.io/";
 
 const under = (prefix: string, names: string): string[] => [...setOf(names)].map((name) => prefix + name);
 
-/** Annotations that the simulation reads, by the form that their values must have. A key that ends in `/` is a prefix. */
+/** Annotations that the simulation reads, by the form of their values. A key that ends in `/` is a prefix. */
 const ANNOTATIONS: readonly (readonly [form: RegExp, keys: readonly string[]])[] = [
   [
     /^(?:true|false|yes|[-+\d,]+[kmg]?|[\d-]+T[\d:.+Z-]+)$/i,

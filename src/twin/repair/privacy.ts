@@ -1,5 +1,5 @@
 /**
- * What people wrote into their cluster stays with them. Each object is gone through by its schema, and a text stays only
+ * What people wrote into their cluster stays with them. Each object is walked by its schema, and a text stays only
  * if `allowlist.ts` says so. What was equal stays equal: clients still get in, and controllers see no new versions.
  */
 import { isRecord } from "../../shared/record";
@@ -90,10 +90,10 @@ function redactRevision(revision: ControllerRevision, redactor: Redactor): Whole
   return { ...redact(revision, redactor), data: dataOf(template ?? {}) };
 }
 
-function redact(object: StoredObject, redactor: Redactor): StoredObject {
-  const shape = shapeOf(object.apiVersion, object.kind);
-  // Only texts are changed, and fields taken out that an object need not have.
-  return redactValue(withoutUnknownHooks(object), shape, "", redactor) as StoredObject;
+/** Only texts are changed, and fields taken out that an object need not have: so it keeps its type. */
+function redact(object: StoredObject, redactor: Redactor): StoredObject;
+function redact(object: StoredObject, redactor: Redactor): unknown {
+  return redactValue(withoutUnknownHooks(object), shapeOf(object.apiVersion, object.kind), "", redactor);
 }
 
 /** Nobody knows what a hook does in a container that is not modelled. */

@@ -1,4 +1,5 @@
 /** Puts numbered placeholders in the place of values: the same one wherever the same value stood. */
+import { decoded } from "../../shared/decoded";
 import { ADDRESS_NAMES, COMMON_WORDS, SETTING_NAMES } from "./allowlist";
 
 export interface Redacted<T = string> {
@@ -164,7 +165,7 @@ export class Redactor {
   #url(text: string): string | undefined {
     const [, scheme = "", user, password, host = "", port = "", path = ""] = URL_PARTS.exec(text) ?? [];
     if (!COMMON_WORDS.has(scheme) || !this.#isPlain(host, true)) return undefined;
-    const secret = password === undefined ? "" : `:${this.hide(unescaped(password))}`;
+    const secret = password === undefined ? "" : `:${this.hide(decoded(password))}`;
     const login = user === undefined ? "" : `${this.value("user", user)}${secret}@`;
     return `${scheme}://${login}${host}${port}${this.path(path).kept}`;
   }
@@ -190,13 +191,5 @@ export class Redactor {
 
   #needed(text: string, kept: string): Redacted {
     return { kept, isLost: kept !== text };
-  }
-}
-
-function unescaped(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
   }
 }

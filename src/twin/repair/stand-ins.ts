@@ -3,7 +3,7 @@ import type { TwinDeed } from "../../shared/twin";
 import { pods } from "../../sim/api/kinds/pod";
 import { replicaSets } from "../../sim/api/kinds/replica-set";
 import { isPodTerminal } from "../../sim/api/objects/meta";
-import type { StoredObject } from "../../sim/api/types";
+import type { Container, PodSpec, StoredObject } from "../../sim/api/types";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 import type { Cluster } from "./cluster";
 import { readingsOf, redactContainer, redactorOf, redactReading } from "./redact-container";
@@ -12,6 +12,15 @@ import { containersOf, templateOf } from "./templates";
 /** Containers that run by the twin's own settings, whatever the dump's were. */
 const SYSTEM =
   /^(?:etcd|kube-(?:apiserver|scheduler|proxy)|(?:kube|cloud)-controller-manager|coredns|metrics-server)$/;
+
+const SETTINGS_PATH = /\/etc\/(?!localtime|timezone|machine-id|ssl|pki)|conf|\.(?:cfg|ini|json|toml|ya?ml)$/;
+
+/** No dump has the files of its machines. */
+const readsMachine = ({ volumeMounts = [] }: Container, { volumes = [] }: PodSpec): boolean =>
+  volumeMounts.some(
+    ({ name, mountPath }) =>
+      SETTINGS_PATH.test(mountPath) && volumes.some((one) => one.name === name && one.hostPath),
+  );
 
 const keyOf = ({ namespace, container, image }: TwinDeed): string => `${namespace} ${container} ${image}`;
 
@@ -35,6 +44,7 @@ export function withStandIns(cluster: Cluster, deeds: readonly TwinDeed[]): read
       if (cast.has(keyOf(deed)) || imageOf({ image }) === undefined) continue;
       if (/^(?:kube-system$|openshift-)/.test(namespace) && SYSTEM.test(name)) continue;
       const isLost =
+        readsMachine(container, spec) ||
         redactContainer(container, redactor).isLost ||
         readingsOf(cluster, namespace, spec, container).some((one) => redactReading(one, redactor).isLost);
       if (!isLost) continue;
