@@ -33,7 +33,7 @@ export const natsServerPath = () => onPath(NAME) ?? (existsSync(FETCHED) ? FETCH
 const CONF = fileURLToPath(new URL("../src/server/class/nats.conf", import.meta.url));
 const START_MS = 60_000;
 
-/** Users of that configuration, as `npx kubarium class` takes them. */
+/** Users of that configuration, as `kubarium class` takes them. */
 export const NATS_USERS = { NATS_TEACHER: "teacher:change-me", NATS_STUDENT: "student:change-me-too" };
 
 /**

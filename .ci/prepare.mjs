@@ -6,6 +6,7 @@
  * install in a checkout, where nothing is to be built. `--always` builds whoever asks.
  */
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 
@@ -19,6 +20,8 @@ function main() {
   const root = fileURLToPath(new URL("..", import.meta.url)).replace(/[\\/]$/, "");
   if (!process.argv.includes("--always") && !isForPackage(process.env, root)) return 0;
   for (const args of [
+    // For `npm install -g` of a git address, npm 11 and older install nothing here.
+    ...(existsSync(`${root}/node_modules/vite`) ? [] : [[".ci/bootstrap.mjs"]]),
     ["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"],
     [".ci/bundle.mjs", "--whole", "src/server/kubarium.ts", "dist/server"],
   ]) {

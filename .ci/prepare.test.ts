@@ -16,7 +16,7 @@ it.each([
   expect(isForPackage(env, "/checkout")).toBe(builds);
 });
 
-it("builds what `npx kubarium` lacks in a checkout, once, and leaves its output to the program", () => {
+it("builds what `kubarium` lacks in a checkout, once, and leaves its output to the program", () => {
   const checkout = mkdtempSync(path.join(tmpdir(), "kubarium-bin-"));
   const folder = (name: string): string => path.join(checkout, name);
   try {

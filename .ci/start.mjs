@@ -1,24 +1,35 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm start` and `npm run class`: build the production page, and then do what `npx kubarium` and `npx kubarium class`
- * do (src/server/kubarium.ts).
- * `--no-build` serves what was built before.
+ * `npm start` and the scripts `class`, `twin` and `try`: what `kubarium` does (src/server/kubarium.ts), from the sources
+ * as they are. Those that serve the page build it first; `--no-build` serves what was built before.
  */
+import { execFileSync } from "node:child_process";
+import path from "node:path";
 import process from "node:process";
-import { build } from "vite";
+import { fileURLToPath } from "node:url";
+import { npmScripts } from "../bin/commands.mjs";
 import { load } from "./run-ts.mjs";
 
 const NO_BUILD = "--no-build";
+const BUILD = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "error"];
+const root = fileURLToPath(new URL("..", import.meta.url));
 const args = process.argv.slice(2);
+const { INIT_CWD: place = process.cwd(), npm_lifecycle_event: script } = process.env;
+// npm runs scripts in the root. These two take paths from where the user stands.
+if (script === "try" || script === "twin") process.chdir(place);
+const subcommand = npmScripts(root, place);
 /** @type {typeof import("../src/server/kubarium")} */
 const { kubarium } = await load("src/server/kubarium.ts");
 kubarium(
   args.filter((arg) => arg !== NO_BUILD),
   {
-    command: "npm start --",
-    folder: "dist",
+    command: subcommand("start"),
+    subcommand,
+    folder: path.join(root, "dist"),
     open: false,
-    prepare: async () => args.includes(NO_BUILD) || build({ logLevel: "error" }),
+    prepare: async () =>
+      args.includes(NO_BUILD) ||
+      execFileSync(process.execPath, BUILD, { cwd: root, stdio: ["ignore", 2, 2] }),
   },
 );

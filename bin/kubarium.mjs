@@ -1,17 +1,19 @@
 #!/usr/bin/env node
 // @ts-check
-/** `npx kubarium`: the programs and the page that .ci/prepare.mjs has built. In a checkout it builds what is missing. */
+/** `kubarium`: the programs and the page that .ci/prepare.mjs has built. In a checkout it builds what is missing. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { installedCommand, npmScripts } from "./commands.mjs";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const program = new URL("../dist/server/main.mjs", import.meta.url);
+const isCheckout = existsSync(new URL("../.ci/prepare.mjs", import.meta.url));
 
 /** @returns {boolean} whether there is a program now */
 function build() {
-  if (!existsSync(new URL("../.ci/prepare.mjs", import.meta.url))) {
+  if (!isCheckout) {
     process.stderr.write("Kubarium is not built, and its sources are not here: install it again.\n");
     return false;
   }
@@ -26,5 +28,9 @@ if (existsSync(program) || build()) {
   /** @type {typeof import("../src/server/kubarium")} */
   const { kubarium } = await import(program.href);
   const folder = fileURLToPath(new URL("../dist", import.meta.url));
-  kubarium(process.argv.slice(2), { command: "npx kubarium", folder, open: true });
+  const subcommand = npmScripts(root, process.cwd());
+  const words = isCheckout
+    ? { command: `${subcommand("start")} --open`, subcommand }
+    : { command: installedCommand(root) };
+  kubarium(process.argv.slice(2), { ...words, folder, open: true });
 } else process.exitCode = 1;

@@ -88,7 +88,7 @@ test("brings nothing with it, and says what is wrong with its flags", () => {
   expect(readdirSync(path.join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual([
     "kubarium",
   ]);
-  expect(run("--help").stdout).toContain("usage: npx kubarium [options]");
+  expect(run("--help").stdout).toContain("usage: kubarium [options]");
   const { status, stderr } = run("--prot", "80");
   expect([status, stderr]).toEqual([2, expect.stringContaining("--prot")]);
 });

@@ -63,6 +63,12 @@ describe("npm run cluster", () => {
     },
   );
 
+  it.each(["nowhere.json", "package.json"])("says in one line that %s is no dump", async (file) => {
+    const { output, ended } = start(bundled, "--twin", file);
+    expect(await ended).toBe(1);
+    expect(output.err).toMatch(/^.+\n$/);
+  });
+
   it("says which port is taken", async () => {
     const first = start(bundled, "--masters", "1", "--workers", "0", "--workload", "none", "--port", "0");
     await expect.poll(() => first.output.out).toContain("ready");

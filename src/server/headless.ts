@@ -3,6 +3,7 @@ import process from "node:process";
 import { hashAt } from "./hash-at";
 import { stopWhenTold } from "./main";
 import { parseOptions, usage } from "./options";
+import { printableLines } from "./printable";
 import { serve } from "./serve";
 import { configOfTwin } from "./twin/config";
 
@@ -10,7 +11,7 @@ import { configOfTwin } from "./twin/config";
 export async function headless(args: readonly string[], command: string): Promise<void> {
   const options = parseOptions(args);
   if (!options.ok) {
-    console.error(`${options.error}\n\n${usage(command)}`);
+    console.error(`${printableLines(options.error)}\n\n${usage(command)}`);
     process.exitCode = 2;
     return;
   }

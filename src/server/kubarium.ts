@@ -1,4 +1,4 @@
-/** What `npx kubarium` and `npm start` run: the page with its bridge, for a class, too; or a cluster without a page. */
+/** What `kubarium` and `npm start` run: the page with its bridge, for a class, too; or a cluster without a page. */
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../shared/result";
@@ -16,6 +16,8 @@ import { twinProgram } from "./twin/program";
 export interface Caller {
   /** The words that run it. */
   readonly command: string;
+  /** The words that run `try` and the others, where they are not `command` and that name. */
+  readonly subcommand?: (name: string) => string;
   /** Of the built page. */
   readonly folder: string;
   /** Whether a browser is opened when no flag says it. */
@@ -29,17 +31,20 @@ export interface PageOptions {
   readonly open: boolean;
 }
 
-const usage = ({ command, open }: Caller): string => `usage: ${command} [options]
+const commandFor = ({ command, subcommand }: Caller, name: string): string =>
+  subcommand?.(name) ?? `${command} ${name}`;
+
+const usage = (caller: Caller): string => `usage: ${caller.command} [options]
 
   --port N     port on 127.0.0.1, 0 for any free one (default 4173)
-  --open       open the page in the browser${open ? " (default)" : ""}
-  --no-open    only say where it is${open ? "" : " (default)"}
+  --open       open the page in the browser${caller.open ? " (default)" : ""}
+  --no-open    only say where it is${caller.open ? "" : " (default)"}
   --help       this text
 
-${command} twin FILE begins with a cluster of your own, from its dump.
-${command} class [options] also lets a class follow, on devices of its own.
-${command} cluster [options] runs the same cluster without a page.
-${command} try FILES says whether manifests hold when machines fail. Each has a --help.
+${commandFor(caller, "twin")} FILE begins with a cluster of your own, from its dump.
+${commandFor(caller, "class")} [options] also lets a class follow, on devices of its own.
+${commandFor(caller, "cluster")} [options] runs the same cluster without a page.
+${commandFor(caller, "try")} FILES says whether manifests hold when machines fail. Each has a --help.
 `;
 
 const FLAGS = {
@@ -67,11 +72,11 @@ export function parsePageOptions(
 export function kubarium(args: readonly string[], caller: Caller): void {
   const [first, ...rest] = args;
   runMain(() => {
-    if (first === "cluster") return headless(rest, `${caller.command} cluster`);
-    if (first === "try") return tryProgram(rest, `${caller.command} try`);
+    if (first === "cluster") return headless(rest, commandFor(caller, "cluster"));
+    if (first === "try") return tryProgram(rest, commandFor(caller, "try"));
     if (first === "twin")
-      return twinProgram(rest, `${caller.command} twin`, (options, twin) => page(options, caller, twin));
-    return first === "class" ? classProgram(rest, caller) : page(args, caller);
+      return twinProgram(rest, commandFor(caller, "twin"), (options, twin) => page(options, caller, twin));
+    return first === "class" ? classProgram(rest, commandFor(caller, "class"), caller) : page(args, caller);
   });
 }
 

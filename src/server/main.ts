@@ -1,5 +1,6 @@
 /** What the programs that serve have in common. */
 import process from "node:process";
+import { printableLines } from "./printable";
 
 /** Ends the process once its server has closed, when it is told to stop. */
 export function stopWhenTold(server: { close(): Promise<void> }): void {
@@ -20,10 +21,11 @@ const PROBLEMS: Readonly<Record<string, (error: ListenError) => string>> = {
   EADDRNOTAVAIL: ({ address }) => `This machine does not have the address ${address}.`,
 };
 
-/** In a sentence, where that is known; else the error itself. */
+/** In a sentence. A `TypeError` and its like are faults of the program: they keep their stack. */
 export function problemOf(error: unknown): unknown {
   const { code = "", syscall } = error as NodeJS.ErrnoException;
-  return syscall === "listen" ? (PROBLEMS[code]?.(error as ListenError) ?? error) : error;
+  const known = syscall === "listen" ? PROBLEMS[code]?.(error as ListenError) : undefined;
+  return known ?? (error instanceof Error && error.name === "Error" ? printableLines(error.message) : error);
 }
 
 /** Runs a program; what it fails of is said, and ends the process. */

@@ -43,6 +43,19 @@ describe("options", () => {
     expect(parseOptions(["--config=a.yaml", "--workers=3"], files)).toEqual({ ok: false, error: wrong });
   });
 
+  it.each(["", " \n", "# none\n", "---\n", "cluster:\n", "\uFEFF"])("refuse the empty file %j", (text) => {
+    expect(parseOptions(["--config=a.yaml"], () => text)).toEqual({
+      ok: false,
+      error: expect.stringContaining("a.yaml: it is empty"),
+    });
+  });
+
+  it("read a file whose lines end with CR alone", () => {
+    expect(parseOptions(["--config=a.yaml"], () => "# two\rworkers: 2\r")).toMatchObject({
+      value: { config: { workers: 2 } },
+    });
+  });
+
   it("can ask for help", () => {
     expect(parse("--help --masters 3")).toEqual({ ok: true, value: "help" });
   });

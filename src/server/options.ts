@@ -4,6 +4,7 @@ import { err, ok, type Result } from "../shared/result";
 import type { ClusterConfig } from "../sim/cluster/commands";
 import { configError, DEFAULT_CONFIG } from "../sim/cluster/config";
 import { readConfigText } from "../sim/cluster/config-text";
+import { textOf } from "../twin/reading/text";
 
 /** What the headless cluster was asked for. */
 export interface ServerOptions {
@@ -74,13 +75,17 @@ interface Described {
   readonly traffic?: string | undefined;
 }
 
-const textOf = (file: string): string => readFileSync(file, "utf8");
+function readText(file: string): string {
+  const text = textOf(readFileSync(file));
+  if (text === undefined) throw new Error(`${file} is no text`);
+  return text;
+}
 
 const numberOr = (text: string | undefined, usual: number): number =>
   text === undefined ? usual : numberIn(text);
 
 /** @returns the cluster that flags describe, or what is wrong with them */
-export function describedCluster(given: Described, readFile = textOf): Result<ClusterConfig, string> {
+export function describedCluster(given: Described, readFile = readText): Result<ClusterConfig, string> {
   const read = given.config === undefined ? ok(DEFAULT_CONFIG) : configIn(given.config, readFile);
   if (!read.ok) return read;
   const usual = read.value;
@@ -103,7 +108,7 @@ export function describedCluster(given: Described, readFile = textOf): Result<Cl
  */
 export function parseOptions(
   args: readonly string[],
-  readFile = textOf,
+  readFile = readText,
 ): Result<ServerOptions | "help", string> {
   let values: ReturnType<typeof parse>;
   try {

@@ -10,7 +10,7 @@ it("names the port that is taken, be it that of the class", async () => {
   const port = await listen(other, 0, "127.0.0.1");
   const args = ["--port", String(port - 1), "--host", "127.0.0.1", "--no-open"];
   const caller = { command: "kubarium", folder: tmpdir(), open: false };
-  const error = await classProgram(args, caller).catch((thrown: unknown) => thrown);
+  const error = await classProgram(args, "class", caller).catch((thrown: unknown) => thrown);
   other.close();
   expect(problemOf(error)).toBe(`Port ${port} is taken: choose another one with --port.`);
 });

@@ -1,4 +1,4 @@
-/** `npx kubarium class`: the teacher's page, as ever on loopback, and the same page for a class that follows it. */
+/** `kubarium class`: the teacher's page, as ever on loopback, and the same page for a class that follows it. */
 import process from "node:process";
 import { renderUnicodeCompact } from "uqr";
 import { serveBridge } from "../bridge/serve";
@@ -11,8 +11,7 @@ import { localNetworks, placeOf } from "./network";
 import { classUsage, parseClassOptions } from "./options";
 import { serveClass } from "./serve";
 
-export async function classProgram(args: readonly string[], caller: Caller): Promise<void> {
-  const command = `${caller.command} class`;
+export async function classProgram(args: readonly string[], command: string, caller: Caller): Promise<void> {
   const parsed = parseClassOptions(args, caller.open, process.env);
   if (!parsed.ok) {
     console.error(`${parsed.error}\n\n${classUsage(command, caller.open)}`);

@@ -6,6 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { compareText } from "../../shared/compare";
 import { firstPart } from "../../shared/path";
 import { at, isRecord } from "../../shared/record";
+import { shellWord } from "../../shared/shell-word";
 import { findByName, findKind } from "../../sim/api/registry";
 import { itemsOf, valuesIn } from "../../sim/api/text/manifest";
 import type { Fields } from "../../twin/reading/objects";
@@ -47,7 +48,7 @@ export async function readManifests(
     const all = filesAt([place]);
     if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
       throw new Error(
-        `${place} is for kustomize. Try what it makes: kubectl kustomize ${place} | ${command} -`,
+        `${place} is for kustomize. Try what it makes: kubectl kustomize ${shellWord(place)} | ${command} -`,
       );
     const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
     if (files.length === 0) throw new Error(`there are no manifests in ${place}`);

@@ -520,8 +520,8 @@ describe("secrets", () => {
       "--lose each",
       secret({
         POSTGRES_USER: "postgres",
-        POSTGRES_PASSWORD: "zqx-1",
-        URL: "postgres://postgres:zqx-1@db:5432/postgres",
+        POSTGRES_PASSWORD: "zqx/1",
+        URL: "postgres://postgres:zqx%2F1@db:5432/postgres",
       }),
       ...site("db", 1, { image: "postgres:17", envFrom }, { service: { ports: [{ port: 5432 }] } }),
       ...script("client", 'until psql $URL -c "select 1"; do sleep 2; done; touch /tmp/in; sleep 1d', {

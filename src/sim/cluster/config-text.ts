@@ -7,12 +7,14 @@ import { faultText, readConfig } from "./config";
 
 /** @returns the configuration, or all that is wrong with it, a line each */
 export function readConfigText(text: string): Result<ClusterConfig, string> {
-  const read = readYaml(text.replace(/^\uFEFF/, ""));
+  const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
   if (!read.ok) return err(read.error);
   const [twice] = read.duplicates;
   if (twice !== undefined) return err(`it says ${twice} twice`);
   const { value } = read;
   const isNamed = isRecord(value) && Object.keys(value).join() === "cluster";
-  const { config, faults } = readConfig(isNamed ? value["cluster"] : value);
+  const given = isNamed ? value["cluster"] : value;
+  if (given === null || given === undefined) return err("it is empty: it says nothing about a cluster");
+  const { config, faults } = readConfig(given);
   return faults.length === 0 ? ok(config) : err(faults.map(faultText).join("\n"));
 }

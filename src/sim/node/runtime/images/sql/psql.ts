@@ -1,4 +1,5 @@
 /** psql, the client of PostgreSQL. */
+import { decoded } from "../../../../../shared/decoded";
 import type { Task } from "../../../../kernel/task";
 import { options, type Options } from "../../../../userland/tools/options";
 import type { Call, Executable } from "../../programs/call";
@@ -87,7 +88,7 @@ export function loginToPostgres({ variables }: Call, given: Options): Login {
   const address = /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@/]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
     named ?? "",
   );
-  const [, who, secret, where, port, what] = address ?? [];
+  const [, who, secret, where, port, what] = address?.map((part) => part && decoded(part)) ?? [];
   const user =
     given.value("U") ?? given.rest[1] ?? who ?? variables.get("PGUSER") ?? variables.get("USER") ?? "root";
   return {
