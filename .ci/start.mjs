@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm start` and the scripts `class`, `twin` and `try`: what `kubarium` does (src/server/kubarium.ts), from the sources
- * as they are. Those that serve the page build it first; `--no-build` serves what was built before.
+ * `npm start` and the scripts `class`, `twin` and `try`: what `kubarium` does (src/server/kubarium.ts), from the
+ * sources. Those that serve the page build it first; `--no-build` serves what was built before.
  */
 import { execFileSync } from "node:child_process";
 import path from "node:path";

@@ -1,4 +1,4 @@
-/** Users' text on its way out: neither a terminal, nor the runner of a CI, nor a reader of XML takes it for more than text. */
+/** Users' text on its way out: no terminal, CI runner or XML parser takes it for more than text. */
 
 /** Control characters, other ends of lines, what turns the direction of writing, and what XML 1.0 forbids. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFFFE\uFFFF]/gu;

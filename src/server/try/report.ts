@@ -62,11 +62,13 @@ const ABOUT_FILES: Readonly<Record<SecretsUsed, readonly string[]>> = {
     "Each file holds the cluster and your manifests as they are. No Secret or password was found to replace.",
   ],
   replaced: [
-    "Each file holds the cluster and your manifests. Values of Secrets, and of variables that look like secrets, are replaced.",
+    "Each file holds the cluster and your manifests.",
+    "Values of Secrets, and of variables that look like secrets, are replaced.",
     "Numbers, booleans, names of objects and all else stay as they are.",
   ],
   real: [
-    "Judged with the real values of your Secrets, as the manifests behave differently with others. So no file is written.",
+    "Judged with the real values of your Secrets, as the manifests behave differently with others.",
+    "So no file is written.",
   ],
 };
 

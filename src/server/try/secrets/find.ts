@@ -3,11 +3,14 @@ import { isRecord, textIn } from "../../../shared/record";
 import { decodeBase64 } from "../../../sim/api/notation/base64";
 import { readJson } from "../../../shared/read-json";
 
-const SECRET_NAME =
-  /passw|passphrase|secret|token|credential|authorization|cookie|connection_?string|webhook|(?:pass|pwd|keys?|salt|pepper|auth|dsn|creds|jwt)(?![a-z])|(?<![a-z])(?:pw|pat|psk)(?![a-z])/i;
+const SECRET_NAME = new RegExp(
+  "passw|passphrase|secret|token|credential|authorization|cookie|connection_?string|webhook" +
+    "|(?:pass|pwd|keys?|salt|pepper|auth|dsn|creds|jwt)(?![a-z])|(?<![a-z])(?:pw|pat|psk)(?![a-z])",
+  "i",
+);
 /** These say where a secret is, or how it is used. */
 const ABOUT_A_SECRET = /(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|host|port)$/i;
-/** Of fields and of settings in a text, where `key` and `secret` mostly name something. A checksum lets one test guesses. */
+/** Of fields and settings, where `key` and `secret` mostly name something. A checksum lets one test guesses. */
 const SECRET_FIELD =
   /(?:password|passwd|passphrase|token|(?:api|access|private)[_-]?key|client[_-]?secret)$|^checksum\//i;
 
@@ -17,8 +20,11 @@ const looksSecret = (name: string): boolean => SECRET_NAME.test(name) && !ABOUT_
 const SETTING =
   /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'&;,]{1,4096})))/g;
 /** The password in an address, after a flag, and the token in a header. */
-const CREDENTIAL =
-  /:\/\/[^\s/:@]*:([^\s/]+)@|(?:--password|requirepass|masterauth|Authorization: (?:Bearer|Basic)) +["']?([^\s"'-][^\s"']*)/g;
+const CREDENTIAL = new RegExp(
+  String.raw`:\/\/[^\s/:@]*:([^\s/]+)@` +
+    String.raw`|(?:--password|requirepass|masterauth|Authorization: (?:Bearer|Basic)) +["']?([^\s"'-][^\s"']*)`,
+  "g",
+);
 /** Filled in later, by the kubelet, a shell or a template. */
 const PLACEHOLDER = /^(?:\$[({]|\$\w+$|[{[|>`<])/;
 

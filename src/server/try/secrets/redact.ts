@@ -17,8 +17,11 @@ export interface Redacted {
 type Replace = (text: string, isKeyword?: boolean) => string;
 
 /** Fields of the API with names and keywords: the password `postgres` is not the image of that name. */
-const KEYWORD_FIELD =
-  /^(?:apiVersion|kind|image|name|key|path|type|protocol|scheme|port|targetPort|operator|resources|verbs|apiGroups?|group|names|openAPIV3Schema|nodeAffinity|nodeSelector|tolerations|topologyKey|\w+(?:Name|Path|Policy))$/;
+const KEYWORD_FIELD = new RegExp(
+  "^(?:apiVersion|kind|image|name|key|path|type|protocol|scheme|port|targetPort|operator" +
+    "|resources|verbs|apiGroups?|group|names|openAPIV3Schema|nodeAffinity|nodeSelector|tolerations" +
+    String.raw`|topologyKey|\w+(?:Name|Path|Policy))$`,
+);
 /** Fields whose keys are the user's. */
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;

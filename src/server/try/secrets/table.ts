@@ -5,8 +5,10 @@ const NUMBER_OR_BOOLEAN = /^(?:-?\d{1,15}(?:\.\d{1,15})?|true|false|yes|no|on|of
 /** `db`, `db.shop.svc:5432`. */
 const SERVICE = /^([a-z\d.-]+?)(?:\.svc(?:\.cluster\.local)?)?(?::\d{1,5})?$/;
 const HOST = /^[a-z\d-]+(?:\.[a-z\d-]+)+$/;
-const URL_PARTS =
-  /^((?:jdbc:)?[a-z][a-z\d+]{1,15}):\/\/(?:([^\s/:@]*)(?::([^\s/]*))?@)?([\w.-]+)(:\d{1,5})?(?:\/([^\s?]*))?(?:\?(\S*))?$/;
+const URL_PARTS = new RegExp(
+  String.raw`^((?:jdbc:)?[a-z][a-z\d+]{1,15}):\/\/(?:([^\s/:@]*)(?::([^\s/]*))?@)?` +
+    String.raw`([\w.-]+)(:\d{1,5})?(?:\/([^\s?]*))?(?:\?(\S*))?$`,
+);
 
 /** Such as `postgres` or `admin`: it is also part of words that mean something else. */
 const isCommon = (value: string): boolean => value.length < 6 || /^[A-Z]?[a-z]{1,10}$/.test(value);
