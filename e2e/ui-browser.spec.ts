@@ -95,6 +95,7 @@ test("the dashboard warns of its certificate, takes a token, and scales a Deploy
   expect(await faults(page, ".browser")).toEqual([]);
   await browser.getByRole("button", { name: /kubernetes-dashboard https:/ }).click();
   await browser.getByRole("button", { name: "Go on anyway" }).click();
+  await expect(browser.getByRole("alert")).toContainText("Type no real password");
   await browser.getByLabel("Enter token").fill(token);
   await browser.getByRole("button", { name: "Sign in" }).click();
   await browser.getByRole("link", { name: "web", exact: true }).click();
@@ -103,4 +104,7 @@ test("the dashboard warns of its certificate, takes a token, and scales a Deploy
   await expect(browser.getByRole("heading", { name: "Deployments" })).toBeVisible();
   await runFor(page, 5);
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(5);
+  expect(await page.evaluate(() => window.kubarium.save())).toContain("# with a password");
+  await page.getByRole("button", { name: "Keep and share" }).click();
+  await expect(page.getByRole("dialog").getByRole("alert")).toContainText("passwords too");
 });

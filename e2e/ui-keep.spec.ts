@@ -1,5 +1,5 @@
 /** What was done is kept in the browser, and can be sent: by a link, by a file. */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -176,4 +176,78 @@ test("manifests that are opened lie on the workstation, are shown and applied; w
     await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
   await choose([{ name: "app.zip", buffer: Buffer.from([0x50, 0x4b, 3, 4, 0, 0, 0xff, 0xfe]) }]);
   await expect(page.getByText("It is an archive")).toBeVisible();
+});
+
+test("a reload right after an action keeps it", async ({ page }) => {
+  await open(page);
+  await kill(page, "worker-2", 1);
+  await kept(page);
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  // The worker has answered all that was asked before this.
+  await hash(page);
+  await page.reload();
+  await expect(offer(page)).toContainText("2 things done");
+});
+
+/** Of all squares of 16 pixels, by how much the colour of the most different one differs (0 to 255). */
+const difference = (page: Page, pictures: readonly Buffer[]): Promise<number> =>
+  page.evaluate(
+    async (all) => {
+      const { width, height } = document.querySelector("main")!.getBoundingClientRect();
+      const [resizeWidth, resizeHeight] = [Math.round(width / 16), Math.round(height / 16)];
+      const [a, b] = await Promise.all(
+        all.map(async (data) => {
+          const blob = new Blob([Uint8Array.from(atob(data), (c) => c.charCodeAt(0))]);
+          const pen = new OffscreenCanvas(resizeWidth, resizeHeight).getContext("2d")!;
+          pen.drawImage(
+            await createImageBitmap(blob, { resizeWidth, resizeHeight, resizeQuality: "high" }),
+            0,
+            0,
+          );
+          return pen.getImageData(0, 0, resizeWidth, resizeHeight).data;
+        }),
+      );
+      return a!.reduce((most, value, i) => Math.max(most, Math.abs(value - b![i]!)), 0);
+    },
+    pictures.map((picture) => picture.toString("base64")),
+  );
+
+for (const [address, width, height] of [
+  ["/?theme=dark", 1440, 900],
+  ["/?theme=light&present=1", 1280, 720],
+  ["/", 390, 844],
+] as const)
+  test(`the picture is what the screen shows, new pod included: ${address}`, async ({ browser }, info) => {
+    const page = await browser.newPage({
+      viewport: { width, height },
+      deviceScaleFactor: 2,
+      reducedMotion: "no-preference",
+    });
+    await open(page, address);
+    await page.getByRole("button", { name: "One more web" }).click();
+    await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
+    await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));
+    // Until all has come to rest.
+    await expect(async () => {
+      await page.keyboard.press("Control+k");
+      await page.getByRole("option", { name: "Keep and share" }).click();
+      const download = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Picture" }).click();
+      await page.mouse.move(0, 0);
+      await (await download).saveAs(info.outputPath("picture.png"));
+      const screen = await page.locator("main").screenshot({ path: info.outputPath("screen.png") });
+      expect(await difference(page, [screen, readFileSync(info.outputPath("picture.png"))])).toBeLessThan(20);
+    }).toPass({ timeout: 60_000 });
+    await page.close();
+  });
+
+test("an untouched cluster offers its picture, and time waits for the dialog", async ({ page }) => {
+  await open(page);
+  const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
+  await expect(pause).toHaveCount(1);
+  await page.getByRole("button", { name: "Keep and share" }).click();
+  await expect(page.getByRole("button", { name: "Picture" })).toBeEnabled();
+  await expect(pause).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(pause).toHaveCount(1);
 });

@@ -277,3 +277,23 @@ test("a teacher's own file is told what is wrong with it, played, and sent as a 
   await panel(page).getByRole("button", { name: "Let 2 minutes pass" }).click();
   await expect(panel(page)).toContainText("That was the lesson.");
 });
+
+test("a clicker shows commands and their answers, and keeps its keys", async ({ page }) => {
+  await page.goto("/?present=1&lesson=33-unauthorized-or-forbidden");
+  await panel(page).getByRole("radio").first().check();
+  await panel(page).getByRole("button", { name: "That is my guess" }).click();
+  await panel(page).getByRole("button", { name: "Show me" }).waitFor();
+  await hurry(page);
+  // A sentence that is being told takes a click of its own.
+  await expect(async () => {
+    await page.keyboard.press("PageDown");
+    await expect(page.locator("#dock-kubectl")).toBeVisible({ timeout: 3000 });
+  }).toPass();
+  await expect(panel(page)).toContainText("number 401");
+  const rows = page.locator(".xterm-rows");
+  await expect(rows).toContainText(/kubectl get pods.*Unauthorized.*approved/);
+  await expect(async () => {
+    await page.keyboard.press("ArrowRight");
+    await expect(rows).toBeHidden({ timeout: 1000 });
+  }).toPass();
+});

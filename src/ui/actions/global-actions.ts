@@ -7,7 +7,7 @@ import { flowOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { send } from "../store/session";
 import { goBack, lookAhead, toggleFilm } from "../store/time-travel";
-import { browse, recentre, setSingleKeys, setTheme, useUi } from "../store/ui-store";
+import { browse, recentre, setSingleKeys, setTheme, toast, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
 import { attempt } from "./requests";
 import type { Action } from "./types";
@@ -25,9 +25,13 @@ export function togglePlay(): void {
 
 export const setPace = (pace: Pace): void => attempt(text.transport.pace, send({ t: "pace", pace }));
 
+function sayQuiet(waited: number | undefined): void {
+  if (waited) toast("info", text.transport.quiet(spanText(waited)), text.transport.quietHint);
+}
+
 function step(kind: StepKind): void {
   if (useCluster.getState().looking) lookAhead();
-  else attempt(text.transport.step, send({ t: "step", kind }));
+  else attempt(text.transport.step, send({ t: "step", kind }).then(sayQuiet));
 }
 
 const toggle = (

@@ -49,7 +49,9 @@ const TYPED = /^(?:.|Enter|Backspace|Delete|Home|End|Arrow\w+|Dead|Process)$/su;
 
 /** Does a press go into the open terminal, though something else has the focus? */
 export function isForTerminal({ key, ctrlKey, metaKey, altKey }: KeyPress): boolean {
-  if (useUi.getState().dock !== "kubectl" || terminalAction.keys?.includes(key)) return false;
+  const { dock, present, demonstrating } = useUi.getState();
+  if (dock !== "kubectl" || terminalAction.keys?.includes(key)) return false;
+  if (demonstrating && (key === " " || (present && withKey(presentActions, nameOf(key))))) return false;
   // AltGr is both, and writes signs. To stop what runs and to paste are the terminal's, too.
   const command = metaKey || ctrlKey !== altKey;
   return command ? /^[cv]$/i.test(key) && !altKey : TYPED.test(key);

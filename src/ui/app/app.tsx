@@ -76,6 +76,13 @@ function useDifference(): void {
   useEffect(() => {
     if (time !== null) toast("info", text.story.differs(clockText(time)), "");
   }, [time]);
+  // Each time that such a run arrives.
+  const unsure = useCluster(({ mayDiffer, differsFrom, epoch }) =>
+    mayDiffer && differsFrom === null ? epoch : null,
+  );
+  useEffect(() => {
+    if (unsure !== null) toast("info", text.keep.mayDiffer, "");
+  }, [unsure]);
 }
 
 /** Each for itself: one that cannot be loaded takes no other with it. */

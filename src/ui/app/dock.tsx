@@ -77,7 +77,7 @@ function Tabs({ dock }: { readonly dock: DockTab }): ReactNode {
 function EarlyTyping(): ReactNode {
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => {
-    field.current?.focus();
+    if (!useUi.getState().demonstrating) field.current?.focus();
   }, []);
   return (
     <p className="px-4 py-2 text-mut">

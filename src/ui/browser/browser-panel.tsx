@@ -6,11 +6,12 @@ import "./browser.css";
 import { Button } from "../components/button";
 import { useFocusBack } from "../hooks/focus";
 import { browserWords as words } from "../i18n/browser";
+import { useClasses } from "../store/classes";
 import { useUi } from "../store/ui-store";
 import { go, goBack, retryWith, useBrowsing } from "./browsing";
 import { Sheet } from "./sheet";
 import { hostsLine, StartPage } from "./start-page";
-import { typedAddress, type Page, type Visit } from "./visit";
+import { asksForPassword, typedAddress, type Page, type Visit } from "./visit";
 
 const close = (): void => useUi.setState({ browser: null });
 const visit = (to: Visit): void => void go(to);
@@ -61,6 +62,16 @@ function Login({ url }: { readonly url: string }): ReactNode {
       />
       <Button type="submit">{words().logIn}</Button>
     </form>
+  );
+}
+
+/** It comes before anything is typed: a class gets each visit as it is made. */
+function PasswordWarning(): ReactNode {
+  const hasClass = useClasses(({ offer }) => offer !== null);
+  return (
+    <p className="browser-bar browser-warning" role="alert">
+      {hasClass ? words().passwordToClass : words().passwordKept}
+    </p>
   );
 }
 
@@ -153,6 +164,7 @@ export function BrowserPanel(): ReactNode {
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- it only keeps keys from the stage
     <section className="browser" aria-label={words().label} onKeyDown={onKey}>
       <Bar url={loading?.url ?? page?.url ?? ""} />
+      {page !== null && asksForPassword(page) && <PasswordWarning />}
       {status === 401 && page !== null && <Login url={page.url} />}
       <div ref={view} className="browser-view" role="region" aria-label={words().page} tabIndex={0}>
         {page === null ? <StartPage /> : <Shown page={page} />}

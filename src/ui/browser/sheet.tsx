@@ -78,8 +78,14 @@ function draw(root: ShadowRoot, html: string, url: string, onVisit: (visit: Visi
     const { target: form } = event;
     if (!(form instanceof HTMLFormElement) || !(event instanceof SubmitEvent)) return;
     const to = addressOf(attributeOf(form, "action"), url);
-    if (to !== undefined)
-      onVisit(visitOfForm(to, attributeOf(form, "method"), fieldsOf(form, event.submitter)));
+    if (to === undefined) return;
+    const hasPassword = [...root.querySelectorAll("input")].some(
+      (field) => field.form === form && field.type === "password" && field.value !== "",
+    );
+    onVisit({
+      ...visitOfForm(to, attributeOf(form, "method"), fieldsOf(form, event.submitter)),
+      hasPassword,
+    });
   });
 }
 

@@ -1,10 +1,13 @@
 /** A visit of a page is a line with curl on the workstation: it takes the same way, and stands in the history. */
 import { shellLine } from "../../shared/shell-word";
+import { PASSWORD_MARK } from "../store/password-mark";
 
 export interface Visit {
   readonly url: string;
   /** The fields of a form that is posted. */
   readonly sends?: string;
+  /** Something was typed into a password field of its form. */
+  readonly hasPassword?: boolean;
 }
 
 /** What somebody has told the browser about a site. */
@@ -63,13 +66,18 @@ export function addressOf(link: string, from?: string): string | undefined {
 export const typedAddress = (typed: string): string | undefined =>
   addressOf(/^\s*\w+:\/\//.test(typed) ? typed : `http://${typed.trim()}`);
 
+/** Does it ask for a password, by a field of its own or by the browser's? */
+export const asksForPassword = (page: Page): boolean =>
+  "status" in page &&
+  (page.status === 401 || (page.kind === "html" && /\btype\s*=\s*["']?password/i.test(page.body)));
+
 /** What sending a form asks for. */
 export function visitOfForm(url: string, method: string, fields: URLSearchParams): Visit {
   if (method.toLowerCase() === "post") return { url, sends: fields.toString() };
   return { url: `${url.replace(/\?.*/, "")}?${fields.toString()}` };
 }
 
-export function lineOf({ url, sends }: Visit, { isTrusted, login }: Site): string {
+export function lineOf({ url, sends, hasPassword }: Visit, { isTrusted, login }: Site): string {
   const words = [
     ["curl", url, ...(sends === undefined ? [] : ["-d", sends])],
     ["-gsSL", "-m", "30", "-A", AGENT, "-H", "Accept: text/html,*/*"],
@@ -77,7 +85,7 @@ export function lineOf({ url, sends }: Visit, { isTrusted, login }: Site): strin
     isTrusted === true ? ["-k"] : [],
     login === undefined ? [] : ["-u", login],
   ];
-  return shellLine(words.flat());
+  return shellLine(words.flat()) + (hasPassword === true ? ` ${PASSWORD_MARK}` : "");
 }
 
 /** The page that came of that line. */

@@ -5,7 +5,7 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { intoView } from "../hooks/into-view";
 import { futureWords } from "../i18n/futures";
-import { exactSpanText } from "../i18n/text";
+import { exactSpanText, text } from "../i18n/text";
 import { guessEnd, isKnob, useFutures, type Subject } from "../store/futures";
 import { nameOf } from "./asked";
 import { Hours } from "./hours";
@@ -38,7 +38,9 @@ export function Guess(): ReactNode {
         tell={(time) => words.guessHere(momentOf(time))}
         choose={guess}
       >
-        <i data-fare="none" style={{ flexGrow: 1 }} />
+        <i data-fare="none" className="grid place-items-center not-italic" style={{ flexGrow: 1 }}>
+          {text.top.guessHere}
+        </i>
       </TimeLine>
       <Button onClick={() => guess(undefined)}>{words.noGuess}</Button>
     </div>

@@ -7,6 +7,7 @@ import { german } from "./de/words";
 import { classroom } from "./en/classroom";
 import { desk } from "./en/console";
 import { futures } from "./en/futures";
+import { keeping } from "./en/keeping";
 import { lessons } from "./en/lessons";
 import { phrases } from "./en/phrases";
 import { simulated } from "./en/simulated";
@@ -43,6 +44,7 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     desk,
     twin,
     browser,
+    keeping,
     futures,
   },
   de: german,

@@ -8,6 +8,7 @@ import type { BrowserWords } from "./en/browser";
 import type { ClassroomWords } from "./en/classroom";
 import type { DeskWords } from "./en/console";
 import type { FutureWords } from "./en/futures";
+import type { KeepWords } from "./en/keeping";
 import type { LessonWords } from "./en/lessons";
 import type { PhraseWords } from "./en/phrases";
 import type { simulated } from "./en/simulated";
@@ -39,6 +40,7 @@ export interface Words {
   readonly desk: DeskWords;
   readonly twin: TwinWords;
   readonly browser: BrowserWords;
+  readonly keeping: KeepWords;
   readonly futures: FutureWords;
 }
 

@@ -1,10 +1,11 @@
 /** What begins once the first cluster is on the stage: the link that the page was opened with, and keeping. */
-import { text } from "../i18n/text";
+import { keepWords } from "../i18n/keeping";
 import { hasSession, setAddress } from "../store/address";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session";
 import { hasLesson, toast, useUi } from "../store/ui-store";
 import { takeDrops } from "./files";
+import { openWithConsent } from "./inside";
 import { startKeeping } from "./keeper";
 import { openLink } from "./share";
 
@@ -19,14 +20,14 @@ async function openAddress(): Promise<boolean> {
       return true;
     }
   } catch (error) {
-    toast("bad", text.keep.badLink, error instanceof Error ? error.message : String(error));
+    toast("bad", keepWords().badLink, error instanceof Error ? error.message : String(error));
   }
   if (!hasSession(hash)) return false;
   try {
-    await openLink(hash);
+    await openLink(hash, openWithConsent);
     return true;
   } catch (error) {
-    toast("bad", text.keep.badLink, error instanceof Error ? error.message : String(error));
+    toast("bad", keepWords().badLink, error instanceof Error ? error.message : String(error));
     return false;
   } finally {
     // From here on a reload means the session as it has become.

@@ -1,8 +1,8 @@
 /** One door for files that people drop on the page or choose: what a file is, its content says. */
-import { text } from "../i18n/text";
-import { openSession } from "../store/session";
+import { keepWords } from "../i18n/keeping";
 import { toast, useUi } from "../store/ui-store";
 import { decode } from "./decode";
+import { openWithConsent } from "./inside";
 import { bringFiles, bringFolders, isManifest, type TextFile } from "./manifests";
 
 const LARGEST = 50 * 1024 * 1024;
@@ -16,7 +16,7 @@ export interface GivenFile {
 }
 
 async function read(file: File): Promise<TextFile> {
-  if (file.size > LARGEST) throw new Error(text.keep.tooLarge(LARGEST / 1024 / 1024));
+  if (file.size > LARGEST) throw new Error(keepWords().tooLarge(LARGEST / 1024 / 1024));
   return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
 }
 
@@ -51,7 +51,7 @@ async function open(chosen: readonly GivenFile[]): Promise<void> {
   const { isRepository, pack } = await import("./repository");
   if (isRepository(chosen)) {
     const packed = await pack(chosen);
-    if (packed.entries.length === 0) throw new Error(text.keep.notText);
+    if (packed.entries.length === 0) throw new Error(keepWords().notText);
     return bringFolders(packed);
   }
   const texts: TextFile[] = [];
@@ -62,7 +62,7 @@ async function open(chosen: readonly GivenFile[]): Promise<void> {
     return;
   }
   const session = texts.find(isSession);
-  await (session === undefined ? bringFiles(texts) : openSession(session.content));
+  await (session === undefined ? bringFiles(texts) : openWithConsent(session.content));
 }
 
 export function openFiles(given: Iterable<File>): void {
@@ -72,7 +72,7 @@ export function openFiles(given: Iterable<File>): void {
 const cannotOpen =
   (names: string) =>
   (error: unknown): void => {
-    toast("bad", text.keep.notOpened(names), error instanceof Error ? error.message : String(error));
+    toast("bad", keepWords().notOpened(names), error instanceof Error ? error.message : String(error));
   };
 
 /** Longer names of files would fill the page. */

@@ -1,7 +1,7 @@
 /** What can be kept of this session and sent to others; and the sessions that this browser keeps. */
 import { Download, FileText, Image, Trash2 } from "lucide-react";
 import { Dialog } from "radix-ui";
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { DUMP_COMMAND } from "../../shared/twin";
@@ -9,40 +9,68 @@ import { Button } from "../components/button";
 import { download, fileName } from "../components/download";
 import { copyText } from "../components/copy-text";
 import { Cross } from "../components/glyphs";
+import { keepWords } from "../i18n/keeping";
 import { text } from "../i18n/text";
 import { twinWords } from "../i18n/twin";
 import { opensOnlyHere } from "../store/address";
-import { useCluster } from "../store/cluster-store";
+import { followsClass } from "../store/classes";
+import { flowOf, useCluster } from "../store/cluster-store";
+import { toggleFilm } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { tell } from "../store/wire";
 import { openFiles } from "./files";
+import { insideOf, type Inside } from "./inside";
 import { keepNow, lineOf, openKept, rename, throwAway, useKeeping } from "./keeper";
 import { LONGEST_LINK } from "./link";
 import { pictureOfStage } from "./picture";
-import { insideOf, linkNow, transcript } from "./share";
-import type { Inside } from "./share";
+import { linkNow, transcript } from "./share";
 import type { Kept } from "./storage";
 
 const close = (): void => useUi.setState({ sharing: false });
 
-function Warning({ inside }: { readonly inside: Inside }): ReactNode {
-  const { secrets, files } = inside;
-  if (!secrets && !files) return null;
-  const words = text.keep.inside[secrets && files ? "both" : secrets ? "secrets" : "files"];
-  return <p className="m-0 font-semibold text-bad">{words}</p>;
+function Warning({ inside }: { readonly inside: readonly Inside[] }): ReactNode {
+  if (inside.length === 0) return null;
+  return (
+    <p className="m-0 font-semibold text-bad" role="alert">
+      {inside.map((what) => keepWords().inside[what]).join(" ")} {keepWords().readable}
+    </p>
+  );
+}
+
+/** What is shared is the moment at which the dialog opened. @returns what lets time go on */
+function holdTime(): (() => void) | undefined {
+  const before = useCluster.getState();
+  if (!flowOf(before).playing || followsClass()) return undefined;
+  const turn = (t: "pause" | "play"): void => {
+    if (before.looking) toggleFilm();
+    else void tell({ t }).catch(() => undefined);
+  };
+  turn("pause");
+  return () => {
+    const { session, status } = useCluster.getState();
+    if (session === before.session && status === "running") turn("play");
+  };
+}
+
+interface Shared {
+  readonly link: string;
+  readonly saved: string;
+  readonly inside: readonly Inside[];
 }
 
 /** Asked for when the dialog opens: the session as it is shown then. */
-function useShared(): { readonly link: string; readonly inside: Inside } | undefined {
-  const [shared, setShared] = useState<{ link: string; inside: Inside }>();
+function useShared(): Shared | undefined {
+  const [shared, setShared] = useState<Shared>();
+  const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
   useEffect(() => {
+    if (session === undefined) return;
     attempt(
-      text.keep.link,
+      keepWords().link,
       Promise.all([linkNow(), tell({ t: "save" })]).then(([link, saved]) =>
-        setShared({ link, inside: insideOf(saved) }),
+        setShared({ link, saved, inside: insideOf(saved) }),
       ),
     );
-  }, []);
+  }, [session]);
   return shared;
 }
 
@@ -54,10 +82,10 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
     await copyText(link);
     setCopied(true);
   };
-  if (link.length > LONGEST_LINK) return <p className="m-0">{text.keep.tooLong}</p>;
+  if (link.length > LONGEST_LINK) return <p className="m-0">{keepWords().tooLong}</p>;
   return (
     <label className="grid gap-1 font-semibold">
-      {text.keep.link}
+      {keepWords().link}
       {opensOnlyHere(link) && (
         <small className="font-normal text-gold">
           {text.keep.onlyHere} {text.keep.sendFile}
@@ -71,8 +99,8 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
           value={link}
           data-link
         />
-        <Button tone="primary" onClick={() => attempt(text.keep.copy, copy())}>
-          {copied ? text.keep.copied : text.keep.copy}
+        <Button tone="primary" onClick={() => attempt(keepWords().copy, copy())}>
+          {copied ? keepWords().copied : keepWords().copy}
         </Button>
       </span>
     </label>
@@ -86,26 +114,25 @@ const fileOf = (name: string, ending: string): string =>
 function ThisSession(): ReactNode {
   const shared = useShared();
   const name = useKeeping(({ own, all }) => all.find(({ id }) => id === own?.kept.id)?.name ?? "");
-  const saveFile = async (): Promise<void> => download(fileOf(name, "json"), await tell({ t: "save" }));
   const savePicture = async (): Promise<void> => {
-    // The dialog is not part of it.
+    const picture = pictureOfStage();
     close();
-    await new Promise((resolve) => setTimeout(resolve, 200));
-    download(fileOf(name, "png"), await pictureOfStage());
+    download(fileOf(name, "png"), await picture);
   };
+  // The file is the very text of which the warning speaks.
   return (
     <section className="grid gap-3">
-      {shared && <LinkRow link={shared.link} />}
       {shared && <Warning inside={shared.inside} />}
+      {shared && <LinkRow link={shared.link} />}
       <div className="flex flex-wrap gap-2">
-        <Button onClick={() => attempt(text.keep.file, saveFile())}>
-          <Download size={14} aria-hidden /> {text.keep.file}
+        <Button disabled={!shared} onClick={() => shared && download(fileOf(name, "json"), shared.saved)}>
+          <Download size={14} aria-hidden /> {keepWords().file}
         </Button>
-        <Button onClick={() => attempt(text.keep.picture, savePicture())}>
-          <Image size={14} aria-hidden /> {text.keep.picture}
+        <Button onClick={() => attempt(keepWords().picture, savePicture())}>
+          <Image size={14} aria-hidden /> {keepWords().picture}
         </Button>
         <Button onClick={() => download(fileOf(name, "txt"), transcript())}>
-          <FileText size={14} aria-hidden /> {text.keep.transcript}
+          <FileText size={14} aria-hidden /> {keepWords().transcript}
         </Button>
       </div>
     </section>
@@ -124,8 +151,8 @@ function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): Rea
       <div className="min-w-0 flex-1">
         <input
           className="field w-full"
-          aria-label={text.keep.nameOf(called)}
-          placeholder={text.keep.unnamed}
+          aria-label={keepWords().nameOf(called)}
+          placeholder={keepWords().unnamed}
           defaultValue={name}
           maxLength={100}
           onBlur={({ target }) => target.value.trim() !== name && void rename(kept, target.value)}
@@ -136,7 +163,7 @@ function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): Rea
         </small>
       </div>
       {own ? (
-        <span className="text-dim">{text.keep.here}</span>
+        <span className="text-dim">{keepWords().here}</span>
       ) : (
         <>
           <Button
@@ -145,9 +172,9 @@ function Row({ kept, own }: { readonly kept: Kept; readonly own: boolean }): Rea
               openKept(kept);
             }}
           >
-            {text.keep.open}
+            {keepWords().open}
           </Button>
-          <Button tone="plain" icon label={text.keep.deleteOf(called)} onClick={() => void throwAway(kept)}>
+          <Button tone="plain" icon label={keepWords().deleteOf(called)} onClick={() => void throwAway(kept)}>
             <Trash2 size={14} />
           </Button>
         </>
@@ -165,18 +192,18 @@ function Sessions(): ReactNode {
     chooser.current.click();
   };
   return (
-    <section aria-label={text.keep.sessions}>
-      <h3 className="mb-2 font-semibold">{text.keep.sessions}</h3>
-      {all.length === 0 && <p className="m-0 text-mut">{text.keep.none}</p>}
+    <section aria-label={keepWords().sessions}>
+      <h3 className="mb-2 font-semibold">{keepWords().sessions}</h3>
+      {all.length === 0 && <p className="m-0 text-mut">{keepWords().none}</p>}
       <ul className="m-0 grid list-none gap-2 p-0">
         {all.map((kept) => (
           <Row key={kept.id} kept={kept} own={kept.id === own?.kept.id} />
         ))}
       </ul>
       <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">
-        <Button onClick={() => choose(false)}>{text.keep.openFile}</Button>
-        <Button onClick={() => choose(true)}>{text.keep.openFolder}</Button>
-        <small className="text-mut">{text.keep.drop}</small>
+        <Button onClick={() => choose(false)}>{keepWords().openFile}</Button>
+        <Button onClick={() => choose(true)}>{keepWords().openFolder}</Button>
+        <small className="text-mut">{keepWords().drop}</small>
         <input
           ref={chooser}
           type="file"
@@ -210,7 +237,7 @@ function OwnCluster(): ReactNode {
 }
 
 export function KeepDialog(): ReactNode {
-  const begun = useCluster(({ clock, branches }) => clock.marks.length > 0 || branches.branches.length > 1);
+  useLayoutEffect(holdTime, []);
   useEffect(() => void keepNow(), []);
   return (
     <Dialog.Root open onOpenChange={(open) => useUi.setState({ sharing: open })}>
@@ -225,7 +252,7 @@ export function KeepDialog(): ReactNode {
               </Button>
             </Dialog.Close>
           </div>
-          {begun ? <ThisSession /> : <p className="m-0 text-mut">{text.keep.nothingYet}</p>}
+          <ThisSession />
           <Sessions />
           <OwnCluster />
         </Dialog.Content>

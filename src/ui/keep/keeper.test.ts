@@ -1,8 +1,9 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import type { Scene } from "../../scene/types";
 import { useCluster } from "../store/cluster-store";
-import { keepNow, lineOf, useKeeping } from "./keeper";
+import { keepNow, lineOf, startKeeping, useKeeping } from "./keeper";
 import type { Kept } from "./storage";
+import { keepUnwritten } from "./unwritten";
 
 const disk = vi.hoisted(() => ({ texts: new Map<string, string>(), full: false, content: "" }));
 
@@ -84,9 +85,33 @@ it("does not write what came whole from a file or a link, until something is don
 it("drops a text that came when another session had taken the place", async () => {
   stand(4, "old");
   const saving = keepNow();
-  await Promise.resolve();
   stand(5, "new");
   await saving;
   await keepNow();
   expect(texts()).toEqual(["new"]);
+});
+
+it("saves right after an action, and hands the next page what the store has not taken", async () => {
+  const local = new Map<string, string>();
+  vi.stubGlobal("localStorage", { getItem: local.get.bind(local), setItem: local.set.bind(local) });
+  for (const name of ["window", "document"]) vi.stubGlobal(name, new EventTarget());
+  vi.useFakeTimers();
+  await startKeeping(false);
+  const act = async (done: number): Promise<void> => {
+    disk.content = `${done} done`;
+    useCluster.setState(({ clock }) => ({ clock: { ...clock, done } }));
+    await vi.advanceTimersByTimeAsync(0);
+  };
+  stand(7, "");
+  await keepNow();
+  await act(2);
+  expect(texts()).toEqual(["2 done"]);
+  disk.full = true;
+  await act(3);
+  window.dispatchEvent(new Event("pagehide"));
+  disk.full = false;
+  await keepUnwritten();
+  expect(texts()).toEqual(["3 done"]);
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
 });

@@ -5,17 +5,23 @@
 import { create } from "zustand";
 import type { BranchesView, Scene } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
-import { spanText, text } from "../i18n/text";
+import { keepWords } from "../i18n/keeping";
+import { spanText } from "../i18n/text";
 import { deedText } from "../i18n/views";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { beforeLeaving, openSession } from "../store/session";
+import { beforeLeaving } from "../store/session";
 import { embedded, toast } from "../store/ui-store";
 import { tell } from "../store/wire";
 import { hold, isHeld, release } from "./holding";
+import { openWithConsent } from "./inside";
 import { forget, keep, keptSessions, rename as renameKept, textOf } from "./storage";
 import type { Kept } from "./storage";
+import { keepUnwritten, leaveUnwritten, type Unwritten } from "./unwritten";
 
-/** How often to look for changes, and to note that time has passed (ms). */
+/** A change is written at once. But after a long text the worker rests: so long (ms) for so many characters. */
+const REST_MS = 100;
+const LONG_TEXT = 100_000;
+/** How often to look for changes that came during a rest, and to note that time has passed (ms). */
 const LOOK_MS = 2000;
 const PASSED_MS = 30_000;
 /** So long another session waits for this one to be written down (ms). */
@@ -31,7 +37,13 @@ interface Keeping {
 
 export const useKeeping = create<Keeping>()(() => ({ own: null, offered: null, all: [] }));
 
-let last = { session: 0, done: 0, branches: 0, at: 0 };
+let last = { session: 0, done: 0, branches: useCluster.getState().branches, at: 0 };
+let restMs = 0;
+let place: { readonly session: number; readonly id: string } | undefined;
+/** The newest text, until the store has it. */
+let unwritten: Unwritten | undefined;
+/** A kept session is on its way to the stage: it must not be kept a second time. */
+let opening = false;
 let troubled = false;
 
 /** One after the other: a session that is being written does not give way in the middle. */
@@ -49,7 +61,7 @@ async function stored<T>(work: Promise<T>): Promise<T | undefined> {
     troubled = false;
     return done;
   } catch (error) {
-    if (!troubled) toast("info", text.keep.cannot, error instanceof Error ? error.message : String(error));
+    if (!troubled) toast("info", keepWords().cannot, error instanceof Error ? error.message : String(error));
     troubled = true;
     return undefined;
   }
@@ -83,53 +95,75 @@ function summary(
   return { span, actions: done, ...(deed && { last: deedText(deed) }) };
 }
 
-async function write(): Promise<void> {
-  const { clock, branches, status, session } = useCluster.getState();
-  const scene = currentScene();
-  if (embedded || status !== "running" || !scene || !hasNews()) return;
-  last = { session, done: clock.done, branches: branches.branches.length, at: performance.now() };
+/** Under which id a session of this tab is kept. */
+function idOf(session: number): string {
   const { own } = useKeeping.getState();
-  const id = own?.session === session ? own.kept.id : newId();
-  if (own && own.kept.id !== id) release(own.kept.id);
-  await hold(id);
-  let saved: string;
-  try {
-    saved = await tell({ t: "save" });
-  } catch {
-    // The worker has gone: there is nothing to write down, and that is told elsewhere.
-    return;
-  }
-  // Another session has taken its place meanwhile.
-  if (useCluster.getState().session !== session) return;
-  const kept = await stored(keep({ id, saved: Date.now(), ...summary(branches, clock.time, scene) }, saved));
+  const known = own?.session === session ? own.kept.id : place?.session === session ? place.id : undefined;
+  const id = known ?? newId();
+  for (const other of [own?.kept.id, place?.id]) if (other !== undefined && other !== id) release(other);
+  place = { session, id };
+  return id;
+}
+
+async function write(session: number, news: Unwritten): Promise<void> {
+  // A newer text of it waits behind this one.
+  if (unwritten !== news && unwritten?.about.id === news.about.id) return;
+  if (place?.id === news.about.id) await hold(news.about.id);
+  const kept = await stored(keep(news.about, news.text));
+  if (kept && unwritten === news) unwritten = undefined;
   if (kept && useCluster.getState().session === session)
     useKeeping.setState({ own: { session, kept }, offered: null });
-  await refreshKept();
+  // That the list can be read does not end the trouble with writing.
+  useKeeping.setState({ all: await keptSessions().catch(() => useKeeping.getState().all) });
 }
 
 /** What it says of a kept session below its name. */
 export const lineOf = ({ last: deed, actions, span }: Kept): string =>
-  (deed ? `${text.keep.last(deed)} · ` : "") + text.keep.line(actions, spanText(span));
+  (deed ? `${keepWords().last(deed)} · ` : "") + keepWords().line(actions, spanText(span));
 
 /** Writes down how the session stands. */
-export const keepNow = (): Promise<void> => inTurn(write);
+export async function keepNow(): Promise<void> {
+  const { clock, branches, status, session } = useCluster.getState();
+  const scene = currentScene();
+  if (embedded || status !== "running" || !scene || !hasNews()) return;
+  last = { session, done: clock.done, branches, at: performance.now() };
+  const summed = summary(branches, clock.time, scene);
+  // Where the worker has gone there is nothing to write down, and that is told elsewhere.
+  const saved = await tell({ t: "save" }).catch(() => undefined);
+  // Another session may have taken its place meanwhile.
+  if (saved === undefined || useCluster.getState().session !== session) return;
+  restMs = Math.floor(saved.length / LONG_TEXT) * REST_MS;
+  const news = { about: { id: idOf(session), saved: Date.now(), ...summed }, text: saved };
+  unwritten = news;
+  await inTurn(() => write(session, news));
+}
 
 function look(): void {
   const { clock, branches, session } = useCluster.getState();
-  const changed =
-    last.session !== session || last.done !== clock.done || last.branches !== branches.branches.length;
-  if (changed || (clock.playing && performance.now() - last.at > PASSED_MS)) void keepNow();
+  const passed = performance.now() - last.at;
+  if (opening || passed < Math.min(restMs, LOOK_MS)) return;
+  const changed = last.session !== session || last.done !== clock.done || last.branches !== branches;
+  if (changed || (clock.playing && passed > PASSED_MS)) void keepNow();
 }
 
 /** Begins to keep; offers what an earlier tab has left, unless the page was opened for something else. */
 export async function startKeeping(offers: boolean): Promise<void> {
   if (embedded) return;
+  const rescued = inTurn(() => stored(keepUnwritten()));
   setInterval(look, LOOK_MS);
+  useCluster.subscribe(({ clock, branches }, before) => {
+    // The clock comes last: by then the branches have been told.
+    if (clock !== before.clock && (clock.done !== last.done || branches !== last.branches))
+      queueMicrotask(look);
+  });
+  look();
+  window.addEventListener("pagehide", () => unwritten && leaveUnwritten(unwritten));
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "hidden") void keepNow();
   });
   const patience = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PATIENCE_MS));
   beforeLeaving(() => Promise.race([keepNow(), patience()]));
+  await rescued;
   await refreshKept();
   if (!offers) return;
   for (const kept of useKeeping.getState().all) {
@@ -144,15 +178,20 @@ async function goOnWith(kept: Kept): Promise<void> {
   const saved = await stored(textOf(kept.id));
   if (saved === undefined) {
     await refreshKept();
-    throw new Error(text.keep.gone);
+    throw new Error(keepWords().gone);
   }
-  await openSession(saved);
-  const { session } = useCluster.getState();
-  const free = await hold(kept.id);
-  useKeeping.setState({ own: free ? { session, kept } : null, offered: null });
+  opening = true;
+  try {
+    await openWithConsent(saved);
+    const { session } = useCluster.getState();
+    const free = await hold(kept.id);
+    useKeeping.setState({ own: free ? { session, kept } : null, offered: null });
+  } finally {
+    opening = false;
+  }
 }
 
-export const openKept = (kept: Kept): void => attempt(text.keep.open, goOnWith(kept));
+export const openKept = (kept: Kept): void => attempt(keepWords().open, goOnWith(kept));
 
 export const dismissOffer = (): void => useKeeping.setState({ offered: null });
 

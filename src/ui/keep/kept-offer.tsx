@@ -1,7 +1,7 @@
 /** After a reload, a crash or a closed tab: what was there is offered again. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
-import { text } from "../i18n/text";
+import { keepWords } from "../i18n/keeping";
 import { useBoard } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
@@ -18,16 +18,16 @@ export function KeptOffer(): ReactNode {
   return (
     <div className="kept-offer" role="status" data-kept-offer>
       <p className="m-0">
-        <strong>{text.keep.offer}</strong>
+        <strong>{keepWords().offer}</strong>
         <small>
           {offered.name && `${offered.name} · `}
           {lineOf(offered)}
         </small>
       </p>
       <Button tone="primary" onClick={() => openKept(offered)}>
-        {text.keep.goOn}
+        {keepWords().goOn}
       </Button>
-      <Button onClick={dismissOffer}>{text.keep.notNow}</Button>
+      <Button onClick={dismissOffer}>{keepWords().notNow}</Button>
     </div>
   );
 }

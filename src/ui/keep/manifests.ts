@@ -1,6 +1,6 @@
 /** Files for the operator's workstation: they come to lie in its home folder, and manifests are applied there. */
 import { trimEnd } from "../../shared/trim";
-import { text } from "../i18n/text";
+import { keepWords } from "../i18n/keeping";
 import { run } from "../store/session";
 import { enterLines } from "../store/typing";
 import { toast, useUi } from "../store/ui-store";
@@ -44,7 +44,7 @@ export async function bringFiles(files: readonly TextFile[]): Promise<void> {
     text: plainText(content),
   }));
   if (brought.some((file) => file.text.length > LONGEST))
-    throw new Error(text.keep.tooLongForWorkstation(LONGEST / 1e6));
+    throw new Error(keepWords().tooLongForWorkstation(LONGEST / 1e6));
   for (const file of brought)
     await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
   const manifests = brought.filter((file) => isManifest(file.text)).map(({ path }) => `-f ${path}`);
@@ -53,7 +53,7 @@ export async function bringFiles(files: readonly TextFile[]): Promise<void> {
     `head -n ${SHOWN} ${brought.map(({ path }) => path).join(" ")}`,
     ...(manifests.length === 0 ? [] : [`kubectl apply ${manifests.join(" ")}`]),
   ]);
-  if (waits) toast("info", text.keep.waits, text.keep.waitsWhy);
+  if (waits) toast("info", keepWords().waits, keepWords().waitsWhy);
 }
 
 /** Unpacks folders in the workstation's home folder, as `git clone` would leave them. Nothing is applied. */
@@ -63,7 +63,7 @@ export async function bringFolders({ archive, tops, leftOut }: Packed): Promise<
   useUi.setState({ dock: "kubectl" });
   const homes = tops.map((top) => `~/${top}`);
   const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${homes.join(" ")}`]);
-  if (waits) toast("info", text.keep.waits, text.keep.folderWaits);
-  else toast("info", text.keep.folderThere, text.keep.notApplied(homes.join(" -f ")));
-  if (leftOut > 0) toast("info", text.keep.leftOut(leftOut), text.keep.leftOutWhy(LONGEST / 1e6));
+  if (waits) toast("info", keepWords().waits, keepWords().folderWaits);
+  else toast("info", keepWords().folderThere, keepWords().notApplied(homes.join(" -f ")));
+  if (leftOut > 0) toast("info", keepWords().leftOut(leftOut), keepWords().leftOutWhy(LONGEST / 1e6));
 }

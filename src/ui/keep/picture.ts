@@ -2,7 +2,8 @@
  * The stage as a PNG: its elements and the page's styles, drawn by the browser as an SVG image. Such an image may
  * fetch nothing, so that fonts and what is on canvases are put into it.
  */
-import { text } from "../i18n/text";
+import { keepWords } from "../i18n/keeping";
+import { stillCopy } from "./still-copy";
 
 /** Twice as fine as the screen, for slides. */
 const SCALE = 2;
@@ -11,7 +12,7 @@ const dataUrl = (blob: Blob): Promise<string> =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.addEventListener("load", () => resolve(reader.result as string));
-    reader.addEventListener("error", () => reject(new Error(text.keep.noPicture)));
+    reader.addEventListener("error", () => reject(new Error(keepWords().noPicture)));
     reader.readAsDataURL(blob);
   });
 
@@ -32,38 +33,32 @@ async function sheetText({ href, ownerNode }: CSSStyleSheet): Promise<string> {
 const styles = async (): Promise<string> =>
   (await Promise.all([...document.styleSheets].map(sheetText))).join("\n");
 
-/** A copy that looks the same without the page round it. */
-function copyOf(element: HTMLElement): HTMLElement {
-  const copy = element.cloneNode(true) as HTMLElement;
-  const canvases = [...element.querySelectorAll("canvas")];
-  for (const [i, canvas] of [...copy.querySelectorAll("canvas")].entries()) {
-    const image = document.createElement("img");
-    image.src = canvases[i]?.toDataURL() ?? "";
-    image.style.cssText = canvases[i]?.style.cssText ?? "";
-    image.className = canvas.className;
-    canvas.replaceWith(image);
-  }
-  return copy;
+/** XML has no way to write these, and a log on the stage may hold them. */
+const NOT_XML = /[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+/** The colour that shines through an element. */
+function groundOf(element: Element): string {
+  const { backgroundColor } = getComputedStyle(element);
+  const { parentElement: above } = element;
+  return backgroundColor === "rgba(0, 0, 0, 0)" && above ? groundOf(above) : backgroundColor;
 }
 
+/** As it is at the instant of the call. */
 export async function pictureOfStage(): Promise<Blob> {
   const stage = document.querySelector<HTMLElement>("main");
-  if (!stage) throw new Error(text.keep.noPicture);
-  const { clientWidth: width, clientHeight: height } = stage;
-  const { fontFamily, fontSize, lineHeight, color, backgroundColor } = getComputedStyle(document.body);
-  const root = document.createElement("div");
-  root.style.cssText = `width:${width}px;height:${height}px;display:flex;overflow:hidden`;
-  Object.assign(root.style, { fontFamily, fontSize, lineHeight, color, backgroundColor });
-  const copy = copyOf(stage);
-  copy.style.width = "100%";
-  root.append(copy);
+  if (!stage) throw new Error(keepWords().noPicture);
+  const { x, y, width, height } = stage.getBoundingClientRect();
+  const copy = stillCopy(stage);
   const style = document.createElement("style");
   style.textContent = await styles();
-  root.prepend(style);
-  const theme = document.documentElement.dataset["theme"] ?? "";
-  const inside = new XMLSerializer().serializeToString(root);
+  copy.prepend(style);
+  const root = document.documentElement;
+  const inside = new XMLSerializer().serializeToString(copy).replaceAll(NOT_XML, "");
+  // As large as the window, since styles ask for its size. The stage is cut out of it.
   const drawing =
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" data-theme="${theme}">` +
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}" ` +
+    `data-theme="${root.dataset["theme"] ?? ""}" ` +
+    `style="background:${groundOf(stage)};font-size:${getComputedStyle(root).fontSize}">` +
     `<foreignObject width="100%" height="100%">${inside}</foreignObject></svg>`;
   const image = new Image();
   image.src = await dataUrl(new Blob([drawing], { type: "image/svg+xml" }));
@@ -71,8 +66,8 @@ export async function pictureOfStage(): Promise<Blob> {
   const canvas = document.createElement("canvas");
   canvas.width = width * SCALE;
   canvas.height = height * SCALE;
-  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  canvas.getContext("2d")?.drawImage(image, x, y, width, height, 0, 0, canvas.width, canvas.height);
   return new Promise((resolve, reject) => {
-    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(text.keep.noPicture))));
+    canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(keepWords().noPicture))));
   });
 }

@@ -19,9 +19,9 @@ export async function linkNow(): Promise<string> {
 }
 
 /** Opens a link, and shows what it showed. */
-export async function openLink(link: string): Promise<void> {
+export async function openLink(link: string, open: typeof openSession = openSession): Promise<void> {
   const { text: saved, view } = await readLink(link);
-  await openSession(saved);
+  await open(saved);
   useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
   if (view.at !== undefined) lookAtTime(view.at);
 }
@@ -29,17 +29,6 @@ export async function openLink(link: string): Promise<void> {
 /** A session from its text, or from a link to it. */
 export const openAny = (given: string): Promise<void> =>
   hasSession(given) ? openLink(given) : openSession(given);
-
-/** What whoever gets the session could read in it. */
-export interface Inside {
-  readonly secrets: boolean;
-  readonly files: boolean;
-}
-
-export const insideOf = (saved: string): Inside => ({
-  secrets: /"path":"[^"]*\/secrets\b|\bsecrets?\b/i.test(saved),
-  files: /"type":"write-file"/.test(saved),
-});
 
 /** The story so far, a line a sentence. */
 export function transcript(): string {

@@ -1,4 +1,5 @@
 /** What lines print at the lesson's own terminal: for moves, and for checks that ask `kubectl`. */
+import { demonstrate } from "../store/demonstration";
 import { send } from "../store/session";
 import { onTerminalNews } from "../store/terminal-news";
 
@@ -11,9 +12,19 @@ const AGAIN = 3_000_000;
 /** What the line that runs has printed so far; and the learner's last one. */
 let printed = "";
 let learned = "";
+/** So much of what was printed stands in the terminal; undefined: this line is not shown. */
+let shown: number | undefined;
+
+function showUpTo(end: number): void {
+  if (shown === undefined || end <= shown) return;
+  demonstrate({ t: "answer", text: printed.slice(shown, end).replace(/\n$/, "") });
+  shown = end;
+}
+
 onTerminalNews((news) => {
   if (news.session === SESSION) {
     if (news.t === "output") printed += news.text;
+    showUpTo(printed.lastIndexOf("\n") + 1);
   } else if (news.t === "started") learned = "";
   // A mistake is told at once: of a long answer the beginning is enough.
   else if (news.t === "output" && learned.length < LONGEST) learned += news.text;
@@ -31,10 +42,14 @@ interface Typed {
   readonly printed: string;
 }
 
-export function typeLine(line: string): Promise<Typed> {
+/** @param isShown the line and its answer appear in the terminal of the page */
+export function typeLine(line: string, isShown = false): Promise<Typed> {
   const typed = turn.then(async () => {
     printed = "";
+    shown = isShown ? 0 : undefined;
+    if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
     const { code } = await send({ t: "shell", session: SESSION, line, width: WIDTH });
+    showUpTo(printed.length);
     return { code, printed };
   });
   turn = typed.catch(() => undefined);

@@ -57,6 +57,15 @@ export function noteLeaving(road: () => readonly Milestone[]): () => void {
     const session = await send({ t: "save", brief: true });
     if (now === last) note({ ...left, session });
   };
-  const timer = setInterval(() => void look().catch(() => undefined), OFTEN_MS);
-  return () => clearInterval(timer);
+  const soon = (): void => queueMicrotask(() => void look().catch(() => undefined));
+  const timer = setInterval(soon, OFTEN_MS);
+  // What the learner does is noted at once: a reload may follow.
+  const stops = [
+    usePlayer.subscribe(({ ready }) => ready && soon()),
+    useCluster.subscribe(({ clock }, before) => clock.done > before.clock.done && soon()),
+  ];
+  return () => {
+    clearInterval(timer);
+    for (const stop of stops) stop();
+  };
 }

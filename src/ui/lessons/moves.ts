@@ -59,6 +59,7 @@ export async function carryOut(
   moves: readonly Move[],
   known: Names,
   wanted: () => boolean,
+  isShown = false,
 ): Promise<Outcome> {
   let names = known;
   const mishaps: Mishap[] = [];
@@ -71,7 +72,7 @@ export async function carryOut(
     switch (move.kind) {
       case "typed": {
         const line = withNames(move.line, names);
-        const { code, printed } = await typeLine(line);
+        const { code, printed } = await typeLine(line, isShown);
         if (code !== 0) mishaps.push({ kind: "failed", move: line, said: printed });
         break;
       }

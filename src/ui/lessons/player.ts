@@ -15,6 +15,7 @@ import { afterStory, isQuiet } from "./after-story";
 import { forgetAnswers } from "./answers";
 import { showBroken } from "./breaking";
 import { leftAt, noteLeaving } from "./left";
+import { closeLentTerminal, openTerminalFor } from "./lent-terminal";
 import { sceneNow, SECOND } from "./moves";
 import { BEGINNING, stepNow, usePlayer } from "./player-state";
 import { noteDone, notePlace } from "./progress";
@@ -46,6 +47,7 @@ export function chooseLessons(): void {
   road = undefined;
   stopTelling();
   stopHurry();
+  closeLentTerminal();
   set({ playing: null, faulty: null });
 }
 
@@ -134,6 +136,7 @@ export async function toStep(at: number): Promise<void> {
   stopTelling();
   stopHurry();
   clearStage();
+  closeLentTerminal();
   forgetAnswers();
   const phase = step.question === undefined ? "work" : "predict";
   set({ ...BEGINNING, names: way.names, step: at, phase, asked: newName() });
@@ -159,13 +162,20 @@ export function predict(answer: number | null): void {
 /** The lesson has something to show there. */
 const clearStage = (): void => useUi.setState({ wondering: false });
 
+/** Back to a stage on which time passes. */
+export async function resumeWork(): Promise<void> {
+  clearStage();
+  await send({ t: "play" });
+}
+
 /**
  * Does what has to be done, as a user would, from where the step began; it can be undone like everything. What the
  * learner did until then is a future of its own, to which one can go back.
  */
 export async function showMe(): Promise<void> {
   const way = road;
-  if (way === undefined || stepNow(get()) === undefined || get().showing) return;
+  const step = stepNow(get());
+  if (way === undefined || step === undefined || get().showing) return;
   const mine = turn;
   const wanted = (): boolean => turn === mine;
   stopTelling();
@@ -179,6 +189,7 @@ export async function showMe(): Promise<void> {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
       set({ names: way.names, aside: isAside ? own : null });
+      openTerminalFor(step);
       await send({ t: "play" });
     };
     await way.show(begun, wanted);

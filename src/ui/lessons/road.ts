@@ -209,7 +209,7 @@ export class Road {
       if (now === undefined || !wanted()) return;
       await begun();
       this.#shown = now;
-      this.#mishaps = (await carryOut(now.watch.step.moves, now.watch.names, wanted)).mishaps;
+      this.#mishaps = (await carryOut(now.watch.step.moves, now.watch.names, wanted, true)).mishaps;
       if (this.#mishaps.length === 0 || isAnew || this.#isFaulty || !wanted()) return;
       isAnew = true;
     }

@@ -11,7 +11,7 @@ import { isHeld, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { useUi } from "../store/ui-store";
 import { showBroken } from "./breaking";
-import { holdHurry, letPass, showMe, sightNow } from "./player";
+import { holdHurry, letPass, resumeWork, showMe, sightNow } from "./player";
 import { usePlayer, type PlayerState } from "./player-state";
 import { Told } from "./told";
 import { sayProgress } from "./value";
@@ -121,6 +121,19 @@ function Wait({ step, state }: { readonly step: Step; readonly state: PlayerStat
   );
 }
 
+/** Goals are not reached while the clock stands. */
+function Stopped({ state: { phase, acted, showing, verdicts } }: { readonly state: PlayerState }): ReactNode {
+  const stands = useCluster(({ clock, looking }) => !clock.playing && looking === null);
+  if (!stands || phase !== "work" || !acted || showing || verdicts.every(({ met }) => met)) return null;
+  const { stopped, resume } = words();
+  return (
+    <div className="lesson-hurry" role="status">
+      <Button onClick={() => attempt(resume, resumeWork())}>{resume}</Button>
+      <span>{stopped}</span>
+    </div>
+  );
+}
+
 /** It is seen whole, and as much as there is room for above it. Who hears the page goes on here, too. */
 function begin(task: HTMLElement): () => void {
   const { activeElement } = document;
@@ -144,6 +157,7 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
         {step.ask && <Ask {...step.ask} />}
         <Broken step={step} />
         {!isDone && step.checks.length > 0 && <Checks key={state.asked} step={step} state={state} />}
+        <Stopped state={state} />
         <Wait step={step} state={state} />
       </section>
       {state.phase === "work" && (

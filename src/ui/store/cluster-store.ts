@@ -50,6 +50,8 @@ export interface ClusterState {
   readonly clock: ClockView;
   /** From this time on the run is another than the one that was kept by another build; null for none. */
   readonly differsFrom: number | null;
+  /** Another build kept it, and nothing tells whether it goes the same way here. */
+  readonly mayDiffer: boolean;
   /** Of whose cluster this is a twin; null if it is none. */
   readonly twin: TwinView | null;
   readonly fatal: Fatal | null;
@@ -87,6 +89,7 @@ const theCluster = createStore<ClusterState>()(() => ({
   folded: null,
   clock: STOPPED,
   differsFrom: null,
+  mayDiffer: false,
   twin: null,
   fatal: null,
   silent: false,

@@ -6,7 +6,7 @@ import { applicable, variationsFor, type Question } from "../../futures/question
 import { liveFutures, type Life, type Living } from "../../worker/client/futures";
 import { useBoard } from "./board";
 import { currentScene, useCluster } from "./cluster-store";
-import { send } from "./session";
+import { knownHistory, send } from "./session";
 import { enterFuture } from "./time-travel";
 import { select, useUi } from "./ui-store";
 
@@ -243,6 +243,14 @@ export function endWondering(): void {
   useUi.setState({ wondering: false });
   if (goesOn) void send({ t: "play" }).catch(() => undefined);
 }
+
+// Who acts wants to see what comes of it. Clients outside may write all the time: they close nothing.
+useCluster.subscribe(({ clock: { marks } }, before) => {
+  if (useFutures.getState().past === null) return;
+  const commands = marks.slice(before.clock.marks.length).map(({ done }) => knownHistory()[done]?.command);
+  const acted = commands.some((command) => command?.type !== "http" || command.id.startsWith("request-"));
+  if (acted) queueMicrotask(endWondering);
+});
 
 // Another session may have taken the stage, too.
 useUi.subscribe(({ wondering }, before) => {

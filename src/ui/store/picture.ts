@@ -86,6 +86,7 @@ export function onSnapshot(snapshot: Snapshot): void {
     story: recording.captions,
     clock,
     differsFrom,
+    mayDiffer: snapshot.mayDiffer === true,
     twin,
     // The same cluster, whatever time it is, keeps its object.
     config: isSameCluster(state.config, config) ? state.config : config,

@@ -60,6 +60,8 @@ export interface UiState {
   readonly palette: boolean;
   /** What the dock shows; null: it is closed. */
   readonly dock: DockTab | null;
+  /** A lesson has opened the terminal to show its commands: the focus and the keys of a clicker stay outside. */
+  readonly demonstrating: boolean;
   /** As the user has made it, in pixels; null: as it suits the window. */
   readonly dockHeight: number | null;
   /** What the terminal needs for its last answer, in pixels; null before there was one. */
@@ -121,6 +123,7 @@ export const useUi = create<UiState>()(() => ({
   help: false,
   palette: false,
   dock: null,
+  demonstrating: false,
   dockHeight: null,
   answerHeight: null,
   editing: false,

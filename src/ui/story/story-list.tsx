@@ -57,12 +57,14 @@ export function StoryList(): ReactNode {
   );
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const differsFrom = useCluster((state) => state.differsFrom);
+  const mayDiffer = useCluster((state) => state.mayDiffer);
   const [boot, setBoot] = useState(false);
   const lived = useMemo(() => (boot ? story : sinceOpened(story, opened)), [story, opened, boot]);
   const { rows, place } = useMemo(() => storyAround(lived, last), [lived, last]);
   const indents = useMemo(() => depths(rows), [rows]);
   return (
     <section className="h-full overflow-y-auto px-4 py-2" aria-label={text.story.title} tabIndex={0}>
+      {mayDiffer && <p className="m-0 mb-2 text-gold">{text.keep.mayDiffer}</p>}
       {differsFrom !== null && (
         <p className="m-0 mb-2 text-gold">
           {text.story.differs(clockText(Math.max(0, differsFrom - opened)))}

@@ -5,11 +5,14 @@ import { useUi } from "../store/ui-store";
 /** Rows: with fewer nothing can be typed that is longer than a line; what has more can be scrolled. */
 const LEAST = 4;
 const MOST = 8;
+/** Who has only a clicker cannot scroll through what a lesson types. */
+const MOST_DEMONSTRATED = 12;
 /** An answer may come in many pieces (ms). */
 const PAUSE_MS = 120;
 
-/** @returns to be called when a line begins */
-export function followAnswer(terminal: Terminal): () => void {
+/** @returns to be called when a line begins, or the lines of a lesson */
+export function followAnswer(terminal: Terminal): (isDemonstrated?: boolean) => void {
+  let most = MOST;
   let begun = terminal.registerMarker(0);
   let timer: ReturnType<typeof setTimeout> | undefined;
   const measure = (): void => {
@@ -19,11 +22,12 @@ export function followAnswer(terminal: Terminal): () => void {
     if (high === 0) return;
     // The line itself, its answer, and the next line.
     const rows = baseY + cursorY - Math.max(0, begun.line) + 1;
-    const answerHeight = high * Math.max(LEAST, Math.min(MOST, rows));
+    const answerHeight = high * Math.max(LEAST, Math.min(most, rows));
     if (answerHeight !== useUi.getState().answerHeight) useUi.setState({ answerHeight });
   };
   terminal.onWriteParsed(() => (timer ??= setTimeout(measure, PAUSE_MS)));
-  return () => {
+  return (isDemonstrated = false) => {
+    most = isDemonstrated ? MOST_DEMONSTRATED : MOST;
     begun.dispose();
     begun = terminal.registerMarker(0);
   };

@@ -116,9 +116,19 @@ export class Console {
 
   /** Shows a line that was done on the stage, in kubectl's words. */
   note(line: string): void {
-    if (this.#running === null) this.#erase();
-    this.#screen.write(`${DIM}$ ${printable(line)}   ${text.terminal.fromStage}${PLAIN}\r\n`);
     this.line.remember(line);
+    this.#insert(`${DIM}$ ${printable(line)}   ${text.terminal.fromStage}`);
+  }
+
+  /** Shows what a lesson has typed, or whole lines of its answer. */
+  show(what: "line" | "answer", said: string): void {
+    this.#insert((what === "line" ? `${BLUE}$${PLAIN} ` : "") + printable(said));
+  }
+
+  /** Writes above the prompt. */
+  #insert(rows: string): void {
+    if (this.#running === null) this.#erase();
+    this.#screen.write(`${rows}${PLAIN}\r\n`);
     if (this.#running === null) this.#draw();
   }
 

@@ -81,7 +81,7 @@ export function TerminalPanel({
   useEffect(() => screen.setReader(reader), [screen, reader]);
   // The focus comes when it is opened, and comes back when the editor is closed.
   useLayoutEffect(() => {
-    if (shown && editing === null) screen.focus();
+    if (shown && editing === null && !useUi.getState().demonstrating) screen.focus();
   }, [screen, shown, editing]);
   useEffect(() => {
     if (!running) dropEditor();

@@ -8,6 +8,7 @@ import type { TerminalNews } from "../../worker/protocol/protocol";
 import { clockText, text } from "../i18n/text";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
+import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session";
@@ -146,9 +147,8 @@ function linkAddresses(terminal: Terminal): void {
 /** Of a long answer the beginning is enough to remark on. */
 const REMARKED = 4000;
 
-function newConsole(terminal: Terminal, changed: () => void): Console {
+function newConsole(terminal: Terminal, beginAnswer: () => void, changed: () => void): Console {
   const write = patientWriter(terminal);
-  const beginAnswer = followAnswer(terminal);
   let printed = "";
   onTerminalNews((news) => {
     if (news.session === SESSION && news.t === "output" && printed.length < REMARKED) printed += news.text;
@@ -192,6 +192,12 @@ function followTime(console: Console): void {
   });
 }
 
+/** What the stage and lessons do stands between the lines that are typed. */
+function showOthers(console: Console, beginAnswer: (isDemonstrated: boolean) => void): void {
+  onKubectlNotes((line) => console.note(line));
+  onDemonstration((news) => (news.t === "begin" ? beginAnswer(true) : console.show(news.t, news.text)));
+}
+
 let made: TerminalScreen | undefined;
 
 /** The terminal, made when it is first asked for. */
@@ -205,9 +211,11 @@ function make(): TerminalScreen {
   terminal.loadAddon(fitter);
   const rows = new RowMemory();
   const listeners = new Set<() => void>();
-  const console = newConsole(terminal, () => listeners.forEach((tell) => tell()));
+  const beginAnswer = followAnswer(terminal);
+  const console = newConsole(terminal, beginAnswer, () => listeners.forEach((tell) => tell()));
   const home = document.createElement("div");
   home.className = "terminal-home";
+  home.addEventListener("focusin", () => useUi.setState({ demonstrating: false }));
 
   terminal.onData((data) => console.type(data));
   // Resizing wraps lines anew, and the line at the prompt with them.
@@ -253,7 +261,7 @@ function make(): TerminalScreen {
       });
       void console
         .begin()
-        .then(() => onKubectlNotes((line) => console.note(line)))
+        .then(() => showOthers(console, beginAnswer))
         .catch(() => {});
     },
     focus: () => terminal.focus(),

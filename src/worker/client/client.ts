@@ -31,6 +31,8 @@ interface ReplyValues {
   readonly inspect: Inspection | null;
   readonly history: HistoryAnswer;
   readonly save: string;
+  /** How long it waited in vain (µs), if it did. */
+  readonly step: number | undefined;
   readonly shell: LineEnd;
   readonly complete: Completion;
   readonly unfinished: boolean;

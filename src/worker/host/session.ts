@@ -177,7 +177,11 @@ export class Session {
     pace: ({ pace }) => void (this.pacer.pace = pace),
     step: ({ kind }) => {
       this.pacer.playing = false;
-      stepTo(this.#need(), kind);
+      const cluster = this.#need();
+      return stepTo(cluster, kind, {
+        ...needed(this.#film).outlook(),
+        awaited: this.#desk.isAwaited(cluster),
+      });
     },
     linger: ({ beat, ms }) => {
       if (beat === this.#film?.beat?.id) this.pacer.director.linger(ms);
@@ -264,7 +268,7 @@ export class Session {
     const clock = this.clockView();
     this.#chronicle.tellBranches();
     if (this.#arrival !== undefined) {
-      const { parent, cluster } = this.#arrival;
+      const { parent, cluster, mayDiffer } = this.#arrival;
       this.#arrival = undefined;
       const { branch } = this.#travel;
       const { config, differsFrom } = cluster;
@@ -273,6 +277,7 @@ export class Session {
         ...(parent === undefined ? {} : { parent }),
         ...(differsFrom === undefined ? {} : { differsFrom }),
         ...(twin && { twin: viewOf(twin, cluster) }),
+        ...(mayDiffer === true && { mayDiffer }),
       };
       return { t: "snapshot", scene: film.begin(), clock, seq, config, branch, ...from };
     }

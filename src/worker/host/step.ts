@@ -1,27 +1,43 @@
 import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND } from "../../sim/kernel/time";
+import { SECOND, type Micros } from "../../sim/kernel/time";
 import { captionOf } from "../../scene/captions";
+import { PATIENCE, type Outlook } from "../pace/director";
 import type { StepKind } from "../protocol/protocol";
 
 /** A step never takes longer than this much virtual time. */
 const LIMIT = 600 * SECOND;
+/** So long a message is waited for where none is to be expected: each kubelet sends a heartbeat meanwhile. */
+const QUIET = 10 * SECOND;
 
-/** Runs to the end of one step: an event, the next message that matters, or the next decision. */
-export function stepTo(cluster: Cluster, kind: StepKind): void {
+/** Until when the next message is worth waiting for. */
+function patience(now: Micros, { until = now, unsettled, awaited }: Outlook): Micros {
+  if (awaited === true) return Infinity;
+  return Math.max(until + QUIET, now + (unsettled ? PATIENCE : QUIET));
+}
+
+/**
+ * Runs to the end of one step: an event, the next message that matters, or the next decision.
+ * @returns how long it waited in vain; undefined when that came
+ */
+export function stepTo(cluster: Cluster, kind: StepKind, outlook: Outlook): Micros | undefined {
   const { kernel } = cluster;
-  const until = kernel.now + LIMIT;
+  const from = kernel.now;
+  const until = Math.min(from + LIMIT, kind === "message" ? patience(from, outlook) : Infinity);
   let fact = kernel.trace.lastFact;
   for (;;) {
     const next = kernel.nextTime();
-    if (next === undefined || next > until) return;
+    if (next === undefined || next > until) {
+      kernel.runUntil(until);
+      return until - from;
+    }
     const seen = kernel.trace.messageCount;
     kernel.step();
-    if (kind === "event") return;
-    if (kind === "message" && kernel.trace.messagesSince(seen).some((m) => !m.quiet)) return;
+    if (kind === "event") return undefined;
+    if (kind === "message" && kernel.trace.messagesSince(seen).some((m) => !m.quiet)) return undefined;
     if (kind === "decision" && kernel.trace.lastFact > fact) {
       const news = kernel.trace.factsAfter(fact);
       fact = kernel.trace.lastFact;
-      if (news.some((f) => (captionOf(f)?.weight ?? 0) > 0)) return;
+      if (news.some((f) => (captionOf(f)?.weight ?? 0) > 0)) return undefined;
     }
   }
 }

@@ -30,6 +30,8 @@ export interface Arrival {
   readonly parent?: { readonly branch: number; readonly done: number };
   /** What it looked like when the stage opened, and on the way from there, if that was to be recorded. */
   readonly past?: { readonly scene: Scene; readonly moments: readonly Moment[] };
+  /** Another build lived it, and left nothing by which to tell whether it goes the same way here. */
+  readonly mayDiffer?: boolean;
   /** Branches that the page does not know yet. */
   readonly records?: readonly BranchRecord[];
 }
@@ -223,6 +225,7 @@ export class Travel {
     const { entries, time, engine = ENGINE, checkpoints = [] } = aim;
     const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
     const life = Cluster.relive(history, time, this.#options);
+    const mayDiffer = engine !== ENGINE && checkpoints.every(({ seen }) => seen === undefined);
     let film: Film | undefined;
     let scene: Scene | undefined;
     for (;;) {
@@ -234,8 +237,9 @@ export class Travel {
       }
       film?.look();
       if (done !== true) continue;
-      if (film === undefined || scene === undefined) return { cluster, film: new Film(cluster, places) };
-      return { cluster, film, past: { scene, moments: film.takePassed() } };
+      if (film === undefined || scene === undefined)
+        return { cluster, mayDiffer, film: new Film(cluster, places) };
+      return { cluster, mayDiffer, film, past: { scene, moments: film.takePassed() } };
     }
   }
 

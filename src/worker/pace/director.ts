@@ -27,7 +27,7 @@ const UNSETTLED = 5;
 const DOUBLES_MS = 400;
 const FASTEST = 400;
 /** Who has expected something for so many virtual microseconds in vain expects it no more. */
-const PATIENCE = 90e6;
+export const PATIENCE = 90e6;
 /** After so many waits that led to nothing new (a pod that crashes again and again), time is let be. */
 const MOST_WAITS = 4;
 

@@ -349,6 +349,8 @@ export type FromWorker =
       readonly parent?: { readonly branch: number; readonly done: number };
       /** From this time on the run is another than the one that was kept, as another build had lived that. */
       readonly differsFrom?: number;
+      /** Another build had lived it, and nothing tells whether it goes the same way here. */
+      readonly mayDiffer?: boolean;
       /** Of whose cluster it is a twin. */
       readonly twin?: TwinView;
     }

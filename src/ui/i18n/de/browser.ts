@@ -22,5 +22,9 @@ export const browser: BrowserWords = {
   anyway: "Trotzdem weiter",
   user: "Benutzer",
   password: "Passwort",
+  passwordKept:
+    "Tippe kein echtes Passwort. Es bleibt in der Sitzung und gelangt in Links, Dateien und an eine Klasse.",
+  passwordToClass:
+    "Tippe kein echtes Passwort. Jedes Gerät deiner Klasse bekommt es, und es steht in Links und Dateien.",
   logIn: "Anmelden",
 };

@@ -1,63 +1,14 @@
 /** What can be kept and sent, and situations to begin with, in German. */
 import type { compare as englishCompare, keep as english, situations as englishSituations } from "../en/keep";
-import { plural } from "./plural";
 
 export const keep: typeof english = {
   title: "Speichern und teilen",
-  nameOf: (name) => `Name der Sitzung ${name}`,
-  unnamed: "noch ohne Namen",
-  link: "Ein Link zu diesem Moment",
   sendFile: "Schicke anderen die Datei.",
   onlyHere: "Er öffnet sich nur auf diesem Computer.",
-  copy: "Kopieren",
-  copied: "Kopiert",
-  tooLong: "Diese Sitzung ist zu lang für einen Link. Schicke die Datei.",
-  nothingYet: "Noch gibt es nichts zu speichern. Tu zuerst etwas im Cluster.",
-  inside: {
-    both: "Secrets und Dateien sind enthalten: Wer es bekommt, kann sie lesen.",
-    secrets: "Secrets sind enthalten: Wer es bekommt, kann sie lesen.",
-    files: "Dateien, die du geschrieben hast, sind enthalten: Wer es bekommt, kann sie lesen.",
-  },
-  file: "Als Datei speichern",
-  picture: "Bild",
-  transcript: "Verlauf als Text",
-  sessions: "In diesem Browser gespeichert",
-  none: "Noch ist nichts gespeichert.",
-  here: "diese",
-  open: "Öffnen",
-  delete: "Löschen",
-  deleteOf: (name) => `Sitzung ${name} löschen`,
-  openFile: "Dateien öffnen…",
-  openFolder: "Ordner öffnen…",
-  drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
-  line: (actions, span) => `${plural(actions, "Handlung", "Handlungen")} · ${span}`,
-  last: (deed) => `zuletzt: ${deed}`,
-  offer: "Dort weitermachen, wo du warst?",
+  mayDiffer:
+    "Diese Sitzung stammt aus einer anderen Version von Kubarium. Pods können hier auf anderen Nodes " +
+    "laufen, und sie kann anders verlaufen.",
   stay: "Beim Bisherigen bleiben",
-  goOn: "Weitermachen",
-  notNow: "Nicht jetzt",
-  gone: "Diese Sitzung ist nicht mehr gespeichert.",
-  cannot: "Dieser Browser kann keine Sitzungen speichern. Speichere eine Datei, bevor du gehst",
-  notText: "Das ist kein Text in UTF-8 oder UTF-16.",
-  tooLarge: (megabytes) => `Die Datei ist größer als ${megabytes} MB.`,
-  tooLongForWorkstation: (millions) =>
-    `Eine Datei auf der Workstation darf höchstens ${millions} Millionen Zeichen haben. Diese hat mehr.`,
-  isPicture: "Das ist ein Bild. Kubarium öffnet gespeicherte Sitzungen, Manifeste und andere Texte.",
-  isArchive: "Das ist ein Archiv: Entpacke es und öffne die Dateien darin.",
-  waits: "Das Terminal ist beschäftigt",
-  waitsWhy:
-    "Die Dateien liegen auf der Workstation. Sie werden angewandt, sobald der laufende Befehl endet " +
-    "(Strg+C beendet ihn).",
-  folderThere: "Der Ordner liegt auf der Workstation",
-  notApplied: (folder) =>
-    `Nichts wurde angewandt. So wendest du alle seine Manifeste an: kubectl apply -R -f ${folder}`,
-  folderWaits: "Der Ordner wird entpackt, sobald der laufende Befehl endet (Strg+C beendet ihn).",
-  leftOut: (count) => `${count} ${count === 1 ? "Datei" : "Dateien"} ausgelassen`,
-  leftOutWhy: (millions) =>
-    `Die Workstation nimmt Texte, die kleinsten zuerst, bis zu ${millions} Millionen Zeichen auf einmal.`,
-  notOpened: (name) => `${name} wurde nicht geöffnet`,
-  badLink: "Der Link wurde nicht geöffnet",
-  noPicture: "Der Browser konnte kein Bild zeichnen.",
 };
 
 export const situations: typeof englishSituations = {

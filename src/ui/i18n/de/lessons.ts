@@ -48,6 +48,8 @@ export const lessons: LessonWords = {
   missing: "noch nicht",
   lost: "verpasst",
   lostHint: "Von hier aus kannst du das nicht mehr erreichen. Geh mit Z zurück und versuch es noch einmal.",
+  stopped: "Die Uhr steht.",
+  resume: "Laufen lassen",
   askValues: "Schätzen, dann vergleichen",
   hint: "Tipp",
   show: "Vormachen",

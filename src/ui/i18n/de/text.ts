@@ -61,6 +61,7 @@ export const text: Words["text"] = {
 
   top: {
     whatIf: "Was wäre, wenn…",
+    guessHere: "Klicke hier auf die Zeit, die du schätzt",
     whatIfRestart: "Was, wenn Workloads neu ausgerollt werden?",
     search: "Suchen",
     lessons: "Lektionen",
@@ -91,6 +92,8 @@ export const text: Words["text"] = {
     play: "Abspielen",
     pause: "Anhalten",
     step: "Bis zur nächsten Nachricht",
+    quiet: (span) => `${span} lang gab es nur Routine, etwa Lebenszeichen`,
+    quietHint: "Ändere etwas im Cluster, oder lass mehr Zeit vergehen.",
     next: "Bis zum nächsten Ereignis",
     pace: "Tempo",
     director: "Regie",

@@ -5,6 +5,7 @@ import { classroom } from "./classroom";
 import { desk } from "./console";
 import { futures } from "./futures";
 import { lessonFiles } from "./lesson-files";
+import { keeping } from "./keeping";
 import { lessons } from "./lessons";
 import { phrases } from "./phrases";
 import { simulated } from "./simulated";
@@ -29,5 +30,6 @@ export const german: Words = {
   desk,
   twin,
   browser,
+  keeping,
   futures,
 };

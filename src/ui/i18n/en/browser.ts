@@ -20,6 +20,9 @@ export const browser = {
   anyway: "Go on anyway",
   user: "User",
   password: "Password",
+  passwordKept:
+    "Type no real password. It stays in the session, and so goes into links, into files and to a class.",
+  passwordToClass: "Type no real password. Every device of your class gets it, and so do links and files.",
   logIn: "Log in",
 };
 

@@ -58,6 +58,8 @@ export const lessons = {
   missing: "not yet",
   lost: "missed",
   lostHint: "You cannot reach this from here any more. Press Z to go back, and try again.",
+  stopped: "The clock is stopped.",
+  resume: "Let it run",
   askValues: "Guess, then see all values",
   hint: "Hint",
   show: "Show me",

@@ -62,6 +62,7 @@ export const text = {
   top: {
     search: "Search",
     whatIf: "What if…",
+    guessHere: "Click here, at the time that you guess",
     whatIfRestart: "What if workloads are rolled out anew?",
     lessons: "Lessons",
     present: "Present",
@@ -91,6 +92,8 @@ export const text = {
     play: "Play",
     pause: "Pause",
     step: "Step to the next message",
+    quiet: (span: string) => `Only routine work, such as heartbeats, in the last ${span}`,
+    quietHint: "Change something in the cluster, or let more time pass.",
     next: "Run to the next event",
     pace: "Pace",
     director: "Director",

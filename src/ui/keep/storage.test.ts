@@ -1,0 +1,78 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { forget, keep, keptSessions, rename, textOf } from "./storage";
+
+type Store = Map<string, unknown>;
+
+const disk = vi.hoisted(() => ({
+  about: new Map<string, unknown>(),
+  texts: new Map<string, unknown>(),
+  /** Characters of all texts. */
+  quota: Infinity,
+}));
+
+vi.mock("./holding", () => ({ isHeld: async (id: string) => id === "open" }));
+vi.mock("idb-keyval", () => ({
+  createStore: (_: string, name: "about" | "texts") => disk[name],
+  entries: async (store: Store) => [...store],
+  keys: async (store: Store) => [...store.keys()],
+  get: async (key: string, store: Store) => store.get(key),
+  del: async (key: string, store: Store) => store.delete(key),
+  update: async (key: string, change: (old: unknown) => unknown, store: Store) =>
+    store.set(key, change(store.get(key))),
+  set: async (key: string, value: unknown, store: Store) => {
+    if (store === disk.texts && [...new Map(store).set(key, value).values()].join("").length > disk.quota)
+      throw new DOMException("full", "QuotaExceededError");
+    store.set(key, value);
+  },
+}));
+const persist = vi.fn(async () => true);
+vi.stubGlobal("navigator", { storage: { persist } });
+
+let saved = 0;
+const save = (id: string, size = 10): Promise<unknown> =>
+  keep({ id, saved: ++saved, span: 0, actions: 1 }, "x".repeat(size));
+const ids = async (): Promise<string[]> => (await keptSessions()).map(({ id }) => id);
+
+beforeEach(() => {
+  disk.about.clear();
+  disk.texts.clear();
+  disk.quota = Infinity;
+  persist.mockClear();
+});
+
+it("writes nothing when a session is renamed that another tab has deleted", async () => {
+  await save("a");
+  await forget("a");
+  await rename("a", "mine");
+  expect(disk.about.size).toBe(0);
+});
+
+it.each([undefined, null, "text", { name: "half" }])("goes on with a list that holds %j", async (broken) => {
+  await save("a");
+  disk.about.set("broken", broken);
+  await save("b");
+  expect(await ids()).toEqual(["b", "a"]);
+});
+
+it("asks the browser not to evict what has a name", async () => {
+  await save("a");
+  expect(persist).not.toHaveBeenCalled();
+  await rename("a", "mine");
+  expect(persist).toHaveBeenCalled();
+});
+
+it("makes room in a full store: the oldest go that have no name and are not open", async () => {
+  for (const id of ["named", "open", "a", "b", "c"]) await save(id);
+  await rename("named", "mine");
+  disk.quota = 50;
+  await save("new", 15);
+  expect(await ids()).toEqual(["new", "c", "open", "named"]);
+});
+
+it("loses nothing for a session that does not fit anyway", async () => {
+  for (const id of ["a", "b"]) await save(id);
+  disk.quota = 50;
+  await expect(save("huge", 51)).rejects.toThrow("full");
+  expect(await ids()).toEqual(["b", "a"]);
+  expect(await textOf("a")).toHaveLength(10);
+});

@@ -1,0 +1,75 @@
+/** Where nothing would be seen, the page shows it or says so. */
+import { beforeEach, expect, it, vi } from "vitest";
+import { stepAction } from "../actions/global-actions";
+import { contextOf } from "../actions/registry";
+import { openLesson, predict, showMe, toStep } from "../lessons/player";
+import { allLessons } from "../lessons/shelf";
+import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
+import { onDemonstration } from "../store/demonstration";
+import { wonder } from "../store/futures";
+import { openSession, run, send, startSession } from "../store/session";
+import { useUi } from "../store/ui-store";
+
+vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+const seconds = (): number => useCluster.getState().clock.time / 1e6;
+const type = (line: string): Promise<unknown> => send({ t: "shell", session: "1", line, width: 80 });
+
+beforeEach(async () => {
+  useUi.setState(useUi.getInitialState());
+  await startSession({ ...DEFAULT_CONFIG, masters: 1 });
+});
+
+it("says that a quiet cluster has no next message, and lets little time pass", async () => {
+  await send({ t: "run-until", time: 90e6 });
+  stepAction.perform(contextOf());
+  await vi.waitFor(() => expect(useUi.getState().toasts[0]?.title).toMatch(/^Only routine.* 10 s/));
+  expect(seconds()).toBeLessThanOrEqual(100);
+});
+
+it("steps over a long wait to the message that ends it", async () => {
+  await run({ type: "power-off", host: "worker-1" });
+  await send({ t: "run-until", time: 150e6 });
+  expect(await send({ t: "step", kind: "message" })).toBeUndefined();
+  expect(seconds()).toBeGreaterThan(300);
+});
+
+it.each([
+  ["a typed line", () => type("kubectl scale deployment web --replicas=2")],
+  ["a fault", () => run({ type: "power-off", host: "worker-1" })],
+])("returns from What if to a running stage after %s, but not after a look", async (_, act) => {
+  await wonder("replicas");
+  await type("kubectl get pods");
+  expect(useUi.getState().wondering).toBe(true);
+  await act();
+  await vi.waitFor(() => expect(useCluster.getState().clock.playing).toBe(true));
+  expect(useUi.getState().wondering).toBe(false);
+});
+
+it("knows when a session of another build cannot be compared with what its author saw", async () => {
+  await run({ type: "power-off", host: "worker-1" });
+  const own = await send({ t: "save" });
+  const other = own.replace(/"engine":"[^"]*"/, '"engine":"e91403a3ed07"');
+  const unchecked: boolean[] = [];
+  for (const text of [other.replaceAll(/,"seen":"\w+"/g, ""), other, own]) {
+    await openSession(text);
+    unchecked.push(useCluster.getState().mayDiffer);
+  }
+  expect(unchecked).toEqual([true, false, false]);
+});
+
+it("shows the commands of a lesson with their answers, but not its setup and checks", async () => {
+  let screen = "";
+  onDemonstration((news) => (screen += news.t === "begin" ? "" : `${news.text}\n`));
+  await openLesson(allLessons().find(({ id }) => id.startsWith("33-"))!);
+  predict(0);
+  await showMe();
+  expect(useUi.getState().dock).toBe("kubectl");
+  expect(screen).toMatch(/^kubectl get pods --kubeconfig=anna.conf.*Unauthorized.*approved/s);
+  expect(screen).not.toContain("whoami");
+  await toStep(1);
+  expect(useUi.getState().dock).toBeNull();
+});

@@ -1,0 +1,45 @@
+/** What the page warns of before a session goes to others. */
+import { beforeEach, expect, it, vi } from "vitest";
+import { go } from "../browser/browsing";
+import type { Visit } from "../browser/visit";
+import { insideOf, openWithConsent } from "../keep/inside";
+import { useClasses } from "../store/classes";
+import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
+import { send, startSession } from "../store/session";
+
+vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+const url = "http://localhost/";
+
+beforeEach(() => startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 0, workload: "none" }));
+
+it.each<[Visit, string[]]>([
+  [{ url, sends: "q=1" }, []],
+  [{ url, sends: "q=1", hasPassword: true }, ["passwords"]],
+  [{ url: `${url}?q=1`, hasPassword: true }, ["passwords"]],
+  [{ url, sends: "pwd=1" }, ["passwords"]],
+  [{ url: "http://anna:1@localhost/" }, ["passwords"]],
+])("after the visit %j it warns of %j", async (visit, inside) => {
+  await go(visit);
+  expect(insideOf(await send({ t: "save", brief: true }))).toEqual(inside);
+});
+
+it("warns of a twin to which nothing was done", async () => {
+  const saved = await send({ t: "save" });
+  expect(insideOf(saved.replace('"config":{', '$&"twin":"0123456789abcdef",'))).toEqual(["twin"]);
+});
+
+it("asks a teacher before a kept password goes to the class", async () => {
+  await go({ url, sends: "q=1", hasPassword: true });
+  const saved = await send({ t: "save" });
+  vi.stubGlobal("window", { confirm: () => false });
+  await openWithConsent(saved);
+  const { session } = useCluster.getState();
+  // Only that there is a class matters.
+  useClasses.setState({ offer: {} as never });
+  await expect(openWithConsent(saved)).rejects.toThrow("did not go to the class");
+  expect(useCluster.getState().session).toBe(session);
+});
