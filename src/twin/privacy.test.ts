@@ -12,15 +12,10 @@ import { PageTerminal } from "../sim/testing/page-terminal";
 import { twinOf } from "./read-twin";
 import { readDump } from "./reading/read-dump";
 import { KEPT_FIELDS } from "./repair/allowlist";
-import { Cluster as Objects } from "./repair/cluster";
-import { served } from "./repair/served";
-import { withStandIns } from "./repair/stand-ins";
 
 async function read(items: readonly object[]): Promise<Twin> {
   const dump = await readDump([{ path: "a.json", bytes: () => strToU8(JSON.stringify(items)) }]);
-  const twin = twinOf(dump, "test");
-  const objects = new Objects(dump.objects.flatMap((one) => served(one) ?? []));
-  return { ...twin, deeds: withStandIns(objects, twin.deeds) };
+  return twinOf(dump, "test");
 }
 
 const object = (kind: string, name: string, rest: object, metadata: object = {}): object => ({

@@ -8,7 +8,7 @@ import type { History } from "../../sim/cluster/commands";
 import { sessionOf, writeSession } from "../../sim/cluster/saved";
 import { SECOND } from "../../sim/kernel/time";
 import { printableJson, printableLines } from "../printable";
-import { fromFiles } from "../twin/program";
+import { fromFiles } from "../twin/sources";
 import { byVerdict, judgedFuture } from "./judge";
 import { containerKey } from "./lacking";
 import { liveAll } from "./lives";
@@ -110,3 +110,6 @@ function arriveOn(
   const untried = [...operated].map(([id, order]) => ({ id, order }));
   return arrived.ok ? ok({ ...arrived.value, madeUp, untried }) : arrived;
 }
+
+/** `kubarium twin` checks a twin as `try --twin` does. */
+export { selfCheck } from "./twin-check";

@@ -1,4 +1,5 @@
 /** Functions of jq that need more than its language has; the others are in `prelude`. */
+import { parseJson } from "../../../../shared/read-json";
 import { lengthOf, spend } from "../../../../shared/work-budget";
 import { isRecord } from "../../../../shared/record";
 import { utf8 } from "../../../api/notation/base64";
@@ -122,7 +123,7 @@ function character(value: unknown): string {
 
 function fromJson(value: unknown): unknown {
   try {
-    return JSON.parse(text(value, "only strings can be parsed"));
+    return parseJson(text(value, "only strings can be parsed"));
   } catch (e) {
     if (e instanceof JqError) throw e;
     throw new JqError(`${textOf(value)} (while parsing '${textOf(value)}')`);

@@ -1,4 +1,5 @@
 /** `jq` 1.7: filters for JSON, on files and in pipes. */
+import { parseJson } from "../../../../shared/read-json";
 import { withBudget, WorkBudget } from "../../../../shared/work-budget";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
@@ -104,7 +105,7 @@ function jsonValues(text: string): unknown[] | undefined {
   for (let rest = text.trim(); rest !== "";) {
     const end = endOfValue(rest);
     try {
-      found.push(JSON.parse(rest.slice(0, end)));
+      found.push(parseJson(rest.slice(0, end)));
     } catch {
       return undefined;
     }

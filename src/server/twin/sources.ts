@@ -1,0 +1,35 @@
+/** A twin from files, or from a cluster that the user's own kubectl reads. */
+import path from "node:path";
+import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
+import "../../late/whole";
+import { judged } from "../../twin/judge";
+import { told } from "../../twin/reading/problem";
+import { readDump, type DumpFile } from "../../twin/reading/read-dump";
+import { twinOf } from "../../twin/read-twin";
+import { filesAt } from "./files";
+import { listCluster } from "./kubectl";
+
+/** @throws in a sentence, when there is no cluster in them */
+export async function fromFiles(places: readonly string[]): Promise<Twin> {
+  return read(filesAt(places), nameOfTwin(places.map((place) => path.basename(path.resolve(place)))), []);
+}
+
+export async function fromContext(context: string): Promise<Twin> {
+  const listed = await listCluster(context);
+  if (!listed.ok) throw new Error(listed.error);
+  const { json, forbidden } = listed.value;
+  const guesses: Guess[] = forbidden.length === 0 ? [] : [{ key: "kindsForbidden", subjects: forbidden }];
+  return read([{ path: "cluster.json", bytes: () => json }], context, guesses);
+}
+
+async function read(files: readonly DumpFile[], name: string, guesses: readonly Guess[]): Promise<Twin> {
+  const dump = await readDump(files);
+  if (judged(dump.objects) === "manifests" && dump.problems.length > 0)
+    throw new Error(dump.problems.map(told).join("\n"));
+  if (judged(dump.objects) === "manifests")
+    throw new Error(
+      `${name}: this is no cluster, as no machines are in it. Manifests can be dropped on the page.`,
+    );
+  const twin = twinOf(dump, name);
+  return { ...twin, guesses: [...guesses, ...twin.guesses] };
+}
