@@ -7,7 +7,6 @@ import { LongestFirst } from "./.ci/longest-first.mjs";
 import { noteLibraries, notices } from "./.ci/notices.mjs";
 import { offline } from "./.ci/offline.mjs";
 import { ready } from "./.ci/ready.mjs";
-import { quietReact } from "./.ci/react.mjs";
 import { kubernetesSchemas } from "./.ci/schemas.mjs";
 import { sites } from "./.ci/sites.mjs";
 
@@ -42,7 +41,6 @@ export default defineConfig({
   base: "./",
   plugins: [
     react(),
-    quietReact(),
     tailwindcss(),
     pageHtml(),
     kubernetesSchemas(),

@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
-import { unseen } from "./fixtures/unseen";
+import { places, unseen } from "./fixtures/unseen";
 
 const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -15,11 +15,16 @@ test("the death of a worker reads like a comic, from one click on", async ({ pag
   await expect(told(page, "power-lost")).toContainText("lost its power");
   // Who is away is lit, and the others are not.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
+  // The Service still sends to the dead pod.
+  await expect(page.locator("[data-wire=endpoint]")).toHaveCount(3);
+  await expect(page.locator("[data-wire=endpoint].broken")).toHaveCount(1);
   await page.keyboard.press("p");
+  let first: readonly string[] | undefined;
   for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed", "deployments-done"]) {
     await expect(told(page, key)).toBeVisible();
     await expect(spoken(page)).not.toBeEmpty();
     expect(await unseen(page), key).toEqual([]);
+    expect(await places(page), key).toEqual((first ??= await places(page)));
     // Of a workload its pods are lit: among them those that still end.
     if (key === "deployments-done")
       for (const pod of await page.locator('[data-pod^="default/web-"]').all())

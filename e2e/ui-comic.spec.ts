@@ -5,7 +5,7 @@ import type { CaptionView } from "../src/worker/protocol/protocol";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { test } from "./fixtures/tab";
-import { unseen } from "./fixtures/unseen";
+import { places, unseen } from "./fixtures/unseen";
 
 const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -71,9 +71,11 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
     expect(await unseen(page)).toEqual([]);
     await begin(page);
     const wanted = new Set(beats);
+    let first: readonly string[] | undefined;
     for (let now: Told = { key: "", said: "" }; wanted.size > 0;) {
       now = await nextAfter(page, now);
       expect(await unseen(page), now.said).toEqual([]);
+      expect(await places(page), now.said).toEqual((first ??= await places(page)));
       wanted.delete(now.key);
       // Who has read goes on.
       await page.keyboard.press("PageDown");

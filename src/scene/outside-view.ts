@@ -1,4 +1,5 @@
 import type { Cluster } from "../sim/cluster/cluster";
+import { SITE } from "../sim/cluster/published";
 import { loreOf } from "./lore";
 import type { CloudView, TrafficView } from "./types";
 
@@ -10,6 +11,7 @@ export function trafficView(cluster: Cluster): TrafficView {
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,
+    service: SITE,
     okShare: outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100,
     lastError: outcomes.lastError,
     shutOutBy: outcomes.ok < outcomes.total ? (loreOf(cluster)?.shutOutBy(cluster) ?? []) : [],

@@ -1,3 +1,4 @@
+import { isOfSystem } from "../shared/system-namespace";
 import { isPodReady } from "../sim/api/objects/meta";
 import type { Node, Pod } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
@@ -83,7 +84,9 @@ export class PodViews {
     const isPart = isMachinePart(pod);
     const view = podView(pod, actual, {
       workload: isPart ? "" : workloadOf(this.#cluster.recorded, pod),
-      slot: isPart ? -1 : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? ""),
+      slot: isPart
+        ? -1
+        : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isOfSystem(pod.metadata)),
       timers,
       why,
     });
@@ -101,7 +104,7 @@ export class PodViews {
           !state.containers.some((c) => c.alive)
         )
           continue;
-        const view = orphanView(state, host, this.#slots.place(uid, host));
+        const view = orphanView(state, host, this.#slots.place(uid, host, isOfSystem(state)));
         orphans.set(uid, view);
         views.set(uid, view);
       }

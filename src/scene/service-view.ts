@@ -18,6 +18,7 @@ export function serviceView(s: Service, recorded: Recorded): ServiceView {
       .map(([k, v]) => `${k}=${v}`)
       .join(","),
     readyEndpoints: recorded.readyEndpoints(namespace, name),
+    pods: recorded.readyTargets(namespace, name).filter((uid) => uid !== ""),
     ports: (s.spec.ports ?? [])
       .map((p) => `${p.port}${p.nodePort ? `:${p.nodePort}` : ""}/${p.protocol ?? "TCP"}`)
       .join(","),

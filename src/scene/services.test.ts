@@ -33,3 +33,19 @@ it("tells once that a Service has nobody, why users fail, and that it is mended;
   world.run(10 * SECOND);
   expect(told().slice(before)).toEqual(["service-empty", "service-served"]);
 });
+
+it("lists the pods that a Service sends to: a dead one stays until the cluster notices", () => {
+  const world = new World();
+  const builder = new SceneBuilder(world.cluster);
+  const targets = () => {
+    const { services, traffic, pods } = builder.snapshot();
+    return services[traffic.service!]!.pods!.map((uid) => pods[uid]!);
+  };
+  // The system's pods, which came first, take no slot from them.
+  expect(targets().map(({ slot }) => slot)).toEqual([0, 0, 0]);
+  world.cluster.apply({ type: "power-off", host: "worker-2" });
+  world.run(10 * SECOND);
+  expect(targets().map(({ node }) => node)).toContain("worker-2");
+  world.run(60 * SECOND);
+  expect(targets().map(({ actual }) => actual)).toEqual(["ready", "ready"]);
+});

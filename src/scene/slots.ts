@@ -1,6 +1,9 @@
 /** Host and slot of pods, by uid. */
 export type Places = Readonly<Record<string, readonly [host: string, slot: number]>>;
 
+/** The system's pods count from here, so they leave no holes among people's own. */
+const FIRST_SYSTEM_SLOT = 10_000;
+
 /**
  * Places for pods on a host's grid: a pod gets the first free one and keeps it for life; a freed one stays
  * empty until it is needed again, so that nothing on the stage ever moves by itself.
@@ -14,22 +17,21 @@ export class Slots {
     for (const [uid, [host, slot]] of Object.entries(places)) {
       const grid = this.#grid(host);
       if (slot < 0 || grid[slot] !== undefined) continue;
-      while (grid.length < slot) grid.push(undefined);
       grid[slot] = uid;
       this.#of.set(uid, { host, slot });
     }
   }
 
   /** The pod's slot on a host; moving to another host (being scheduled) gives a new one. */
-  place(uid: string, host: string): number {
+  place(uid: string, host: string, isSystem = false): number {
     const known = this.#of.get(uid);
     if (known !== undefined) {
       if (known.host === host) return known.slot;
       this.free(uid);
     }
     const grid = this.#grid(host);
-    let slot = grid.indexOf(undefined);
-    if (slot < 0) slot = grid.length;
+    let slot = isSystem && host !== "" ? FIRST_SYSTEM_SLOT : 0;
+    while (grid[slot] !== undefined) slot++;
     grid[slot] = uid;
     this.#of.set(uid, { host, slot });
     return slot;

@@ -70,7 +70,7 @@ export interface PodView {
   readonly word: PodWord;
   readonly restarts: number;
   readonly ip: string;
-  /** Position in its host's grid; kept for life. Unscheduled pods have one in the waiting row. */
+  /** Position in its host's grid; kept for life. The system's pods come last; unscheduled ones wait in a row. */
   readonly slot: number;
   readonly containers: readonly ContainerView[];
   readonly timers: readonly TimerView[];
@@ -238,6 +238,10 @@ export interface ServiceView {
   readonly external: readonly string[];
   readonly selector: string;
   readonly readyEndpoints: number;
+  /** Of a Service: uids of the pods that its EndpointSlices list as ready. */
+  readonly pods?: readonly string[];
+  /** Of an Ingress or a Gateway: ids of the Services that it leads to. */
+  readonly backends?: readonly string[];
   readonly ports: string;
 }
 
@@ -313,6 +317,8 @@ export interface TrafficView {
   readonly requestsPerSecond: number;
   /** Where they ask, if by a name (of an Ingress or a Gateway); "" for the Service's own address. */
   readonly site: string;
+  /** Id of the Service that they ask, whether it exists or not. */
+  readonly service?: string;
   /** Share of users' requests of the last 10 virtual seconds that were answered, 0..1; -1 without any. */
   readonly okShare: number;
   readonly lastError: string;

@@ -12,6 +12,19 @@ export function servicesBehind({ spec }: Ingress): readonly string[] {
   return [...new Set(backends.flatMap(({ service }) => service?.name ?? []))];
 }
 
+/** The Services that the routes of a Gateway send requests to, by id. */
+function routedBy({ httpRoutes }: Recorded, namespace: string, gateway: string): readonly string[] {
+  return [...httpRoutes.values()].flatMap(({ metadata, spec }) => {
+    // A definition of people's own may not ask for a spec.
+    const { parentRefs = [], rules = [] } = { ...spec };
+    const isOwn = parentRefs.some(
+      (to) => to.name === gateway && (to.namespace ?? metadata.namespace) === namespace,
+    );
+    const backends = isOwn ? rules.flatMap(({ backendRefs = [] }) => backendRefs) : [];
+    return backends.map((to) => `${to.namespace ?? metadata.namespace}/${to.name}`);
+  });
+}
+
 /** What leads to Services from outside: Ingresses and Gateways, shown as these are. */
 export function wayViews(recorded: Recorded): readonly ServiceView[] {
   const views: ServiceView[] = [];
@@ -27,6 +40,7 @@ export function wayViews(recorded: Recorded): readonly ServiceView[] {
       external: (ingress.status.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? ""),
       selector: (ingress.spec.rules ?? []).map(({ host }) => host ?? "*").join(","),
       readyEndpoints: behind.reduce((sum, service) => sum + recorded.readyEndpoints(namespace, service), 0),
+      backends: behind.map((service) => `${namespace}/${service}`),
       ports: (ingress.spec.tls ?? []).length > 0 ? "80,443" : "80",
     });
   }
@@ -43,6 +57,7 @@ export function wayViews(recorded: Recorded): readonly ServiceView[] {
       external: (status?.addresses ?? []).map(({ value }) => value),
       selector: listeners.map(({ hostname }) => hostname ?? "*").join(","),
       readyEndpoints: 0,
+      backends: routedBy(recorded, namespace, name),
       ports: listeners.map(({ port }) => port).join(","),
     });
   }

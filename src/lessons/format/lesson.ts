@@ -45,7 +45,7 @@ export interface Asked {
   readonly workload: string;
 }
 
-/** What the stage can show large. `hands`: what passes from hand to hand. */
+/** The row of machines that a step lights. `hands`: both. */
 export const SHOWN = ["masters", "workers", "hands"] as const;
 export type Shown = (typeof SHOWN)[number];
 

@@ -139,7 +139,7 @@ export class Recorded {
   #host: Host | undefined;
   #startedOver = 0;
   #revision = -1;
-  #endpoints = new Map<string, number>();
+  #endpoints = new Map<string, readonly string[]>();
 
   constructor(network: Network) {
     this.#network = network;
@@ -207,7 +207,12 @@ export class Recorded {
 
   /** Ready endpoints of a Service, over all its slices. */
   readyEndpoints(namespace: string, service: string): number {
-    return this.#endpoints.get(`${namespace}/${service}`) ?? 0;
+    return this.readyTargets(namespace, service).length;
+  }
+
+  /** Uids of the pods behind them; "" for an endpoint that is no pod. */
+  readyTargets(namespace: string, service: string): readonly string[] {
+    return this.#endpoints.get(`${namespace}/${service}`) ?? [];
   }
 
   /** Nodes with the condition Ready. */
@@ -292,8 +297,9 @@ export class Recorded {
     for (const slice of this.endpointSlices.values()) {
       const key = serviceOfSlice(slice);
       if (key === undefined) continue;
-      const ready = (slice.endpoints ?? []).filter((e) => e.conditions?.ready !== false).length;
-      this.#endpoints.set(key, (this.#endpoints.get(key) ?? 0) + ready);
+      const ready = (slice.endpoints ?? []).filter((e) => e.conditions?.ready !== false);
+      const targets = ready.map(({ targetRef }) => targetRef?.uid ?? "");
+      this.#endpoints.set(key, this.#endpoints.get(key)?.concat(targets) ?? targets);
     }
   }
 }

@@ -55,8 +55,15 @@ export function Legend(): ReactNode {
         <ul className="m-0 grid list-none content-start gap-1.5 p-0" aria-label={text.legend.pods}>
           {LOOKS.map(({ look, as, fill }) => (
             <li key={look} className="flex items-center gap-2">
-              <span className="slots !p-0" data-level="square">
-                <span className="pod" data-look={as} data-fill={fill} data-recorded="true">
+              <span className="flex-none">
+                <span
+                  className="pod size-6"
+                  data-level="square"
+                  data-ghost={look === "believed" || undefined}
+                  data-look={as}
+                  data-fill={fill}
+                  data-recorded="true"
+                >
                   <LookSign look={look} size={12} />
                 </span>
               </span>

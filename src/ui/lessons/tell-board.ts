@@ -2,14 +2,10 @@
 import type { Board, Goals } from "../../class/board";
 import { isToBreak, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/judge";
-import { shownIn } from "../../lessons/judge/shown";
-import { currentScene } from "../store/cluster-store";
 import { useBoard, type BoardState } from "../store/board";
 import { stepNow, usePlayer, type PlayerState } from "./player-state";
 
 type Said = Pick<BoardState, "board" | "say" | "right" | "shown">;
-
-const isMaster = (name: string): boolean => currentScene()?.hosts[name]?.kind === "master";
 
 const goalsOf = (
   { checks, moves }: Step,
@@ -52,7 +48,7 @@ function said(state: PlayerState): Said {
     why: phase === "why" ? full(step.why) : "",
     ...(ready && phase !== "predict" && step.checks.length > 0 && { goals: goalsOf(step, state, full) }),
   };
-  const picture = ready ? shownIn(step, names, isMaster) : undefined;
+  const picture = ready ? step.show : undefined;
   return { board, say: full(step.say), right, shown: picture ? { at: asked, picture } : null };
 }
 

@@ -1,5 +1,5 @@
 /** Where a bar stands that belongs to a thing: beside it, in sight, and over as little as can be. Pure arithmetic. */
-import type { Rect } from "./layout";
+import type { Rect } from "./layout/geometry";
 
 const GAP = 10;
 /** Between two places that are tried (pixels). */

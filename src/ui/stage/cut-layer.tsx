@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
 import { text } from "../i18n/text";
 import { cutAll } from "./cuts";
-import type { StageLayout } from "./layout";
+import type { StageLayout } from "./layout/layout";
 import { partedBy } from "./wire-paths";
 
 interface Stroke {

@@ -1,16 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { LinkView } from "../../worker/protocol/protocol";
 import { cutMarks } from "./cut-marks";
-import { stageLayout } from "./layout";
+import { stagePicture } from "./testing/stage-picture";
 
-const layout = stageLayout({
-  masters: [1, 2, 3].map((n) => ({ id: `master-${n}`, index: n - 1 })),
-  workers: [1, 2, 3].map((n) => ({ id: `worker-${n}`, index: n - 1 })),
-  workerMode: "card",
-  podLevel: "card",
-  columns: 4,
-  cloud: true,
-});
+const layout = stagePicture();
 
 const MACHINES = ["load-balancer", "master-1", "master-2", "master-3", "worker-1", "worker-2", "worker-3"];
 

@@ -1,7 +1,8 @@
 /** Where a wire is cut or bad: one mark for each link, or for a host that is cut off from everyone. */
 import type { LinkView } from "../../worker/protocol/protocol";
-import type { StageLayout } from "./layout";
-import { isOutside, ownWire, railY } from "./routes";
+import type { StageLayout } from "./layout/layout";
+import { svgPath } from "./layout/geometry";
+import { controlLane, railY } from "./layout/lanes";
 
 export interface CutMark {
   readonly id: string;
@@ -46,14 +47,8 @@ function isolated(links: readonly LinkView[], machines: readonly string[]): read
 
 /** The wire that leads to a machine. */
 function wireOf(layout: StageLayout, id: string): Place | undefined {
-  const card = layout.hosts.get(id);
-  if (!card) return undefined;
-  if (isOutside(id) || id === LOAD_BALANCER) {
-    const y = card.y + card.h / 2;
-    return { x: card.x + card.w + 6, y, path: `M${card.x + card.w} ${y}h14` };
-  }
-  const [x, from, to] = ownWire(layout, id, card);
-  return { x, y: (from + to) / 2, path: `M${x} ${from}V${to}` };
+  const [from, to = from] = controlLane(layout, id);
+  return from && to && { x: (from[0] + to[0]) / 2, y: (from[1] + to[1]) / 2, path: svgPath([from, to]) };
 }
 
 function railBetween(layout: StageLayout, a: string, b: string): Place | undefined {

@@ -7,9 +7,9 @@ import { onSlowPaint, wakeSlowly } from "../store/ticker";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { beside, type Bar, type Other } from "./beside";
-import { areHandsBusy, lastPress } from "./composed/hands";
+import { areHandsBusy, lastPress } from "./hands";
 import { entityMark } from "./entity";
-import type { Rect } from "./layout";
+import type { Rect } from "./layout/geometry";
 import { Actions, viewOf } from "./selection-bar";
 
 const rectOf = (element: Element): Rect => {

@@ -8,14 +8,34 @@ import { usePodsOf } from "./use-scene";
 /** Below this share of its lease a node is late: it renews every quarter of it. */
 const LATE_BELOW = 0.7;
 
-export function HostTimer({ host }: { readonly host: HostView }): ReactNode {
-  const { node } = host;
-  const tolerations = usePodsOf(host.id).flatMap(({ timers }) => timers.filter(isToleration));
-  const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
-  if (next) return <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />;
+/** The lease of its node, which the kubelet renews. */
+export function LeaseRing({
+  host: { node },
+  said,
+}: {
+  readonly host: HostView;
+  readonly said: boolean;
+}): ReactNode {
   if (!node || node.leaseDuration === 0) return null;
   const end = node.leaseRenewed + node.leaseDuration;
-  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={LATE_BELOW} words={text.stage.lease} />;
+  return (
+    <TimerRing
+      start={node.leaseRenewed}
+      end={end}
+      lateBelow={LATE_BELOW}
+      {...(said && { words: text.stage.lease })}
+    />
+  );
+}
+
+export function HostTimer({ host }: { readonly host: HostView }): ReactNode {
+  const tolerations = usePodsOf(host.id).flatMap(({ timers }) => timers.filter(isToleration));
+  const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
+  return next ? (
+    <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />
+  ) : (
+    <LeaseRing host={host} said />
+  );
 }
 
 const isToleration = ({ name }: TimerView): boolean => name === "toleration";

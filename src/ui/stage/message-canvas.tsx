@@ -9,11 +9,11 @@ import { useReducedMotion } from "../hooks/use-media";
 import { onMessages } from "../store/messages";
 import { onPaint, wake } from "../store/ticker";
 import { useUi } from "../store/ui-store";
-import type { StageLayout } from "./layout";
+import type { Picture } from "./routes";
 import { ScenePainter } from "./scene-painter";
 
 interface MessageCanvasProps {
-  readonly layout: StageLayout;
+  readonly layout: Picture;
   /** The element whose pointer shows labels. */
   readonly stage: RefObject<HTMLElement | null>;
 }

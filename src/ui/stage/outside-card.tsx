@@ -1,6 +1,5 @@
-/** The outside world at the left: the operator, the cloud, the users; and the load balancer on top. */
+/** The outside world at the left: the operator, the cloud, the users; and the load balancer. */
 import { clsx } from "clsx";
-import { Cloud, Laptop, Users } from "lucide-react";
 import { memo } from "react";
 import type { ReactNode } from "react";
 import { usersFail } from "../i18n/health";
@@ -10,14 +9,11 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import { entityMark } from "./entity";
 import { useHost, useSelected } from "./use-scene";
 
-const ICON = { size: 26, strokeWidth: 1.5, "aria-hidden": true } as const;
-
 function You(): ReactNode {
   return (
     <>
-      <Laptop {...ICON} />
-      <span className="text-ink">{text.stage.you}</span>
-      <small className="mono">{text.stage.kubectl}</small>
+      {text.stage.you}
+      <span>{text.stage.kubectl}</span>
     </>
   );
 }
@@ -26,9 +22,12 @@ function TheCloud(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud);
   return (
     <>
-      <Cloud {...ICON} />
       {text.stage.cloud}
-      {cloud && !cloud.up && <b className="block text-bad">{text.stage.cloudDown}</b>}
+      {cloud && !cloud.up ? (
+        <b className="text-bad">{text.stage.cloudDown}</b>
+      ) : (
+        <span>{text.stage.provider}</span>
+      )}
       <small>{text.stage.machines(cloud?.machines ?? 0)}</small>
       <small>{text.stage.loadBalancers(cloud?.loadBalancers ?? 0)}</small>
     </>
@@ -41,17 +40,13 @@ function TheUsers(): ReactNode {
   const failing = known && usersFail(traffic);
   return (
     <>
-      <Users {...ICON} />
       {text.stage.users}
-      <b className={clsx("mono block", failing ? "text-bad" : "text-ink")} title={traffic?.lastError ?? ""}>
+      <b className={failing ? "text-bad" : ""} title={traffic?.lastError ?? ""}>
         {known ? text.stage.served(Math.floor(traffic.okShare * 100)) : text.stage.noTraffic}
       </b>
-      <small>{text.stage.rate(traffic?.requestsPerSecond ?? 0)}</small>
-      {traffic?.site && (
-        <small className="mono block truncate" title={traffic.site}>
-          {traffic.site}
-        </small>
-      )}
+      <small className="truncate" title={traffic?.site}>
+        {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}
+      </small>
     </>
   );
 }
@@ -84,13 +79,13 @@ export const LoadBalancerCard = memo(function LoadBalancerCard(): ReactNode {
   return (
     <button
       type="button"
-      className={clsx("card lb", selected && "selected")}
+      className={clsx("lb", selected && "selected")}
+      title={host && `${host.ip}:6443`}
       data-host="load-balancer"
       data-entity={entityMark("host", "load-balancer")}
     >
       {text.stage.loadBalancer}
-      {host?.ip && <span className="mono fine text-dim">{host.ip}:6443</span>}
-      <span className="ml-auto">{proxy && detailText(proxy)}</span>
+      <small>{proxy && detailText(proxy)}</small>
     </button>
   );
 });

@@ -11,19 +11,19 @@ import type { HostView } from "../../worker/protocol/protocol";
 import { entityHandlers } from "./entity";
 import { HostTimer } from "./host-timer";
 import { Ledger } from "./ledger";
-import { SHORT_NAMES, processMarks } from "./master-card";
+import { partName, processMarks } from "./process-marks";
 import { OutsideCard } from "./outside-card";
 import { PodGrid } from "./pod-grid";
-import type { PodLevel, SlotGrid } from "./pod-slots";
+import type { PodLevel } from "./layout/pod-places";
 import { PodStack } from "./pod-stack";
 import { SelectionBar } from "./selection-bar";
-import { useLit } from "./use-lit";
-import { useSlots } from "./use-pod-level";
+import { useLight, useLit } from "./use-lit";
+import { useSlots } from "./use-slots";
 import { usePointed } from "./use-pointed";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes";
 import { WaitingRow } from "./waiting-row";
-import { HostCard, HostHead } from "./worker-card";
+import { HostCard, HostHead } from "./host-card";
 
 /** Of more workers than this each is a line with one bar. */
 const MOST_CARDS = 12;
@@ -35,11 +35,10 @@ const GRIDS: readonly { readonly level: PodLevel; readonly columns: number; read
   { level: "card", columns: 3, most: 9 },
   { level: "square", columns: 6, most: 24 },
 ];
-const POD_HEIGHT = 44;
 
 interface PodsShown {
   readonly level: PodLevel;
-  readonly grid: SlotGrid;
+  readonly slots: number;
 }
 
 function podsShown(slots: number): PodsShown | undefined {
@@ -47,7 +46,7 @@ function podsShown(slots: number): PodsShown | undefined {
   if (!fitting) return undefined;
   const { level, columns } = fitting;
   const rows = Math.max(1, Math.ceil(slots / columns));
-  return { level, grid: { columns, rows, w: POD_HEIGHT, h: POD_HEIGHT, gap: 5 } };
+  return { level, slots: rows * columns };
 }
 
 function Etcd({ host }: { readonly host: HostView }): ReactNode {
@@ -59,7 +58,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const dead = truth && !process.alive;
   const leads = !dead && etcd?.role === "leader";
   return (
-    <button type="button" {...processMarks(process, dead, process.id === selected, 0)}>
+    <button type="button" {...processMarks(process, dead, process.id === selected)}>
       <span className={clsx(leads && "lead")}>
         {leads && <Crown />}
         {dead || !etcd ? text.pocket.noEtcd : text.pocket.etcd[etcd.role]}
@@ -82,7 +81,7 @@ function Duty(props: { readonly host: HostView; readonly actor: string }): React
   const leading = host.processes.filter(
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
-  if (acting) return <b className="duty acting">{SHORT_NAMES[acting.name] ?? acting.name}</b>;
+  if (acting) return <b className="duty acting">{partName(acting.name)}</b>;
   return <span className="duty">{leading.length > 0 ? text.pocket.leads(leading.length) : ""}</span>;
 }
 
@@ -207,7 +206,8 @@ export function Pocket({ told, first, children }: PocketProps): ReactNode {
   const around = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
   usePointed();
-  const lit = useLit(around);
+  const lit = useLit();
+  useLight(around, lit);
   useEffect(() => {
     if (lit && cluster.current) showLit(cluster.current);
   }, [lit]);

@@ -1,14 +1,15 @@
 /** One pod in its slot: a card, a square or a dot. */
 import { clsx } from "clsx";
 import { memo } from "react";
-import type { ReactNode } from "react";
+import type { CSSProperties, ReactNode } from "react";
 import type { PodView } from "../../worker/protocol/protocol";
 import { LookSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import { troubleText } from "../i18n/views";
 import { entityMark } from "./entity";
 import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
-import type { PodLevel } from "./pod-slots";
+import type { PodLevel } from "./layout/pod-places";
+import { useWorkloadSign } from "./workload-signs";
 
 interface PodCellProps {
   readonly pod: PodView;
@@ -18,17 +19,23 @@ interface PodCellProps {
   readonly born: boolean;
   /** The most letters of its name that have room. */
   readonly letters?: number;
+  readonly style?: CSSProperties | undefined;
+  /** It is folded away. */
+  readonly hidden?: boolean;
 }
 
-/** On a card of the full picture. */
 const LETTERS = 10;
 
-/** Its end tells a pod from its copies, so it stays. */
+/** The random end that the API server gives to a generated name. */
+const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+/** A long name loses its hash before it loses its words. A number at its end tells it from its copies, and stays. */
 export function cutName(name: string, letters: number): string {
   if (name.length <= letters) return name;
-  const end = name.slice(name.lastIndexOf("-") + 1);
-  const room = letters - 1 - end.length;
-  return room < 2 ? name : `${name.slice(0, room)}…${end}`;
+  const words = name.replace(HASH, "");
+  if (words.length <= letters) return letters - words.length > 2 ? `${name.slice(0, letters - 1)}…` : words;
+  const [end = ""] = /-\d{1,3}$/.exec(words) ?? [];
+  return `${words.slice(0, Math.max(1, letters - 1 - end.length))}…${end}`;
 }
 
 const TICKS_SHOWN = 4;
@@ -63,8 +70,13 @@ export function podTitle(pod: PodView, truth: boolean): string {
 }
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
-  const { pod, level, truth, selected, born, letters = LETTERS } = props;
-  const name = cutName(pod.shortName, letters);
+  const { pod, level, truth, selected, born, letters = LETTERS, style, hidden } = props;
+  const sign = useWorkloadSign(pod.workload);
+  const look = lookOf(pod, truth);
+  // In one line there is room for one sign: what is wrong comes first.
+  const mark = look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <LookSign look={look} />;
+  const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
+  const name = cutName(pod.shortName, isMarked ? letters - 2 : letters);
   const word = isGhost(pod, truth) && letters >= text.pod.ghost.length ? text.pod.ghost : podWord(pod, truth);
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   const title = podTitle(pod, truth);
@@ -76,6 +88,11 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       data-pod={`${pod.namespace}/${pod.name}`}
       data-believed={pod.recorded ? pod.status : ""}
       data-actual={pod.actual}
+      style={style}
+      hidden={hidden}
+      data-away={hidden}
+      data-level={level}
+      data-ghost={isGhost(pod, truth) || undefined}
       data-look={pod.look}
       data-fill={fillOf(pod, truth)}
       data-recorded={pod.recorded}
@@ -84,24 +101,19 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       title={title}
       aria-label={title}
     >
-      {level === "card" ? (
+      {(isMarked || level === "square" || abnormal) && mark}
+      {(level === "card" || level === "name") && (
         <>
-          <span className="podname">{name}</span>
-          <span className="podword fine">
-            <LookSign look={lookOf(pod, truth)} />
-            {word}
-          </span>
-          <Ticks count={pod.restarts} />
-        </>
-      ) : level === "name" ? (
-        <>
-          <LookSign look={lookOf(pod, truth)} />
           <span className="podname">{name}</span>
           <Ticks count={pod.restarts} />
         </>
-      ) : level === "square" || abnormal ? (
-        <LookSign look={lookOf(pod, truth)} size={abnormal ? 11 : 14} />
-      ) : null}
+      )}
+      {level === "card" && (
+        <span className="podword">
+          {mark}
+          {word}
+        </span>
+      )}
     </button>
   );
 });

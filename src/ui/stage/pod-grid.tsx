@@ -5,8 +5,7 @@ import type { PodView } from "../../worker/protocol/protocol";
 import { Cross } from "../components/glyphs";
 import { currentScene } from "../store/cluster-store";
 import { PodCell } from "./pod-cell";
-import type { PodLevel, SlotGrid } from "./pod-slots";
-import { roomIn } from "./pod-slots";
+import type { PodLevel } from "./layout/pod-places";
 import { usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 
 /** How long an emptied slot shows that somebody has just left (ms). */
@@ -57,10 +56,10 @@ export function useComings(pods: readonly PodView[]): Comings {
 interface PodGridProps {
   readonly host: string;
   readonly level: PodLevel;
-  readonly grid: SlotGrid;
+  readonly slots: number;
 }
 
-export function PodGrid({ host, level, grid }: PodGridProps): ReactNode {
+export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   const pods = usePodsOf(host);
   const truth = useTruth();
   const selected = useSelectedOf("pod");
@@ -72,7 +71,7 @@ export function PodGrid({ host, level, grid }: PodGridProps): ReactNode {
   }
   const named = level === "card" || level === "name";
   const cells: ReactNode[] = [];
-  for (let slot = 0; slot < roomIn(grid); slot++) {
+  for (let slot = 0; slot < slots; slot++) {
     const here = bySlot.get(slot);
     if (!here) {
       const justLeft = left.has(slot);
@@ -96,13 +95,8 @@ export function PodGrid({ host, level, grid }: PodGridProps): ReactNode {
       );
     }
   }
-  const { columns, w, h, gap } = grid;
   return (
-    <div
-      className="slots"
-      data-level={level}
-      style={{ gridTemplateColumns: `repeat(${columns}, ${w}px)`, gridAutoRows: h, gap }}
-    >
+    <div className="slots" data-level={level}>
       {cells}
     </div>
   );

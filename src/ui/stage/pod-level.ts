@@ -1,33 +1,5 @@
-/** How much of a pod is drawn, by how many there are; and what its outline and fill say. */
+/** What the outline and the fill of a pod say. */
 import type { PodView } from "../../scene/types";
-import type { PodLevel } from "./pod-slots";
-import { capacityOf } from "./pod-slots";
-
-/** The most pods on the whole stage that are drawn like this; the card's room is a limit of its own. */
-const LEVELS: readonly { readonly level: PodLevel; readonly most: number }[] = [
-  { level: "card", most: 60 },
-  { level: "name", most: 60 },
-  { level: "square", most: 150 },
-  { level: "dot", most: 600 },
-  { level: "bar", most: Infinity },
-];
-
-export interface Crowd {
-  /** Pods on the stage, now or soon. */
-  readonly pods: number;
-  /** Slots that the fullest worker needs, now or soon. */
-  readonly slots: number;
-}
-
-/** The level of all workers: with as much of a pod as there is room for. */
-export const levelFor = ({ pods, slots }: Crowd): PodLevel =>
-  LEVELS.find(({ level, most }) => pods <= most && slots <= capacityOf(level))?.level ?? "bar";
-
-const detailOf = (level: PodLevel): number => -LEVELS.findIndex((entry) => entry.level === level);
-
-/** While pods come and go they only ever become smaller, and that only for want of room. */
-export const nextLevel = (before: PodLevel, needed: PodLevel, moving: boolean): PodLevel =>
-  moving && detailOf(needed) > detailOf(before) ? before : needed;
 
 export type Fill = "full" | "half" | "low" | "none";
 

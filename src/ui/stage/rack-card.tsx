@@ -7,11 +7,10 @@ import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { HostView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
-import { RACK_SIZE } from "./layout";
+import { USUAL_MAX_PODS } from "./crowd";
 import { useSelectedOf, useTruth } from "./use-scene";
-import { nodeWord } from "./worker-card";
+import { nodeWord } from "./host-card";
 
-const USUAL_ROOM = 110;
 /** What runs is filled a little even when it is empty (percent). */
 const LEAST_FILL = 14;
 
@@ -23,15 +22,14 @@ interface RackCellProps {
 }
 
 const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCellProps): ReactNode {
-  const { id, index } = host;
-  const room = host.node?.maxPods || USUAL_ROOM;
+  const { id } = host;
+  const room = host.node?.maxPods || USUAL_MAX_PODS;
   const off = truth && !host.powered;
   const label = `${id}: ${nodeWord(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
   return (
     <button
       type="button"
       className={clsx("rack-cell", selected && "selected")}
-      style={{ gridColumn: (index % 10) + 1, gridRow: Math.floor((index % RACK_SIZE) / 10) + 1 }}
       data-host={id}
       data-entity={entityMark("host", id)}
       data-believed={nodeWord(host)}
@@ -45,34 +43,24 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
   );
 });
 
-interface RackCardProps {
-  /** Positions [from, to) of the workers in it. */
+export interface RackCardProps {
+  /** So many workers stand in the racks before it. */
   readonly from: number;
-  readonly to: number;
+  readonly workers: readonly string[];
 }
 
 /** One subscription for a hundred machines: five thousand of them would cost more than what they draw. */
-export const RackCard = memo(function RackCard({ from, to }: RackCardProps): ReactNode {
+export const RackCard = memo(function RackCard({ from, workers }: RackCardProps): ReactNode {
   const selected = useSelectedOf("host");
   const truth = useTruth();
-  const hosts = useCluster(
-    useShallow((state) => {
-      const views = sceneOf(state)?.hosts;
-      const here: HostView[] = [];
-      for (const id of listsOf(state).workers) {
-        const host = views?.[id];
-        if (host && host.index >= to) break;
-        if (host && host.index >= from) here.push(host);
-      }
-      return here;
-    }),
-  );
+  const to = from + workers.length;
+  const hosts = useCluster(useShallow((state) => workers.flatMap((id) => sceneOf(state)?.hosts[id] ?? [])));
   const pods = useCluster(
     useShallow((state) => hosts.map(({ id }) => listsOf(state).podsOf[id]?.length ?? 0)),
   );
   const ready = hosts.filter((host) => nodeWord(host) === "Ready").length;
   return (
-    <section className="card" aria-label={text.stage.workersRange(from + 1, to)}>
+    <section className="card among rack" aria-label={text.stage.workersRange(from + 1, to)}>
       <div className="card-head">
         <span className="name">{text.stage.workersRange(from + 1, to)}</span>
         <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>

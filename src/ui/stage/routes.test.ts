@@ -1,17 +1,15 @@
 import { describe, expect, it } from "vitest";
-import { slotRect, stageLayout } from "./layout";
+import { stagePicture } from "./testing/stage-picture";
+import { bottom, centreX, onCard, passes, type Point } from "./layout/geometry";
+import { slotRect } from "./layout/pod-places";
 import type { Spot } from "./routes";
 import { along, createRouter } from "./routes";
 
-const layout = stageLayout({
-  masters: [1, 2, 3].map((n) => ({ id: `master-${n}`, index: n - 1 })),
-  workers: [1, 2, 3, 4, 5].map((n) => ({ id: `worker-${n}`, index: n - 1 })),
-  workerMode: "card",
-  podLevel: "card",
-  columns: 4,
-  cloud: true,
-});
-const route = createRouter(layout, (_, pod) => (pod === "web-1" ? 4 : undefined));
+const layout = stagePicture({ workers: 5, room: { w: 1200, h: 900 } }, { slots: 6 });
+const route = createRouter(layout, () => [
+  { name: "web-1", slot: 4 },
+  { name: "web-2", slot: 1 },
+]);
 const spot: Spot = { x: 0, y: 0, angle: 0 };
 
 const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
@@ -30,6 +28,9 @@ const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
   ["cloud/lb-default-web", "worker-1/kube-proxy", []],
   ["worker-1/web-1/web", "worker-5/web-2/web", []],
   ["worker-1/kubelet", "worker-1/containerd", []],
+  ["worker-1/kubelet", "worker-1/web-1/web", []],
+  ["worker-5/web-1/web", "master-1/kube-apiserver", []],
+  ["master-2/cloud-controller-manager", "master-2/kube-apiserver", []],
   ["master-2/cloud-controller-manager", "cloud/cloud", []],
 ];
 
@@ -59,30 +60,18 @@ describe("routes", () => {
   it("to a pod end in its slot", () => {
     const way = route("users/users", "worker-5/web-1/web", ["cloud", "worker-2"]);
     const slot = slotRect(layout, "worker-5", 4);
-    expect(way?.points.slice(-2)).toEqual([slot?.x ?? 0, (slot?.y ?? 0) + 17]);
+    expect(way?.points.slice(-2)).toEqual([centreX(slot!), bottom(slot!)]);
   });
 
-  it.each([
-    ["worker-5/kubelet", []],
-    ["worker-2/kubelet", []],
-    ["master-1/kube-apiserver", ["load-balancer"]],
-    ["worker-1/web-2/web", []],
-  ])("from %s to a pod cross no other pod", (from, via) => {
-    const points = route(from, "worker-5/web-1/web", via)?.points ?? [];
-    const slot = slotRect(layout, "worker-5", 4);
-    expect(points.slice(-2)).toEqual([slot?.x ?? 0, (slot?.y ?? 0) + 17]);
-    for (let other = 0; other < 12; other++) {
-      const { x, y, w, h } = slotRect(layout, "worker-5", other) ?? { x: 0, y: 0, w: 0, h: 0 };
-      for (let at = 2; at < points.length; at += 2) {
-        const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = points.slice(at - 2, at + 2);
-        const apart =
-          Math.max(x0, x1) <= x ||
-          Math.min(x0, x1) >= x + w ||
-          Math.max(y0, y1) <= y ||
-          Math.min(y0, y1) >= y + h;
-        expect(apart, `slot ${other}, piece ${at / 2}`).toBe(true);
-      }
-    }
+  it.each(PAIRS)("from %s to %s cross no part and no pod", (from, to, via) => {
+    const flat = route(from, to, via)?.points ?? [];
+    const points = flat.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, flat[at + 1]!]] : []));
+    const crossed = [...layout.plans].flatMap(([id, { parts }]) =>
+      [...parts, ...layout.pods.get(id)!].flatMap(([name, box]) =>
+        passes(points, onCard(layout.hosts.get(id)!, box)) ? `${id} ${name}` : [],
+      ),
+    );
+    expect(crossed).toEqual([]);
   });
 
   it("is the same object for the same pair", () => {

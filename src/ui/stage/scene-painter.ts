@@ -6,14 +6,13 @@ import { displayClock } from "../store/ticker";
 import { useUi } from "../store/ui-store";
 import type { Ink } from "./draw";
 import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, inkOf } from "./draw";
-import type { StageLayout } from "./layout";
 import type { Mark } from "./marks";
 import { paintMarks } from "./marks";
-import type { Route, Spot } from "./routes";
+import type { Picture, Route, Router, Spot } from "./routes";
 import { along, createRouter } from "./routes";
-import type { Router, Sprite } from "./sprites";
+import type { Sprite } from "./sprites";
 import { DIES_AT, flies, follow, isShown, spritesAt } from "./sprites";
-import { slotOf } from "./way";
+import { podsOn } from "./use-scene";
 
 interface PainterOptions {
   /** Nothing travels: each message is a numbered arrow on its way. */
@@ -49,6 +48,8 @@ interface Stop {
   start: number;
 }
 
+/** Messages and their labels, beside the letters of the stage. */
+const SCALE = 1.3;
 const TRACE_MS = 380;
 /** Where nothing travels, traces are all there is to see. */
 const STILL_TRACE_MS = 1400;
@@ -96,7 +97,7 @@ export class ScenePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #context: Context | null;
   #colours: Ink | undefined;
-  #layout: StageLayout;
+  #layout: Picture;
   #route: Router;
   readonly #options: PainterOptions;
   readonly #traces = new Map<string, Trace>();
@@ -117,25 +118,25 @@ export class ScenePainter {
   #blank = true;
   #hadSprites = false;
 
-  constructor(canvas: HTMLCanvasElement, layout: StageLayout, options: PainterOptions) {
+  constructor(canvas: HTMLCanvasElement, layout: Picture, options: PainterOptions) {
     this.#canvas = canvas;
     this.#context = canvas.getContext("2d");
     this.#layout = layout;
-    this.#route = createRouter(layout, slotOf);
+    this.#route = createRouter(layout, podsOn);
     this.#options = options;
     this.#traceMs = options.still ? STILL_TRACE_MS : TRACE_MS;
   }
 
   /** Everything stands elsewhere: what is under way goes on along the new ways. */
-  move(layout: StageLayout): void {
+  move(layout: Picture): void {
     if (layout === this.#layout) return;
     this.#layout = layout;
-    this.#route = createRouter(layout, slotOf);
+    this.#route = createRouter(layout, podsOn);
   }
 
   /** How large things are drawn. */
   get #zoom(): number {
-    return this.#options.camera()[2] * this.#layout.scale;
+    return this.#options.camera()[2] * SCALE;
   }
 
   /** Read when something is painted: asked for sooner, the browser would have to lay out a half-made page for it. */
@@ -184,7 +185,11 @@ export class ScenePainter {
     this.#marks.length = 0;
     this.#paintTraces(context, now, size);
     for (const [at, sprite] of sprites.entries()) this.#paintSprite(context, sprite, at, size);
-    paintMarks(context, this.#marks, this.#ink, Math.max(1, this.#layout.scale));
+    // What passes a Service does so behind its name.
+    const [dx, dy, zoom] = this.#options.camera();
+    for (const { rect } of this.#layout.shown)
+      context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
+    paintMarks(context, this.#marks, this.#ink, Math.max(1, this.#zoom));
     this.#paintLabels(context, sprites);
     this.#paintDeaths(context, now, size);
     this.#paintStops(context, now, size);
@@ -407,8 +412,6 @@ export class ScenePainter {
   #paintLabels(to: Context, sprites: readonly Sprite[]): void {
     const [dx, dy, zoom] = this.#options.camera();
     const all = !this.#playing() && sprites.length <= LABELS_WHEN_PAUSED;
-    // In a composed picture users pass over the names of pods: their requests are labelled where somebody points.
-    const isQuiet = this.#layout.parts !== undefined;
     const scale = labelScale(this.#zoom);
     // A larger one grows upwards, off its message.
     const higher = 20 * (scale - 1);
@@ -416,7 +419,8 @@ export class ScenePainter {
       const x = sprite.x * zoom + dx;
       const y = sprite.y * zoom + dy;
       const near = Math.abs(this.#pointer.x - x) < NEAR && Math.abs(this.#pointer.y - y) < NEAR;
-      const isTold = all && !(isQuiet && sprite.message.shape === "traffic");
+      // Requests of users never stop: they are labelled where somebody points.
+      const isTold = all && sprite.message.shape !== "traffic";
       if (near || isTold) drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
     }
   }

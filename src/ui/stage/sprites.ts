@@ -1,7 +1,7 @@
 /** Which messages are drawn at an instant, where, and how many as one: pure, so that it can be tested. */
 import type { MessageShape, MessageView } from "../../worker/protocol/protocol";
 import type { Density } from "../store/ui-store";
-import type { Route, Spot } from "./routes";
+import type { Route, Router, Spot } from "./routes";
 import { along } from "./routes";
 
 export interface Sprite {
@@ -18,8 +18,6 @@ export interface Sprite {
 export const MOST_SPRITES = 60;
 /** A message lost on the way dies at this share of it. */
 export const DIES_AT = 0.8;
-
-export type Router = (from: string, to: string, via: readonly string[]) => Route | undefined;
 
 /** A heartbeat is a pulse at its receiver, not a flying dot. */
 export const flies = (shape: MessageShape): boolean => shape !== "heartbeat";

@@ -25,7 +25,7 @@ const markOf = (element: Element): string => element.getAttribute("data-entity")
 
 /** All that is drawn of these; for a process that is not, its machine. */
 function drawnOf(stage: HTMLElement, marks: ReadonlySet<string>): readonly Element[] {
-  const elements = [...stage.querySelectorAll("[data-entity]")];
+  const elements = [...stage.querySelectorAll("[data-entity]:not([hidden], [hidden] *)")];
   const drawn = new Set(elements.map(markOf));
   const wanted = new Set(
     [...marks].map((mark) => {
@@ -61,24 +61,31 @@ function usePolicyMarks(): string {
 }
 
 /** What is asked for comes before what is told, and that before what is selected. */
-export function useLit(stage: RefObject<HTMLElement | null>): Lit | null {
-  const selectedPods = usePolicyMarks();
+export function useLit(): Lit | null {
   const explained = useUi((state) => state.explained);
   const beat = useCluster(beatShown);
-  const isAllThere = useAllThere();
-  const lit = useMemo((): Lit | null => {
+  return useMemo((): Lit | null => {
     if (explained && explained.captions.length > 0) return explained;
     return beat && { captions: [beat], first: undefined };
   }, [explained, beat]);
+}
+
+/** Lights it on a stage. `nodes`: those of a graph, which is lit anew when they change. */
+export function useLight(
+  stage: RefObject<HTMLElement | null>,
+  lit: Lit | null,
+  nodes?: readonly unknown[],
+): void {
+  const selectedPods = usePolicyMarks();
+  const isAllThere = useAllThere();
   useEffect(() => {
     const { current } = stage;
-    if (!current || !isAllThere || (!lit && selectedPods === "")) return;
+    if (!current || !isAllThere || nodes?.length === 0 || (!lit && selectedPods === "")) return;
     const marks = lit ? marksOf(lit.captions) : new Set(selectedPods.split(" "));
     const { selected } = useUi.getState();
     if (selected && lit && lit.first !== undefined) marks.add(entityMark(selected.kind, selected.id));
     const drawn = drawnOf(current, marks);
     // Where nothing of it is drawn, dimming would leave nothing to see.
     return drawn.length === 0 ? undefined : light(current, drawn);
-  }, [lit, selectedPods, stage, isAllThere]);
-  return lit;
+  }, [lit, selectedPods, stage, isAllThere, nodes]);
 }

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from "react";
 
 /** So many cards come with each picture, which is all of a small cluster: sixty at once would hold the page up. */
-const PORTION = 12;
+const PORTION = 14;
 
 /** A long list comes in portions, one after each picture; what was there stays. */
 export function usePortions<T>(all: readonly T[]): T[] {

@@ -1,5 +1,5 @@
 /** Narrow views of the store for what stands on the stage: each re-renders for its own change alone. */
-import { useCluster, listsOf, sceneOf } from "../store/cluster-store";
+import { currentLists, useCluster, listsOf, sceneOf } from "../store/cluster-store";
 import type { HostView, PodView } from "../../worker/protocol/protocol";
 import type { EntityKind } from "../store/entity-mark";
 import { useUi } from "../store/ui-store";
@@ -10,6 +10,9 @@ export const useHost = (id: string): HostView | undefined => useCluster((state) 
 
 export const usePodsOf = (host: string): readonly PodView[] =>
   useCluster((state) => listsOf(state).podsOf[host] ?? NO_PODS);
+
+/** The same outside of React. */
+export const podsOn = (host: string): readonly PodView[] => currentLists().podsOf[host] ?? NO_PODS;
 
 export const useSelected = (kind: EntityKind, id: string): boolean =>
   useUi((state) => state.selected?.kind === kind && state.selected.id === id);

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { useUi } from "../store/ui-store";
 import type { Verdict } from "../../worker/protocol/protocol";
-import type { StageLayout } from "./layout";
+import type { StageLayout } from "./layout/layout";
 
 const NONE: readonly Verdict[] = [];
 

@@ -1,17 +1,9 @@
 import { describe, expect, it } from "vitest";
 import type { PodView, VolumeView } from "../../worker/protocol/protocol";
-import { stageLayout } from "./layout";
+import { stagePicture } from "./testing/stage-picture";
 import { volumePlaces } from "./volume-places";
 
-const placed = (id: string, index: number) => ({ id, index });
-const layout = stageLayout({
-  masters: [placed("master-1", 0)],
-  workers: [placed("worker-1", 0), placed("worker-2", 1)],
-  workerMode: "card",
-  podLevel: "card",
-  columns: 3,
-  cloud: true,
-});
+const layout = stagePicture({}, { slots: 2, volumes: true });
 
 const volume = (more: Partial<VolumeView> = {}): VolumeView => ({
   id: "Volume/default/data",
@@ -39,10 +31,10 @@ describe("a volume stands", () => {
     expect(place([volume({ state: "free", pod: "" })], [])).toMatchObject([{ x: below?.x, y: below?.y }]);
   });
 
-  it("as a sign alone where another pod is below, and beside the first volume of its pod", () => {
-    expect(place([volume()], [pod("db", 1), pod("web", 4)])).toMatchObject([{ bare: true }]);
+  it("as a sign alone where its pod has several", () => {
     const both = place([volume(), volume({ id: "Volume/default/logs" })], [pod("db", 1)]);
-    expect(both.map(({ bare }) => bare)).toEqual([false, true]);
+    expect(both.map(({ bare }) => bare)).toEqual([true, true]);
+    expect(both[0]!.x + both[0]!.w).toBeLessThan(both[1]!.x);
   });
 
   it("at the edge of its machine when another pod has taken that place", () => {

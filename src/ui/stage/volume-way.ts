@@ -1,12 +1,11 @@
 /** The way of a disk from the machine where its pod was to the one where it came back. */
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { currentScene } from "../store/cluster-store";
-import { slotRect } from "./layout";
-import type { Rect, StageLayout } from "./layout";
-import { CHIP_HEIGHT } from "./volume-places";
+import type { Rect } from "./layout/geometry";
+import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "./layout/pod-places";
 
 /** Below the cards, where nothing stands. */
-const LANE = 19;
+const LANE = 6;
 
 interface Hop {
   readonly number: number;
@@ -20,24 +19,24 @@ interface DiskWay {
 }
 
 function foot(
-  layout: StageLayout,
+  layout: StagePlaces,
   { node, slot }: { readonly node: string; readonly slot: number },
 ): (Hop & { readonly card: Rect }) | undefined {
   const card = layout.hosts.get(node);
-  const rect = slot < 0 ? undefined : slotRect(layout, node, slot);
+  const rect = slotRect(layout, node, slot);
   if (!card) return undefined;
   const { x, y, w, h } = rect ?? { ...card, y: card.y + card.h - 40, h: 40 };
   return { number: 0, x: x + w / 2, y: y + h, card };
 }
 
-export function volumeWay(layout: StageLayout, { about }: CaptionView): DiskWay | undefined {
+export function volumeWay(layout: StagePlaces, { about }: CaptionView): DiskWay | undefined {
   const volume = about.map((id) => currentScene()?.volumes[id]).find((one) => one?.from !== undefined);
   if (!volume?.from) return undefined;
   const from = foot(layout, volume.from);
   const to = foot(layout, volume);
   if (!from || !to) return undefined;
   const lane = Math.max(from.card.y + from.card.h, to.card.y + to.card.h) + LANE;
-  const end = to.y + CHIP_HEIGHT + 2;
+  const end = to.y + VOLUME_HEIGHT + 2;
   return {
     paths: [`M${from.x} ${from.y}L${from.x} ${lane}L${to.x} ${lane}L${to.x} ${end}`],
     hops: [

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { VolumeView } from "../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import type { StageLayout } from "./layout";
+import type { StagePlaces } from "./layout/pod-places";
 import { usePodsOf } from "./use-scene";
 import { VolumeChip } from "./volume-chip";
 import { volumePlaces } from "./volume-places";
@@ -21,7 +21,7 @@ const useVolumes = (isOne: (volume: VolumeView) => boolean): readonly VolumeView
 
 const isPlaced = ({ node }: VolumeView): boolean => node !== "";
 
-export function Volumes({ layout }: { readonly layout: StageLayout }): ReactNode {
+export function Volumes({ layout }: { readonly layout: StagePlaces }): ReactNode {
   const volumes = useVolumes(isPlaced);
   const pods = useCluster(useShallow((state) => volumes.map(({ node }) => listsOf(state).podsOf[node])));
   const places = useMemo(

@@ -7,12 +7,16 @@ import { usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes";
 
 const SHOWN = 8;
-/** So few have room for their whole names, where the row is as wide as the stage. */
-const FEW = 3;
-const WHOLE = 24;
+const LETTERS = 20;
+/** What its words and the count of the others take. */
+const WORDS = 190;
 
 /** Pods that no node was found for yet, between the masters that decide and the workers that wait. */
-export const WaitingRow = memo(function WaitingRow({ wide = false }: { readonly wide?: boolean }): ReactNode {
+export const WaitingRow = memo(function WaitingRow({
+  width = Infinity,
+}: {
+  readonly width?: number;
+}): ReactNode {
   const pods = usePodsOf("");
   const truth = useTruth();
   const selected = useSelectedOf("pod");
@@ -20,21 +24,26 @@ export const WaitingRow = memo(function WaitingRow({ wide = false }: { readonly 
     listsOf(state).volumes.some((id) => sceneOf(state)?.volumes[id]?.node === ""),
   );
   if (pods.length === 0) return claims ? <VolumesOf host="" /> : null;
+  const letters = Math.min(
+    LETTERS,
+    Math.max(...pods.slice(0, SHOWN).map(({ shortName }) => shortName.length)),
+  );
+  const shown = Math.max(1, Math.min(SHOWN, Math.floor((width - WORDS) / (11 * letters + 44))));
   return (
     <div className="waiting">
       <span>{text.stage.waiting}</span>
-      {pods.slice(0, SHOWN).map((pod) => (
+      {pods.slice(0, shown).map((pod) => (
         <PodCell
           key={pod.uid}
           pod={pod}
-          level="card"
+          level="name"
           truth={truth}
           selected={pod.uid === selected}
           born={false}
-          {...(wide && pods.length <= FEW && { letters: WHOLE })}
+          letters={letters + 2}
         />
       ))}
-      {pods.length > SHOWN && <b>{text.stage.more(pods.length - SHOWN)}</b>}
+      {pods.length > shown && <b>{text.stage.more(pods.length - shown)}</b>}
       <VolumesOf host="" />
     </div>
   );

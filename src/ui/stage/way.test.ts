@@ -1,17 +1,10 @@
 import { expect, it } from "vitest";
 import { handsIn } from "../../shared/hands";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { stageLayout } from "./layout";
+import { stagePicture } from "./testing/stage-picture";
 import { wayOf } from "./way";
 
-const layout = stageLayout({
-  masters: [1, 2, 3].map((n) => ({ id: `master-${n}`, index: n - 1 })),
-  workers: [1, 2, 3].map((n) => ({ id: `worker-${n}`, index: n - 1 })),
-  workerMode: "card",
-  podLevel: "card",
-  columns: 3,
-  cloud: true,
-});
+const layout = stagePicture();
 
 it("draws a line for each who acted, and each number once", () => {
   const ways = [1, 2, 3].map((n) => [`worker-${n}/kubelet`, "master-1/kube-apiserver"]);

@@ -1,13 +1,16 @@
 /** Ways over the stage: of one decision from hand to hand, or of a chain of causes from one to the next. */
 import { handsOf } from "../../shared/hands";
 import { firstPart } from "../../shared/path";
-import { currentLists, currentScene } from "../store/cluster-store";
+import { currentScene } from "../store/cluster-store";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
-import { processRect, slotRect } from "./layout";
-import type { StageLayout } from "./layout";
-import { createRouter, isOutside } from "./routes";
-import type { Route } from "./routes";
+import { bottom, centreY, right } from "./layout/geometry";
+import { controlLane, isOutside } from "./layout/lanes";
+import { processRect } from "./layout/layout";
+import { slotRect } from "./layout/pod-places";
+import { createRouter } from "./routes";
+import type { Picture, Route } from "./routes";
+import { podsOn } from "./use-scene";
 import { volumeWay } from "./volume-way";
 
 /** Pods to which a way is drawn; more would be a net. */
@@ -37,25 +40,16 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
   return (pods.length > 0 ? pods : ends).filter((id) => !path.includes(id)).slice(0, MOST_ENDS);
 }
 
-/** The slot in which the stage draws a pod. */
-export const slotOf = (host: string, pod: string): number | undefined =>
-  currentLists().podsOf[host]?.find(({ name }) => name === pod)?.slot;
-
-const pathText = ({ points }: Route): string => {
-  let text = "";
-  for (let at = 0; at < points.length; at += 2)
-    text += `${at === 0 ? "M" : "L"}${points[at]} ${points[at + 1]}`;
-  return text;
-};
+const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
 
 /**
  * The way that one decision took: from hand to hand. It ends where it was written down. Nobody but a kubelet ever
  * touches a pod, and no kubelet is told: it looks for itself.
  */
-function decisionWay(layout: StageLayout, beat: CaptionView): Way {
+function decisionWay(layout: Picture, beat: CaptionView): Way {
   const moved = beat.key === "pods-back" ? volumeWay(layout, beat) : undefined;
   if (moved) return moved;
-  const route = createRouter(layout, slotOf);
+  const route = createRouter(layout, podsOn);
   const ways = handsOf(beat).map((path) => ({
     legs: path.slice(1).flatMap((to, i) => route(path[i] ?? "", to, []) ?? []),
     hops: path.flatMap((place, i) => discAt(layout, place, i + 1) ?? []),
@@ -78,6 +72,7 @@ export function marksOf(told: readonly CaptionView[]): Set<string> {
         const workload = scene?.workloads[id];
         if (workload)
           return [entityMark("workload", id), ...workload.pods.map((uid) => entityMark("pod", uid))];
+        if (scene?.services[id]) return entityMark("service", id);
         if (scene?.volumes[id]) return entityMark("volume", id);
         return entityMark(id.includes("/") ? "process" : "host", id);
       }),
@@ -103,40 +98,33 @@ const STEP = 25;
  * A disc lies where there are no words: on the upper edge of a card, at the right of a process and of the outside
  * world, at the lower right corner of a pod. `others`: so many lie there already.
  */
-function discAt(layout: StageLayout, place: string, number: number, others = 0): Hop | undefined {
+function discAt(layout: Picture, place: string, number: number, others = 0): Hop | undefined {
   const [host = "", process = "", inPod] = place.split("/");
   const card = layout.hosts.get(host);
   if (!card) return undefined;
-  const slot = inPod === undefined ? undefined : slotOf(host, process);
-  const pod = slot === undefined ? undefined : slotRect(layout, host, slot);
-  const box = pod ?? (process === "" ? card : (processRect(layout, host, process) ?? card));
-  // Of what is not drawn nobody can see a deed.
-  if (layout.parts && box === card && process !== "" && !isOutside(host)) return undefined;
-  if (isOutside(host)) return { number, x: card.x + card.w, y: card.y + card.h / 2 };
-  if (box === card) {
-    const y = Math.max(card.y, layout.bounds.y + RADIUS);
-    return { number, x: card.x + 14 + others * STEP, y };
-  }
-  // Names go up to the edge of a process: it lies as far beyond that as its card has room.
-  const out = layout.parts && !pod ? 3 * layout.scale : 0;
-  return { number, x: box.x + box.w + out - others * STEP, y: box.y + (pod ? box.h : box.h / 2) };
+  const [port] = isOutside(host) ? controlLane(layout, host) : [];
+  if (port) return { number, x: port[0] + RADIUS + others * STEP, y: port[1] };
+  const slot = inPod === undefined ? undefined : podsOn(host).find(({ name }) => name === process)?.slot;
+  const pod = slotRect(layout, host, slot);
+  if (pod) return { number, x: right(pod) - others * STEP, y: bottom(pod) };
+  const box = processRect(layout, host, process);
+  // A machine stands for what is folded in it.
+  if (!box) return { number, x: right(card) - 14 - others * STEP, y: card.y };
+  return { number, x: right(box) - others * STEP, y: others > 0 ? bottom(box) + 3 : centreY(box) + 3 };
 }
 
 /** From each hop of a chain to the next; they are numbered from `first` on. */
-function chainWay(layout: StageLayout, chain: readonly CaptionView[], first: number): Way {
-  const route = createRouter(layout, slotOf);
+function chainWay(layout: Picture, chain: readonly CaptionView[], first: number): Way {
+  const route = createRouter(layout, podsOn);
   const standing = new Map<string, number>();
   const hops: Hop[] = [];
   const paths: string[] = [];
   let before: string | undefined;
   for (const [at, caption] of chain.entries()) {
-    const acting = placeOf(caption);
-    if (acting === undefined) continue;
-    // Where a machine stands in one line, it stands for its processes.
-    const isDrawn = discAt(layout, acting, 0) !== undefined;
-    const place = isDrawn ? acting : acting.slice(0, acting.indexOf("/") + 1);
+    const place = placeOf(caption);
+    if (place === undefined) continue;
     const others = standing.get(place) ?? 0;
-    const hop = discAt(layout, place.replace(/kubelet$/, ""), first + at, others);
+    const hop = discAt(layout, place, first + at, others);
     if (!hop) continue;
     standing.set(place, others + 1);
     hops.push(hop);
@@ -154,7 +142,7 @@ export interface Lit {
   readonly first: number | undefined;
 }
 
-export function wayOf(layout: StageLayout, { captions, first }: Lit): Way {
+export function wayOf(layout: Picture, { captions, first }: Lit): Way {
   const [one] = captions;
   if (first === undefined) return one ? decisionWay(layout, one) : { hops: [], paths: [] };
   const chain = chainWay(layout, captions, first);

@@ -1,22 +1,17 @@
 import { describe, expect, it } from "vitest";
-import { stageLayout } from "./layout";
-import { crosses, partedBy, wireSegments } from "./wire-paths";
-import { dropX, railY } from "./routes";
+import { stagePicture } from "./testing/stage-picture";
+import { crosses, partedBy, controlWires, serviceWires } from "./wire-paths";
+import { bottom, centreX } from "./layout/geometry";
+import { railY } from "./layout/lanes";
+import { slotRect } from "./layout/pod-places";
 
-const layout = stageLayout({
-  masters: [1, 2, 3].map((n) => ({ id: `master-${n}`, index: n - 1 })),
-  workers: [1, 2, 3].map((n) => ({ id: `worker-${n}`, index: n - 1 })),
-  workerMode: "card",
-  podLevel: "card",
-  columns: 4,
-  cloud: true,
-});
+const layout = stagePicture();
 
 describe("a stroke across the wires", () => {
   it("parts a worker from everyone", () => {
     const card = layout.hosts.get("worker-2");
     if (!card) throw new Error("no worker-2");
-    const x = dropX(card);
+    const x = centreX(card);
     expect(partedBy(layout, [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([["worker-2", "*"]]);
   });
 
@@ -39,6 +34,18 @@ describe("a stroke across the wires", () => {
 });
 
 it("names each wire once", () => {
-  const ids = wireSegments(layout).map(({ id }) => id);
+  const ids = controlWires(layout).map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
+});
+
+it("leads from a Service to each of its pods; to squares there is one line for their machine", () => {
+  const endpoints = () => [0, 1].map((slot) => ({ uid: `pod-${slot}`, node: "worker-2", slot }));
+  const lines = (picture: typeof layout) =>
+    serviceWires(picture, endpoints).filter(({ kind }) => kind === "endpoint");
+  const few = stagePicture({}, { slots: 2 });
+  const pods = [0, 1].map((slot) => slotRect(few, "worker-2", slot)!);
+  expect(lines(few).map(({ points }) => points.at(-1))).toEqual(
+    pods.map((pod) => [centreX(pod), bottom(pod)]),
+  );
+  expect(lines(stagePicture({}, { slots: 20 }))).toMatchObject([{ pods: ["pod-0", "pod-1"] }]);
 });

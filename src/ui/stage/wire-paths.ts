@@ -1,138 +1,107 @@
-/** The wires as paths, and which hosts a stroke across them means to part: pure geometry. */
-import type { Rect, StageLayout } from "./layout";
-import { busAbove, dropX, isBeside, ownWire, railY, userBusY, userDropX } from "./routes";
+/** The wires as lines, and which hosts a stroke across them means to part: pure geometry. */
+import type { PodView } from "../../worker/protocol/protocol";
+import { bottom, centreX, centreY, line, right, type Point } from "./layout/geometry";
+import { belowPod, cardOf, controlLane, dataLane, railY } from "./layout/lanes";
+import { processRect, type StageLayout } from "./layout/layout";
+import type { Picture } from "./routes";
 
-export interface WireSegment {
+type Pair = readonly [string, string];
+
+export interface Wire {
   readonly id: string;
-  readonly kind: "api" | "rail" | "users";
-  readonly path: string;
-  /** Hosts without which the wire is dead: shown broken. */
-  readonly ends: readonly string[];
-  /** The piece that a stroke must cross to cut it, and what that parts: host from host, or from all ("*"). */
-  readonly piece?: readonly [number, number, number, number];
-  readonly parts: readonly (readonly [string, string])[];
+  /** `endpoint`: from a Service to a pod. */
+  readonly kind: "api" | "rail" | "users" | "endpoint";
+  readonly source: string;
+  readonly target: string;
+  readonly points: readonly Point[];
+  /** What a stroke across its first piece parts: host from host, or from all ("*"). */
+  readonly parts?: readonly Pair[];
+  /** Uids of the pods that it leads to. */
+  readonly pods?: string[];
 }
 
-function rails(layout: StageLayout): WireSegment[] {
-  const y = railY(layout);
-  const wires: WireSegment[] = [];
-  for (let at = 1; at < layout.masters.length; at++) {
-    const left = layout.masters[at - 1] ?? "";
-    const right = layout.masters[at] ?? "";
-    const a = layout.hosts.get(left);
-    const b = layout.hosts.get(right);
-    if (!a || !b) continue;
-    const x0 = a.x + a.w;
+const BALANCER = "load-balancer";
+
+function rails(layout: StageLayout): Wire[] {
+  const { masters, hosts } = layout;
+  return masters.slice(1).flatMap((target, at) => {
+    const source = masters[at] ?? "";
+    const [a, b] = [hosts.get(source), hosts.get(target)];
+    if (!a || !b) return [];
     // The rail joins all members: parting it here parts every pair across.
-    const parts = layout.masters
-      .slice(0, at)
-      .flatMap((one) => layout.masters.slice(at).map((other) => [one, other] as const));
-    wires.push({
-      id: `rail-${at}`,
-      kind: "rail",
-      path: `M${x0} ${y}H${b.x}`,
-      ends: [left, right],
-      piece: [x0, y, b.x, y],
-      parts,
-    });
-  }
-  return wires;
+    const parts = masters
+      .slice(0, at + 1)
+      .flatMap((one) => masters.slice(at + 1).map((other): Pair => [one, other]));
+    const points: Point[] = [
+      [right(a) - 7, railY(layout)],
+      [b.x + (layout.detail === "tight" ? 0 : 7), railY(layout)],
+    ];
+    return { id: `rail ${target}`, kind: "rail", source, target, points, parts };
+  });
 }
 
-/** What the wires to the workers end at: their cards, or the racks that they stand in. */
-const workerCards = (layout: StageLayout): readonly (readonly [string, Rect])[] =>
-  layout.workerMode === "rack"
-    ? layout.racks.map(({ id, rect }) => [id, rect] as const)
-    : [...layout.hosts].filter(([id]) => layout.workers.includes(id));
-
-/** The wire that only this machine has. */
-function dropTo(layout: StageLayout, id: string, card: Rect, parts: WireSegment["parts"]): WireSegment {
-  const [x, from, to] = ownWire(layout, id, card);
-  return {
-    id: `drop-${id}`,
-    kind: "api",
-    path: `M${x} ${from}V${to}`,
-    ends: [id],
-    piece: [x, from, x, to],
-    parts,
-  };
+/** The wires of the control plane. */
+export function controlWires(layout: StageLayout): Wire[] {
+  const { masters, workers, hosts, lineY } = layout;
+  const shared: Wire[] = [];
+  let end = layout.rows.workers.x;
+  const own = ["workstation", "cloud", ...masters, ...workers].flatMap((target): Wire | [] => {
+    const [port, next, ...rest] = controlLane(layout, target);
+    if (!port || !next) return [];
+    const wire = { kind: "api", source: BALANCER, target } as const;
+    if (rest.length > 0) shared.push({ ...wire, id: `to ${target}`, points: [next, ...rest] });
+    else end = Math.max(end, next[0]);
+    // It leaves from the API server, where the parts below that leave a gap.
+    const [api, below] = ["kube-apiserver", "kube-scheduler"].map((name) =>
+      processRect(layout, target, name),
+    );
+    const isHub = api && below && api.w > below.w && bottom(below) + 20 > port[1] && centreX(api) === port[0];
+    const parts: Pair[] = layout.racks.has(target) ? [] : [api ? [BALANCER, target] : [target, "*"]];
+    return { ...wire, id: `wire ${target}`, points: [isHub ? [port[0], bottom(api)] : port, next], parts };
+  });
+  const points: Point[] = [
+    [(hosts.get(BALANCER)?.x ?? 0) - 1, lineY],
+    [end, lineY],
+  ];
+  return [
+    { id: "line", kind: "api", source: "workstation", target: BALANCER, points },
+    ...shared,
+    ...own,
+    ...rails(layout),
+  ];
 }
 
-function workerWires(layout: StageLayout): WireSegment[] {
-  const wires: WireSegment[] = [];
-  const reach = new Map<number, { min: number; max: number }>();
-  const reaches = (bus: number, x: number): void => {
-    const row = reach.get(bus) ?? { min: layout.trunkX, max: layout.trunkX };
-    reach.set(bus, { min: Math.min(row.min, x), max: Math.max(row.max, x) });
-  };
-  for (const [id, card] of workerCards(layout)) {
-    reaches(busAbove(layout, card), dropX(card));
-    const parts = layout.workerMode === "rack" ? [] : ([[id, "*"]] as const);
-    wires.push(dropTo(layout, id, card, parts));
-  }
-  const y = layout.lineY;
-  for (const id of layout.masters) {
-    const card = layout.hosts.get(id);
-    if (card && card.y < y) reaches(y, card.x + card.w / 2);
-  }
-  let bottom = y;
-  // The rows from above, each by its number: its height changes with the picture.
-  for (const [row, [bus, { min, max }]] of [...reach].toSorted(([a], [b]) => a - b).entries()) {
-    bottom = Math.max(bottom, bus);
-    wires.push({ id: `bus-${row}`, kind: "api", path: `M${min} ${bus}H${max}`, ends: [], parts: [] });
-  }
-  const { lb, trunkX } = layout;
-  const right = lb.x + lb.w;
-  const begin = isBeside(lb, y) ? `M${right} ${y}` : `M${right} ${lb.y + lb.h / 2}H${layout.gutterX}V${y}`;
-  const path = `${begin}H${trunkX}V${bottom}`;
-  wires.push({ id: "trunk", kind: "api", path, ends: [], parts: [] });
-  return wires;
-}
+type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
-function usersWires(layout: StageLayout): WireSegment[] {
-  const users = layout.hosts.get("users");
-  if (!users) return [];
-  const from = users.y + users.h / 2;
-  const rows = new Map<number, number>();
-  let path = `M${users.x + users.w} ${from}H${layout.gutterX}`;
-  for (const [, card] of workerCards(layout)) {
-    const y = userBusY(card);
-    rows.set(y, Math.max(rows.get(y) ?? 0, userDropX(card)));
-    path += `M${userDropX(card)} ${y}V${card.y}`;
+/** The users' way: to each Service, and from there to each pod that it sends to. */
+export function serviceWires(layout: Picture, endpointsOf: (service: string) => readonly Endpoint[]): Wire[] {
+  const wires = new Map<string, Wire>();
+  const y = centreY(layout.services);
+  for (const { id: source, from, rect, laneY } of layout.shown) {
+    const before = layout.hosts.get(from) ?? layout.shown.find(({ id }) => id === from)?.rect;
+    if (before) {
+      // Below whoever stands between them.
+      const isNext = rect.x - right(before) < 40;
+      const points = isNext
+        ? line([right(before), y], y, rect.x)
+        : line([centreX(before), y], bottom(rect) + 3, centreX(rect), y);
+      wires.set(source, { id: source, kind: "users", source: from, target: source, points });
+    }
+    for (const { uid, node, slot } of endpointsOf(source)) {
+      const target = cardOf(layout, node);
+      const card = layout.hosts.get(target);
+      const inner = belowPod(layout, node, slot);
+      if (!card) continue;
+      const lane = dataLane(layout, card, inner.at(-1)?.[0] ?? 0, laneY);
+      const points = [...inner.slice(0, -1), ...lane, ...line([centreX(rect), laneY], y)].toReversed();
+      // Lines that end at the machine are one.
+      const id = `${source} ${inner.length > 1 ? uid : target}`;
+      if (!wires.get(id)?.pods?.push(uid))
+        wires.set(id, { id, kind: "endpoint", source, target, points, pods: [uid] });
+    }
   }
-  for (const [y, to] of rows) path += `M${layout.gutterX} ${from}V${y}H${to}`;
-  return [{ id: "users", kind: "users", path, ends: [], parts: [] }];
+  return [...wires.values()];
 }
-
-/** Every wire of a layout. */
-export function wireSegments(layout: StageLayout): readonly WireSegment[] {
-  const wires: WireSegment[] = [];
-  const { lb } = layout;
-  for (const id of layout.masters) {
-    const card = layout.hosts.get(id);
-    if (!card) continue;
-    wires.push(dropTo(layout, id, card, [["load-balancer", id]]));
-  }
-  for (const id of ["workstation", "cloud"]) {
-    const card = layout.hosts.get(id);
-    if (!card) continue;
-    const right = card.x + card.w;
-    const isLevel = isBeside(card, layout.lineY);
-    const y = isLevel ? layout.lineY : card.y + card.h / 2;
-    const path = isLevel ? `M${right} ${y}H${lb.x}` : `M${right} ${y}H${layout.gutterX}V${layout.lineY}`;
-    wires.push({
-      id,
-      kind: "api",
-      path,
-      ends: [id],
-      piece: [right, y, Math.max(lb.x, layout.gutterX), y],
-      parts: [[id, "*"]],
-    });
-  }
-  return [...wires, ...rails(layout), ...workerWires(layout), ...usersWires(layout)];
-}
-
-type Point = readonly [number, number];
 
 const side = (a: Point, b: Point, c: Point): number =>
   Math.sign((b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]));
@@ -141,11 +110,8 @@ const side = (a: Point, b: Point, c: Point): number =>
 export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
   side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 
-/** What a stroke from `a` to `b` (world coordinates) parts. */
-export function partedBy(layout: StageLayout, a: Point, b: Point): readonly (readonly [string, string])[] {
-  const parted: (readonly [string, string])[] = [];
-  for (const { piece, parts } of wireSegments(layout)) {
-    if (piece && crosses(a, b, [piece[0], piece[1]], [piece[2], piece[3]])) parted.push(...parts);
-  }
-  return parted;
-}
+/** What a stroke from `a` to `b` parts. */
+export const partedBy = (layout: StageLayout, a: Point, b: Point): readonly Pair[] =>
+  controlWires(layout).flatMap(({ points: [from, to], parts = [] }) =>
+    from && to && crosses(a, b, from, to) ? parts : [],
+  );

@@ -33,7 +33,7 @@ export interface Explained {
   readonly verdicts: readonly Verdict[];
 }
 
-/** What the middle of the stage shows, in its own units, and how large. */
+/** What the middle of the stage shows, and how large, in units that are the same on every screen. */
 export interface Camera {
   readonly x: number;
   readonly y: number;
@@ -161,6 +161,9 @@ export const inspect = (entity: Entity, tab: InspectorTab = "summary"): void =>
 
 export const openMenu = (entity: Entity, x: number, y: number): void =>
   set({ selected: entity, menu: { entity, x, y } });
+
+/** The user has the camera. `null` while they still move it. */
+export const takeCamera = (camera: Camera | null): void => set({ ownsCamera: true, camera });
 
 /** Gives the camera back: the stage then shows everything again. */
 export const recentre = (): void => set({ ownsCamera: false, camera: null });

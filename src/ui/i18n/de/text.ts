@@ -3,9 +3,15 @@ import type { Words } from "../text";
 import { compare, keep, situations } from "./keep";
 import { panels } from "./panels";
 import { plural } from "./plural";
+import { status } from "./status";
+import { selected } from "./selected";
+import { stage } from "./stage";
 
 export const text: Words["text"] = {
   ...panels,
+  ...status,
+  ...selected,
+  ...stage,
   appName: "Kubarium",
   starting: "Der Cluster entsteht…",
   catchingUp: (time) => `Holt auf: ${time}`,
@@ -41,23 +47,6 @@ export const text: Words["text"] = {
   compare,
   keep,
   situations,
-
-  health: {
-    users: "Nutzer sehen Fehler",
-    shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
-    label: "Zustand des Clusters",
-    etcd: (up, total) => `${up}/${total} etcd`,
-    writes: {
-      ok: "Schreiben geht",
-      electing: "kein Leader: Wahl läuft",
-      "no-quorum": "kein Quorum: Schreiben scheitert",
-      "no-api": "API nicht erreichbar",
-    },
-    slowWrites: (seconds) => `Schreiben dauert ${seconds.replace(".", ",")} s`,
-    nodes: (ready, total) => `${ready}/${total} Nodes bereit`,
-    reallyDown: (count) => `(${count === 1 ? "einer ist" : `${count} sind`} tot)`,
-    pods: (ready, wanted) => `${ready}/${wanted} Pods bereit`,
-  },
 
   top: {
     whatIf: "Was wäre, wenn…",
@@ -191,123 +180,6 @@ export const text: Words["text"] = {
     },
   },
 
-  volume: {
-    title: "Volumes",
-    size: "Größe",
-    state: "Zustand",
-    states: {
-      waiting: () => "Wartet auf ein Volume",
-      attaching: (pod: string) => `Auf dem Weg zu ${pod}`,
-      used: (pod: string, node: string) => `Benutzt von ${pod} auf ${node}`,
-      free: () => "Kein Pod benutzt es, die Daten bleiben",
-      lost: () => "Sein Volume ist verloren",
-    },
-    tied: (node: string) => `Es liegt auf ${node} selbst und kann nicht woandershin`,
-  },
-
-  stage: {
-    label: "Der Cluster",
-    loadBalancer: "API-Load-Balancer",
-    staticPods: (count) => plural(count, "statischer Pod", "statische Pods"),
-    leading: "führt",
-    leader: (term) => `Leader · Term ${term}`,
-    member: (role, term) => `${role} · Term ${term}`,
-    standby: "Standby",
-    commit: (commit, appended) => `Commit ${commit} · Log ${appended}`,
-    down: "gestoppt",
-    noPower: "kein Strom",
-    cpu: "CPU",
-    memory: "Speicher",
-    lease: (seconds) => (seconds > 0 ? `Lease ${seconds} s` : "Lease abgelaufen"),
-    eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
-    cordoned: "gesperrt",
-    zone: (name) => (/^zone/i.test(name) ? name : `Zone ${name}`),
-    you: "du",
-    kubectl: "kubectl",
-    cloud: "Cloud",
-    cloudDown: "API aus",
-    machines: (count) => plural(count, "Maschine", "Maschinen"),
-    loadBalancers: (count) => plural(count, "Load Balancer", "Load Balancer"),
-    users: "Nutzer",
-    served: (percent) => `${percent} % ok`,
-    noTraffic: "still",
-    rate: (perSecond) => `${perSecond} Anfr./s`,
-    waiting: "Warten auf einen Node",
-    workersRange: (from, to) => `Worker ${from}–${to}`,
-    readyOf: (ready, total) => `${ready}/${total} bereit`,
-    pods: (count) => plural(count, "Pod", "Pods"),
-    slowDisk: (times) => `Ihre Platte ist ${times}-mal so langsam, wie sie sein sollte.`,
-    badLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist schlecht. Ein Klick heilt es.`,
-    late: (ms) => `+${ms} ms`,
-    lost: (share) => `${share} % weg`,
-    cutLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist getrennt. Ein Klick verbindet es.`,
-    more: (count) => `+${count}`,
-    usage: (what, requested, limit, used) =>
-      `${what}: ${requested} angefordert (Requests), ${limit} Limit, ${used} benutzt`,
-    cutHint:
-      "Klicke auf eine Leitung, um sie zu trennen, oder ziehe eine Linie über mehrere. Esc beendet das.",
-    zoomIn: "Vergrößern",
-    zoomOut: "Verkleinern",
-    centre: "Alles zeigen",
-  },
-
-  pocket: {
-    etcd: {
-      leader: "etcd führt",
-      follower: "etcd folgt",
-      candidate: "wirbt um Stimmen",
-      "pre-candidate": "wirbt um Stimmen",
-      learner: "etcd lernt",
-    },
-    noEtcd: "etcd steht",
-    leads: (count) => `führt ${count} weitere`,
-    outside: "Außerhalb",
-    pullPlug: "Ausschalten",
-  },
-
-  pod: {
-    words: {
-      ready: "Bereit",
-      "not-ready": "Nicht bereit",
-      creating: "Entsteht",
-      pending: "Wartet",
-      crash: "Absturz",
-      terminating: "Endet",
-      succeeded: "Fertig",
-      unknown: "Unbekannt",
-      believed: "geglaubt",
-      orphan: "verwaist",
-      "no-image": "Kein Image",
-      failed: "Gescheitert",
-    },
-    ghost: "geglaubt, nicht da",
-    restarts: (count) => plural(count, "Neustart", "Neustarts"),
-    standsIn: "Das Programm ist nicht nachgebildet: Etwas steht dafür da.",
-    mostStandIn: "Die Programme in den Pods sind nur vertreten.",
-    orphaned: "Das Objekt ist gelöscht, doch auf der Maschine läuft der Pod noch.",
-  },
-
-  ledger: {
-    title: "Gewünscht · geglaubt",
-    want: (count) => `gewünscht ${count}`,
-    believed: (count) => `geglaubt ${count}`,
-    really: (count) => `wirklich ${count}`,
-    system: (count) => `System: ${count}`,
-    asDeclared: "wie gewünscht",
-    asking: (now, wish) => `gewünscht ${now} → ${wish}, Anfrage läuft…`,
-    tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
-    mostOffered: (most) => `Sie fordert höchstens ${most} Replicas an. Mit kubectl scale geht mehr.`,
-    job: (done, active) => (active > 0 ? `${done} fertig · ${active} bei der Arbeit` : `${done} fertig`),
-    fewer: (name) => `${name}: eins weniger`,
-    more: (name) => `${name}: eins mehr`,
-    wantField: (name) => `Wie viele ${name}`,
-    oldSet: (revision) => `Revision ${revision}, alt`,
-    newSet: (revision) => `Revision ${revision}, neu`,
-    bounds: (max, min) => `höchstens ${max} insgesamt · mindestens ${min} verfügbar`,
-    image: "Klicken, um das Image zu ändern",
-    pods: (count) => plural(count, "Pod", "Pods"),
-  },
-
   help: {
     title: "Hilfe",
     keys: "Tasten",
@@ -382,52 +254,12 @@ export const text: Words["text"] = {
     traffic: (rate) => (rate === 0 ? "Keine Anfragen" : `${rate} Anfragen pro Sekunde`),
   },
 
-  selection: {
-    label: "Was sich tun lässt",
-    hint: "Wähle eine Maschine, einen Pod oder einen Workload aus, um etwas damit zu tun.",
-    more: "Mehr",
-    open: "Öffnen",
-    crash: "Absturz",
-    delete: "Löschen",
-    image: "Image…",
-    heal: "Verbinden",
-    stop: "Stopp",
-    apiDown: "API aus",
-    apiUp: "API an",
-    rate: (perSecond) => `${perSecond}/s`,
-  },
-
   ask: {
     scale: (name) => `Wie viele Replicas von ${name}?`,
     image: (name) => `Welches Image für ${name}?`,
     ok: "OK",
     cancel: "Abbrechen",
     typed: "Wolltest du einen Befehl eingeben? Öffne zuerst das Terminal.",
-  },
-
-  inspector: {
-    title: "Inspektor",
-    close: "Inspektor schließen",
-    actions: "Aktionen",
-    tabs: {
-      summary: "Überblick",
-      yaml: "YAML",
-      events: "Events",
-      conditions: "Conditions",
-      why: "Warum",
-      network: "Netz",
-    },
-    loading: "Wird gelesen…",
-    gone: "Das gibt es nicht mehr.",
-    noYaml: "Dafür ist kein Objekt aufgezeichnet.",
-    noEvents: "Keine Events.",
-    noConditions: "Keine Conditions.",
-    loops: "Controller: Soll, Ist, und was sie tun",
-    queue: (length) => `Schlange ${length}`,
-    networkOf: (host) => `Was ${host} erreichen kann`,
-    directions: { both: "beide Richtungen", out: "nur ausgehend", in: "nur eingehend" },
-    direction: "Richtung der Trennung",
-    everyone: "alle anderen",
   },
 
   outline: {
@@ -450,22 +282,6 @@ export const text: Words["text"] = {
     none: "noch nirgends",
     want: "Gewünscht",
     more: (count) => `und ${count} weitere`,
-  },
-
-  story: {
-    title: "Verlauf",
-    empty: "Noch ist nichts geschehen.",
-    built: "Der Cluster wurde aufgebaut.",
-    welcome: (want, name) =>
-      want === 1
-        ? `Du wolltest eine Kopie von ${name}. Hier ist sie.`
-        : `Du wolltest ${want} Kopien von ${name}. Hier sind sie.`,
-    restored: (when) => `Dein Cluster, wie er war${when && ` (${when})`}. Jeder Pod ist, wo er stand.`,
-    offers: "Was du jetzt tun könntest",
-    back: "Zurück zu davor",
-    invite: (host) => `Den Stecker von ${host} ziehen`,
-    differs: (time) =>
-      `Diese Sitzung stammt aus einer anderen Version von Kubarium. Ab ${time} verläuft sie hier anders.`,
   },
 
   toast: {

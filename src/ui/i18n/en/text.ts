@@ -1,12 +1,17 @@
 /** Every word the page says by itself, in English. */
 
-import type { PodWord } from "../../../scene/types";
 import { compare, keep, situations } from "./keep";
 import { panels } from "./panels";
 import { plural } from "./plural";
+import { status } from "./status";
+import { selected } from "./selected";
+import { stage } from "./stage";
 
 export const text = {
   ...panels,
+  ...status,
+  ...selected,
+  ...stage,
   appName: "Kubarium",
   starting: "Building the cluster…",
   catchingUp: (time: string) => `Catching up: ${time}`,
@@ -41,23 +46,6 @@ export const text = {
   compare,
   keep,
   situations,
-
-  health: {
-    users: "users get errors",
-    shutOut: (policies: string) => `a policy blocks users: ${policies}`,
-    label: "Health of the cluster",
-    etcd: (up: number, total: number) => `${up}/${total} etcd`,
-    writes: {
-      ok: "writes OK",
-      electing: "no leader: electing",
-      "no-quorum": "no quorum: writes fail",
-      "no-api": "API unreachable",
-    },
-    slowWrites: (seconds: string) => `a write takes ${seconds} s`,
-    nodes: (ready: number, total: number) => `${ready}/${total} nodes ready`,
-    reallyDown: (count: number) => `(${count === 1 ? "one is" : `${count} are`} dead)`,
-    pods: (ready: number, wanted: number) => `${ready}/${wanted} pods ready`,
-  },
 
   top: {
     search: "Search",
@@ -192,124 +180,6 @@ export const text = {
     },
   },
 
-  volume: {
-    title: "Volumes",
-    size: "Size",
-    state: "State",
-    states: {
-      waiting: () => "Waiting for a volume",
-      attaching: (pod: string) => `On its way to ${pod}`,
-      used: (pod: string, node: string) => `Used by ${pod} on ${node}`,
-      free: () => "No pod uses it. Its data stays",
-      lost: () => "Its volume is lost",
-    },
-    tied: (node: string) => `It is a disk of ${node} and cannot move`,
-  },
-
-  stage: {
-    label: "The cluster",
-    loadBalancer: "API load balancer",
-    staticPods: (count: number) => plural(count, "static pod"),
-    leading: "leading",
-    leader: (term: number) => `leader · term ${term}`,
-    member: (role: string, term: number) => `${role} · term ${term}`,
-    standby: "standby",
-    commit: (commit: number, appended: number) => `commit ${commit} · appended ${appended}`,
-    down: "stopped",
-    noPower: "no power",
-    cpu: "cpu",
-    memory: "memory",
-    lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s` : "lease expired"),
-    eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
-    cordoned: "cordoned",
-    zone: (name: string): string => (/^zone/i.test(name) ? name : `zone ${name}`),
-    you: "you",
-    kubectl: "kubectl",
-    cloud: "cloud",
-    cloudDown: "API down",
-    machines: (count: number) => plural(count, "machine"),
-    loadBalancers: (count: number) => plural(count, "load balancer"),
-    users: "users",
-    served: (percent: number) => `${percent} % ok`,
-    noTraffic: "quiet",
-    rate: (perSecond: number) => `${perSecond} req/s`,
-    waiting: "Waiting for a node",
-    workersRange: (from: number, to: number) => `workers ${from}–${to}`,
-    readyOf: (ready: number, total: number) => `${ready}/${total} ready`,
-    pods: (count: number) => plural(count, "pod"),
-    slowDisk: (times: number) => `Its disk is ${times} times as slow as it should be.`,
-    badLink: (a: string, b: string) => `The network between ${a} and ${b} is bad. Click to heal.`,
-    late: (ms: number) => `+${ms} ms`,
-    lost: (share: number) => `${share} % lost`,
-    cutLink: (a: string, b: string) => `The network between ${a} and ${b} is cut. Click to heal.`,
-    more: (count: number) => `+${count}`,
-    usage: (what: string, requested: string, limit: string, used: string) =>
-      `${what}: ${requested} requested, ${limit} limit, ${used} used`,
-    cutHint: "Click a wire to cut it, or draw a line across several. Esc ends.",
-    zoomIn: "Zoom in",
-    zoomOut: "Zoom out",
-    centre: "Re-centre",
-  },
-
-  /** The stage of a phone. */
-  pocket: {
-    etcd: {
-      leader: "etcd leads",
-      follower: "etcd follows",
-      candidate: "seeks votes",
-      "pre-candidate": "seeks votes",
-      learner: "etcd learns",
-    },
-    noEtcd: "etcd stopped",
-    leads: (count: number) => `leads ${count} more`,
-    outside: "Outside",
-    pullPlug: "Power off",
-  },
-
-  pod: {
-    words: {
-      ready: "Ready",
-      "not-ready": "Not ready",
-      creating: "Creating",
-      pending: "Pending",
-      crash: "Crash",
-      terminating: "Ending",
-      succeeded: "Done",
-      unknown: "Unknown",
-      believed: "believed",
-      orphan: "orphan",
-      "no-image": "No image",
-      failed: "Failed",
-    } satisfies Record<PodWord, string>,
-    /** Recorded, and not on its machine. */
-    ghost: "believed, not there",
-    restarts: (count: number) => plural(count, "restart"),
-    standsIn: "Its program is not modelled: something stands in for it.",
-    mostStandIn: "Programs in pods are stand-ins.",
-    orphaned: "Its object is deleted, but it still runs on the machine.",
-  },
-
-  ledger: {
-    title: "Declared · believed",
-    want: (count: number) => `want ${count}`,
-    believed: (count: number) => `believed ${count}`,
-    really: (count: number) => `really ${count}`,
-    system: (count: number) => `System: ${count}`,
-    asDeclared: "as declared",
-    asking: (now: number, wish: number) => `want ${now} → ${wish}, asking…`,
-    tooMany: (replicas: number) => `${replicas} is too many for the stage`,
-    mostOffered: (most: number) => `The stage asks for at most ${most} replicas. Use kubectl scale for more.`,
-    job: (done: number, active: number) => (active > 0 ? `${done} done · ${active} at work` : `${done} done`),
-    fewer: (name: string) => `One ${name} fewer`,
-    more: (name: string) => `One more ${name}`,
-    wantField: (name: string) => `How many ${name}`,
-    oldSet: (revision: number) => `revision ${revision}, old`,
-    newSet: (revision: number) => `revision ${revision}, new`,
-    bounds: (max: number, min: number) => `at most ${max} in all · at least ${min} available`,
-    image: "Click to change the image",
-    pods: (count: number) => plural(count, "pod"),
-  },
-
   help: {
     title: "Help",
     keys: "Keys",
@@ -384,52 +254,12 @@ export const text = {
     traffic: (rate: number) => (rate === 0 ? "No traffic" : `${rate} requests a second`),
   },
 
-  selection: {
-    label: "What can be done",
-    hint: "Select a machine, a pod or a workload to act on it.",
-    more: "More",
-    open: "Open",
-    crash: "Crash",
-    delete: "Delete",
-    image: "Image…",
-    heal: "Heal",
-    stop: "Stop",
-    apiDown: "API down",
-    apiUp: "API up",
-    rate: (perSecond: number) => `${perSecond}/s`,
-  },
-
   ask: {
     scale: (name: string) => `How many replicas of ${name}?`,
     image: (name: string) => `Which image for ${name}?`,
     ok: "OK",
     cancel: "Cancel",
     typed: "Did you mean to type a command? Open the terminal first.",
-  },
-
-  inspector: {
-    title: "Inspector",
-    close: "Close the inspector",
-    actions: "Actions",
-    tabs: {
-      summary: "Summary",
-      yaml: "YAML",
-      events: "Events",
-      conditions: "Conditions",
-      why: "Why",
-      network: "Network",
-    },
-    loading: "Reading…",
-    gone: "This is gone.",
-    noYaml: "No object is recorded for this.",
-    noEvents: "No events.",
-    noConditions: "No conditions.",
-    loops: "Controllers: want, have, and what they do about it",
-    queue: (length: number) => `queue ${length}`,
-    networkOf: (host: string) => `What ${host} can reach`,
-    directions: { both: "both ways", out: "only outgoing", in: "only incoming" },
-    direction: "Direction of a cut",
-    everyone: "every other host",
   },
 
   outline: {
@@ -452,23 +282,6 @@ export const text = {
     none: "nowhere yet",
     want: "Wanted",
     more: (count: number) => `and ${count} more`,
-  },
-
-  story: {
-    title: "Story",
-    empty: "Nothing has happened yet.",
-    built: "The cluster was built.",
-    welcome: (want: number, name: string) =>
-      want === 1
-        ? `You asked for a copy of ${name}. Here it is.`
-        : `You asked for ${want} copies of ${name}. Here they are.`,
-    restored: (when: string) =>
-      `Your cluster, as it was${when && ` on ${when}`}. Every pod is where it stood.`,
-    offers: "What you could do now",
-    back: "Go back to before that",
-    invite: (host: string) => `Pull the plug of ${host}`,
-    differs: (time: string) =>
-      `This session comes from another version of Kubarium. From ${time} on it runs differently here.`,
   },
 
   toast: {

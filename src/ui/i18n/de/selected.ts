@@ -1,0 +1,44 @@
+/** The words about what is selected. */
+import type { Words } from "../text";
+
+export const selected: Pick<Words["text"], "selection" | "inspector"> = {
+  selection: {
+    label: "Was sich tun lässt",
+    hint: "Wähle eine Maschine, einen Pod oder einen Workload aus, um etwas damit zu tun.",
+    more: "Mehr",
+    open: "Öffnen",
+    crash: "Absturz",
+    delete: "Löschen",
+    image: "Image…",
+    heal: "Verbinden",
+    stop: "Stopp",
+    apiDown: "API aus",
+    apiUp: "API an",
+    rate: (perSecond) => `${perSecond}/s`,
+  },
+
+  inspector: {
+    title: "Inspektor",
+    close: "Inspektor schließen",
+    actions: "Aktionen",
+    tabs: {
+      summary: "Überblick",
+      yaml: "YAML",
+      events: "Events",
+      conditions: "Conditions",
+      why: "Warum",
+      network: "Netz",
+    },
+    loading: "Wird gelesen…",
+    gone: "Das gibt es nicht mehr.",
+    noYaml: "Dafür ist kein Objekt aufgezeichnet.",
+    noEvents: "Keine Events.",
+    noConditions: "Keine Conditions.",
+    loops: "Controller: Soll, Ist, und was sie tun",
+    queue: (length) => `Schlange ${length}`,
+    networkOf: (host) => `Was ${host} erreichen kann`,
+    directions: { both: "beide Richtungen", out: "nur ausgehend", in: "nur eingehend" },
+    direction: "Richtung der Trennung",
+    everyone: "alle anderen",
+  },
+};

@@ -1,0 +1,43 @@
+/** The words about what is selected. */
+
+export const selected = {
+  selection: {
+    label: "What can be done",
+    hint: "Select a machine, a pod or a workload to act on it.",
+    more: "More",
+    open: "Open",
+    crash: "Crash",
+    delete: "Delete",
+    image: "Image…",
+    heal: "Heal",
+    stop: "Stop",
+    apiDown: "API down",
+    apiUp: "API up",
+    rate: (perSecond: number) => `${perSecond}/s`,
+  },
+
+  inspector: {
+    title: "Inspector",
+    close: "Close the inspector",
+    actions: "Actions",
+    tabs: {
+      summary: "Summary",
+      yaml: "YAML",
+      events: "Events",
+      conditions: "Conditions",
+      why: "Why",
+      network: "Network",
+    },
+    loading: "Reading…",
+    gone: "This is gone.",
+    noYaml: "No object is recorded for this.",
+    noEvents: "No events.",
+    noConditions: "No conditions.",
+    loops: "Controllers: want, have, and what they do about it",
+    queue: (length: number) => `queue ${length}`,
+    networkOf: (host: string) => `What ${host} can reach`,
+    directions: { both: "both ways", out: "only outgoing", in: "only incoming" },
+    direction: "Direction of a cut",
+    everyone: "every other host",
+  },
+};

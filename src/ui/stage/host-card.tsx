@@ -1,0 +1,117 @@
+/** What the card of a machine has on any stage: its marks, its name, and how it stands. */
+import { clsx } from "clsx";
+import { HardDrive } from "lucide-react";
+import type { ComponentProps, ReactNode } from "react";
+import type { HostView } from "../../worker/protocol/protocol";
+import { Lock, Unplugged } from "../components/glyphs";
+import { withShortNames } from "../i18n/short-names";
+import { text } from "../i18n/text";
+import { sizeText } from "../i18n/units";
+import { useCluster } from "../store/cluster-store";
+import { entityMark } from "./entity";
+import { useSelected, useTruth } from "./use-scene";
+
+interface HostProps {
+  readonly host: HostView;
+}
+
+export const nodeWord = (host: HostView): string => host.node?.word ?? "Unknown";
+
+/** What the cluster believes. `quiet`: only if something is wrong. In a twin, a master that a cloud manages has no Node. */
+export function NodeWord({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
+  const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
+  const word = nodeWord(host);
+  return (
+    !isManaged &&
+    !(quiet && word === "Ready") && (
+      <span className="word" data-word={word}>
+        {word}
+      </span>
+    )
+  );
+}
+
+/** Where the configuration names machines, they differ: each says what it has. */
+export function HostSize({ host }: HostProps): ReactNode {
+  const isNamed = useCluster((state) => state.config.machines !== undefined);
+  return isNamed && <span className="size">{sizeText(host.cpuMilli, host.memoryBytes)}</span>;
+}
+
+export function HostName({ host }: HostProps): ReactNode {
+  const off = useTruth() && !host.powered;
+  const name = useCluster(({ config }) => withShortNames(config)(host.id));
+  const state = `${host.id}: ${nodeWord(host)}${off ? `, ${text.stage.noPower}` : ""}`;
+  return (
+    <button
+      type="button"
+      className="name"
+      data-entity={entityMark("host", host.id)}
+      aria-label={state}
+      title={host.id}
+    >
+      {name}
+    </button>
+  );
+}
+
+/** What was done to it. */
+export function HostSigns({ host }: HostProps): ReactNode {
+  const off = useTruth() && !host.powered;
+  return (
+    <>
+      {host.node?.schedulable === false && (
+        <span className="cordoned" title={text.stage.cordoned}>
+          <Lock size={16} />
+        </span>
+      )}
+      {!off && host.diskSlowdown !== undefined && (
+        <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)} data-slow-disk>
+          <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}
+        </span>
+      )}
+      {off && (
+        <span className="no-power" title={text.stage.noPower}>
+          <Unplugged />
+          <span>{text.stage.noPower}</span>
+        </span>
+      )}
+    </>
+  );
+}
+
+interface HostHeadProps extends HostProps {
+  /** There is room for the name alone. */
+  readonly wordBelow?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** All of that in one line. */
+export function HostHead({ host, wordBelow = false, children }: HostHeadProps): ReactNode {
+  return (
+    <div className="card-head">
+      <HostName host={host} />
+      {!wordBelow && <HostSize host={host} />}
+      {!wordBelow && <NodeWord host={host} quiet={false} />}
+      <span className="aside">
+        {children}
+        <HostSigns host={host} />
+      </span>
+    </div>
+  );
+}
+
+export function HostCard({ host, className, ...rest }: HostProps & ComponentProps<"section">): ReactNode {
+  const truth = useTruth();
+  const selected = useSelected("host", host.id);
+  return (
+    <section
+      className={clsx("card", className, truth && !host.powered && "off", selected && "selected")}
+      data-host={host.id}
+      data-entity={entityMark("host", host.id)}
+      data-believed={nodeWord(host)}
+      data-actual={host.powered ? "on" : "off"}
+      aria-label={host.id}
+      {...rest}
+    />
+  );
+}

@@ -1,0 +1,162 @@
+/** Where the parts of a machine stand on its card. All masters share one plan, and so do all workers. */
+import { bottom, rect, right, type Rect, type Size } from "./geometry";
+
+/** How much a card says: figures below each name, names with air around them, or names set close. */
+export type Detail = "figures" | "names" | "tight";
+
+export const MASTER_PARTS = [
+  "etcd",
+  "kube-apiserver",
+  "kube-scheduler",
+  "kube-controller-manager",
+  "cloud-controller-manager",
+] as const;
+export const NODE_PARTS = ["kubelet", "kube-proxy", "containerd"] as const;
+export type PartName = (typeof MASTER_PARTS)[number] | (typeof NODE_PARTS)[number];
+
+export interface CardPlan extends Size {
+  /** `small`: parts have smaller letters. `signs`: they have no names, and the frame names them. */
+  readonly form: "figures" | "names" | "small" | "signs";
+  readonly head: Rect;
+  /** Below the head: CPU and memory. */
+  readonly resources?: Rect;
+  /** By the name of the process. What has no place here is folded. */
+  readonly parts: ReadonlyMap<string, Rect>;
+  /** The box of containerd, in which the pods lie. */
+  readonly runtime?: Rect;
+  /** Where the system's pods are folded; without it they stand among the others. */
+  readonly system?: Rect;
+  readonly pods: Rect;
+}
+
+/** Between a card's edge and its parts: lines run there. */
+export const PAD = 8;
+/** Widths from which two parts stand side by side: with large letters, and with small ones. */
+const WIDE = 250;
+const TWO_PARTS = { master: 228, worker: 190 };
+export const NARROWEST = { master: 104, worker: 140, small: 96 };
+/** containerd with one row of names. */
+export const LEAST_RUNTIME = 58;
+/** So much of a master's card goes to its parts where pods stand beside them. */
+const BESIDE_PODS = 300;
+
+type Parts = readonly (readonly [PartName, Rect])[];
+
+/** containerd: its name and the system's mark in one line, and the pods below. */
+function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
+  const line = box.h > 80 ? 28 : 24;
+  const name = rect(box.x, box.y, plan.form === "small" ? 92 : 108, line);
+  return {
+    ...plan,
+    parts: new Map([...plan.parts, ["containerd", name]]),
+    runtime: box,
+    system: rect(right(name), box.y, box.w - name.w - 4, line),
+    pods: rect(box.x + 6, bottom(name), box.w - 12, box.h - line - 5),
+  };
+}
+
+function signsIn(names: readonly PartName[], { x, y, w, h }: Rect): Parts {
+  const step = Math.min(32, (w + 2) / names.length);
+  return names.map((name, at) => [name, rect(x + at * step, y, step - 2, h)]);
+}
+
+interface ControlPlane extends Pick<CardPlan, "form" | "head"> {
+  readonly parts: Parts;
+}
+
+/** The API server is the hub: etcd lies above it, and those who decide below. */
+function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
+  const names = MASTER_PARTS.slice(0, cloud ? undefined : -1);
+  const placed = (...rects: readonly Rect[]): Parts =>
+    names.flatMap((name, at) => (rects[at] ? [[name, rects[at]]] : []));
+  if (w < TWO_PARTS.master) {
+    const head = rect(0, 0, w, 30);
+    if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 30, w - 10, 24)) };
+    return { form: "small", head, parts: names.map((name, at) => [name, rect(5, 30 + at * 28, w - 10, 24)]) };
+  }
+  const inner = w - 2 * PAD;
+  const half = (inner - 12) / 2;
+  const second = w - PAD - half;
+  if (detail === "tight") {
+    const cell = (x: number, row: number): Rect => rect(x, 6 + row * 31, half, 26);
+    const parts = placed(cell(second, 0), cell(second, 1), cell(PAD, 2), cell(second, 2), cell(PAD, 1));
+    return { form: "small", head: rect(0, 0, second, 34), parts };
+  }
+  const form = w < WIDE ? "small" : detail;
+  const h = form === "figures" ? 50 : 34;
+  const cell = (x: number, row: number, wide: number): Rect => rect(x, 42 + row * (h + 8), wide, h);
+  const inHead = Math.min(half, 116);
+  const corner = rect(w - PAD - inHead, 7, inHead, 27);
+  const parts = placed(
+    cell(PAD, 0, inner),
+    cell(PAD, 1, inner),
+    cell(PAD, 2, half),
+    cell(second, 2, half),
+    corner,
+  );
+  return { form, head: rect(0, 0, cloud ? corner.x : w, 40), parts };
+}
+
+/** `forPods`: so much higher it is for people's pods; 0 where masters run none. */
+export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
+  const isBeside = forPods > 0 && w >= 2 * BESIDE_PODS;
+  const { form, head, parts } = controlPlane(isBeside ? BESIDE_PODS : w, detail, cloud);
+  const end = Math.max(...parts.map(([, part]) => bottom(part))) + PAD;
+  const h = forPods === 0 ? end : end + forPods + (isBeside ? -LEAST_RUNTIME : PAD);
+  const plan = { form, w, h, head, parts: new Map(parts) };
+  // The system's pods may come to any master. They sit on its upper edge, and take no room from others.
+  if (forPods === 0)
+    return { ...plan, pods: rect(Math.max(PAD, w - 124), -23, Math.min(116, w - 2 * PAD), 28) };
+  const below = rect(PAD, end, w - 2 * PAD, forPods);
+  if (w < NARROWEST.worker || form === "signs") return { ...plan, pods: below };
+  return withRuntime(plan, isBeside ? rect(BESIDE_PODS, PAD, w - BESIDE_PODS - PAD, h - 2 * PAD) : below);
+}
+
+/** A worker whose parts have names; undefined where they have no room. `sized`: machines differ, and say how. */
+export function workerPlan({ w, h }: Size, detail: Detail, sized: boolean): CardPlan | undefined {
+  const isTight = detail === "tight";
+  const form = isTight || w < WIDE ? "small" : detail;
+  const head = rect(0, 0, w, isTight ? 30 : 35);
+  const inner = w - 2 * PAD;
+  const resources = form === "figures" || (sized && !isTight) ? rect(PAD, head.h - 3, inner, 24) : undefined;
+  const top = bottom(resources ?? head);
+  const line = form === "small" ? 26 : 32;
+  const isColumn = w < TWO_PARTS.worker;
+  const first = isColumn ? inner : (inner - 6) * (w < WIDE ? 0.42 : 0.5);
+  const kubelet = rect(PAD, top, first, line);
+  const proxy = isColumn
+    ? { ...kubelet, y: top + line + 4 }
+    : rect(right(kubelet) + 6, top, inner - first - 6, line);
+  const box = rect(PAD, bottom(proxy) + 6, inner, h - bottom(proxy) - 13);
+  if (w < NARROWEST.worker || box.h < (isTight ? LEAST_RUNTIME : LEAST_RUNTIME + 26)) return undefined;
+  const parts = new Map([
+    ["kubelet", kubelet],
+    ["kube-proxy", proxy],
+  ]);
+  return withRuntime({ form, w, h, head, parts, ...(resources && { resources }) }, box);
+}
+
+/** A worker among many: its name, its parts as signs where there is room, and its pods. */
+export function smallPlan({ w, h }: Size): CardPlan | undefined {
+  if (w < NARROWEST.small || h < 44) return undefined;
+  const isBeside = w >= 170;
+  const isBelow = !isBeside && h >= 66;
+  const signs = isBeside ? rect(w - 76, 4, 70, 20) : rect(6, 24, 70, 20);
+  const top = isBelow ? 48 : isBeside ? 28 : 24;
+  const parts = new Map(isBeside || isBelow ? signsIn(NODE_PARTS, signs) : []);
+  const head = rect(0, 0, isBeside ? signs.x : w, 24);
+  return { form: "signs", w, h, head, parts, pods: rect(6, top, w - 12, h - top - 4) };
+}
+
+/** A rack: in the place of pods stand its machines. */
+export function rackPlan({ w, h }: Size): CardPlan | undefined {
+  if (w < 170 || h < 100) return undefined;
+  return {
+    form: "signs",
+    w,
+    h,
+    head: rect(0, 0, w, 28),
+    parts: new Map(),
+    pods: rect(6, 28, w - 12, h - 34),
+  };
+}

@@ -1,0 +1,66 @@
+/** The lanes between the cards, which wires and messages share. Control comes from above, users from below. */
+import { bottom, centreX, centreY, line, passes, right, type Point, type Rect } from "./geometry";
+import { processRect, type StageLayout } from "./layout";
+import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
+import { ROW_GAP } from "./worker-grid";
+
+export const isOutside = (host: string): boolean =>
+  host === "workstation" || host === "users" || host === "cloud";
+
+/** The card on which a machine is drawn: its own, or its rack. */
+export const cardOf = ({ rackOf }: StageLayout, host: string): string => rackOf.get(host) ?? host;
+
+/** Between those outside and the frames. */
+export const gutterX = ({ rows }: StageLayout): number => rows.workers.x - 16;
+
+/** From a card to the load balancer's line. The first piece is the wire that only this host has. */
+export function controlLane(layout: StageLayout, host: string): Point[] {
+  const card = layout.hosts.get(host);
+  const { lineY, rows } = layout;
+  if (!card) return [];
+  if (host === "load-balancer") return [[centreX(card), lineY]];
+  if (host === "workstation")
+    return [
+      [right(card) - 18, lineY],
+      [rows.workers.x - 5, lineY],
+    ];
+  if (isOutside(host))
+    return [[right(card) - 14, card.y + 14], ...line([gutterX(layout), card.y + 14], lineY)];
+  if (card.y < lineY) return line([centreX(card), bottom(card)], lineY);
+  const port: Point = [centreX(card), card.y];
+  return card.y === rows.workers.y ? line(port, lineY) : line(port, card.y - 8, rows.workers.x - 5, lineY);
+}
+
+/** Height of the rail that joins the members of etcd. */
+export function railY(layout: StageLayout): number {
+  const etcd = processRect(layout, layout.masters[0] ?? "", "etcd");
+  return etcd ? centreY(etcd) : 0;
+}
+
+/** From the lower edge of a card down to the height `y`, where the Services are. */
+export function dataLane({ rows }: StageLayout, card: Rect, x: number, y: number): Point[] {
+  const port: Point = [x, bottom(card)];
+  const isLowest = bottom(card) + ROW_GAP > bottom(rows.workers);
+  return isLowest ? line(port, y) : line(port, bottom(card) + 7, right(rows.workers) + 5, y);
+}
+
+/** From a pod down to its card's edge, past the others. For squares and dots the card's edge stands. */
+export function belowPod(layout: StagePlaces, host: string, slot: number | undefined): Point[] {
+  const card = layout.hosts.get(cardOf(layout, host));
+  const pod = slotRect(layout, host, slot);
+  if (!card) return [];
+  const edge: Point[] = [[centreX(card), bottom(card)]];
+  if (!pod || !hasName(pod)) return edge;
+  const parts = [...(layout.plans.get(host)?.parts.keys() ?? [])].map((name) =>
+    processRect(layout, host, name),
+  );
+  const others = [
+    ...parts,
+    ...[...(layout.pods.get(host)?.keys() ?? [])].map((other) => slotRect(layout, host, other)),
+  ];
+  const ways = [
+    line([centreX(pod), bottom(pod)], bottom(card)),
+    line([pod.x, centreY(pod)], centreY(pod), pod.x - POD_GAP / 2, bottom(card)).slice(1),
+  ];
+  return ways.find((way) => !others.some((other) => other && passes(way, other))) ?? edge;
+}

@@ -1,0 +1,167 @@
+import { describe, expect, it } from "vitest";
+import type { ServiceView, TrafficView } from "../../../worker/protocol/protocol";
+import { DEFAULT_CONFIG } from "../../store/cluster-store";
+import { machines, PROJECTOR, stagePicture } from "../testing/stage-picture";
+import { cameraInLink, cameraOnStage } from "./camera";
+import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
+import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
+import { hasName, lettersIn, placePods } from "./pod-places";
+import { placeServices, shownServices } from "./service-places";
+import { zonesOf } from "./worker-grid";
+
+const TERMINAL = { w: 960, h: 335 };
+const SCREENS = {
+  projector: { room: PROJECTOR },
+  "projector with the terminal": { room: TERMINAL },
+  "projector with the inspector": { room: { w: 620, h: 541 } },
+  laptop: { room: { w: 1170, h: 600 }, zoom: 1.07 },
+  "large screen": { room: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
+  tablet: { room: { w: 820, h: 900 }, zoom: 0.85 },
+  "window without room": { room: { w: -20, h: 0 } },
+};
+
+/** What overlaps, or leaves its room. */
+function faults(boxes: Iterable<readonly [unknown, Rect]>, room: Rect): string[] {
+  const all = [...boxes];
+  return all.flatMap(([name, box], at) => [
+    ...(box.w > 0 &&
+    box.h > 0 &&
+    box.x >= room.x &&
+    box.y >= room.y &&
+    right(box) <= right(room) + 0.5 &&
+    bottom(box) <= bottom(room) + 0.5
+      ? []
+      : [`${String(name)} is cut`]),
+    ...all
+      .slice(at + 1)
+      .flatMap(([other, beside]) => (overlap(box, beside) ? `${String(name)} on ${String(other)}` : [])),
+  ]);
+}
+
+describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
+  it.each([1, 2, 3, 4, 5, 6, 7])(
+    "with %i masters nothing overlaps or is cut, and each part has a place",
+    (count) => {
+      for (const workers of [0, 1, 3, 4, 5, 6, 12, 20, 60, 61, 500])
+        for (const podsOnMasters of [false, true]) {
+          const layout = stagePicture({
+            ...screen,
+            workers,
+            podsOnMasters,
+            sized: podsOnMasters,
+            masters: machines("master", count),
+          });
+          const { hosts, plans, rackOf, size, waiting, services } = layout;
+          const cards = new Map([...hosts].filter(([id]) => !rackOf.has(id)))
+            .set("waiting", waiting)
+            .set("services", services);
+          expect(faults(cards, { x: 0, y: 0, ...size }), `${workers} workers`).toEqual([]);
+          expect(machines("worker", workers).every((id) => hosts.has(id))).toBe(true);
+          for (const plan of new Set(plans.values())) {
+            const parts = new Map(plan.parts).set("head", plan.head);
+            if (plan.pods.y > 0) parts.set("pods", plan.pods);
+            expect(faults(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
+          }
+          expect([...plans.get("master-1")!.parts.keys()].slice(0, 5)).toEqual(MASTER_PARTS);
+        }
+    },
+  );
+});
+
+it.each([
+  [PROJECTOR, 3, 3, "names", "names"],
+  [PROJECTOR, 1, 1, "names", "names"],
+  [PROJECTOR, 3, 5, "names", "small"],
+  [PROJECTOR, 7, 4, "small", "small"],
+  [PROJECTOR, 3, 12, "names", "signs"],
+  [TERMINAL, 3, 4, "small", "small"],
+  [TERMINAL, 5, 3, "signs", "small"],
+])("letters keep their size in %o with %i masters and %i workers", (room, count, workers, master, worker) => {
+  const { zoom, plans } = stagePicture({ room, workers, masters: machines("master", count) });
+  expect([zoom, plans.get("master-1")?.form, plans.get("worker-1")?.form]).toEqual([1, master, worker]);
+  expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
+});
+
+describe("pods", () => {
+  const needs = { letters: 9, volumes: false, folded: [100_000], opened: [], named: [] };
+  const planIn = (room: typeof PROJECTOR, workers = 3) =>
+    stagePicture({ room, workers }).plans.get("worker-1")!;
+
+  it.each([
+    [1, "card"],
+    [4, "card"],
+    [6, "name"],
+    [7, "square"],
+    [110, "dot"],
+  ])("%i on a machine are drawn as a %s each", (slots, level) => {
+    const plan = planIn(PROJECTOR);
+    const places = placePods(plan, { ...needs, slots });
+    expect([places.size, places.get(0)?.level, places.get(100_000)?.level]).toEqual([
+      slots + 1,
+      level,
+      "dot",
+    ]);
+    expect(faults(places, plan.runtime!)).toEqual([]);
+  });
+
+  it("keep their places when another comes", () => {
+    const [one, two] = [1, 2].map((slots) => placePods(planIn(PROJECTOR), { ...needs, slots }).get(0));
+    expect(two).toEqual(one);
+  });
+
+  it("keep a name among squares when they are told of", () => {
+    const plan = planIn(TERMINAL, 4);
+    const places = placePods(plan, { ...needs, slots: 4, named: [2] });
+    expect([...places].filter(([, place]) => hasName(place)).map(([slot]) => slot)).toEqual([2]);
+    expect(faults(places, plan.runtime!)).toEqual([]);
+  });
+
+  it("have their whole names where there is room", () => {
+    const place = placePods(planIn(PROJECTOR, 1), { ...needs, slots: 3, letters: 24 }).get(0);
+    expect(lettersIn(place!.w)).toBeGreaterThanOrEqual(24);
+  });
+});
+
+it("gives each named zone columns of its own, also for workers that come later", () => {
+  const workers = ["b", "a", "b", "a", "elsewhere"].map((zone, at) => ({ id: `m${at}`, zone }));
+  const named = workers.slice(0, 3).map(({ id, zone }) => ({ name: id, zone, role: "worker" as const }));
+  expect(zonesOf(DEFAULT_CONFIG, workers).map(({ name }) => name)).toEqual([""]);
+  const { zones, hosts } = stagePicture({ zones: zonesOf({ ...DEFAULT_CONFIG, machines: named }, workers) });
+  const around = (id: string) =>
+    [...zones].flatMap(([name, frame]) => (overlap(frame, hosts.get(id)!) ? name : []));
+  expect(workers.map(({ id }) => around(id))).toEqual([["b"], ["a"], ["b"], ["a"], []]);
+});
+
+it.each(Object.entries(SCREENS))("a link's camera finds its machine on a %s", (_, screen) => {
+  const layout = stagePicture(screen);
+  const card = layout.hosts.get("worker-2")!;
+  const middleOfWorker2 = { x: 601, y: 440, zoom: 2 };
+  const camera = cameraOnStage(layout, middleOfWorker2);
+  expect(camera).toEqual({ x: centreX(card), y: centreY(card), zoom: 604 / card.w });
+  expect(cameraInLink(layout, camera)).toEqual({ ...middleOfWorker2, zoom: expect.closeTo(2) });
+});
+
+describe("on the users' way", () => {
+  const view = (id: string, backends?: string[]) =>
+    [id, { id, name: id, backends } as unknown as ServiceView] as const;
+  const services = Object.fromEntries([view("web"), view("db"), view("shop"), view("in", ["web", "shop"])]);
+  const shown = (site: string, ...wanted: string[]) =>
+    shownServices({ services, traffic: { site, service: "web" } as TrafficView }, wanted);
+
+  it.each([
+    ["", "", ["users>web"]],
+    ["", "db", ["users>web", ">db"]],
+    ["a.example", "", ["users>in", "in>web"]],
+    ["a.example", "shop", ["users>in", "in>web", "in>shop"]],
+  ])("with the site '%s' and '%s' selected stand %o", (site, selected, expected) => {
+    expect(shown(site, selected).map(({ from, id }) => `${from}>${id}`)).toEqual(expected);
+    const layout = stagePicture();
+    const places = placeServices(layout, shown(site, selected));
+    expect(
+      faults(
+        places.map(({ id, rect }) => [id, rect]),
+        layout.services,
+      ),
+    ).toEqual([]);
+  });
+});

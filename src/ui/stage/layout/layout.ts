@@ -1,0 +1,185 @@
+/** Where each machine stands. That follows from the room and the machines, and never from what is told. */
+import { LEAST_RUNTIME, masterPlan, NARROWEST, rackPlan, smallPlan, workerPlan } from "./card-plans";
+import type { CardPlan, Detail } from "./card-plans";
+import { bottom, grown, onCard, rect, right, type Rect, type Size } from "./geometry";
+import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
+
+export interface LayoutInput {
+  /** What is free for the cluster, in pixels of the screen. */
+  readonly room: Size;
+  /** How large it is drawn if it has the room. */
+  readonly zoom: number;
+  /** One reader sits before a large screen. */
+  readonly figures: boolean;
+  readonly masters: readonly string[];
+  readonly zones: readonly Zone[];
+  readonly cloud: boolean;
+  /** Masters run people's pods. */
+  readonly podsOnMasters: boolean;
+  /** Machines differ in size. */
+  readonly sized: boolean;
+}
+
+type WorkerMode = "card" | "small" | "rack";
+
+export interface StageLayout {
+  readonly zoom: number;
+  readonly size: Size;
+  readonly detail: Detail;
+  readonly workerMode: WorkerMode;
+  readonly masters: readonly string[];
+  /** The cards below the masters: workers, or their racks. */
+  readonly workers: readonly string[];
+  /** By id: machines, racks, and who stands outside. A worker in a rack has its cell. */
+  readonly hosts: ReadonlyMap<string, Rect>;
+  /** By the id of each card. */
+  readonly plans: ReadonlyMap<string, CardPlan>;
+  readonly racks: ReadonlyMap<string, readonly string[]>;
+  /** By worker. */
+  readonly rackOf: ReadonlyMap<string, string>;
+  /** What the cards of each kind take together. */
+  readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
+  readonly frames: Readonly<Record<"masters" | "workers", Rect | undefined>>;
+  readonly zones: ReadonlyMap<string, Rect>;
+  /** Height of the load balancer's line, which all share who ask the API. */
+  readonly lineY: number;
+  readonly waiting: Rect;
+  /** The row of the Services, on the users' way. */
+  readonly services: Rect;
+}
+
+export const RACK_SIZE = 100;
+const MOST = { card: 20, small: 60 };
+/** So few workers keep the names of their parts, even at the cost of smaller letters. */
+const FEW = 5;
+/** A wider master would only be emptier. */
+const WIDEST_MASTER = 480;
+const ZONE_NAME = 22;
+
+function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
+  const all = zones.flatMap(({ workers }) => workers);
+  const racks = new Map<string, readonly string[]>();
+  // No name of a machine has a space.
+  for (let at = 0; at < all.length; at += RACK_SIZE) racks.set(`rack ${at}`, all.slice(at, at + RACK_SIZE));
+  return racks;
+}
+
+const rackCell = ({ x, y, w, h }: Rect, at: number): Rect =>
+  rect(x + ((at % 10) * w) / 10, y + (Math.floor(at / 10) * h) / 10, w / 10, h / 10);
+
+const countOf = ({ zones }: LayoutInput): number =>
+  zones.reduce((sum, { workers }) => sum + workers.length, 0);
+
+/** The masters' row. `below`: what wires and Services need of the height. */
+function placeMasters(
+  input: LayoutInput,
+  band: Rect,
+  detail: Detail,
+  below: number,
+): { plan: CardPlan; row: Rect } {
+  const { masters, cloud, podsOnMasters } = input;
+  const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
+  const w = podsOnMasters ? each : Math.min(WIDEST_MASTER, each);
+  const bare = masterPlan(w, detail, cloud, 0);
+  const top = detail === "tight" && bare.form !== "signs" ? 8 : 26;
+  const spare = band.h - top - bare.h - below;
+  const share = countOf(input) === 0 ? spare - 60 : (spare - 110) / 2.5;
+  const plan = podsOnMasters
+    ? masterPlan(w, detail, cloud, Math.max(LEAST_RUNTIME, Math.floor(share)))
+    : bare;
+  return { plan, row: { ...band, y: top, h: plan.h } };
+}
+
+function attempt(
+  input: LayoutInput,
+  workerMode: WorkerMode,
+  detail: Detail,
+  zoom: number,
+): StageLayout | undefined {
+  const size = { w: Math.floor(input.room.w / zoom), h: Math.floor(input.room.h / zoom) };
+  const isTight = detail === "tight";
+  const isFramed = !isTight || workerMode === "small";
+  const left = isTight ? 108 : 120;
+  const band = rect(left, 0, size.w - left - 22, size.h);
+  const racks = racksOf(workerMode === "rack" ? input.zones : []);
+  const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
+  const named = zones.some(({ name }) => name !== "") ? ZONE_NAME : 0;
+  const [between, under] = isFramed ? [74, 56 + named] : [52, 42 + named];
+  const { plan, row } = placeMasters(input, band, detail, between + under);
+  const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
+  const planFor = {
+    card: (card: Size) => workerPlan(card, detail, input.sized),
+    small: smallPlan,
+    rack: rackPlan,
+  };
+  const grid = workerGrid(zones, area, countOf(input) === 0 ? smallPlan : planFor[workerMode]);
+  if (!grid || plan.w < NARROWEST.master) return undefined;
+
+  const hosts = new Map(grid.cards);
+  const plans = new Map([...grid.cards.keys()].map((id) => [id, grid.plan]));
+  const first = left + Math.floor((band.w + COLUMN_GAP - input.masters.length * (plan.w + COLUMN_GAP)) / 2);
+  for (const [at, id] of input.masters.entries()) {
+    hosts.set(id, {
+      ...row,
+      x: (first - left < COLUMN_GAP ? left : first) + at * (plan.w + COLUMN_GAP),
+      w: plan.w,
+    });
+    plans.set(id, plan);
+  }
+  for (const [id, card] of grid.cards)
+    for (const [at, worker] of racks.get(id)?.entries() ?? [])
+      hosts.set(worker, rackCell(onCard(card, grid.plan.pods), at));
+  const lineY = bottom(row) + (isFramed ? 24 : 19);
+  const services = { ...band, y: size.h - (isTight ? 30 : 36), h: isTight ? 28 : 32 };
+  const outside = (y: number, h: number): Rect => rect(2, y, left - 22, h);
+  if (input.cloud) hosts.set("cloud", outside(row.y + 6, detail === "figures" ? 120 : 46));
+  hosts.set("workstation", outside(lineY - 14, 46));
+  hosts.set("users", detail === "figures" ? outside(size.h - 66, 66) : outside(size.h - 46, 46));
+  const balancer = rect(left - 4, lineY + 2, detail === "figures" ? 220 : 114, 22);
+  hosts.set("load-balancer", balancer);
+  return {
+    zoom,
+    size,
+    detail,
+    workerMode,
+    hosts,
+    plans,
+    racks,
+    lineY,
+    services,
+    rackOf: new Map([...racks].flatMap(([rack, workers]) => workers.map((id) => [id, rack]))),
+    masters: input.masters,
+    workers: [...grid.cards.keys()],
+    rows: { masters: row, workers: area },
+    frames: {
+      masters: !isTight || plan.form === "signs" ? grown(row, 11, 14, 9) : undefined,
+      workers: isFramed ? grown(area, 11, 14, 8 + named) : undefined,
+    },
+    zones: new Map([...grid.zones].map(([name, zone]) => [name, grown(zone, 4, 4, ZONE_NAME + 2)])),
+    waiting: rect(right(balancer) + 30, lineY + 3, right(band) - right(balancer) - 30, 28),
+  };
+}
+
+/** Detail goes in a fixed order: the figures, the air, the names of the workers' parts. Only then does all shrink. */
+export function stageLayout(given: LayoutInput): StageLayout {
+  const input = { ...given, room: { w: Math.max(80, given.room.w), h: Math.max(80, given.room.h) } };
+  const count = countOf(input);
+  // Before a large screen somebody sits close: other people's clusters, and larger ones, get the room.
+  const near = !input.figures ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
+  const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
+    const at = (detail: Detail): StageLayout | undefined =>
+      attempt(input, mode, detail, input.zoom * near * share);
+    return (input.figures ? at("figures") : undefined) ?? at("names") ?? at("tight");
+  };
+  const shares = count > MOST.card ? [] : count <= FEW || input.figures ? [1, 0.9, 0.8, 0.7] : [1];
+  let layout: StageLayout | undefined;
+  for (const share of shares) layout ??= fit("card", share);
+  for (let share = 1; !layout; share *= 0.92) layout = fit(count <= MOST.small ? "small" : "rack", share);
+  return layout;
+}
+
+/** Where a process is drawn; undefined where it is folded. */
+export function processRect({ hosts, plans }: StageLayout, host: string, name: string): Rect | undefined {
+  const [card, part] = [hosts.get(host), plans.get(host)?.parts.get(name)];
+  return card && part && onCard(card, part);
+}

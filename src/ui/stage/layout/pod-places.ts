@@ -1,0 +1,151 @@
+/** Where pods stand on their machine: people's large, the system's small. */
+import type { CardPlan } from "./card-plans";
+import { bottom, centreY, onCard, rect, right, type Rect } from "./geometry";
+import type { StageLayout } from "./layout";
+
+/** How much of a pod is drawn: name and state, its name alone, a sign, a colour. */
+export type PodLevel = "card" | "name" | "square" | "dot";
+
+export interface PodPlace extends Rect {
+  readonly level: PodLevel;
+}
+
+/** By slot. Empty where the pods are too many, and are drawn as bars. */
+export type PodPlaces = ReadonlyMap<number, PodPlace>;
+
+/** What a machine has to find room for. */
+export interface PodNeeds {
+  /** Slots for people's pods: as many on each machine of its kind, so that all look alike. */
+  readonly slots: number;
+  /** Of the longest name. */
+  readonly letters: number;
+  /** Volumes stand below their pods. */
+  readonly volumes: boolean;
+  /** Slots of the system's pods: those in the mark, and those that stand among the others. */
+  readonly folded: readonly number[];
+  readonly opened: readonly number[];
+  /** Slots of pods that are told of or selected: among squares they keep their names. */
+  readonly named: readonly number[];
+}
+
+/** The layout with its pods, by machine. */
+export interface StagePlaces extends StageLayout {
+  readonly pods: ReadonlyMap<string, PodPlaces>;
+}
+
+export const POD_GAP = 6;
+export const VOLUME_HEIGHT = 21;
+const HEIGHT = { card: 47, name: 28 };
+/** One letter of a name, and what stands around all of them. */
+const LETTER = 10.8;
+const FRAME = 12;
+/** `web-x7k2p`. */
+const LEAST_LETTERS = 9;
+const MOST_LETTERS = 28;
+const SIDES = [26, 20, 14, 10, 7];
+/** From one dot of the mark to the next. */
+const DOT = 13;
+
+export const lettersIn = (w: number): number => Math.floor((w - FRAME) / LETTER + 0.01);
+const widthOf = (letters: number): number =>
+  Math.min(MOST_LETTERS, Math.max(LEAST_LETTERS, letters)) * LETTER + FRAME;
+
+/** The button of the mark has its word where there is room. */
+export function systemButton(mark: Rect): Rect {
+  const w = mark.w >= 96 ? 62 : 16;
+  return { ...mark, x: right(mark) - w, w };
+}
+
+/** With names: whole ones if they have room, else in more columns. */
+function withNames(
+  area: Rect,
+  slots: readonly number[],
+  { letters, volumes }: PodNeeds,
+): PodPlaces | undefined {
+  const columnsOf = (w: number): number => Math.floor((area.w + POD_GAP) / (w + POD_GAP));
+  const whole = widthOf(letters);
+  for (let columns = Math.max(1, columnsOf(whole)); columns <= columnsOf(widthOf(0)); columns++) {
+    const w = Math.min(whole + 44, (area.w + POD_GAP) / columns - POD_GAP);
+    for (const level of ["card", "name"] as const) {
+      const step = HEIGHT[level] + 5 + (volumes ? VOLUME_HEIGHT : 0);
+      if (Math.ceil(slots.length / columns) * step - 5 > area.h) continue;
+      const place = (at: number): Rect =>
+        rect(
+          area.x + (at % columns) * (w + POD_GAP),
+          area.y + Math.floor(at / columns) * step,
+          w,
+          HEIGHT[level],
+        );
+      return new Map(slots.map((slot, at) => [slot, { ...place(at), level }]));
+    }
+  }
+  return undefined;
+}
+
+/** Squares in rows, but for those that keep their names. */
+function asSquares(
+  area: Rect,
+  slots: readonly number[],
+  side: number,
+  needs: PodNeeds,
+): PodPlaces | undefined {
+  const places = new Map<number, PodPlace>();
+  const gap = Math.ceil(side / 6) + 1;
+  let { x, y } = area;
+  let high = side;
+  for (const slot of slots) {
+    const isNamed = needs.named.includes(slot);
+    const own = slot >= needs.slots && !needs.opened.includes(slot) ? Math.min(side, DOT - 3) : side;
+    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), HEIGHT.name] : [own, own];
+    if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
+    high = Math.max(high, h);
+    if (y + high > bottom(area)) return undefined;
+    const level = isNamed ? "name" : own >= 20 ? "square" : "dot";
+    places.set(slot, { x, y: isNamed ? y : y + side - own, w, h, level });
+    x += w + gap;
+  }
+  return places;
+}
+
+function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlaces | undefined {
+  for (let names = area.w >= widthOf(0) ? needs.named.length : 0; ; names = Math.floor(names / 2)) {
+    for (const side of SIDES) {
+      const places = asSquares(area, slots, side, { ...needs, named: needs.named.slice(0, names) });
+      if (places) return places;
+    }
+    if (names === 0) return undefined;
+  }
+}
+
+/** Dots from the button to the left, in one row or two. Those that have no room are only counted. */
+function inMark(mark: Rect, slots: readonly number[]): (readonly [number, PodPlace])[] {
+  const end = systemButton(mark).x;
+  const columns = Math.max(0, Math.floor((end - mark.x) / DOT));
+  const rows = slots.length > columns ? 2 : 1;
+  return slots.slice(0, rows * columns).map((slot, at) => {
+    const y = centreY(mark) + 1 + ((at % rows) - rows / 2) * 11;
+    return [slot, { ...rect(end - (Math.floor(at / rows) + 1) * DOT, y, 10, 10), level: "dot" }];
+  });
+}
+
+export function placePods({ pods: area, system }: CardPlan, needs: PodNeeds): PodPlaces {
+  const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
+  if (!system) return inArea(area, [...slots, ...needs.folded], needs) ?? new Map();
+  const places =
+    withNames(area, slots, needs) ??
+    withNames(area, slots, { ...needs, volumes: false }) ??
+    inArea(area, slots, needs);
+  return new Map(places && [...places, ...inMark(system, needs.folded)]);
+}
+
+/** Where a pod is on the stage; undefined where it has no place of its own. */
+export function slotRect(
+  { hosts, pods }: StagePlaces,
+  host: string,
+  slot: number | undefined,
+): PodPlace | undefined {
+  const [card, place] = [hosts.get(host), pods.get(host)?.get(slot ?? -1)];
+  return card && place && { ...place, ...onCard(card, place) };
+}
+
+export const hasName = ({ level }: PodPlace): boolean => level === "card" || level === "name";

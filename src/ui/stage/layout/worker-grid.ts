@@ -1,0 +1,77 @@
+/** The grid of the workers. Each zone has columns of its own. */
+import { compareText } from "../../../shared/compare";
+import type { ClusterConfig, HostView } from "../../../worker/protocol/protocol";
+import type { CardPlan } from "./card-plans";
+import { rect, type Rect, type Size } from "./geometry";
+
+export interface Zone {
+  /** "" for workers that stand in none. */
+  readonly name: string;
+  readonly workers: readonly string[];
+}
+
+/** Only zones that the configuration names count, not those that our cloud gives to every cluster. */
+export function zonesOf(
+  { machines = [] }: ClusterConfig,
+  workers: readonly Pick<HostView, "id" | "zone">[],
+): Zone[] {
+  const given = new Map(
+    machines.flatMap(({ name, role, zone = "" }) => (role === "worker" ? [[name, zone]] : [])),
+  );
+  const names = new Set(given.values());
+  const zones = new Map<string, string[]>();
+  for (const { id, zone } of workers) {
+    const name = given.get(id) ?? (names.has(zone) ? zone : "");
+    if (!zones.get(name)?.push(id)) zones.set(name, [id]);
+  }
+  return [...zones]
+    .map(([name, ids]) => ({ name, workers: ids }))
+    .toSorted((a, b) => compareText(a.name, b.name));
+}
+
+export interface WorkerGrid {
+  readonly plan: CardPlan;
+  readonly cards: ReadonlyMap<string, Rect>;
+  /** What the workers of each named zone take. */
+  readonly zones: ReadonlyMap<string, Rect>;
+}
+
+export const COLUMN_GAP = 12;
+/** Two wires run between rows: the users' and the control plane's. */
+export const ROW_GAP = 22;
+/** Cards look best when they are so much wider than high. */
+const SHAPE = 1.6;
+
+/** The grid with the largest cards and the fewest holes; undefined where no card has room. */
+export function workerGrid(
+  zones: readonly Zone[],
+  area: Rect,
+  planFor: (size: Size) => CardPlan | undefined,
+): WorkerGrid | undefined {
+  const count = zones.reduce((sum, { workers }) => sum + workers.length, 0);
+  let best: { readonly plan: CardPlan; readonly rows: number; readonly score: number } | undefined;
+  for (let rows = 1; rows <= Math.max(1, count); rows++) {
+    const columns = zones.reduce((sum, { workers }) => sum + Math.ceil(workers.length / rows), 0) || 1;
+    const w = Math.floor((area.w + COLUMN_GAP) / columns) - COLUMN_GAP;
+    const h = Math.floor((area.h + ROW_GAP) / rows) - ROW_GAP;
+    const plan = planFor({ w, h });
+    const score = (Math.min(w / SHAPE, h) * count) / (rows * columns);
+    if (plan && score > (best?.score ?? -1)) best = { plan, rows, score };
+  }
+  if (!best) return undefined;
+  const { plan, rows } = best;
+  const cards = new Map<string, Rect>();
+  const frames = new Map<string, Rect>();
+  const step = plan.w + COLUMN_GAP;
+  let { x } = area;
+  for (const { name, workers } of zones) {
+    const columns = Math.ceil(workers.length / rows);
+    for (const [at, id] of workers.entries()) {
+      const y = area.y + Math.floor(at / columns) * (plan.h + ROW_GAP);
+      cards.set(id, rect(x + (at % columns) * step, y, plan.w, plan.h));
+    }
+    if (name !== "") frames.set(name, { ...area, x, w: columns * step - COLUMN_GAP });
+    x += columns * step;
+  }
+  return { plan, cards, zones: frames };
+}

@@ -1,0 +1,140 @@
+/** A master or a worker: each of its parts at the place that the plan gives it. */
+import { memo, useState } from "react";
+import type { ReactNode } from "react";
+import type { HostView, ProcessView } from "../../worker/protocol/protocol";
+import { attempt } from "../actions/requests";
+import { PowerSign } from "../components/glyphs";
+import { text } from "../i18n/text";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { run } from "../store/session";
+import { useUi } from "../store/ui-store";
+import { HostCard, HostName, HostSigns, HostSize, NodeWord } from "./host-card";
+import { HostTimer, LeaseRing } from "./host-timer";
+import { styleOf } from "./layout/geometry";
+import { MachinePods, type MachineProps } from "./machine-pods";
+import { ProcessBox } from "./process-box";
+import { Meters } from "./resources";
+import { useHost, useSelectedOf, useTruth } from "./use-scene";
+
+/** Parts without a place of their own. They open when they are asked for, told of, selected or dead. */
+function FoldedParts({
+  host,
+  parts,
+}: {
+  readonly host: HostView;
+  readonly parts: readonly ProcessView[];
+}): ReactNode {
+  // It closes when something else is selected, or another cluster opens.
+  const now = `${useCluster((state) => state.session)} ${useUi((state) => state.selected?.id ?? "")}`;
+  const [askedAt, setAskedAt] = useState("");
+  if (askedAt !== "" && askedAt !== now) setAskedAt("");
+  const isAsked = askedAt === now;
+  const selected = useSelectedOf("process");
+  const truth = useTruth();
+  const isTold = useCluster(
+    (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
+  );
+  const isOpen =
+    isAsked || isTold || parts.some(({ id, alive }) => id === selected || (truth && host.powered && !alive));
+  const label = text.stage.nodeParts(host.id);
+  return (
+    <>
+      {host.kind === "master" && (
+        <button
+          type="button"
+          className="fold"
+          aria-expanded={isOpen}
+          aria-label={label}
+          title={label}
+          onClick={(event) => {
+            event.stopPropagation();
+            setAskedAt(isAsked ? "" : now);
+          }}
+        >
+          {parts.map(({ id }) => (
+            <i key={id} />
+          ))}
+        </button>
+      )}
+      <div className="folded" hidden={!isOpen} data-away={!isOpen}>
+        {parts.map((process) => (
+          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+        ))}
+      </div>
+    </>
+  );
+}
+
+const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
+
+export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
+  const host = useHost(id);
+  const truth = useTruth();
+  if (!host) return null;
+  const { form, parts, head, resources, runtime, system } = plan;
+  const isWorker = host.kind === "worker";
+  const isAmong = isWorker && form === "signs";
+  const hasWord = isWorker && !isAmong && head.w >= 190;
+  const folded = host.processes.filter(({ name }) => !parts.has(name));
+  const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: id }));
+  return (
+    <HostCard
+      host={host}
+      className={isAmong ? "machine among" : "machine"}
+      data-kind={host.kind}
+      data-form={form}
+      data-density={DENSITY[form]}
+      data-open={!isAmong}
+      data-pods={places.get(0)?.level}
+      data-narrow={plan.w < 228 || undefined}
+    >
+      <div className="card-head" style={styleOf(head)}>
+        <HostName host={host} />
+        {hasWord && <NodeWord host={host} quiet={false} />}
+      </div>
+      {resources && (
+        <div className="meters" style={styleOf(resources)}>
+          <HostSize host={host} />
+          {form === "figures" && <Meters host={host} />}
+        </div>
+      )}
+      {runtime && <div className="runtime" style={styleOf(runtime)} />}
+      {[...parts].map(([name, rect]) => {
+        const process = host.processes.find((one) => one.name === name);
+        return (
+          process && (
+            <ProcessBox
+              key={name}
+              process={process}
+              rect={rect}
+              form={form}
+              etcd={name === "etcd" ? host.etcd : undefined}
+            >
+              {name === "kubelet" && rect.w > 96 && (
+                <LeaseRing host={host} said={form === "figures" && rect.w > 200} />
+              )}
+            </ProcessBox>
+          )
+        );
+      })}
+      <MachinePods id={id} plan={plan} places={places} />
+      {isWorker && (
+        <div className="countdown" style={system && styleOf(system)}>
+          <HostTimer host={host} />
+        </div>
+      )}
+      <div className="tray">
+        {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
+        {!hasWord && <NodeWord host={host} quiet />}
+        <span className="done">
+          <HostSigns host={host} />
+          {truth && !host.powered && plan.w >= 140 && (
+            <button type="button" aria-label={text.menu.powerOn} title={text.menu.powerOn} onClick={powerOn}>
+              <PowerSign />
+            </button>
+          )}
+        </span>
+      </div>
+    </HostCard>
+  );
+});

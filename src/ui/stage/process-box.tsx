@@ -1,0 +1,72 @@
+/** A part of a machine: its name and its state. On a large screen also its figures. */
+import { memo } from "react";
+import type { ReactNode } from "react";
+import type { EtcdView, ProcessView } from "../../worker/protocol/protocol";
+import { Crown, PartSign } from "../components/glyphs";
+import { text } from "../i18n/text";
+import type { CardPlan } from "./layout/card-plans";
+import { styleOf, type Rect } from "./layout/geometry";
+import { partName, processMarks, stateWords } from "./process-marks";
+import { useSelected, useTruth } from "./use-scene";
+
+/** One entry of etcd's log with its gap, and what the name and the crown take. */
+const ENTRY = 16;
+const BESIDE_LOG = 76;
+
+function etcdWords({ role, term, commit, appended }: EtcdView): string {
+  const { leader, member, commit: committed } = text.stage;
+  return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
+}
+
+interface ProcessBoxProps {
+  readonly process: ProcessView;
+  /** undefined: it stands in a row with others. */
+  readonly rect: Rect | undefined;
+  readonly form: CardPlan["form"];
+  readonly etcd?: EtcdView | undefined;
+  readonly children?: ReactNode;
+}
+
+export const ProcessBox = memo(function ProcessBox({
+  process,
+  rect,
+  form,
+  etcd,
+  children,
+}: ProcessBoxProps): ReactNode {
+  const dead = useTruth() && !process.alive;
+  const selected = useSelected("process", process.id);
+  const { w = 0, h = 0 } = rect ?? {};
+  const member = dead ? undefined : etcd;
+  const entries = Math.floor((w - BESIDE_LOG) / ENTRY);
+  const isSeeking = member?.role.endsWith("candidate") === true && entries > 6;
+  const figures = member ? etcdWords(member) : stateWords(process, dead);
+  return (
+    <button type="button" style={rect && styleOf(rect)} {...processMarks(process, dead, selected)}>
+      <span className="named">
+        {form === "signs" ? <PartSign part={process.name} /> : <span>{partName(process.name)}</span>}
+        {isSeeking && <em>{text.pocket.etcd.candidate}</em>}
+        {member && entries > 0 && !isSeeking && (
+          <span className="log" aria-hidden>
+            {member.log.slice(-entries).map(({ index, committed }) => (
+              <i key={index} className={committed ? undefined : "loose"} />
+            ))}
+          </span>
+        )}
+        {!dead && children}
+      </span>
+      {h > 40 && (
+        <span className="figures">
+          {figures.split(/(?= · )/).map((part) => (
+            <span key={part}>{part}</span>
+          ))}
+        </span>
+      )}
+      {!dead && process.role === "leading" && (
+        <span className="lead">
+          <Crown size={17} />
+        </span>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,35 @@
+/** What a process is called, and what its element says of it, on any stage. */
+import { clsx } from "clsx";
+import type { ProcessView } from "../../worker/protocol/protocol";
+import { text } from "../i18n/text";
+import { detailText } from "../i18n/views";
+import { entityMark } from "./entity";
+
+export function partName(process: string): string {
+  const names: Readonly<Record<string, string>> = text.stage.parts;
+  return names[process] ?? process;
+}
+
+export function stateWords(process: ProcessView, dead: boolean): string {
+  if (dead) return text.stage.down;
+  if (process.role === "leading") return text.stage.leading;
+  return process.role === "standby" ? text.stage.standby : detailText(process);
+}
+
+export function processMarks(process: ProcessView, dead: boolean, selected: boolean): Record<string, string> {
+  const state = stateWords(process, dead);
+  return {
+    className: clsx(
+      "proc",
+      process.role === "standby" && !dead && "standby",
+      dead && "dead",
+      selected && "selected",
+    ),
+    "data-entity": entityMark("process", process.id),
+    "data-process": process.id,
+    "data-actual": process.alive ? "on" : "off",
+    "data-role": process.role,
+    "aria-label": [process.id, state].filter(Boolean).join(", "),
+    title: [process.name, state].filter(Boolean).join(" · "),
+  };
+}

@@ -1,0 +1,34 @@
+/** A stage for tests: by default that of a projector with a lesson beside it. */
+import { stageLayout, type LayoutInput } from "../layout/layout";
+import { placePods, type PodNeeds } from "../layout/pod-places";
+import { placeServices } from "../layout/service-places";
+import type { Picture } from "../routes";
+
+export const machines = (kind: string, count: number): string[] =>
+  Array.from({ length: count }, (_, at) => `${kind}-${at + 1}`);
+
+export const PROJECTOR = { w: 960, h: 541 };
+
+export function stagePicture(
+  { workers = 3, ...given }: Partial<LayoutInput> & { readonly workers?: number } = {},
+  needs: Partial<PodNeeds> = {},
+): Picture {
+  const layout = stageLayout({
+    room: PROJECTOR,
+    zoom: 1,
+    figures: false,
+    masters: machines("master", 3),
+    zones: [{ name: "", workers: machines("worker", workers) }],
+    cloud: true,
+    podsOnMasters: false,
+    sized: false,
+    ...given,
+  });
+  const all = { slots: 4, letters: 9, volumes: false, folded: [], opened: [], named: [], ...needs };
+  const pods = new Map([...layout.plans].map(([id, plan]) => [id, placePods(plan, all)]));
+  return {
+    ...layout,
+    pods,
+    shown: placeServices(layout, [{ id: "default/web", letters: 18, from: "users" }]),
+  };
+}

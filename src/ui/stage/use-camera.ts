@@ -1,0 +1,36 @@
+/** Keeps the whole cluster in view until the user takes the camera, or a link brings one. */
+import { useReactFlow, useStore } from "@xyflow/react";
+import type { OnMove } from "@xyflow/react";
+import { useEffect, useRef } from "react";
+import { takeCamera, useUi, type Camera } from "../store/ui-store";
+import { cameraInLink, cameraOnStage } from "./layout/camera";
+import type { StageLayout } from "./layout/layout";
+
+const onMove: OnMove = (event) => {
+  if (event) takeCamera(null);
+};
+
+export function useCamera(
+  layout: StageLayout,
+  top: number,
+): Readonly<Record<"onMove" | "onMoveEnd", OnMove>> {
+  const { setViewport } = useReactFlow();
+  const w = useStore((state) => state.width);
+  const h = useStore((state) => state.height);
+  const owns = useUi((state) => state.ownsCamera);
+  const camera = useUi((state) => state.camera);
+  /** Where the user has just left it: it is there already. */
+  const left = useRef<Camera>(null);
+  useEffect(() => {
+    if (!owns) void setViewport({ x: 0, y: top, zoom: layout.zoom });
+    if (!camera || camera === left.current) return;
+    const { x, y, zoom } = cameraOnStage(layout, camera);
+    void setViewport({ x: w / 2 - x * zoom, y: h / 2 - y * zoom, zoom });
+  }, [owns, camera, layout, top, w, h, setViewport]);
+  const onMoveEnd: OnMove = (event, { x, y, zoom }) => {
+    if (!event || !useUi.getState().ownsCamera) return;
+    left.current = cameraInLink(layout, { x: (w / 2 - x) / zoom, y: (h / 2 - y) / zoom, zoom });
+    takeCamera(left.current);
+  };
+  return { onMove, onMoveEnd };
+}

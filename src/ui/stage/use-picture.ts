@@ -1,0 +1,89 @@
+/** The stage in two steps: the machines, which keep still, and then the pods and Services on them. */
+import { useMemo, useState } from "react";
+import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import type { ClusterState } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import type { CardPlan } from "./layout/card-plans";
+import { stageLayout, type StageLayout } from "./layout/layout";
+import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
+import { placeServices, shownServices, type ShownService } from "./layout/service-places";
+import { zonesOf } from "./layout/worker-grid";
+import { lettersOf, podNeeds } from "./pod-needs";
+import type { Picture } from "./routes";
+import { useUnfolded } from "./unfolded";
+import type { Room } from "./use-room";
+import { useTruth } from "./use-scene";
+import { takenOn, useSlots } from "./use-slots";
+
+export function useLayout({ w, h, zoom, figures }: Room): StageLayout {
+  const masters = useCluster((state) => listsOf(state).masters);
+  const workers = useCluster((state) => listsOf(state).workers);
+  const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
+  const config = useCluster((state) => state.config);
+  const session = useCluster((state) => state.session);
+  const isUsed = useCluster((state) => takenOn(state, listsOf(state).masters) > 0);
+  // Masters keep their box for pods, also while the last of these is replaced.
+  const [usedIn, setUsedIn] = useState<string>();
+  const cluster = `${session} ${config.seed} ${masters.join()}`;
+  if (isUsed && usedIn !== cluster) setUsedIn(cluster);
+  const podsOnMasters = isUsed || usedIn === cluster;
+  return useMemo(() => {
+    const zones = zonesOf(
+      config,
+      workers.flatMap((id) => currentScene()?.hosts[id] ?? []),
+    );
+    const sized = config.machines !== undefined;
+    return stageLayout({ room: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized });
+  }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
+}
+
+/** Of more pods than this the stage draws bars. */
+const MOST_PODS = 600;
+const AS_BARS: PodPlaces = new Map();
+
+interface Needs {
+  /** By machine. */
+  readonly pods: Readonly<Record<string, PodNeeds>>;
+  readonly services: readonly ShownService[];
+}
+
+const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/** Makes a picture anew only where its needs are others: a card whose pods stay is not drawn again. */
+function pictureMaker(layout: StageLayout): (needs: Needs) => Picture {
+  let last: { readonly needs: Needs; readonly picture: Picture } | undefined;
+  return (needs) => {
+    if (last && isSame(last.needs, needs)) return last.picture;
+    const placesOn = (id: string, plan: CardPlan, own = needs.pods[id]): PodPlaces =>
+      (isSame(last?.needs.pods[id], own) ? last?.picture.pods.get(id) : own && placePods(plan, own)) ??
+      AS_BARS;
+    const pods = new Map([...layout.plans].map(([id, plan]) => [id, placesOn(id, plan)]));
+    last = { needs, picture: { ...layout, pods, shown: placeServices(layout, needs.services) } };
+    return last.picture;
+  };
+}
+
+export function usePicture(layout: StageLayout): Picture {
+  const make = useMemo(() => pictureMaker(layout), [layout]);
+  const onWorkers = useSlots();
+  const truth = useTruth();
+  const selected = useUi((state) => state.selected?.id ?? "");
+  const unfolded = useUnfolded((state) => state.systemPods);
+  return useCluster((state: ClusterState) => {
+    const scene = sceneOf(state);
+    const { podsOf, podCount, volumes } = listsOf(state);
+    const told = [selected, ...(scene?.beat?.about ?? [])];
+    const machines = podCount > MOST_PODS ? layout.masters : [...layout.plans.keys()];
+    const letters = lettersOf(machines.flatMap((id) => podsOf[id] ?? []));
+    const withVolumes = new Set(volumes.map((id) => scene?.volumes[id]?.node));
+    const onMasters = takenOn(state, listsOf(state).masters);
+    const pods = machines.map((id): [string, PodNeeds] => {
+      const own = podNeeds(podsOf[id] ?? [], { told, truth, unfolded: unfolded.includes(id) });
+      // The system's pods, once open, take the slots that stand empty.
+      const slots =
+        own.opened.length > 0 ? takenOn(state, [id]) : layout.masters.includes(id) ? onMasters : onWorkers;
+      return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
+    });
+    return make({ pods: Object.fromEntries(pods), services: scene ? shownServices(scene, told) : [] });
+  });
+}

@@ -1,0 +1,25 @@
+/** Which row of machines matters now: the one that a lesson shows as its step begins, until something is told. */
+import { useState } from "react";
+import { firstPart } from "../../shared/path";
+import { useBoard } from "../store/board";
+import { listsOf, sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
+
+/** `hands`: both, as something passes from one to the other. */
+type Row = "masters" | "workers" | "hands";
+
+function toldRow(state: ClusterState): Row {
+  const { about = [], path = [] } = sceneOf(state)?.beat ?? {};
+  const isMaster = (id: string): boolean => listsOf(state).masters.includes(firstPart(id));
+  if (about.length > 0 && about.every(isMaster)) return "masters";
+  return path.some(isMaster) ? "hands" : "workers";
+}
+
+export function useRow(): { readonly row: Row; readonly isShown: boolean } {
+  const shown = useBoard((state) => state.shown);
+  const beat = useCluster((state) => sceneOf(state)?.beat?.id);
+  const told = useCluster(toldRow);
+  const [begun, setBegun] = useState({ step: shown?.at, beat });
+  if (begun.step !== shown?.at) setBegun({ step: shown?.at, beat });
+  const isShown = shown !== null && (beat === undefined || begun.beat === beat);
+  return { row: isShown ? shown.picture : told, isShown };
+}

@@ -1,0 +1,32 @@
+import { useState } from "react";
+import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import type { ClusterState } from "../store/cluster-store";
+import type { HostView, WorkloadView } from "../../worker/protocol/protocol";
+import { isOfSystem } from "../../shared/system-namespace";
+import { isMoving, slotsNeeded } from "./crowd";
+
+const workloadsOf = (state: ClusterState): WorkloadView[] =>
+  listsOf(state).workloads.flatMap((id) => sceneOf(state)?.workloads[id] ?? []);
+
+/** Slots that people's pods take on the fullest of these machines. */
+export function takenOn(state: ClusterState, hosts: readonly string[]): number {
+  const lists = listsOf(state);
+  const last = (id: string): number => lists.podsOf[id]?.findLast((pod) => !isOfSystem(pod))?.slot ?? -1;
+  return hosts.reduce((most, id) => Math.max(most, last(id) + 1), 0);
+}
+
+function neededIn(state: ClusterState): number {
+  const hosts: HostView[] = listsOf(state).workers.flatMap((id) => sceneOf(state)?.hosts[id] ?? []);
+  return slotsNeeded(workloadsOf(state), hosts, takenOn(state, listsOf(state).workers));
+}
+
+/** Slots that each worker needs; while pods come and go there never are fewer than before. */
+export function useSlots(): number {
+  const needed = useCluster(neededIn);
+  const moving = useCluster((state) => isMoving(workloadsOf(state)));
+  const epoch = useCluster((state) => state.epoch);
+  const [shown, setShown] = useState({ epoch, slots: needed });
+  const slots = shown.epoch === epoch && moving ? Math.max(shown.slots, needed) : needed;
+  if (slots !== shown.slots || epoch !== shown.epoch) setShown({ epoch, slots });
+  return slots;
+}
