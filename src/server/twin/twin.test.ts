@@ -9,7 +9,8 @@ import { OneTime } from "../bridge/one-time";
 import { configOfTwin } from "./config";
 import { listCluster } from "./kubectl";
 import { filesAt } from "./files";
-import { fromFiles, parseTwinOptions } from "./program";
+import { parseTwinOptions } from "./program";
+import { fromFiles } from "./sources";
 
 let dir: string;
 const inDir = (...parts: string[]): string => path.join(dir, ...parts);
