@@ -67,7 +67,7 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
   await page.getByRole("button", { name: /^Scenario/ }).click();
-  await page.getByRole("button", { name: /^A Service that finds nobody/ }).click();
+  await page.getByRole("button", { name: /^A Service that finds no pods/ }).click();
   await expect(told(page, "service-empty")).toContainText("The Service web has no pod for its requests");
   await expect(page.locator(".compared")).toContainText(/want 0 \w+.* have 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();

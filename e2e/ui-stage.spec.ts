@@ -90,7 +90,11 @@ test("a menu heeds the keys that it shows, and asks before harm", async ({ page 
   await page.keyboard.press("k");
   await expect(page.getByRole("menu")).toHaveCount(0);
   await expect(page.getByRole("alertdialog", { name: "worker-3: Power off?" })).toBeFocused();
-  await page.keyboard.press("Control+Enter");
+  for (const name of ["Cancel", "Power off"]) {
+    await page.keyboard.press("Tab");
+    await expect(page.getByRole("alertdialog").getByRole("button", { name })).toBeFocused();
+  }
+  await page.keyboard.press("Enter");
   expect(await sent(page)).toContainEqual({ t: "command", command: { type: "power-off", host: "worker-3" } });
   await expect(machine).toBeFocused();
 

@@ -103,7 +103,7 @@ test("a cluster that kubectl wrote into a file stands on the stage, each pod whe
   // What if each machine died? The worst comes first, and its worst moment can be entered.
   await page.getByRole("button", { name: "What if…" }).click();
   const worst = page.locator("[data-future]").first();
-  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 futures, lived in");
+  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
   await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
   await expect(worst).toContainText("cart-0 and another one are gone");
   expect(await faults(page, ".futures")).toEqual([]);
@@ -150,7 +150,7 @@ test("a phone says what was guessed of a twin, and asks what if", async ({ page 
   await expect(page.getByText("Nothing leaves this tab.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "What if…" }).click();
-  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 futures, lived in");
+  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
   await page.locator(".future-strip").first().click();
   await expect(page.locator("section[data-actual=off]")).toBeInViewport({ ratio: 0.9 });
   await page.locator(".thumb .selection").getByRole("button", { name: "Power on" }).click();
@@ -174,7 +174,7 @@ test("a twin says which pods did not start, and gives no verdict on them", async
   await expect(page.locator("[data-twin-faults]")).toContainText(/shop\/db.*password/);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "What if…" }).click();
-  await expect(page.getByRole("heading", { name: /each master loses its power/ })).toBeVisible();
+  await expect(page.getByRole("heading", { name: /one master at a time loses power/ })).toBeVisible();
   await expect(page.locator("[data-future]")).toHaveAttribute("data-finding", "no-verdict");
   await expect(page.locator(".futures [data-twin-faults]")).toContainText("shop/db");
   await page.getByRole("button", { name: "For CI" }).click();

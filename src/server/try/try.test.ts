@@ -411,7 +411,7 @@ describe("futures", () => {
     );
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]])).toEqual([
       ["worker-1 drained", false, expect.stringMatching(/^one is gone for/)],
-      ["one rolled out anew", true, "Nothing is missed."],
+      ["one rolled out anew", true, "No workload is affected."],
     ]);
   });
 
@@ -420,7 +420,7 @@ describe("futures", () => {
     const { report } = await tryThem("--restart each", ...site("both", 2, port), ...site("one", 1, nginx));
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, ...sentences])).toEqual([
       ["both rolled out anew", false, "The rollout does not end.", expect.stringContaining("free ports")],
-      ["one rolled out anew", true, "Nothing is missed."],
+      ["one rolled out anew", true, "No workload is affected."],
     ]);
   });
 
@@ -451,7 +451,7 @@ describe("futures", () => {
       { id: "Ingress/default/pg", order: "Cluster pg" },
     ]);
     expect(report.futures.map(({ holds, sentences }) => [holds, ...sentences])).toEqual([
-      [false, expect.stringContaining("still lacks one copy"), expect.stringContaining("exceeded quota")],
+      [false, expect.stringContaining("still lacks one replica"), expect.stringContaining("exceeded quota")],
     ]);
   });
 });

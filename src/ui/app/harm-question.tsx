@@ -10,15 +10,24 @@ import { useFocusBack } from "../hooks/focus";
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 
-function onKey(event: KeyboardEvent): void {
-  const { key, ctrlKey, metaKey } = event;
-  const command = ctrlKey || metaKey;
-  event.stopPropagation();
-  // The browser keeps its own.
-  if (command && key !== "Enter") return;
-  event.preventDefault();
-  if (key === "Escape") answerAsked(false);
-  if (key === "Enter" && command) answerAsked(true);
+/** Tab goes round the buttons, until a sign is typed: from then on it is meant to complete a command. */
+function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
+  let isTyping = false;
+  return (event) => {
+    const { key, ctrlKey, metaKey, shiftKey } = event;
+    const command = ctrlKey || metaKey;
+    const buttons = [...(panel?.querySelectorAll("button") ?? [])];
+    const at = buttons.findIndex((button) => button === document.activeElement);
+    event.stopPropagation();
+    // The browser keeps its own, and presses a button that has the focus.
+    if (command ? key !== "Enter" : at >= 0 && (key === "Enter" || key === " ")) return;
+    event.preventDefault();
+    if (key === "Escape") answerAsked(false);
+    if (key === "Enter" && command) answerAsked(true);
+    if (key.length === 1 && !event.repeat) isTyping = true;
+    if (isTyping) panel?.focus();
+    else if (key === "Tab") buttons.at(shiftKey ? Math.max(at, 0) - 1 : (at + 1) % buttons.length)?.focus();
+  };
 }
 
 function Asking({ label, name }: { readonly label: string; readonly name: string }): ReactNode {
@@ -26,6 +35,7 @@ function Asking({ label, name }: { readonly label: string; readonly name: string
   useFocusBack();
   useEffect(() => {
     panel.current?.focus();
+    const onKey = keyHandler(panel.current);
     const elsewhere = ({ target }: Event): void => {
       if (target instanceof Node && !panel.current?.contains(target)) answerAsked(false);
     };

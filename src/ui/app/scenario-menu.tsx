@@ -1,5 +1,5 @@
 /** Which cluster: its size, where it stands, a new one, or the same from the start. */
-import { ChevronDown, Plus } from "lucide-react";
+import { ChevronDown, Plus, Server } from "lucide-react";
 import { Popover } from "radix-ui";
 import { useState } from "react";
 import type { FormEvent, ReactNode } from "react";
@@ -169,7 +169,13 @@ function NewClusterForm({ close }: { readonly close: () => void }): ReactNode {
         >
           {text.scenario.reset}
         </Button>
-        <Button className="flex-1" onClick={() => perform(addWorkerAction)}>
+        <Button
+          className="flex-1"
+          onClick={() => {
+            close();
+            perform(addWorkerAction);
+          }}
+        >
           <Plus size={14} aria-hidden />
           {text.scenario.addWorker}
         </Button>
@@ -217,7 +223,8 @@ export function ScenarioMenu(): ReactNode {
       <Popover.Trigger asChild>
         <Button tone="plain" aria-label={`${text.scenario.open}: ${label}`}>
           <span className="max-md:hidden">{label}</span>
-          <span className="md:hidden">{text.scenario.open}</span>
+          <Server size={15} className="flex-none min-[360px]:hidden" aria-hidden />
+          <span className="max-[360px]:hidden md:hidden">{text.scenario.open}</span>
           <ChevronDown size={13} aria-hidden />
         </Button>
       </Popover.Trigger>

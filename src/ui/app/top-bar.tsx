@@ -1,6 +1,6 @@
 /** The top bar: who we are, which cluster, how it is, and the view's switches. */
 import { clsx } from "clsx";
-import { GraduationCap, List, Network, Scissors, Search, Shapes, Share2, Split } from "lucide-react";
+import { GraduationCap, List, Mail, Network, Scissors, Search, Shapes, Share2, Split } from "lucide-react";
 import { lazy } from "react";
 import type { ReactNode } from "react";
 import { ChevronDown, Eye, EyeOff } from "lucide-react";
@@ -28,11 +28,9 @@ const DENSITIES = ["follow", "important", "everything"] as const;
 function DensityMenu(): ReactNode {
   const density = useUi((state) => state.density);
   const trigger = (
-    <Button
-      className="max-[1100px]:hidden"
-      aria-label={`${text.top.density}: ${text.top.densities[density]}`}
-    >
-      {text.top.densities[density]}
+    <Button className="max-[1100px]:hidden" label={`${text.top.density}: ${text.top.densities[density]}`}>
+      <Mail size={15} aria-hidden />
+      <span className="max-[1700px]:hidden">{text.top.densities[density]}</span>
       <ChevronDown size={13} aria-hidden />
     </Button>
   );
@@ -102,7 +100,7 @@ interface TopBarProps {
 /** On the narrowest phones its buttons stand closer. */
 const BAR = clsx(
   "relative z-30 flex h-[44px] flex-none items-center gap-2.5 border-b border-line bg-bg2 px-3.5",
-  "max-sm:gap-1 max-sm:px-1.5 max-[340px]:gap-0",
+  "max-[1500px]:gap-1 max-sm:px-1.5 max-[410px]:gap-0",
 );
 
 const TwinMark = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinMark })));
@@ -112,9 +110,9 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   const isTwin = useCluster((state) => state.twin !== null);
   return (
     <header className={BAR}>
-      <h1 className="flex items-center gap-2 text-[15px] font-[640] tracking-[-0.01em] max-[340px]:sr-only">
+      <h1 className="flex items-center gap-2 text-[15px] font-[640] tracking-[-0.01em] max-[410px]:sr-only">
         <Logo />
-        <span className="max-sm:sr-only">{text.appName}</span>
+        <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1350px]:sr-only"}>{text.appName}</span>
       </h1>
       <div className="h-5 w-px bg-line max-sm:hidden" />
       <ScenarioMenu />
@@ -131,10 +129,14 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
         <GraduationCap size={15} aria-hidden />
         {!small && text.top.lessons}
       </Button>
-      {!small && (
-        <Button label={labelWithKey(text.top.whatIf, "what-if")} onClick={() => perform(whatIfAction)}>
+      {!(small && isTwin) && (
+        <Button
+          icon={small}
+          label={labelWithKey(text.top.whatIf, "what-if")}
+          onClick={() => perform(whatIfAction)}
+        >
           <Split size={15} aria-hidden />
-          <span className="max-[1500px]:hidden">{text.top.whatIf}</span>
+          {!small && <span className="max-[1270px]:hidden">{text.top.whatIf}</span>}
         </Button>
       )}
       <HealthInBar listed={list || forcedList} />

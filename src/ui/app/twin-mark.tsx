@@ -26,7 +26,9 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
     <Popover.Root>
       <Popover.Trigger asChild>
         <Button data-twin title={isWhole ? words.stays : faultSummary(faults)}>
-          <b className={isWhole ? "max-w-[12em] truncate" : "max-w-[4em] truncate"}>{name}</b>
+          <b className={isWhole ? "max-w-[12em] truncate max-[1500px]:max-w-[6em]" : "max-w-[4em] truncate"}>
+            {name}
+          </b>
           {!isWhole && (
             <span className="flex items-center gap-1 text-bad" role="alert">
               <TriangleAlert size={15} aria-hidden />

@@ -75,7 +75,7 @@ function Row({ future }: { readonly future: Future }): ReactNode {
 }
 
 function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
-  const { subject, variations } = useFutures();
+  const { subject, variations, wanted } = useFutures();
   const length = variations[0]?.length ?? LENGTH;
   const words = futureWords();
   return (
@@ -89,6 +89,15 @@ function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
         {futures.map((future) => (
           <Row key={future.id} future={future} />
         ))}
+        {futures.length === 0 &&
+          variations.slice(0, wanted).map(({ id, what }) => (
+            <li key={id}>
+              <p className="lost">
+                <b>{lostText(what)[0]}</b>
+              </p>
+              <p className="text-mut">{words.waiting}</p>
+            </li>
+          ))}
       </ol>
       <Legend />
     </>
@@ -149,7 +158,11 @@ export function WhatIf(): ReactNode {
       {error !== "" && <p role="alert">{error}</p>}
       {variations.length === 0 && <p>{words.none}</p>}
       {shown === "ci" && !isKnob(subject) && <CiLine question={subject} />}
-      {shown === "table" ? <FutureTable futures={sorted} /> : futures.length > 0 && <Rows futures={sorted} />}
+      {shown === "table" ? (
+        <FutureTable futures={sorted} />
+      ) : (
+        (futures.length > 0 || (busy && !isAsked)) && <Rows futures={sorted} />
+      )}
     </section>
   );
 }

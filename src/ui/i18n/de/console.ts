@@ -46,10 +46,10 @@ export const desk: DeskWords = {
   ledHint:
     "Um diese Bühne zu steuern, drücke unter ihr „Von hier aus führen“. Oder öffne das Pult dort, wo geführt wird.",
   lost: "Die Bühne antwortet nicht. Sobald sie es tut, geht es hier weiter.",
-  missed: "Die Bühne hat das nicht gehört",
+  missed: "Die Bühne hat diesen Befehl nicht erhalten",
   otherEngine: "Die Bühne läuft in einer anderen Version von Kubarium. Lade beide Seiten neu.",
   broken: "Das Bild der Bühne steht. Alles andere geht weiter.",
   keptBack:
-    "Die Bühne zeigt deinen eigenen Cluster. Er bleibt dort: Weder die Klasse noch diese Konsole sieht ihn.",
+    "Die Bühne zeigt deinen eigenen Cluster. Er bleibt dort: Weder die Klasse noch dieses Pult sieht ihn.",
   reload: "Neu laden",
 };

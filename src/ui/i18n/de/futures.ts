@@ -9,42 +9,42 @@ const who = (names: readonly string[]): string => {
 };
 const one = (names: readonly string[], single: string, several: string): string =>
   names.length === 1 ? single : several;
-const short = (missing: number): string => (missing === 1 ? "eine Kopie" : `bis zu ${missing} Kopien`);
+const short = (missing: number): string => (missing === 1 ? "eine Replica" : `bis zu ${missing} Replicas`);
 
 export const futures: FutureWords = {
   title: "Was wäre, wenn…",
   whatIf: "Was wäre, wenn",
   questions: {
-    "lose worker": "jeder Worker einmal den Strom verliert",
-    "lose zone": "jede Zone einmal den Strom verliert",
-    "lose master": "jeder Master einmal den Strom verliert",
+    "lose worker": "jeweils ein Worker den Strom verliert",
+    "lose zone": "jeweils eine Zone den Strom verliert",
+    "lose master": "jeweils ein Master den Strom verliert",
     "drain worker": "jeder Worker einmal geleert wird",
     "lose-pod workload": "jeder Workload einen Pod verliert",
     "restart workload": "jeder Workload neu ausgerollt wird",
   },
   knobs: {
-    replicas: "eine andere Zahl von Kopien hätte",
-    tolerationSeconds: "länger oder kürzer auf eine stumme Maschine wartete",
-    maxUnavailable: "mehr oder weniger Kopien auf einmal entbehren dürfte",
+    replicas: "eine andere Zahl von Replicas hätte",
+    tolerationSeconds: "einen toten Node früher oder später verließe",
+    maxUnavailable: "mehr oder weniger Replicas auf einmal entbehren dürfte",
     minAvailable: "ein lockereres oder strengeres Disruption-Budget hätte",
-    periodSeconds: "öfter oder seltener gefragt würde, wie es ihm geht",
+    periodSeconds: "ein anderes Probe-Intervall hätte",
     terminationGracePeriodSeconds: "mehr oder weniger Zeit zum Beenden hätte",
-    averageUtilization: "früher oder später mehr Kopien bekäme",
+    averageUtilization: "früher oder später mehr Replicas bekäme",
   },
   fates: {
     lost: (workload) => `Am Anfang verliert eine Maschine mit ${workload} den Strom.`,
-    renewed: (workload) => `Am Anfang werden alle Kopien von ${workload} erneuert.`,
+    renewed: (workload) => `Am Anfang werden alle Replicas von ${workload} erneuert.`,
     replaced: (workload) =>
       `Am Anfang werden alle Maschinen mit ${workload} zugleich geleert, und ebenso viele neue starten.`,
     hung: (workload) =>
-      `Am Anfang hängt sich eine Kopie von ${workload} auf: Sie läuft, antwortet aber niemandem.`,
-    rushed: (workload) => `Leute kommen. Jede halbe Minute fragen mehr von ihnen ${workload}.`,
+      `Am Anfang hängt sich eine Replica von ${workload} auf: Sie läuft, antwortet aber niemandem.`,
+    rushed: (workload) => `Jede halbe Minute senden mehr Nutzer Anfragen an ${workload}.`,
   },
   values: {
-    replicas: (value) => (value === 1 ? "1 Kopie" : `${value} Kopien`),
+    replicas: (value) => (value === 1 ? "1 Replica" : `${value} Replicas`),
     tolerationSeconds: (value) => (value === 0 ? "sofort" : span(value * 1e6)),
     maxUnavailable: (value) => `${value} %`,
-    minAvailable: (value) => (value === 1 ? "1 Kopie" : `${value} Kopien`),
+    minAvailable: (value) => (value === 1 ? "1 Replica" : `${value} Replicas`),
     periodSeconds: (value) => span(value * 1e6),
     terminationGracePeriodSeconds: (value) => span(value * 1e6),
     averageUtilization: (value) => `${value} %`,
@@ -60,7 +60,7 @@ export const futures: FutureWords = {
   },
   asNow: "so ist es jetzt",
   byValue: "Was daraus folgt",
-  guess: (workload) => `Erst schätzen: Wann hat ${workload} wieder alle Kopien, so wie es jetzt ist?`,
+  guess: (workload) => `Erst schätzen: Wann hat ${workload} wieder alle Replicas, so wie es jetzt ist?`,
   guessAnswers: (workload) =>
     `Erst schätzen: Wie lange scheitern Anfragen an ${workload}, so wie es jetzt ist?`,
   guessHere: (time) => `nach ${time}`,
@@ -77,11 +77,12 @@ export const futures: FutureWords = {
   },
   from: (time, length) => `Ab ${time}, je ${length}. Mit dem Cluster auf der Bühne geschieht nichts.`,
   worstFirst: "Das Schlimmste zuerst",
-  lived: (count, seconds) => `${count === 1 ? "1 Zukunft" : `${count} Zukünfte`}, durchlebt in ${seconds} s`,
-  living: (done, of) => `${done} von ${of} Zukünften sind fertig`,
-  none: "Hier ist nichts, wonach man so fragen könnte.",
-  all: (count, time) => `Alle ${count} durchleben${time && ` (etwa ${time})`}`,
-  chance: "Ist das Zufall?",
+  lived: (count, seconds) => `${count === 1 ? "1 Lauf" : `${count} Läufe`} simuliert in ${seconds} s`,
+  living: (done, of) => `${done} von ${of} Läufen simuliert`,
+  waiting: "Wird simuliert…",
+  none: "Diese Frage passt auf nichts in diesem Cluster.",
+  all: (count, time) => `Alle ${count} simulieren${time && ` (etwa ${time})`}`,
+  chance: "Mit anderen Seeds wiederholen",
   chances: (same, runs, other) =>
     other === ""
       ? `So ist es in allen ${runs} Läufen.`
@@ -103,14 +104,14 @@ export const futures: FutureWords = {
   checkoutHint: "In einem Checkout von Kubarium:",
   copy: "Kopieren",
   copied: "Kopiert",
-  goThere: (time) => `${time} · klicken, um dort zu sein`,
+  goThere: (time) => `${time} · klicken, um dorthin zu springen`,
   open: "Zum schlimmsten Moment",
-  columns: { what: "Was", result: "Was daraus folgt", least: "Wenigste Kopien" },
+  columns: { what: "Was", result: "Was daraus folgt", least: "Wenigste Replicas" },
   fares: {
-    declared: "wie verlangt",
-    fewer: "weniger Kopien als verlangt",
+    declared: "wie gewünscht",
+    fewer: "weniger Replicas als gewünscht",
     failing: "manche Anfragen scheitern",
-    gone: "niemand bekommt Antwort",
+    gone: "alle Anfragen scheitern",
   },
   findings: {
     "gone-for-good": ({ names, after }) =>
@@ -129,21 +130,23 @@ export const futures: FutureWords = {
     frozen: ({ time }) =>
       time === undefined ? "Niemand kann mehr etwas ändern" : `${span(time)} lang kann niemand etwas ändern`,
     "no-verdict": () => "Kein Urteil",
-    nothing: () => "Nichts fehlt",
+    nothing: () => "Kein Workload ist betroffen",
   },
   grounds: {
-    "one-copy": () => "Es gibt nur eine Kopie.",
+    "one-copy": () => "Es gibt nur eine Replica.",
     together: ({ copies }) =>
-      copies === 2 ? "Beide Kopien liefen dort." : `Alle ${copies} Kopien liefen dort.`,
+      copies === 2 ? "Beide Replicas liefen dort." : `Alle ${copies} Replicas liefen dort.`,
     "ended-first": ({ copies }) =>
       copies === 1
-        ? "Die einzige Kopie endete, bevor die neue lief."
-        : `Alle ${copies} Kopien endeten, bevor eine neue lief.`,
+        ? "Die einzige Replica endete, bevor die neue lief."
+        : `Alle ${copies} Replicas endeten, bevor eine neue lief.`,
     "rolls-on": ({ length }) => `Auch nach ${span(length)} geht der Rollout noch weiter.`,
     unkept: () => "Der Pod steht für sich allein: Niemand ersetzt ihn.",
     unled: () => "Was seine Pods führte, wird nicht simuliert: Hier ersetzt sie niemand.",
     others: ({ count }) =>
-      count === 1 ? "Einem weiteren Workload fehlen Kopien." : `${count} weiteren Workloads fehlen Kopien.`,
+      count === 1
+        ? "Einem weiteren Workload fehlen Replicas."
+        : `${count} weiteren Workloads fehlen Replicas.`,
     helpers: ({ names, time }) => {
       const long = time === undefined ? "" : `${span(time)} lang `;
       return `${who(names)} vom Cluster selbst ${one(names, "ist", "sind")} ${long}weg.`;
@@ -152,12 +155,12 @@ export const futures: FutureWords = {
       `${span(time)} lang ${every < 2 ? "scheitern die meisten Anfragen" : `scheitert jede ${every}. Anfrage`}.`,
     grown: ({ from, to }) =>
       from === to
-        ? `Es bleibt bei ${from === 1 ? "einer Kopie" : `${from} Kopien`}.`
-        : `Aus ${from === 1 ? "einer Kopie" : `${from} Kopien`} werden ${to}.`,
+        ? `Es bleibt bei ${from === 1 ? "einer Replica" : `${from} Replicas`}.`
+        : `Aus ${from === 1 ? "einer Replica" : `${from} Replicas`} werden ${to}.`,
     back: ({ time, length }) =>
       time === undefined
-        ? `Diese Kopie ist nach ${span(length)} noch nicht zurück.`
-        : `Nach ${span(time)} sind wieder alle Kopien da.`,
+        ? `Diese Replica ist nach ${span(length)} noch nicht zurück.`
+        : `Nach ${span(time)} sind wieder alle Replicas da.`,
     everywhere: () => "Dort lief nur, was auf jeder Maschine läuft.",
     "other-masters": () => "Die anderen Master machen weiter: Sie sind noch die Mehrheit.",
     frozen: ({ time }) =>
@@ -167,7 +170,7 @@ export const futures: FutureWords = {
     "no-leader": () => "Die Control Plane dieses Zwillings arbeitet nicht.",
     "not-started": ({ names }) =>
       `Nicht beurteilt: ${who(names)}. Pods davon konnten in diesem Zwilling nicht starten.`,
-    "was-down": ({ names }) => `Nicht beurteilt: ${who(names)}. Davon lief schon vorher keine Kopie.`,
+    "was-down": ({ names }) => `Nicht beurteilt: ${who(names)}. Davon lief schon vorher keine Replica.`,
     said: ({ text }) => text,
   },
 };

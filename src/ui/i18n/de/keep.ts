@@ -22,8 +22,8 @@ export const situations: typeof englishSituations = {
   },
   crash: { label: "Eine Version, die abstürzt", about: "Sie startet, endet und startet wieder." },
   selector: {
-    label: "Ein Service, der niemanden findet",
-    about: "Alle Pods sind gesund, die Nutzer sehen Fehler.",
+    label: "Ein Service, der keine Pods findet",
+    about: "Alle Pods sind bereit, die Nutzer sehen Fehler.",
   },
   room: { label: "Pods, die nirgends passen", about: "Sie verlangen mehr, als ein Node hat." },
 };
@@ -46,5 +46,5 @@ export const compare: typeof englishCompare = {
   copies: (believed, really, want) =>
     believed === really
       ? `${believed} von ${want} bereit`
-      : `geglaubt ${believed} · wirklich ${really} von ${want}`,
+      : `geglaubt ${believed} · tatsächlich ${really} von ${want}`,
 };

@@ -25,7 +25,7 @@ export const tries: typeof english = {
         "neu und wartet nach jedem Absturz länger.",
     },
     update: {
-      title: "Viele Kopien starten, dann ihr Image ändern",
+      title: "Viele Replicas starten, dann ihr Image ändern",
       says:
         "Ein Rolling Update arbeitet mit zwei ReplicaSets. Sieh zu, wie es seine Grenzen einhält: Genug Pods sind " +
         "bereit, und nie gibt es zu viele.",

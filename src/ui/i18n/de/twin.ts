@@ -12,7 +12,7 @@ export const twin: TwinWords = {
   asManifests: "Auf diesen anwenden",
   stays: "Nichts verlässt diesen Tab.",
   guessCount: (count) => (count === 1 ? "1 Sache ist geraten" : `${count} Sachen sind geraten`),
-  guessTitle: "Was nicht so ist, wie es war",
+  guessTitle: "Was anders ist als in deinem Cluster",
   more: (count) => `und ${count} weitere`,
   works:
     "Selbsttest bestanden: Scheduler und Controller führen, und die Pods, die bereit waren, sind gestartet.",
@@ -30,7 +30,7 @@ export const twin: TwinWords = {
   },
   guesses: {
     noSuccessors:
-      "Für die Besitzer dieser Pods handelt hier niemand. Geht ein Pod verloren, kommt keiner nach.",
+      "Die Controller dieser Pods werden nicht simuliert. Geht ein Pod verloren, kommt keiner nach.",
     ownersMade: "Sie fehlten. Sie wurden aus ihren Pods gemacht.",
     ownersForgotten: "Ihre Besitzer fehlten. Sie stehen jetzt für sich.",
     nodesMade: "Diese Maschinen fehlten. Ihre Größen sind erfunden.",
@@ -39,7 +39,7 @@ export const twin: TwinWords = {
       "Mit ihnen wäre die Control Plane hier nicht gestartet. Sie wurden geändert oder neu angelegt.",
     imagesRenamed: "Die Datei verbirgt die Namen ihrer Images. Sie haben erfundene.",
     made: "Pods nennen sie, und sie fehlten. Sie sind erfunden.",
-    revisionsMade: "Die Aufzeichnungen ihrer Versionen wurden aus ihren Pods gemacht.",
+    revisionsMade: "Ihre Revisionen wurden aus ihren Pods gemacht.",
     disksRented: "Ihre Platten gehörten einer anderen Cloud. Hier gehören sie dieser, und sie sind leer.",
     emptyVolumes: "Was in diesen Volumes lag, ist nicht hier.",
     valuesLeftOut: "Ihre Werte wurden weggelassen.",

@@ -68,7 +68,7 @@ export const views: Words["views"] = {
     class: "Klasse",
     access: "Zugriff",
     volume: "Volume",
-    policy: "Wenn der Claim geht",
+    policy: "Reclaim Policy",
     attached: "Hängt an",
     address: "Adresse",
     power: "Strom",

@@ -13,45 +13,45 @@ const who = (names: readonly string[]): string => {
   return others === 0 ? first : `${first} and ${others === 1 ? "another one" : `${others} others`}`;
 };
 const is = (names: readonly string[]): string => (names.length === 1 ? "is" : "are");
-const short = (missing: number): string => (missing === 1 ? "one copy" : `up to ${missing} copies`);
+const short = (missing: number): string => (missing === 1 ? "one replica" : `up to ${missing} replicas`);
 
 export const futures = {
   title: "What if…",
   /** Stands before the questions. */
   whatIf: "What if",
   questions: {
-    "lose worker": "each worker loses its power",
-    "lose zone": "each zone loses its power",
-    "lose master": "each master loses its power",
+    "lose worker": "one worker at a time loses power",
+    "lose zone": "one zone at a time loses power",
+    "lose master": "one master at a time loses power",
     "drain worker": "each worker is drained",
     "lose-pod workload": "each workload loses a pod",
     "restart workload": "each workload is rolled out anew",
   } satisfies Record<Question, string>,
   knobs: {
-    replicas: "had another number of copies",
-    tolerationSeconds: "waited more or less for a silent machine",
-    maxUnavailable: "could miss more or fewer copies at a time",
+    replicas: "had another number of replicas",
+    tolerationSeconds: "left a dead node sooner or later",
+    maxUnavailable: "could miss more or fewer replicas at a time",
     minAvailable: "had a looser or a tighter disruption budget",
-    periodSeconds: "were asked more or less often how it is",
-    terminationGracePeriodSeconds: "had more or less time to end",
+    periodSeconds: "had another probe interval",
+    terminationGracePeriodSeconds: "had more or less time to terminate",
     averageUtilization: "were scaled up earlier or later",
   } satisfies Record<Knob, string>,
   /** What befalls it then. */
   fates: {
     lost: (workload: string) => `At the beginning, a machine with ${workload} loses its power.`,
-    renewed: (workload: string) => `At the beginning, all copies of ${workload} are renewed.`,
+    renewed: (workload: string) => `At the beginning, all replicas of ${workload} are renewed.`,
     replaced: (workload: string) =>
       `At the beginning, all machines with ${workload} are drained at once, and as many new ones start.`,
     hung: (workload: string) =>
-      `At the beginning, one copy of ${workload} hangs: it runs, but answers nobody.`,
-    rushed: (workload: string) => `People begin to come. Every half minute, more of them ask ${workload}.`,
+      `At the beginning, one replica of ${workload} hangs: it runs, but answers nobody.`,
+    rushed: (workload: string) => `Every half minute, more users send requests to ${workload}.`,
   } satisfies Record<Fate, unknown>,
   /** A value of such a number. */
   values: {
-    replicas: (value: number) => plural(value, "copy", "copies"),
+    replicas: (value: number) => plural(value, "replica", "replicas"),
     tolerationSeconds: (value: number) => (value === 0 ? "at once" : span(value * 1e6)),
     maxUnavailable: (value: number) => `${value} %`,
-    minAvailable: (value: number) => plural(value, "copy", "copies"),
+    minAvailable: (value: number) => plural(value, "replica", "replicas"),
     periodSeconds: (value: number) => span(value * 1e6),
     terminationGracePeriodSeconds: (value: number) => span(value * 1e6),
     averageUtilization: (value: number) => `${value} %`,
@@ -69,7 +69,7 @@ export const futures = {
   asNow: "as it is now",
   byValue: "What follows",
   guess: (workload: string) =>
-    `First your guess: when does ${workload} have all its copies again, as things are now?`,
+    `First your guess: when does ${workload} have all its replicas again, as things are now?`,
   guessAnswers: (workload: string) =>
     `First your guess: for how long do requests to ${workload} fail, as things are now?`,
   guessHere: (time: string) => `after ${time}`,
@@ -88,12 +88,12 @@ export const futures = {
   from: (time: string, length: string) =>
     `From ${time} on, ${length} each. Nothing happens to the cluster on the stage.`,
   worstFirst: "The worst first",
-  lived: (count: number, seconds: string) =>
-    `${count === 1 ? "1 future" : `${count} futures`}, lived in ${seconds} s`,
-  living: (done: number, of: number) => `${done} of ${of} futures are ready`,
-  none: "There is nothing here of which this could be asked.",
-  all: (count: number, time: string) => `Live all ${count}${time && ` (about ${time})`}`,
-  chance: "Is that chance?",
+  lived: (count: number, seconds: string) => `${plural(count, "run")} simulated in ${seconds} s`,
+  living: (done: number, of: number) => `${done} of ${of} runs simulated`,
+  waiting: "Simulating…",
+  none: "This question applies to nothing in this cluster.",
+  all: (count: number, time: string) => `Simulate all ${count}${time && ` (about ${time})`}`,
+  chance: "Repeat with other seeds",
   chances: (same: number, runs: number, other: string) =>
     other === "" ? `It is so in all ${runs} runs.` : `It is so in ${same} of ${runs} runs. Else: ${other}.`,
   stop: "Stop",
@@ -114,14 +114,14 @@ export const futures = {
   checkoutHint: "In a checkout of Kubarium:",
   copy: "Copy",
   copied: "Copied",
-  goThere: (time: string) => `${time} · click to be there`,
+  goThere: (time: string) => `${time} · click to go there`,
   open: "Go to its worst moment",
-  columns: { what: "What", result: "What follows", least: "Fewest copies" },
+  columns: { what: "What", result: "What follows", least: "Fewest replicas" },
   fares: {
-    declared: "as declared",
-    fewer: "fewer copies than declared",
+    declared: "as desired",
+    fewer: "fewer replicas than desired",
     failing: "some requests fail",
-    gone: "nobody is answered",
+    gone: "all requests fail",
   } satisfies Record<Fare, string>,
   findings: {
     "gone-for-good": ({ names, after }) =>
@@ -142,32 +142,33 @@ export const futures = {
         ? "Nobody can change anything any more"
         : `Nobody can change anything for ${span(time)}`,
     "no-verdict": () => "No verdict",
-    nothing: () => "Nothing is missed",
+    nothing: () => "No workload is affected",
   } satisfies Words<Findings>,
   grounds: {
-    "one-copy": () => "It has one copy.",
-    together: ({ copies }) => (copies === 2 ? "Both copies ran there." : `All ${copies} copies ran there.`),
+    "one-copy": () => "It has one replica.",
+    together: ({ copies }) =>
+      copies === 2 ? "Both replicas ran there." : `All ${copies} replicas ran there.`,
     "ended-first": ({ copies }) =>
       copies === 1
-        ? "Its only copy ended before the new one worked."
-        : `All ${copies} copies ended before a new one worked.`,
+        ? "Its only replica ended before the new one worked."
+        : `All ${copies} replicas ended before a new one worked.`,
     "rolls-on": ({ length }) => `The rollout still goes on after ${span(length)}.`,
     unkept: () => "It is a pod of its own: nobody replaces it.",
     unled: () => "What led its pods is not simulated: nobody replaces them here.",
     others: ({ count }) =>
-      count === 1 ? "One more workload lacks copies." : `${count} more workloads lack copies.`,
+      count === 1 ? "One more workload lacks replicas." : `${count} more workloads lack replicas.`,
     helpers: ({ names, time }) =>
       `${who(names)} of the cluster itself ${is(names)} gone${time === undefined ? "" : ` for ${span(time)}`}.`,
     fails: ({ time, every }) =>
       `For ${span(time)} ${every < 2 ? "most requests fail" : `one request in ${every} fails`}.`,
     grown: ({ from, to }) =>
       from === to
-        ? `It stays at ${plural(from, "copy", "copies")}.`
-        : `It grows from ${from} to ${to} copies.`,
+        ? `It stays at ${plural(from, "replica", "replicas")}.`
+        : `It grows from ${from} to ${to} replicas.`,
     back: ({ time, length }) =>
       time === undefined
-        ? `That copy is not back after ${span(length)}.`
-        : `It has all its copies again after ${span(time)}.`,
+        ? `That replica is not back after ${span(length)}.`
+        : `It has all its replicas again after ${span(time)}.`,
     everywhere: () => "It ran only what every machine has.",
     "other-masters": () => "The other masters go on: they are still a majority.",
     frozen: ({ time }) =>
@@ -176,7 +177,7 @@ export const futures = {
         : `Nobody can change anything for ${span(time)}.`,
     "no-leader": () => "The control plane of this twin does not work.",
     "not-started": ({ names }) => `Not judged: ${who(names)}, with pods that could not start in this twin.`,
-    "was-down": ({ names }) => `Not judged: ${who(names)}, with no working copy to begin with.`,
+    "was-down": ({ names }) => `Not judged: ${who(names)}, with no working replica to begin with.`,
     said: ({ text }) => text,
   } satisfies Words<Omit<Grounds, "why">>,
 };

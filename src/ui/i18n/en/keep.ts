@@ -17,7 +17,7 @@ export const situations = {
   quorum: { label: "Two of three masters die", about: "What still works, and what does not?" },
   image: { label: "An image that does not exist", about: "The update stops half way. Do users notice?" },
   crash: { label: "A version that crashes", about: "It starts, ends, and starts again." },
-  selector: { label: "A Service that finds nobody", about: "All pods are ready, but users get errors." },
+  selector: { label: "A Service that finds no pods", about: "All pods are ready, but users get errors." },
   room: { label: "Pods that fit nowhere", about: "They ask for more than any node has." },
 };
 
@@ -39,5 +39,5 @@ export const compare = {
   copies: (believed: number, really: number, want: number) =>
     believed === really
       ? `${believed} of ${want} ready`
-      : `believed ${believed} · really ${really} of ${want}`,
+      : `believed ${believed} · actual ${really} of ${want}`,
 };

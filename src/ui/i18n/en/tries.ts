@@ -18,7 +18,7 @@ export const tries = {
     masters: {
       title: "Power off the master that leads etcd, then another one",
       says:
-        "After the first, the others elect a new leader. After the second there is no quorum: nobody can write " +
+        "After the first, the others elect a new leader. After the second there is no majority: nobody can write " +
         "anything, but what runs keeps running.",
     },
     pod: {
@@ -28,7 +28,7 @@ export const tries = {
         "waits longer after each crash.",
     },
     update: {
-      title: "Run many copies, then change their image",
+      title: "Run many replicas, then change their image",
       says:
         "A rolling update uses two ReplicaSets. Watch how it keeps to its limits: enough pods are ready, and there " +
         "are never too many.",

@@ -15,7 +15,7 @@ export const twin = {
   asManifests: "Apply to this one",
   stays: "Nothing leaves this tab.",
   guessCount: (count: number) => (count === 1 ? "1 thing is a guess" : `${count} things are guesses`),
-  guessTitle: "What is not as it was",
+  guessTitle: "What differs from your cluster",
   more: (count: number) => `and ${count} more`,
   works: "Self-check passed: scheduler and controllers lead, and the pods that were ready have started.",
   faultTitle: "What worked in your cluster and did not start in this twin",
@@ -30,8 +30,7 @@ export const twin = {
       `${name}: a controller deleted ${plural(count, "pod", "pods")}, and none came instead.`,
   } satisfies Record<TwinFault["key"], (name: string, count: number) => string>,
   guesses: {
-    noSuccessors:
-      "The owners of these pods are of a kind that nothing here acts for. A pod that is lost gets no successor.",
+    noSuccessors: "The controllers of these pods are not simulated. A lost pod is not replaced.",
     ownersMade: "These were missing. They were made from their pods.",
     ownersForgotten: "Their owners were missing. They stand alone now.",
     nodesMade: "These machines were missing. Their sizes are made up.",
@@ -40,7 +39,7 @@ export const twin = {
       "These would have kept the control plane from starting here. They were changed or made anew.",
     imagesRenamed: "The dump hides the names of their images. They have made-up ones.",
     made: "Pods name these, and they were missing. They are made up.",
-    revisionsMade: "The records of their versions were made from their pods.",
+    revisionsMade: "Their revisions were made from their pods.",
     disksRented: "Their disks were of another cloud. Here they are of this one, and empty.",
     emptyVolumes: "What lay in these volumes is not here.",
     valuesLeftOut: "Their values were left out.",

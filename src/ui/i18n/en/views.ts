@@ -73,7 +73,7 @@ export const views = {
     class: "Class",
     access: "Access",
     volume: "Volume",
-    policy: "When the claim goes",
+    policy: "Reclaim policy",
     attached: "Attached to",
     address: "Address",
     power: "Power",
