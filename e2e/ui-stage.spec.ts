@@ -31,7 +31,7 @@ test("shows the three truths", async ({ page }) => {
   await expect(ghost).toHaveAttribute("data-believed", "Running");
   await expect(ghost).toHaveAttribute("data-actual", "none");
   await expect(ghost).toHaveAttribute("data-fill", "none");
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText("really 2");
+  await expect(page.locator('[data-workload="Deployment/default/web"] [data-count=actual]')).toHaveText("2");
   await expect(page.getByRole("status")).toHaveText(/3\/3 etcd · writes OK/);
   // The top bar of a tablet has no room for it.
   await page.setViewportSize({ width: 820, height: 1180 });
@@ -43,7 +43,7 @@ test("shows the three truths", async ({ page }) => {
 
   await page.keyboard.press("h");
   await expect(ghost).toHaveAttribute("data-fill", "full");
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("really");
+  await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Actual");
 });
 
 test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({ page }) => {
@@ -254,6 +254,7 @@ for (const [width, height, theme] of [
     const ghost = page.locator('[data-pod="default/web-6d4cf56db6-q3v8t"]');
     await expect(ghost).toHaveAttribute("data-fill", "none");
     await page.locator("section[data-host=worker-3] .name").click();
+    await expect(page.locator("[data-host=worker-3] [data-process]")).toHaveCount(3);
     const cluster = page.locator(".pocket .cluster");
     expect(await cluster.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
     expect(await faults(page)).toEqual([]);
@@ -276,6 +277,22 @@ for (const [width, height, theme] of [
     await expect.poll(() => sent(page)).toContainEqual(expect.objectContaining({ t: "request" }));
   });
 }
+
+test("a phone folds what is the system's, and shows the Service", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("/");
+  await expect(page.locator("[data-service]")).toContainText("web");
+  const system = page.locator('[data-pod^="kube-system/"]:visible');
+  await expect(system).toHaveCount(0);
+  await page
+    .getByRole("button", { name: /system pods? on worker/ })
+    .first()
+    .click();
+  await expect(system.first()).toBeVisible();
+  await expect(page.locator("[data-workload]:visible")).toHaveCount(1);
+  await page.getByRole("button", { name: /of the system/ }).click();
+  await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
+});
 
 for (const theme of ["dark", "light"]) {
   test(`has no accessibility violations: ${theme}`, async ({ page }) => {

@@ -1,7 +1,7 @@
 /** The shapes of messages as the legend shows them; the canvas draws the same ones. */
 import type { ReactNode } from "react";
 
-const sign = (children: ReactNode): ReactNode => (
+export const sign = (children: ReactNode): ReactNode => (
   <svg width="16" height="16" viewBox="0 0 16 16" fill="none" aria-hidden>
     {children}
   </svg>
@@ -12,6 +12,13 @@ const BLUE = "var(--pull)";
 const GOLD = "var(--gold)";
 const QUIET = "var(--mut)";
 const BAD = "var(--bad-text)";
+
+export const NO_ENTRY = sign(
+  <>
+    <circle cx="8" cy="8" r="6" fill={BAD} />
+    <path d="M5 8h6" stroke="var(--bg)" strokeWidth="2" />
+  </>,
+);
 
 export const SHAPE_SIGNS = [
   { shape: "write", sign: sign(<circle cx="8" cy="8" r="5.5" fill={GREEN} />) },
@@ -50,12 +57,7 @@ export const SHAPE_SIGNS = [
   { shape: "cri", sign: sign(<rect x="5.7" y="5.7" width="4.6" height="4.6" fill={QUIET} />) },
   {
     shape: "stopped",
-    sign: sign(
-      <>
-        <circle cx="8" cy="8" r="6" fill={BAD} />
-        <path d="M5 8h6" stroke="var(--bg)" strokeWidth="2" />
-      </>,
-    ),
+    sign: NO_ENTRY,
   },
   { shape: "dropped", sign: sign(<path d="m4 4 8 8M12 4l-8 8" stroke={BAD} strokeWidth="2.5" />) },
 ] as const;

@@ -8,6 +8,7 @@ import { classroom } from "./en/classroom";
 import { desk } from "./en/console";
 import { futures } from "./en/futures";
 import { keeping } from "./en/keeping";
+import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
 import { phrases } from "./en/phrases";
 import { simulated } from "./en/simulated";
@@ -38,6 +39,7 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     why,
     simulated,
     tries,
+    legend,
     lessons,
     lessonFiles: {},
     classroom,

@@ -9,6 +9,7 @@ import type { ClassroomWords } from "./en/classroom";
 import type { DeskWords } from "./en/console";
 import type { FutureWords } from "./en/futures";
 import type { KeepWords } from "./en/keeping";
+import type { LegendWords } from "./en/legend";
 import type { LessonWords } from "./en/lessons";
 import type { PhraseWords } from "./en/phrases";
 import type { simulated } from "./en/simulated";
@@ -33,6 +34,7 @@ export interface Words {
   readonly why: WhyWords;
   readonly simulated: typeof simulated;
   readonly tries: typeof tries;
+  readonly legend: LegendWords;
   readonly lessons: LessonWords;
   /** The lessons themselves, by the paths of their files. */
   readonly lessonFiles: Readonly<Record<string, string>>;

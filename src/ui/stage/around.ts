@@ -1,13 +1,13 @@
 /** How much stands around the cluster, in pixels: the ledger, the bars and the sentence. */
 import { sideScale } from "../hooks/use-media";
 
-/** What was declared stands at the right; larger for an audience (`.side` in `ledger.css`, `projector.css`). */
+/** The ledger stands at the right; larger for an audience (`.side` in `ledger.css`, `projector.css`). */
 export const LEDGER = { width: 196, present: 206, row: 78, presentRow: 86 };
 
 export const ledgerWidth = (width: number, present = false): number =>
   (present ? LEDGER.present : LEDGER.width) * sideScale(width);
 
-/** Where the window is higher than wide, what was declared stands in a row below the machines. */
+/** Where the window is higher than wide, the ledger stands in a row below the machines. */
 export const isUpright = ([width = 0, height = 0]: readonly number[]): boolean => height > width;
 
 /** Above and below the stage. */

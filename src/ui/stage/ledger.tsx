@@ -1,8 +1,9 @@
-/** What was declared against what is believed and what is: one row a workload, with − and +. */
+/** Desired, believed and actual pods: one row a workload, with − and +. */
 import { clsx } from "clsx";
 import { memo, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { Minus, Plus } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
 import { compareText } from "../../shared/compare";
 import { baseName } from "../../shared/path";
 import { changeImage } from "../actions/pod-actions";
@@ -16,11 +17,13 @@ import { text } from "../i18n/text";
 import { heldText } from "../i18n/views";
 import { useNear } from "../hooks/near";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
-import { inspect } from "../store/ui-store";
+import { inspect, useUi } from "../store/ui-store";
 import type { PodView, ReplicaSetView, WorkloadView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
+import { needsAttention } from "./ledger-attention";
 import { fillOf, lookOf } from "./pod-level";
 import { useSelected, useTruth } from "./use-scene";
+import { useWorkloadSign } from "./workload-signs";
 
 /** More squares than this are drawn small; more than that, as a number. */
 const MANY = 16;
@@ -83,7 +86,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
   return (
     <input
       className="field want-field"
-      style={{ width: `calc(${Math.max(2, shown.length)}ch + 12px)` }}
+      style={{ width: `calc(${Math.max(2, shown.length)}ch + 4px)` }}
       inputMode="numeric"
       aria-label={text.ledger.wantField(workload.name)}
       value={shown}
@@ -134,32 +137,36 @@ function SaidOfJob({ workload }: { readonly workload: WorkloadView }): ReactNode
   return <div className="said">{text.ledger.job(done, workload.want)}</div>;
 }
 
-function Said({ workload, brief = false }: Brief & { readonly workload: WorkloadView }): ReactNode {
+function Counts({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const truth = useTruth();
-  const wish = useWishes((wishes) => wishes[workload.id]);
-  const { want, believedReady, reallyReady } = workload;
-  if (wish !== undefined && wish !== want) {
-    return <div className="said asking">{text.ledger.asking(want, wish)}</div>;
-  }
-  const gap = truth && reallyReady !== believedReady;
-  if (believedReady === want && !gap && !workload.rolling) {
-    return !brief && <div className="said">{text.ledger.asDeclared}</div>;
-  }
+  const { id, kind, want, believedReady, reallyReady } = workload;
+  const wish = useWishes((wishes) => wishes[id]) ?? want;
   return (
-    <div className="said">
-      {text.ledger.believed(believedReady)}
-      {gap && (
-        <>
-          {" · "}
-          <b>{text.ledger.really(reallyReady)}</b>
-        </>
-      )}
-    </div>
+    <>
+      <dl className="counts">
+        <dt>{text.ledger.desired}</dt>
+        <dd data-count="desired">{isScalable(kind) ? <Scaler workload={workload} /> : want}</dd>
+        <dt>{text.ledger.believed}</dt>
+        <dd data-count="believed">{believedReady}</dd>
+        {truth && (
+          <>
+            <dt>{text.ledger.actual}</dt>
+            <dd
+              data-count="actual"
+              className={clsx((reallyReady !== want || reallyReady !== believedReady) && "text-gold")}
+            >
+              {reallyReady}
+            </dd>
+          </>
+        )}
+      </dl>
+      {wish !== want && <div className="said asking">{text.ledger.asking(want, wish)}</div>}
+    </>
   );
 }
 
 interface Brief {
-  /** Where there is little room: only what is not as it should be, and what somebody has made. */
+  /** Where there is little room: no namespaces, and no bounds of a rollout. */
   readonly brief?: boolean;
 }
 
@@ -200,10 +207,6 @@ function Rollout({ workload, brief = false }: Brief & { readonly workload: Workl
   );
 }
 
-/** Of the cluster's own, and nothing is wrong with it. */
-const isSilent = ({ system, want, believedReady, reallyReady }: WorkloadView): boolean =>
-  system && want > 0 && believedReady === want && reallyReady === want;
-
 interface RowProps extends Brief {
   readonly id: string;
   /** One of hundreds. */
@@ -214,42 +217,40 @@ const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, brief = false }: R
   const [row, isNear] = useNear<HTMLLIElement>(isOfMany);
   const workload = useCluster((state) => sceneOf(state)?.workloads[id]);
   const selected = useSelected("workload", id);
-  if (!workload || (brief && isSilent(workload))) return null;
+  const truth = useTruth();
+  if (!workload) return null;
   return (
     <li
       ref={row}
       className={clsx("ledger-row", selected && "selected")}
       data-workload={id}
-      data-silent={isSilent(workload) || undefined}
+      data-silent={(workload.system && !needsAttention(workload, [], truth)) || undefined}
       data-far={!isNear || undefined}
     >
-      {isNear ? <Declared workload={workload} brief={brief} /> : workload.name}
+      {isNear ? <RowContent workload={workload} brief={brief} /> : workload.name}
     </li>
   );
 });
 
-function Declared({ workload, brief = false }: Brief & { readonly workload: WorkloadView }): ReactNode {
+function RowContent({ workload, brief = false }: Brief & { readonly workload: WorkloadView }): ReactNode {
   const scalable = isScalable(workload.kind);
   const { id, images } = workload;
+  const sign = useWorkloadSign(id);
   return (
     <>
       <div className="ledger-head">
+        {sign !== "" && <b className="sign">{sign}</b>}
         <button
           type="button"
           className="mono workload-name min-h-6 min-w-6 text-left font-semibold"
           data-entity={entityMark("workload", id)}
+          title={`${workload.kind} ${workload.name}`}
           onDoubleClick={() => inspect({ kind: "workload", id })}
         >
           {workload.name}
         </button>
-        {scalable ? (
-          <Scaler workload={workload} />
-        ) : (
-          <span className="scaler text-[12px] text-mut">
-            {workload.kind === "Job" ? workload.kind : text.ledger.want(workload.want)}
-          </span>
-        )}
       </div>
+      {workload.kind === "Job" ? <SaidOfJob workload={workload} /> : <Counts workload={workload} />}
       {images[0] !== undefined && (
         <button
           type="button"
@@ -266,11 +267,6 @@ function Declared({ workload, brief = false }: Brief & { readonly workload: Work
         <Rollout workload={workload} brief={brief} />
       ) : (
         <Squares uids={workload.pods} want={workload.want} />
-      )}
-      {workload.kind === "Job" ? (
-        <SaidOfJob workload={workload} />
-      ) : (
-        <Said workload={workload} brief={brief} />
       )}
     </>
   );
@@ -298,15 +294,14 @@ function Rows({ ids, brief = false }: Brief & { readonly ids: readonly string[] 
   );
 }
 
-/** Real clusters have dozens: they stand by their namespaces, and the system's are folded. */
+/** Real clusters have dozens: they stand by their namespaces. */
 function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const places = useCluster((state) => {
     const workloads = sceneOf(state)?.workloads;
-    return ids.map((id) => (workloads?.[id]?.system ? "" : (workloads?.[id]?.namespace ?? ""))).join("|");
+    return ids.map((id) => workloads?.[id]?.namespace ?? "").join("|");
   }).split("|");
   const inPlace = (place: string): readonly string[] => ids.filter((_, at) => places[at] === place);
   const named = [...new Set(places)].filter((place) => place !== "").toSorted(compareText);
-  const system = inPlace("");
   const [first, ...others] = named.map((place) => (
     <section key={place} className="in-namespace" aria-label={place}>
       <h3>{place}</h3>
@@ -321,14 +316,35 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
           {section}
         </InTurn>
       ))}
-      {system.length > 0 && (
-        <InTurn last>
-          <details className="in-namespace">
-            <summary>{text.ledger.system(system.length)}</summary>
-            <Rows ids={system} />
-          </details>
-        </InTurn>
-      )}
+    </>
+  );
+}
+
+/** One folded line. Those that are told of, selected or in trouble stand open below it. */
+function SystemRows({ ids, brief = false }: Brief & { readonly ids: readonly string[] }): ReactNode {
+  const truth = useTruth();
+  const selected = useUi((state) => state.selected?.id ?? "");
+  const [isUnfolded, setUnfolded] = useState(false);
+  const open = useCluster(
+    useShallow((state) => {
+      const scene = sceneOf(state);
+      const told = [selected, ...(scene?.beat?.about ?? [])];
+      return ids.filter(
+        (id) => isUnfolded || (scene?.workloads[id] && needsAttention(scene.workloads[id], told, truth)),
+      );
+    }),
+  );
+  return (
+    <>
+      <button
+        type="button"
+        className="system-line"
+        aria-expanded={isUnfolded}
+        onClick={() => setUnfolded(!isUnfolded)}
+      >
+        {text.ledger.system(ids.length)}
+      </button>
+      <Rows ids={open} brief={brief} />
     </>
   );
 }
@@ -337,12 +353,21 @@ export function Ledger({ brief = false }: Brief): ReactNode {
   const ids = useCluster((state) => listsOf(state).workloads);
   const isTwin = useCluster((state) => state.twin !== null);
   const mostStandIn = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
+  const system = useCluster(useShallow((state) => ids.filter((id) => sceneOf(state)?.workloads[id]?.system)));
+  const own = ids.filter((id) => !system.includes(id));
   if (ids.length === 0) return null;
   return (
     <section className="ledger" aria-labelledby="ledger-title">
-      <h2 id="ledger-title">{text.ledger.title}</h2>
+      <h2 id="ledger-title" className="sr-only">
+        {text.ledger.title}
+      </h2>
       {mostStandIn && <p className="stand-ins">{text.pod.mostStandIn}</p>}
-      {isTwin && !brief ? <ByNamespace ids={ids} /> : <Rows ids={ids} brief={brief} />}
+      {isTwin && !brief ? <ByNamespace ids={own} /> : <Rows ids={own} brief={brief} />}
+      {system.length > 0 && (
+        <InTurn last>
+          <SystemRows ids={system} brief={brief} />
+        </InTurn>
+      )}
     </section>
   );
 }

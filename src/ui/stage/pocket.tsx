@@ -2,6 +2,9 @@
 import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { isOfSystem } from "../../shared/system-namespace";
+import { useUi } from "../store/ui-store";
 import { Crown } from "../components/glyphs";
 import { InTurn, useAllThere } from "../components/in-turn";
 import { intoView } from "../hooks/into-view";
@@ -16,6 +19,10 @@ import { OutsideCard } from "./outside-card";
 import { PodGrid } from "./pod-grid";
 import type { PodLevel } from "./layout/pod-places";
 import { PodStack } from "./pod-stack";
+import { shownServices } from "./layout/service-places";
+import { ProcessBox } from "./process-box";
+import { ServiceCard } from "./service-card";
+import { useUnfolded } from "./unfolded";
 import { SelectionBar } from "./selection-bar";
 import { useLight, useLit } from "./use-lit";
 import { useSlots } from "./use-slots";
@@ -74,7 +81,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   );
 }
 
-/** Who of this master acts at this moment, or else of how many it has the leader. */
+/** Who of this master acts at this moment, or else which of its parts lead. */
 function Duty(props: { readonly host: HostView; readonly actor: string }): ReactNode {
   const { host, actor } = props;
   const acting = host.processes.find(({ id, name }) => id === actor && name !== "etcd");
@@ -82,7 +89,49 @@ function Duty(props: { readonly host: HostView; readonly actor: string }): React
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
   if (acting) return <b className="duty acting">{partName(acting.name)}</b>;
-  return <span className="duty">{leading.length > 0 ? text.pocket.leads(leading.length) : ""}</span>;
+  return (
+    <span className="duty">
+      {leading.length > 0 ? text.pocket.leads(leading.map(({ name }) => partName(name)).join(", ")) : ""}
+    </span>
+  );
+}
+
+/** A tap on a machine opens its parts. One that has stopped is always there. */
+function Parts({ host }: { readonly host: HostView }): ReactNode {
+  const truth = useTruth();
+  const isOpen = useUi(({ selected }) => [host, ...host.processes].some(({ id }) => id === selected?.id));
+  return (
+    <div className="parts">
+      {host.processes
+        .filter(({ name, alive }) => name !== "etcd" && (isOpen || (truth && host.powered && !alive)))
+        .map((process) => (
+          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+        ))}
+    </div>
+  );
+}
+
+/** The system's pods, folded: a dot for each of the first few. */
+function SystemDots({ host }: { readonly host: string }): ReactNode {
+  const pods = usePodsOf(host).filter(isOfSystem);
+  const { systemPods, toggleSystemPods } = useUnfolded();
+  if (pods.length === 0) return null;
+  return (
+    <button
+      type="button"
+      className="system-dots"
+      aria-expanded={systemPods.includes(host)}
+      aria-label={text.stage.systemPods(pods.length, host)}
+      onClick={(event) => {
+        event.stopPropagation();
+        toggleSystemPods(host);
+      }}
+    >
+      {pods.slice(0, 4).map(({ uid }) => (
+        <i key={uid} />
+      ))}
+    </button>
+  );
 }
 
 const Master = memo(function Master(props: { readonly id: string; readonly actor: string }): ReactNode {
@@ -91,9 +140,13 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
   if (!host) return null;
   return (
     <HostCard host={host}>
-      <HostHead host={host} wordBelow />
+      <HostHead host={host} wordBelow>
+        <SystemDots host={id} />
+      </HostHead>
       <Etcd host={host} />
       <Duty host={host} actor={actor} />
+      <PodGrid host={id} level="name" slots={0} />
+      <Parts host={host} />
     </HostCard>
   );
 });
@@ -113,10 +166,14 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
   return (
     <HostCard host={host}>
       <HostHead host={host}>
-        <HostTimer host={host} />
+        <span className="timer">
+          <HostTimer host={host} />
+        </span>
+        {shown && !single && <SystemDots host={id} />}
       </HostHead>
       {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
       {!single && <VolumesOf host={id} />}
+      <Parts host={host} />
     </HostCard>
   );
 });
@@ -155,6 +212,17 @@ function Masters({ actor }: { readonly actor: string }): ReactNode {
   );
 }
 
+function Services(): ReactNode {
+  const selected = useSelectedOf("service");
+  const ids = useCluster(
+    useShallow((state) => {
+      const scene = sceneOf(state);
+      return scene ? shownServices(scene, [selected, ...(scene.beat?.about ?? [])]).map(({ id }) => id) : [];
+    }),
+  );
+  return ids.map((id) => <ServiceCard key={id} id={id} />);
+}
+
 function Outside(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? false);
   return (
@@ -183,12 +251,13 @@ function showLit(cluster: HTMLElement): void {
   if (!seen) wanted[0]?.scrollIntoView({ block: "center" });
 }
 
-/** Machines and pods alone. */
+/** Machines, pods and Services alone. */
 export function PocketMachines(): ReactNode {
   return (
     <div className="cluster">
       <Masters actor="" />
       <Workers />
+      <Services />
     </div>
   );
 }
@@ -237,6 +306,7 @@ export function Pocket({ told, first, children }: PocketProps): ReactNode {
             <Masters actor={actor ?? ""} />
             <InTurn>
               <Workers />
+              <Services />
             </InTurn>
             <InTurn>
               <Ledger />

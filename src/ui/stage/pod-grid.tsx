@@ -1,12 +1,15 @@
-/** The slots of a worker's card: a pod keeps its slot for life, and a freed one stays empty until reused. */
+/** The slots of a machine on a phone: a pod keeps its slot for life, and a freed one stays empty until reused. */
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import type { PodView } from "../../worker/protocol/protocol";
 import { Cross } from "../components/glyphs";
-import { currentScene } from "../store/cluster-store";
+import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import { podNeeds } from "./pod-needs";
+import { useUnfolded } from "./unfolded";
 import { PodCell } from "./pod-cell";
 import type { PodLevel } from "./layout/pod-places";
-import { usePodsOf, useSelectedOf, useTruth } from "./use-scene";
+import { usePodsOf, useTruth } from "./use-scene";
 
 /** How long an emptied slot shows that somebody has just left (ms). */
 const LEFT_SHOWN_MS = 2000;
@@ -62,7 +65,10 @@ interface PodGridProps {
 export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   const pods = usePodsOf(host);
   const truth = useTruth();
-  const selected = useSelectedOf("pod");
+  const selected = useUi((state) => state.selected?.id ?? "");
+  const about = useCluster((state) => sceneOf(state)?.beat?.about) ?? [];
+  const unfolded = useUnfolded((state) => state.systemPods.includes(host));
+  const { folded } = podNeeds(pods, { told: [selected, ...about], truth, unfolded });
   const { born, left } = useComings(pods);
 
   const bySlot = new Map<number, PodView[]>();
@@ -71,7 +77,7 @@ export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
   }
   const named = level === "card" || level === "name";
   const cells: ReactNode[] = [];
-  for (let slot = 0; slot < slots; slot++) {
+  for (const slot of new Set([...Array.from({ length: slots }).keys(), ...bySlot.keys()])) {
     const here = bySlot.get(slot);
     if (!here) {
       const justLeft = left.has(slot);
@@ -90,6 +96,7 @@ export function PodGrid({ host, level, slots }: PodGridProps): ReactNode {
           level={level}
           truth={truth}
           selected={pod.uid === selected}
+          hidden={folded.includes(slot)}
           born={named && born.has(pod.uid)}
         />,
       );

@@ -1,4 +1,4 @@
-/** What was declared: beside the cluster, or below a lesson, which leaves it all the width. */
+/** The ledger: beside the cluster, or below a lesson, which leaves it all the width. */
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../store/ui-store";

@@ -8,7 +8,7 @@ import { currentScene } from "../store/cluster-store";
 import { entityMark } from "./entity";
 import { useSelected } from "./use-scene";
 
-function Disk(): ReactNode {
+export function Disk(): ReactNode {
   return (
     <svg
       aria-hidden

@@ -21,42 +21,6 @@ export const panels: typeof english = {
       "Ist der Cluster angehalten, vergeht so viel Zeit, wie eine Antwort braucht.",
   },
 
-  legend: {
-    title: "Legende",
-    close: "Schließen",
-    messages: "Auf den Leitungen",
-    pods: "Pods",
-    bars: "Bei vielen Pods siehst du einen Balken mit einem Teil für jeden Zustand.",
-    poddots:
-      "Rand = steht in etcd. Füllung = läuft auf der Maschine. " +
-      "≈ = Vertretung für ein Programm, das nicht nachgebildet ist.",
-    shapes: {
-      write: "Schreiben",
-      read: "Lesen",
-      response: "Antwort, mit ihrem Code",
-      watch: "Watch-Ereignis",
-      raft: "Raft-Anfrage",
-      "raft-reply": "Raft-Antwort, + oder −",
-      heartbeat: "Heartbeat oder Erneuerung",
-      traffic: "Anfragen der Nutzer",
-      call: "Probe, Prüfung, Metriken",
-      cri: "Kubelet und Runtime",
-      stopped: "von einer NetworkPolicy aufgehalten",
-      dropped: "unterwegs verloren",
-    },
-    looks: {
-      ready: "Läuft und ist bereit",
-      "not-ready": "Läuft, nicht bereit",
-      creating: "Entsteht",
-      pending: "Wartet auf einen Node",
-      crash: "Stürzt ab",
-      terminating: "Endet",
-      succeeded: "Fertig",
-      unknown: "Unbekannt oder verwaist",
-      believed: "Soll laufen, tut es aber nicht",
-    },
-  },
-
   drain: {
     title: (node) => `${node} wird geleert`,
     retried: (why, after) => `${why} Neuer Versuch alle ${after}.`,

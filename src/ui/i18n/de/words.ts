@@ -6,6 +6,7 @@ import { desk } from "./console";
 import { futures } from "./futures";
 import { lessonFiles } from "./lesson-files";
 import { keeping } from "./keeping";
+import { legend } from "./legend";
 import { lessons } from "./lessons";
 import { phrases } from "./phrases";
 import { simulated } from "./simulated";
@@ -24,6 +25,7 @@ export const german: Words = {
   why,
   simulated,
   tries,
+  legend,
   lessons,
   lessonFiles,
   classroom,

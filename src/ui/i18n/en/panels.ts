@@ -17,41 +17,6 @@ export const panels = {
     hint: "Paste it where you use kubectl or Helm. In a paused cluster, time passes only until the answer is there.",
   },
 
-  legend: {
-    title: "Legend",
-    close: "Close",
-    messages: "On the wires",
-    pods: "Pods",
-    bars: "When there are many pods, you see one bar with a part for each state.",
-    poddots:
-      "Outline = recorded in etcd. Fill = running on the machine. ≈ = a stand-in for a program that is not modelled.",
-    shapes: {
-      write: "write",
-      read: "read",
-      response: "response, with its code",
-      watch: "watch event",
-      raft: "Raft request",
-      "raft-reply": "Raft reply, + or −",
-      heartbeat: "heartbeat or renewal",
-      traffic: "users' traffic",
-      call: "probe, check or metrics",
-      cri: "kubelet and runtime",
-      stopped: "stopped by a NetworkPolicy",
-      dropped: "lost on the way",
-    },
-    looks: {
-      ready: "Running and ready",
-      "not-ready": "Running, not ready",
-      creating: "Being created",
-      pending: "Pending: not placed yet",
-      crash: "Crashing",
-      terminating: "Terminating",
-      succeeded: "Completed",
-      unknown: "Unknown, or an orphan",
-      believed: "The cluster believes that it runs, but it does not",
-    },
-  },
-
   drain: {
     title: (node: string) => `Draining ${node}`,
     retried: (why: string, after: string) => `${why} It is tried again every ${after}.`,
