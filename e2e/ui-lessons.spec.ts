@@ -106,7 +106,7 @@ test("below a question an audience goes on seeing what is declared when a machin
   await page.goto("/?present=1&lesson=01-want-three-have-three");
   await expect(page.locator(".ledger .workload-name").first()).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-  await expect(page.locator(".ledger .said").first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".ledger [data-count=actual]").first()).toBeInViewport({ ratio: 1 });
 });
 
 test("an audience sees the first question of each lesson with its button", async ({ page }) => {

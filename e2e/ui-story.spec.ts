@@ -87,7 +87,9 @@ test("a worker loses its power, is found out, and comes back", async ({ page }) 
   const died = await ghosts.count();
   expect(died).toBeGreaterThan(0);
   await expect(ghosts.first()).toHaveAttribute("data-believed", "Running");
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText(`really ${3 - died}`);
+  await expect(page.locator('[data-workload="Deployment/default/web"] [data-count=actual]')).toHaveText(
+    `${3 - died}`,
+  );
 
   await runFor(page, 50);
   await expect(lost).toHaveAttribute("data-believed", "NotReady");

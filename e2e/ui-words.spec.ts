@@ -43,7 +43,7 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
   await expect(page.getByRole("dialog")).toContainText("Keeps a number of equal pods running.");
   expect(await faults(page, ".caption")).toEqual([]);
   // The cluster goes on.
-  await expect(page.locator(".ledger")).toContainText("as declared");
+  await expect(page.locator(".ledger")).toContainText("Desired");
   await expect(caption).toHaveText(told ?? "");
   await page.keyboard.press("Escape");
   await expect(caption).not.toHaveText(told ?? "");

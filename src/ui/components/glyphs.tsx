@@ -51,6 +51,22 @@ const PARTS: Readonly<Record<string, string>> = {
 export const PartSign = ({ part }: { readonly part: string }): ReactNode =>
   sign(14, <path d={PARTS[part]} />);
 
+export function Disk(): ReactNode {
+  return (
+    <svg
+      aria-hidden
+      width="11"
+      height="11"
+      viewBox="0 0 16 16"
+      fill="none"
+      stroke="currentColor"
+      strokeWidth="2"
+    >
+      <path d="M2.5 4c0-3.2 11-3.2 11 0v8c0 3.2-11 3.2-11 0zM2.5 4c0 3.2 11 3.2 11 0" />
+    </svg>
+  );
+}
+
 export function Lock({ size = 12 }: SignProps): ReactNode {
   return sign(size, <path d="M4 7.5h8v6H4zM5.5 7.5V5a2.5 2.5 0 0 1 5 0v2.5" />);
 }

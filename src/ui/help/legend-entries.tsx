@@ -1,11 +1,10 @@
 /** All signs of the stage, each with what it means. */
 import type { ReactNode } from "react";
 import { HardDrive, Scissors, Turtle } from "lucide-react";
-import { Cross, Crown, Lock, LookSign, PartSign, PowerSign, Unplugged } from "../components/glyphs";
+import { Cross, Crown, Disk, Lock, LookSign, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { LookName } from "../components/glyphs";
 import type { LegendWords } from "../i18n/en/legend";
 import { text } from "../i18n/text";
-import { Disk } from "../stage/volume-chip";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
 const pod = (look: LookName, fill: string): ReactNode => (

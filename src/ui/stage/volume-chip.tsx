@@ -2,27 +2,11 @@
 import { clsx } from "clsx";
 import type { CSSProperties, ReactNode } from "react";
 import type { VolumeView } from "../../worker/protocol/protocol";
-import { Lock } from "../components/glyphs";
+import { Disk, Lock } from "../components/glyphs";
 import { text } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import { entityMark } from "./entity";
 import { useSelected } from "./use-scene";
-
-export function Disk(): ReactNode {
-  return (
-    <svg
-      aria-hidden
-      width="11"
-      height="11"
-      viewBox="0 0 16 16"
-      fill="none"
-      stroke="currentColor"
-      strokeWidth="2"
-    >
-      <path d="M2.5 4c0-3.2 11-3.2 11 0v8c0 3.2-11 3.2-11 0zM2.5 4c0 3.2 11 3.2 11 0" />
-    </svg>
-  );
-}
 
 /** What a screen reader and the tooltip say of a volume. */
 export function volumeTitle(volume: VolumeView): string {
