@@ -254,7 +254,7 @@ for (const [width, height, theme] of [
     const ghost = page.locator('[data-pod="default/web-6d4cf56db6-q3v8t"]');
     await expect(ghost).toHaveAttribute("data-fill", "none");
     await page.locator("section[data-host=worker-3] .name").click();
-    await expect(page.locator("[data-host=worker-3] [data-process]")).toHaveCount(3);
+    await expect(page.locator('[data-process^="worker-3/"]')).toHaveCount(3);
     const cluster = page.locator(".pocket .cluster");
     expect(await cluster.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
     expect(await faults(page)).toEqual([]);

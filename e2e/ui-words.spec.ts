@@ -43,7 +43,8 @@ test("the story waits for those who ask for one of its words", async ({ page }) 
   await expect(page.getByRole("dialog")).toContainText("Keeps a number of equal pods running.");
   expect(await faults(page, ".caption")).toEqual([]);
   // The cluster goes on.
-  await expect(page.locator(".ledger")).toContainText("Desired");
+  const desired = await page.getByRole("textbox", { name: "How many web" }).inputValue();
+  await expect(page.locator("[data-count=actual]").first()).toHaveText(desired);
   await expect(caption).toHaveText(told ?? "");
   await page.keyboard.press("Escape");
   await expect(caption).not.toHaveText(told ?? "");

@@ -96,19 +96,26 @@ function Duty(props: { readonly host: HostView; readonly actor: string }): React
   );
 }
 
-/** A tap on a machine opens its parts. One that has stopped is always there. */
-function Parts({ host }: { readonly host: HostView }): ReactNode {
-  const truth = useTruth();
-  const isOpen = useUi(({ selected }) => [host, ...host.processes].some(({ id }) => id === selected?.id));
+function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode {
   return (
-    <div className="parts">
-      {host.processes
-        .filter(({ name, alive }) => name !== "etcd" && (isOpen || (truth && host.powered && !alive)))
-        .map((process) => (
+    parts.length > 0 && (
+      <div className="parts">
+        {parts.map((process) => (
           <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
         ))}
-    </div>
+      </div>
+    )
   );
+}
+
+/** A tap on a running machine opens its parts. Until then it shows only those that have stopped. */
+function useParts(host: HostView | undefined): Record<"opened" | "stopped", HostView["processes"]> {
+  const truth = useTruth();
+  const parts = host && (host.powered || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
+  const isOpen = useUi(
+    ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
+  );
+  return { opened: isOpen ? parts : [], stopped: parts.filter(({ alive }) => truth && !alive && !isOpen) };
 }
 
 /** The system's pods, folded: a dot for each of the first few. */
@@ -137,17 +144,21 @@ function SystemDots({ host }: { readonly host: string }): ReactNode {
 const Master = memo(function Master(props: { readonly id: string; readonly actor: string }): ReactNode {
   const { id, actor } = props;
   const host = useHost(id);
+  const { opened, stopped } = useParts(host);
   if (!host) return null;
   return (
-    <HostCard host={host}>
-      <HostHead host={host} wordBelow>
-        <SystemDots host={id} />
-      </HostHead>
-      <Etcd host={host} />
-      <Duty host={host} actor={actor} />
-      <PodGrid host={id} level="name" slots={0} />
-      <Parts host={host} />
-    </HostCard>
+    <>
+      <HostCard host={host}>
+        <HostHead host={host} wordBelow>
+          <SystemDots host={id} />
+        </HostHead>
+        <Etcd host={host} />
+        <Duty host={host} actor={actor} />
+        <PodGrid host={id} level="name" slots={0} />
+        <Parts parts={stopped} />
+      </HostCard>
+      <Parts parts={opened} />
+    </>
   );
 });
 
@@ -161,20 +172,24 @@ interface WorkerProps {
 
 const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNode {
   const host = useHost(id);
+  const { opened, stopped } = useParts(host);
   const pods = usePodsOf(id);
   if (!host) return null;
   return (
-    <HostCard host={host}>
-      <HostHead host={host}>
-        <span className="timer">
-          <HostTimer host={host} />
-        </span>
-        {shown && !single && <SystemDots host={id} />}
-      </HostHead>
-      {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
-      {!single && <VolumesOf host={id} />}
-      <Parts host={host} />
-    </HostCard>
+    <>
+      <HostCard host={host}>
+        <HostHead host={host}>
+          <span className="timer">
+            <HostTimer host={host} />
+          </span>
+          {shown && !single && <SystemDots host={id} />}
+        </HostHead>
+        {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
+        {!single && <VolumesOf host={id} />}
+        <Parts parts={stopped} />
+      </HostCard>
+      <Parts parts={opened} />
+    </>
   );
 });
 
