@@ -17,7 +17,7 @@ interface HostProps {
 
 export const nodeWord = (host: HostView): string => host.node?.word ?? "Unknown";
 
-/** What the cluster believes. `quiet`: only if something is wrong. In a twin, a master that a cloud manages has no Node. */
+/** What the cluster believes. `quiet`: only if something is wrong. In a twin, a managed master has no Node. */
 export function NodeWord({ host, quiet }: HostProps & { readonly quiet: boolean }): ReactNode {
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeWord(host);
