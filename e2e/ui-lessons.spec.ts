@@ -186,7 +186,8 @@ test("an audience reads why without scrolling, in each lesson", async ({ page })
       task.hidden = !step.asks;
       for (const old of why.querySelectorAll(":scope > :not(h3, .lesson-over, .lesson-doings)")) old.remove();
       part(".lesson-why h3").insertAdjacentHTML("afterend", step.why);
-      const high = why.getBoundingClientRect().bottom - answered.getBoundingClientRect().top;
+      const first = task.offsetHeight > 0 ? task : answered;
+      const high = why.getBoundingClientRect().bottom - first.getBoundingClientRect().top;
       return high > room ? [`${step.name} is ${Math.ceil(high - room)} pixels too long`] : [];
     });
   }, endings);

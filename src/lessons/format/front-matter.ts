@@ -15,7 +15,7 @@ export type Head = Omit<Lesson, "steps">;
 /** More would be too many to look at while one learns. */
 const MOST_WORKERS = 20;
 
-const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster"];
+const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject"];
 
 /** The longest that is read, in characters. */
 const LONGEST = 4000;
@@ -36,7 +36,8 @@ function readYaml(text: string): unknown {
 }
 
 /** To YAML a colon or a `#1` within a title would be more than a letter of it. */
-const PLAIN = /^(title|cures):[ \t]+(?!["'|>[{&*!%@`#])(\S.*?)(?:[ \t]+#[ \t].*)?[ \t]*$(?!\n[ \t]+\S)/gm;
+const PLAIN =
+  /^(title|subject|cures):[ \t]+(?!["'|>[{&*!%@`#])(\S.*?)(?:[ \t]+#[ \t].*)?[ \t]*$(?!\n[ \t]+\S)/gm;
 
 const quoted = (text: string): string =>
   text.replaceAll(PLAIN, (_, field: string, said: string) => `${field}: ${JSON.stringify(said)}`);
@@ -65,7 +66,7 @@ export function readHead(text: string | undefined, findings: Findings): Head {
     findings.add(lineOf(field), "unknown-field", { field, near: meant[i] ?? "", known: FIELDS.join(", ") });
   for (const field of ["format", "title", "minutes"])
     if (fields[field] === undefined && !meant.includes(field)) findings.add(1, "missing-field", { field });
-  const { format, title, course = [], cures = "", cluster = {} } = fields;
+  const { format, title, subject, course = [], cures = "", cluster = {} } = fields;
   const said = MINUTES.exec(textOf(fields["minutes"]))?.[1];
   const minutes = said === undefined ? fields["minutes"] : Number(said);
   if (format !== undefined && format !== FORMAT)
@@ -74,6 +75,7 @@ export function readHead(text: string | undefined, findings: Findings): Head {
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
   return {
     title: textOf(title),
+    ...(subject !== undefined && { subject: textOf(subject) }),
     minutes: Number.isFinite(minutes) ? (minutes as number) : 0,
     cures: textOf(cures),
     courses: (Array.isArray(course) ? course : textOf(course).split(","))

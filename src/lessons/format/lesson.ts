@@ -101,6 +101,8 @@ export interface Course {
 
 export interface Lesson {
   readonly title: string;
+  /** What it teaches, in the terms that people search for. */
+  readonly subject?: string;
   readonly minutes: number;
   /** What people believe before it. */
   readonly cures: string;

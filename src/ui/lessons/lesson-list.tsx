@@ -14,7 +14,17 @@ import { openLesson } from "./player";
 import { Plan } from "./plan";
 import { usePlayer } from "./player-state";
 import { useProgress } from "./progress";
-import { ALL, allLessons, courses as coursesNow, partsOf, type Shelved } from "./shelf";
+import {
+  ALL,
+  allLessons,
+  byCourse,
+  courses as coursesNow,
+  lessonsOf,
+  matchesSearch,
+  numberOf,
+  partsOf,
+  type Shelved,
+} from "./shelf";
 import { words } from "./words";
 
 function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
@@ -24,7 +34,9 @@ function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
   return (
     <li>
       <button type="button" onClick={() => attempt(lesson.title, openLesson(shelved))}>
-        <strong lang={lang}>{lesson.title}</strong>
+        <strong lang={lang}>
+          {numberOf(shelved)}. {lesson.title} <span className="lesson-subject">{lesson.subject}</span>
+        </strong>
         <small>{[minutes(lesson.minutes), lang && untranslated].filter(Boolean).join(" · ")}</small>
         <span className="lesson-cures">
           {cures} <q lang={lang}>{lesson.cures}</q>
@@ -84,7 +96,20 @@ function TakeAlong(): ReactNode {
 
 export function LessonList(): ReactNode {
   const course = usePlayer((state) => state.course);
-  const { intro, courses, all, courseNames, parts } = words();
+  const { intro, courses, all, courseNames, parts, search, noMatch, alsoAbove } = words();
+  const [query, setQuery] = useState("");
+  const groups = (course === ALL ? byCourse() : partsOf(course))
+    .map(({ name, of }) => ({
+      name,
+      of: of.filter((one) => matchesSearch(one, query)),
+      above:
+        course === ALL && query === ""
+          ? lessonsOf(name)
+              .filter((one) => !of.includes(one))
+              .map(numberOf)
+          : [],
+    }))
+    .filter(({ of, above }) => of.length + above.length > 0);
   return (
     <>
       <p>{intro}</p>
@@ -105,9 +130,19 @@ export function LessonList(): ReactNode {
         </select>
       </label>
       {course !== ALL && <Plan course={course} name={own(courseNames, course) ?? course} />}
-      {partsOf(course).map(({ name, of }) => (
+      <input
+        type="search"
+        className="field lesson-search"
+        aria-label={search}
+        placeholder={search}
+        value={query}
+        onChange={(event) => setQuery(event.target.value)}
+      />
+      {groups.length === 0 && <p role="status">{noMatch}</p>}
+      {groups.map(({ name, of, above }) => (
         <Fragment key={name}>
-          {name !== "" && <h3>{own(parts, name) ?? name}</h3>}
+          {name !== "" && <h3>{own(course === ALL ? courseNames : parts, name) ?? name}</h3>}
+          {above.length > 0 && <small>{alsoAbove(above.toSorted((a, b) => a - b).join(", "))}</small>}
           <ol className="lesson-list">
             {of.map((shelved) => (
               <Entry key={shelved.id} shelved={shelved} />

@@ -1,10 +1,10 @@
-/** The lessons, for those who look for one by its name. */
+/** The lessons, for those who look for one by its name or subject. */
 import { Command } from "cmdk";
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { useUi } from "../store/ui-store";
 import { openLesson } from "./player";
-import { allLessons } from "./shelf";
+import { allLessons, searchText } from "./shelf";
 import { words } from "./words";
 
 export function LessonSearch(): ReactNode {
@@ -13,14 +13,17 @@ export function LessonSearch(): ReactNode {
     return (
       <Command.Item
         key={id}
-        value={`${lesson.title} ${words().title}`}
+        value={`${searchText(shelved)} ${words().title}`}
         className="menu-item"
         onSelect={() => {
           useUi.setState({ palette: false, learning: true });
           attempt(lesson.title, openLesson(shelved));
         }}
       >
-        {words().title}: <span lang={lang}>{lesson.title}</span>
+        {words().title}:{" "}
+        <span lang={lang}>
+          {lesson.title} <small>· {lesson.subject}</small>
+        </span>
       </Command.Item>
     );
   });

@@ -107,13 +107,20 @@ export function Played({ state }: Props): ReactNode {
   const { phase, astray } = state;
   const present = useUi((ui) => ui.present);
   const end = useRef<HTMLDivElement>(null);
+  const verdict = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (phase === "why") end.current?.scrollIntoView({ block: "nearest" });
+    if (phase !== "why") return;
+    end.current?.scrollIntoView({ block: "nearest" });
+    // Where not all fits, the verdict comes first.
+    verdict.current?.scrollIntoView({ block: "nearest" });
   }, [phase]);
   if (step === undefined) return null;
   const { why, elsewhere, again } = words();
   // In large type there is room for what is to be done, or for what was read before the question.
   const folded = present && phase !== "predict" && step.question !== undefined;
+  const guess = step.question && (
+    <Guess question={step.question} state={state} above={folded ? step.see : ""} />
+  );
   return (
     <>
       {step.title !== "" && stepsOf(state).length > 1 && <h3 lang={state.playing?.lang}>{step.title}</h3>}
@@ -124,14 +131,11 @@ export function Played({ state }: Props): ReactNode {
         </div>
       )}
       {!folded && <Told text={step.see} typed={step.question === undefined} />}
-      {step.question &&
-        (phase === "predict" ? (
-          <Ask key={state.asked} question={step.question} />
-        ) : (
-          <Guess question={step.question} state={state} above={folded ? step.see : ""} />
-        ))}
+      {step.question && phase === "predict" && <Ask key={state.asked} question={step.question} />}
+      {phase === "work" && guess}
       {phase !== "predict" && <Work step={step} state={state} />}
       <Notes state={state} />
+      {phase === "why" && <div ref={verdict}>{guess}</div>}
       {phase === "why" && (
         <div className="lesson-why" role="status">
           <h3>{why}</h3>

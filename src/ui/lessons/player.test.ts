@@ -6,14 +6,15 @@ import type { ClockView } from "../../worker/protocol/protocol";
 import { doInLesson } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../store/picture";
-import { useUi } from "../store/ui-store";
+import { startSession } from "../store/session";
+import { select, useUi } from "../store/ui-store";
 import { changeLesson, openLesson, predict } from "./player";
 import { stepNow, usePlayer } from "./player-state";
 import { Work } from "./work";
 
 vi.mock("../store/session", () => ({
   send: () => Promise.resolve(),
-  startSession: () => Promise.resolve(),
+  startSession: vi.fn<() => Promise<void>>(() => Promise.resolve()),
   knownHistory: () => [],
 }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -154,4 +155,14 @@ it("says why also when what is asked for came by itself, and the cluster goes on
   await vi.waitFor(() => expect(usePlayer.getState().step).toBe(1));
   vi.useRealTimers();
   useUi.setState({ learning: false });
+});
+
+it("begins the next lesson in a new session, with nothing selected", async () => {
+  await openLesson({ id: "t", lesson });
+  arrive(5, 3);
+  select({ kind: "host", id: "worker-1" });
+  vi.mocked(startSession).mockClear();
+  await openLesson({ id: "next", lesson });
+  expect(startSession).toHaveBeenCalledOnce();
+  expect(useUi.getState().selected).toBeNull();
 });

@@ -10,7 +10,7 @@ import type { LiveScene } from "../store/fold";
 import { recorded, witness } from "../store/picture";
 import { send } from "../store/session";
 import { switchTo } from "../store/time-travel";
-import { useUi } from "../store/ui-store";
+import { select, useUi } from "../store/ui-store";
 import { afterStory, isQuiet } from "./after-story";
 import { forgetAnswers } from "./answers";
 import { showBroken } from "./breaking";
@@ -25,6 +25,8 @@ import { lessonsOf, type Shelved } from "./shelf";
 const { setState: set, getState: get } = usePlayer;
 
 let road: Road | undefined;
+/** The lesson that was last on the stage, until the lessons are closed. */
+let played: { readonly id: string; readonly session: number } | undefined;
 /** Another step may have begun while one was on its way. */
 let turn = 0;
 /** The way to the step; whoever asks for something before it is there gets it then. */
@@ -53,12 +55,14 @@ export function chooseLessons(): void {
 
 export function closeLessons(): void {
   chooseLessons();
+  played = undefined;
   useUi.setState({ learning: false });
 }
 
 export async function openLesson(shelved: Shelved, step = 0): Promise<void> {
   stopHurry();
-  road = new Road(shelved.lesson);
+  select(null);
+  road = new Road(shelved.lesson, played?.id === shelved.id ? undefined : played?.session);
   set({ playing: shelved, faulty: null, ...BEGINNING });
   await toStep(Math.min(step, shelved.lesson.steps.length - 1));
 }
@@ -303,6 +307,7 @@ function look(scene: LiveScene): void {
   const { ready, phase, playing, step, hurry, ...before } = get();
   const { watch, isAstray: astray } = road;
   if (!ready || playing === null || watch === undefined) return;
+  if (!astray) played = { id: playing.id, session: useCluster.getState().session };
   if (astray !== before.astray) set({ astray });
   if (hurry !== null && scene.time >= hurry.until) stopHurry();
   if (phase !== "work") return;

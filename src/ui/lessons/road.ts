@@ -59,11 +59,14 @@ async function settled(): Promise<void> {
   if (useCluster.getState().status === "running") await send({ t: "pause" });
 }
 
-/** A cluster to which nothing has been done: the one on the stage, if it ever was that. */
-async function untouched(config: Config): Promise<void> {
+/**
+ * A cluster to which nothing has been done: the one on the stage, if it ever was that.
+ * @param spent a session whose futures belong to another lesson
+ */
+async function untouched(config: Config, spent?: number): Promise<void> {
   await settled();
-  const { status, config: now, clock, looking } = useCluster.getState();
-  if (status !== "running" || !isSameCluster(now, config)) await startSession(config);
+  const { status, config: now, clock, looking, session } = useCluster.getState();
+  if (status !== "running" || session === spent || !isSameCluster(now, config)) await startSession(config);
   else if (clock.marks.length > 0 || looking !== null) await goBack("restart");
 }
 
@@ -85,7 +88,11 @@ export class Road {
   /** One way after the other. */
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor({ steps, cluster }: Lesson) {
+  /** The session of the lesson before. */
+  readonly #spent: number | undefined;
+
+  constructor({ steps, cluster }: Lesson, spent?: number) {
+    this.#spent = spent;
     this.#steps = steps;
     this.#config = cluster;
   }
@@ -221,7 +228,7 @@ export class Road {
     this.#watch = undefined;
     this.#isLost = false;
     this.#marks = [];
-    await untouched(this.#config);
+    await untouched(this.#config, this.#spent);
     this.#session = useCluster.getState().session;
     await this.#begin({}, wanted);
     const isFine = this.#mishaps.length === 0;

@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../actions/language";
 import { speak } from "../i18n/text";
 import { LessonList } from "./lesson-list";
-import { allLessons, shelve } from "./shelf";
+import { allLessons, byCourse, matchesSearch, numberOf, shelve } from "./shelf";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 
@@ -30,4 +30,28 @@ it("marks a lesson that is not in the language of the page", () => {
     ["Eins", undefined],
     ["Two", "en"],
   ]);
+});
+
+it("lists each lesson once, under a course", () => {
+  expect(
+    byCourse()
+      .flatMap(({ of }) => of.map(({ id }) => id))
+      .toSorted(),
+  ).toEqual(allLessons().map(({ id }) => id));
+});
+
+it.each([
+  ["en", "authentication", 33],
+  ["en", " Owner ref", 19],
+  ["de", "authentication", 33],
+  ["de", "besitzer", 19],
+] as const)("finds a lesson by its subject: %s, %s", async (language, query, number) => {
+  await speak(language);
+  useLanguage.setState({ language });
+  expect(allLessons().filter(({ lesson }) => !lesson.subject)).toEqual([]);
+  expect(
+    allLessons()
+      .filter((one) => matchesSearch(one, query))
+      .map(numberOf),
+  ).toEqual([number]);
 });

@@ -85,8 +85,14 @@ export function allLessons(): readonly Shelved[] {
   return found;
 }
 
+/** The courses that are listed first, in this order. */
+const FIRST_COURSES = ["45 minutes", "a day", "distributed systems"];
+
 export const courses = (): readonly string[] => [
-  ...new Set(allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name))),
+  ...new Set([
+    ...FIRST_COURSES,
+    ...allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name)),
+  ]),
 ];
 
 /** Stands for the list of all lessons, in place of a course's name. */
@@ -109,4 +115,33 @@ export function partsOf(course: string): readonly CoursePart[] {
     for (const { name, part } of shelved.lesson.courses)
       if (name === course) parts.set(part, [...(parts.get(part) ?? []), shelved]);
   return [...parts].map(([name, of]) => ({ name, of })).filter(({ of }) => of.length > 0);
+}
+
+/** Each lesson once, under the first course that has it. */
+export function byCourse(): readonly CoursePart[] {
+  const left = new Set(allLessons());
+  return courses().map((name) => ({
+    name,
+    of: allLessons().filter(
+      (one) => one.lesson.courses.some((course) => course.name === name) && left.delete(one),
+    ),
+  }));
+}
+
+/** The same in each course, and in the lesson's address. */
+export const numberOf = ({ id }: Shelved): number => Number.parseInt(id, 10);
+
+/** What a lesson is found by. The English terms count in each language. */
+export function searchText(shelved: Shelved): string {
+  const { id, lesson } = shelved;
+  const english = /^subject: (.*)$/m.exec(FILES[`../../lessons/${id}.md`] ?? "")?.[1];
+  return [...new Set([lesson.title, lesson.subject, english, numberOf(shelved)])].join(" ");
+}
+
+export function matchesSearch(shelved: Shelved, query: string): boolean {
+  const text = searchText(shelved).toLowerCase();
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
 }

@@ -7,6 +7,9 @@ export const lessons: LessonWords = {
   title: "Lektionen",
   intro: "Jede dauert ein paar Minuten. Du rätst zuerst, probierst es selbst und siehst, warum es so kommt.",
   courses: "Kurs",
+  search: "Lektionen suchen",
+  noMatch: "Keine Lektion in dieser Liste enthält diese Wörter.",
+  alsoAbove: (numbers: string) => `Auch in diesem Kurs, weiter oben: ${numbers}`,
   all: "Alle Lektionen",
   plan: "Plan dieses Kurses drucken",
   courseNames: {

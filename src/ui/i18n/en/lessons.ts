@@ -18,6 +18,9 @@ export const lessons = {
   title: "Lessons",
   intro: "Each takes a few minutes. You guess first, then do it yourself, and see why.",
   courses: "Course",
+  search: "Search lessons",
+  noMatch: "No lesson in this list has these words.",
+  alsoAbove: (numbers: string) => `Also in this course, listed above: ${numbers}`,
   all: "All lessons",
   plan: "Print the plan of this course",
   /** Where a course is called otherwise than in the lessons' files. */
