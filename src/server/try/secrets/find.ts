@@ -19,10 +19,17 @@ const looksSecret = (name: string): boolean => SECRET_NAME.test(name) && !ABOUT_
 /** `--password=x`, `token: "x"`. */
 const SETTING =
   /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'&;,]{1,4096})))/g;
-/** The password in an address, after a flag, and the token in a header. */
+/** Names of settings and flags alone: as fields, these name a Secret or its key. */
+const SECRET_SETTING =
+  /(?:pwd|(?:secret|account|encryption|license)[._-]?key|(?:cookie|jwt|session)[._-]?secret)$/i;
+/** `--token x`. */
+const FLAG = /(?<![\w.-])--?([\w.-]+) +(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'-][^\s"']{0,4096})))/g;
+/** The password in an address, after a short flag of a client, and the token in a header. */
 const CREDENTIAL = new RegExp(
-  String.raw`:\/\/[^\s/:@]*:([^\s/]+)@` +
-    String.raw`|(?:--password|requirepass|masterauth|Authorization: (?:Bearer|Basic)) +["']?([^\s"'-][^\s"']*)`,
+  String.raw`:\/\/[^\s/:@]*:([^\s/]+)@|:([^\s:]+)@tcp\(` +
+    String.raw`|(?:(?:requirepass|masterauth|Authorization: (?:Bearer|Basic)|redis-cli[^\n;|&]{0,200}? -a) +` +
+    String.raw`|(?:mysql|mariadb)[^\n;|&]{0,200}? -p|curl[^\n;|&]{0,200}? (?:-u|--user) +[^\s:]+:)` +
+    String.raw`["']?([^\s"'-][^\s"']*)`,
   "g",
 );
 /** Filled in later, by the kubelet, a shell or a template. */
@@ -79,14 +86,18 @@ function inVariable(text: string): readonly string[] {
   return parts.length === 1 ? parts : parts.filter((part) => /\w{4}/.test(part) && !/:\/\/|^@/.test(part));
 }
 
+const isSecretSetting = (name: string): boolean =>
+  SECRET_FIELD.test(name) || SECRET_SETTING.test(name) || (name === name.toUpperCase() && looksSecret(name));
+
+const settingsIn = (text: string, pattern: RegExp): readonly string[] =>
+  [...text.matchAll(pattern)]
+    .flatMap(([, name = "", ...forms]) => (isSecretSetting(name) ? forms.join("") : []))
+    .filter((one) => !PLACEHOLDER.test(one));
+
 const credentialsIn = (text: string): readonly string[] =>
   [...text.matchAll(CREDENTIAL)]
     .map((found) => found.slice(1).join(""))
-    .filter((one) => !PLACEHOLDER.test(one));
+    .filter((one) => !PLACEHOLDER.test(one))
+    .concat(settingsIn(text, FLAG));
 
-function inText(text: string): readonly string[] {
-  const settings = [...text.matchAll(SETTING)].flatMap(([, name = "", ...forms]) =>
-    SECRET_FIELD.test(name) || (name === name.toUpperCase() && looksSecret(name)) ? [forms.join("")] : [],
-  );
-  return [...settings.filter((one) => !PLACEHOLDER.test(one)), ...credentialsIn(text)];
-}
+const inText = (text: string): readonly string[] => [...settingsIn(text, SETTING), ...credentialsIn(text)];

@@ -33,6 +33,20 @@ it.each<object>([
     variable(name, "zqx"),
   ),
   variable("DATABASE_URL", "mysql://me:zqx@db/shop"),
+  ...[
+    ["--token", "zqx"],
+    ["--db-password", "zqx"],
+    ["--cookie-secret=zqx"],
+    ["--secret-key", "zqx"],
+    ["sh", "-c", "curl -s -u me:zqx http://db"],
+    ["sh", "-c", "mysqladmin ping -uroot -pzqx"],
+    ["redis-cli", "-h", "db", "-a", "zqx", "ping"],
+  ].map((args) => ({ kind: "Any", args })),
+  variable("DATABASE", "me:zqx@tcp(db:3306)/shop"),
+  variable("DATABASE", "Server=db;Uid=me;Pwd=zqx;"),
+  variable("STORAGE", "AccountName=me;AccountKey=zqx"),
+  variable("JAVA_OPTS", "-Djwt.secret=zqx"),
+  { kind: "ConfigMap", data: { "app.ini": "[security]\nsecret_key = zqx\n" } },
   variable("TOKEN", "$(FIRST)zqx123"),
 ])("leaves no secret in object %#", (object) => {
   const texts = stringsIn(after(object)).flatMap((text) => [text, decodedData(text)]);
@@ -77,4 +91,17 @@ it("makes keys and certificates anew, which still belong together", () => {
   expect(readCertificate(cert)).toEqual({ ...readCertificate(old.cert), publicKey });
   expect(isSignedBy(cert, publicKey)).toBe(true);
   expect(hook).toEqual({ caBundle: encodeBase64(cert) });
+});
+
+it("keeps flags that only speak of secrets", () => {
+  const args = [
+    "--token-file",
+    "/a",
+    "--tls-secret=shop/tls",
+    "--use-token",
+    "--port",
+    "mkdir -pv a",
+    "id -u a:b",
+  ];
+  expect(after({ kind: "Any", args })).toEqual([{ kind: "Any", args }]);
 });
