@@ -37,3 +37,11 @@ it("lives through a session in which somebody typed", () => {
     `${cluster.hash()}\n`,
   ]);
 });
+
+it("says when a session of another build cannot be compared", () => {
+  const config = { ...DEFAULT_CONFIG, masters: 1, workers: 1 };
+  const history: History = { version: 3, config, engine: "another", entries: [], checkpoints: [] };
+  const doubts: string[] = [];
+  replayed(writeSession(sessionOf(history, 40 * SECOND)), (doubt) => doubts.push(doubt));
+  expect(doubts.join()).toContain("may have gone differently");
+});

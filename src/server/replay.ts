@@ -7,11 +7,8 @@ import process from "node:process";
 import { text } from "node:stream/consumers";
 import { replayed } from "./replayed";
 
-const session = replayed(await text(process.stdin));
+const session = replayed(await text(process.stdin), console.error);
 if (session.ok) {
-  const { differsFrom } = session.value;
-  if (differsFrom !== undefined)
-    console.error(`the saved run went differently from ${(differsFrom / 1e6).toFixed(1)} s on`);
   console.log(session.value.hash());
 } else {
   console.error(session.error);
