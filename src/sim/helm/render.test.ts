@@ -241,3 +241,7 @@ it("reads what --set says", () => {
   });
   expect(() => setValues({}, "a", "set")).toThrow('failed parsing --set data: key "a" has no value');
 });
+
+it("renders a template as long as a large CustomResourceDefinition", () => {
+  expect(rendered(chartOf(`${"a: b\n".repeat(300_000)}{{ .Values.s }}`))?.length).toBe(1_500_001);
+});

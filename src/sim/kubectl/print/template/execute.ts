@@ -35,6 +35,8 @@ export interface Surroundings {
 const MOST_STEPS = 200_000;
 const DEEPEST = 100;
 const LONGEST = 1_000_000;
+/** Charts have CustomResourceDefinitions of more than a megabyte among their templates. */
+const LONGEST_FILE = 3_000_000;
 const MOST_WORK = 100_000_000;
 
 const tooMuch = (): TemplateError => new TemplateError("template: too much is to be done here");
@@ -100,7 +102,7 @@ class Execution {
 
   #walk(nodes: readonly TemplateNode[], dot: unknown): void {
     for (const node of nodes) {
-      if (++this.#surroundings.spent.steps > MOST_STEPS || this.#out.length > LONGEST) throw tooMuch();
+      if (++this.#surroundings.spent.steps > MOST_STEPS || this.#out.length > LONGEST_FILE) throw tooMuch();
       this.#node(node, dot);
     }
   }
