@@ -43,6 +43,7 @@ it("asks for a password once the image has made an account", () => {
   expect(tell()).toContain("requires authentication");
   expect(tell("-u", "root", "-p", "wrong")).toContain("Authentication failed");
   expect(tell("-u", "root", "-p", "root")).toBe("0");
+  expect(tell("mongodb://r%6Fot:ro%6Ft@127.0.0.1/")).toBe("0");
 });
 
 it("copies all to the others of its set, which take no writes", () => {

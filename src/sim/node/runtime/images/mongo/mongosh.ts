@@ -1,4 +1,5 @@
 /** mongosh, and `mongo`, which came before it. */
+import { decoded } from "../../../../../shared/decoded";
 import { readJson } from "../../../../../shared/read-json";
 import { isRecord } from "../../../../../shared/record";
 import type { Task } from "../../../../kernel/task";
@@ -65,8 +66,8 @@ export const mongosh = (old: boolean): Executable =>
     const to: Login = {
       host: host ?? "127.0.0.1",
       port: Number(given.value("P") ?? port ?? at ?? MONGO),
-      user: given.value("u") ?? who ?? "",
-      password: given.value("p") ?? secret ?? "",
+      user: given.value("u") ?? decoded(who ?? ""),
+      password: given.value("p") ?? decoded(secret ?? ""),
       database: (where === undefined ? named : what) || "test",
     };
     const hello = yield* ask(call, to, "", old);
