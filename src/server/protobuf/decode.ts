@@ -3,6 +3,7 @@
  *
  * Envelope and rules: apimachinery `pkg/runtime/serializer/protobuf`, and the JSON tags of the Go types.
  */
+import { parseJson } from "../../shared/read-json";
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { err, ok, type Result } from "../../shared/result";
 import { isPlain, messageOf, type Field, type Message, type PlainType } from "./table";
@@ -162,7 +163,7 @@ function readItems(bytes: Uint8Array): string[] {
 }
 
 function rawJson(bytes: Uint8Array | undefined): unknown {
-  return bytes === undefined || bytes.length === 0 ? undefined : JSON.parse(textOf(bytes));
+  return bytes === undefined || bytes.length === 0 ? undefined : parseJson(textOf(bytes));
 }
 
 function intOrString(bytes: Uint8Array): number | string {

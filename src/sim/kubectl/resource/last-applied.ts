@@ -1,9 +1,18 @@
 /** The annotation in which `kubectl apply` remembers what it applied (kubectl `pkg/util/apply.go`). */
+import { readJson } from "../../../shared/read-json";
+import { fail } from "../cli/failure";
 import { compareText } from "../../../shared/compare";
 import { isRecord } from "../../../shared/record";
 import type { AnyObject } from "./info";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+/** What the annotation holds; anybody may have written it. @throws Failure */
+export function parseLastApplied(text: string): unknown {
+  const value = text === "" ? {} : readJson(text);
+  if (!isRecord(value)) throw fail(`${LAST_APPLIED}: invalid JSON document`);
+  return value;
+}
 
 /** An object without the annotation. */
 export function withoutLastApplied(object: AnyObject): AnyObject {

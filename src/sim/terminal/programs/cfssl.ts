@@ -1,4 +1,5 @@
 /** `cfssl` and `cfssljson`: an authority for certificates whose papers are JSON. */
+import { parseJson } from "../../../shared/read-json";
 import { resolvePath } from "../../../shared/path";
 import { isRecord, recordsIn, textIn, textsIn } from "../../../shared/record";
 import { isIp } from "../../api/notation/cidr";
@@ -56,7 +57,7 @@ class Paper {
 
   *json(name: string | undefined): Task<Fields> {
     try {
-      const value: unknown = JSON.parse(yield* this.read(name));
+      const value: unknown = parseJson(yield* this.read(name));
       if (isRecord(value)) return value;
     } catch (e) {
       if (e instanceof Refusal) throw e;
@@ -252,7 +253,7 @@ export const cfssljson: ShellProgram = function* cfssljson(io) {
   const text = yield* io.input.rest();
   let parts: unknown;
   try {
-    parts = JSON.parse(text);
+    parts = parseJson(text);
   } catch {
     // Nothing came, or no JSON.
   }

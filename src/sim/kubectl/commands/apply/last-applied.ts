@@ -12,7 +12,7 @@ import { toYaml } from "../../print/yaml";
 import { visitObjects } from "../../resource/builder";
 import { fileFlags, fileOptions } from "../../resource/files";
 import { getObject, pathOf, refOf, type AnyObject, type Info } from "../../resource/info";
-import { LAST_APPLIED } from "../../resource/last-applied";
+import { LAST_APPLIED, parseLastApplied } from "../../resource/last-applied";
 import { MERGE } from "./patcher";
 
 export const viewLastApplied: Command = {
@@ -57,7 +57,7 @@ export const viewLastApplied: Command = {
 };
 
 function shown(context: Context, text: string): string {
-  const value: unknown = JSON.parse(text);
+  const value: unknown = parseLastApplied(text);
   const output = context.flags.string("output");
   if (output === "yaml") return toYaml(value);
   // As it was written, with line breaks.

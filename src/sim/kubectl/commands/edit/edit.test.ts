@@ -152,3 +152,20 @@ describe("kubectl create --edit", () => {
     expect(station.run("get cm made -o jsonpath={.data.x}").out).toBe("2");
   });
 });
+
+it.each(["{", `{"data":${"[".repeat(20_000)}${"]".repeat(20_000)}}`])(
+  "refuses unreadable last-applied text %#",
+  (text) => {
+    const path = "/home/operator/c.json";
+    const write = (annotations: object): unknown =>
+      station.files.set(
+        path,
+        JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "c", annotations } }),
+      );
+    write({ "kubectl.kubernetes.io/last-applied-configuration": text });
+    station.run("patch cm c --patch-file c.json");
+    write({});
+    for (const line of ["apply view-last-applied cm c", "apply -f c.json"])
+      expect(station.run(line).err).toContain("invalid JSON document");
+  },
+);
