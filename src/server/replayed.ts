@@ -1,9 +1,8 @@
-import { isUncomparable } from "../sim/cluster/engine";
 import { Cluster } from "../late/whole";
 import { reportFault } from "../worker/report-fault";
 import { ok, type Result } from "../shared/result";
 import { readSession } from "../sim/cluster/read-session";
-import { historyOf } from "../sim/cluster/saved";
+import { historyOf, isUncomparable } from "../sim/cluster/saved";
 
 /**
  * The cluster at the end of a session: of a saved one, or of `{"history": …, "time": µs}`, which `kubarium.history()`

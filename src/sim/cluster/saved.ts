@@ -1,7 +1,7 @@
 /** The text in which a session is kept: README.md says what is in it. */
 import { Late } from "../../shared/late";
 import type { Checkpoint, ClusterConfig, History, HistoryEntry } from "./commands";
-import { HISTORY_VERSION } from "./engine";
+import { ENGINE, HISTORY_VERSION } from "./engine";
 import { twinText } from "./twin/twins";
 import type { readSession } from "./read-session";
 
@@ -105,3 +105,7 @@ export function sessionOf(history: History, time: number): SavedSession {
   const { config, engine, entries, checkpoints } = history;
   return { config, current: 0, lines: [{ name: "", time, engine, entries, checkpoints }] };
 }
+
+/** Another build lived this history, and left nothing by which to tell whether it goes the same way here. */
+export const isUncomparable = ({ engine, checkpoints }: History): boolean =>
+  engine !== ENGINE && checkpoints.every(({ seen }) => seen === undefined);
