@@ -30,6 +30,8 @@ test("the death of a worker reads like a comic, from one click on", async ({ pag
       for (const pod of await page.locator('[data-pod^="default/web-"]').all())
         await expect(pod).toHaveAttribute("data-lit", "");
     if (key === "pods-placed") await expect(page.locator(".beat-path text").first()).toHaveText("1");
+    if (key === "pods-created")
+      await expect(page.locator('[data-process$="/etcd"][data-lit]').first()).toBeVisible();
     // Who has read goes on.
     await page.keyboard.press("PageDown");
   }

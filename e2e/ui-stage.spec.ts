@@ -32,11 +32,11 @@ test("shows the three truths", async ({ page }) => {
   await expect(ghost).toHaveAttribute("data-actual", "none");
   await expect(ghost).toHaveAttribute("data-fill", "none");
   await expect(page.locator('[data-workload="Deployment/default/web"] [data-count=actual]')).toHaveText("2");
-  await expect(page.getByRole("status")).toHaveText(/3\/3 etcd · writes OK/);
+  await expect(page.getByRole("status")).toHaveText(/etcd 3 of 3 · changes are saved/);
   // The top bar of a tablet has no room for it.
   await page.setViewportSize({ width: 820, height: 1180 });
   const facts = page.locator(".health-fact:visible");
-  await expect(facts).toHaveCount(3);
+  await expect(facts).toContainText(["actually down"]);
   for (const fact of await facts.all()) await expect(fact).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("status")).toHaveCount(1);
   await page.setViewportSize({ width: 1280, height: 720 });

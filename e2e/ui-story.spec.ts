@@ -68,7 +68,7 @@ test("a cluster runs within moments, and messages travel", async ({ browser }) =
   // It is about five of these. The bench holds the real figure.
   expect(opening / (await yardstick(page))).toBeLessThan(15);
   await page.evaluate(() => window.kubarium.resume());
-  await expect(health(page)).toContainText("3/3 etcd");
+  await expect(health(page)).toContainText("etcd 3 of 3");
   await expect(readyWeb(page)).toHaveCount(3);
   const clock = page.locator("[data-clock]");
   const before = await clock.textContent();
@@ -93,7 +93,7 @@ test("a worker loses its power, is found out, and comes back", async ({ page }) 
 
   await runFor(page, 50);
   await expect(lost).toHaveAttribute("data-believed", "NotReady");
-  await expect(health(page)).toContainText("5/6 nodes ready");
+  await expect(health(page)).toContainText("5 of 6 nodes ready");
 
   await runFor(page, 330);
   await expect(readyWeb(page)).toHaveCount(3);
@@ -106,14 +106,14 @@ test("a worker loses its power, is found out, and comes back", async ({ page }) 
   await onHost(page, "worker-2", /Power on/);
   await runFor(page, 60);
   await expect(lost).toHaveAttribute("data-believed", "Ready");
-  await expect(health(page)).toContainText("6/6 nodes ready");
+  await expect(health(page)).toContainText("6 of 6 nodes ready");
 });
 
 test("two masters lose their power: no writes, but the pods live on", async ({ page }) => {
   await open(page);
   await onHost(page, "master-1", /Power off/);
   await runFor(page, 30);
-  await expect(health(page)).toContainText("2/3 etcd");
+  await expect(health(page)).toContainText("etcd 2 of 3");
   await expect(page.locator("[data-process$='/etcd'][data-role=leading], .role.lead")).not.toHaveCount(0);
   await page.getByRole("button", { name: "One more web" }).click();
   await runFor(page, 20);
@@ -121,7 +121,7 @@ test("two masters lose their power: no writes, but the pods live on", async ({ p
 
   await onHost(page, "master-2", /Power off/);
   await runFor(page, 10);
-  await expect(health(page)).toContainText("no quorum");
+  await expect(health(page)).toContainText("no majority");
   await page.getByRole("button", { name: "One more web" }).click();
   await runFor(page, 60);
   await expect(page.locator("[data-toast]").first()).toContainText("failed");
@@ -138,8 +138,8 @@ test("two masters lose their power: no writes, but the pods live on", async ({ p
   await onHost(page, "master-1", /Power on/);
   await onHost(page, "master-2", /Power on/);
   await runFor(page, 90);
-  await expect(health(page)).toContainText("3/3 etcd");
-  await expect(health(page)).toContainText("writes OK");
+  await expect(health(page)).toContainText("etcd 3 of 3");
+  await expect(health(page)).toContainText("changes are saved");
   expect((await get<Deployment>(page, WEB)).spec.replicas).toBe(4);
 });
 
@@ -263,7 +263,7 @@ test("another cluster: one master, on-premises", async ({ page }) => {
   await page.getByText("1", { exact: true }).click();
   await page.getByText("On-premises").click();
   await page.getByRole("button", { name: "Build it" }).click();
-  await expect(health(page)).toContainText("1/1 etcd");
+  await expect(health(page)).toContainText("etcd 1 of 1");
   await expect(card(page, "master-2")).toHaveCount(0);
   await expect(page.locator("[data-host=cloud]")).toHaveCount(0);
   await expect(page.locator("[data-process$=cloud-controller-manager]")).toHaveCount(0);

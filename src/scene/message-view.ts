@@ -108,8 +108,14 @@ function isOfUsers(m: Message): boolean {
   return ip !== undefined && from.host.kernel.network.hosts.get(USERS)?.ip === ip;
 }
 
+/** Of a message to or from an API server. Only an answer has a `response`. */
+export const apiCallOf = (m: Message): { request: ApiRequest; response: Partial<ApiResponse> } => ({
+  request: requestOf(m) as ApiRequest,
+  response: (m.payload ?? {}) as Partial<ApiResponse>,
+});
+
 function apiLook(m: Message): Look {
-  const request = requestOf(m) as ApiRequest;
+  const { request, response } = apiCallOf(m);
   const talk = m.kind === "input" || typeof m.payload === "string" || isTalk(m.payload);
   if (m.kind !== "response" && talk) {
     const subject = pathSubject(request);
@@ -124,7 +130,7 @@ function apiLook(m: Message): Look {
   }
   const subject = pathSubject(request);
   if (m.kind === "response" || m.kind === "end") {
-    const { status: code = 200, body } = (m.payload ?? {}) as Partial<ApiResponse>;
+    const { status: code = 200, body } = response;
     const rev = revisionOf(body);
     return { shape: "response", code, label: `${code} ${request.method} ${subject}${rev}`, subject };
   }

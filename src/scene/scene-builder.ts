@@ -18,6 +18,7 @@ import { cloudView, trafficView } from "./outside-view";
 import { pathOf, writeOf } from "./path";
 import { PodViews } from "./pod-views";
 import { PolicyViews } from "./policy-views";
+import { refusalOf } from "./refusals";
 import { serviceView } from "./service-view";
 import { ways } from "./ways";
 import type { Places } from "./slots";
@@ -290,7 +291,7 @@ export class SceneBuilder {
     for (const f of trace.factsAfter(this.#lastFact)) {
       if (f.kind === "firewall") rules = f;
       this.#volumes.hear(f);
-      const told = this.#served(inStanding(captionOf(f), this.#standing));
+      const told = this.#served(inStanding(refusalOf(trace, f) ?? captionOf(f), this.#standing));
       const caption = told && this.#volumes.told(told, this.#cluster.recorded);
       const cause = this.#toldBy.get(f.cause) ?? 0;
       this.#toldBy.set(f.id, caption === undefined ? cause : f.id);
@@ -351,8 +352,8 @@ export class SceneBuilder {
   }
 
   /** Who had a hand in what is told, and by which write. */
-  #hands(fact: Fact, { weight }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
-    if (weight === 0) return {};
+  #hands(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
+    if (weight === 0 || path) return {};
     const wrote = writeOf(fact);
     const compared = comparedFor(this.#cluster, fact);
     return { path: pathOf(this.#cluster, fact), ...(wrote && { wrote }), ...(compared && { compared }) };
@@ -396,11 +397,18 @@ function withDeleter(caption: CaptionView): CaptionView {
 
 /**
  * An election is about all who could take part in it. And who ends because nothing can be written is no news beside the
- * lost majority.
+ * lost majority, which is also why a request fails then.
  */
 function inStanding(caption: CaptionView | undefined, standing: Standing): CaptionView | undefined {
   if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(standing))
     return { ...caption, weight: 0 };
+  if (!hasQuorum(standing)) {
+    const about = ["workstation", ...standing.masters.map((host) => `${host}/etcd`)];
+    if (caption?.key === "no-answer")
+      return { ...caption, about, values: { ...caption.values, noMajority: true } };
+    if (caption?.key === "refused" && caption.values.status >= 500)
+      return { ...caption, about, values: { ...caption.values, noMajority: true } };
+  }
   if (caption?.key !== "etcd-leads") return caption;
   const { mastersUp } = standing;
   const others = mastersUp.map((host) => `${host}/etcd`).filter((id) => !caption.about.includes(id));

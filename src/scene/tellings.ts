@@ -61,8 +61,9 @@ export interface Tellings {
   };
   /** Something else was done, of which `insteadOf` has more to say. */
   "you-did": object;
-  "no-answer": { readonly error: string };
-  refused: { readonly status: number; readonly message: string };
+  /** `noMajority`: etcd has none at that moment. */
+  "no-answer": { readonly error: string; readonly noMajority?: true };
+  refused: { readonly status: number; readonly message: string; readonly noMajority?: true };
 
   // Machines, processes and what joins them.
   /** `known`: the cluster counts it as not ready already. */

@@ -2,16 +2,10 @@
 import type { ReactNode } from "react";
 import { text as english } from "../i18n/en/text";
 import { foreign, text } from "../i18n/text";
-import { healthFacts, healthSentence } from "../i18n/health";
-import type { HealthFact } from "../i18n/health";
+import { atAGlance, healthFacts, healthSentence } from "../i18n/health";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useStateAbove } from "../stage/use-state-above";
 import { useUi } from "../store/ui-store";
-
-const TONES: readonly HealthFact["tone"][] = ["bad", "warn", "good"];
-
-/** What is wrong stands first: where there is no room for all, what is well can be left out. */
-const byTone = (a: HealthFact, b: HealthFact): number => TONES.indexOf(a.tone) - TONES.indexOf(b.tone);
 
 export function Health(): ReactNode {
   const health = useCluster((state) => sceneOf(state)?.health);
@@ -37,14 +31,12 @@ export function Health(): ReactNode {
         {healthSentence(standing, truth, english)}
       </p>
       <p className="health" aria-hidden>
-        {healthFacts(standing, truth)
-          .toSorted(byTone)
-          .map(({ tone, words }) => (
-            <span key={words} className="health-fact" data-tone={tone}>
-              <i className={`dot ${tone}`} />
-              {words}
-            </span>
-          ))}
+        {atAGlance(healthFacts(standing, truth)).map(({ tone, words }) => (
+          <span key={words} className="health-fact" data-tone={tone}>
+            <i className={`dot ${tone}`} />
+            {words}
+          </span>
+        ))}
       </p>
     </div>
   );

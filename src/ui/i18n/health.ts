@@ -24,7 +24,6 @@ export function healthFacts(
   const { etcdUp, etcdTotal, writes, nodesReady, nodesTotal, nodesReallyDown, podsReady, podsWanted } =
     health;
   const hidden = truth && nodesReallyDown > 0;
-  const dead = hidden ? ` ${words.reallyDown(nodesReallyDown)}` : "";
   return [
     {
       tone: writes === "no-quorum" ? "bad" : tone(etcdUp, etcdTotal),
@@ -33,11 +32,21 @@ export function healthFacts(
     writesFact(health, words),
     {
       tone: hidden ? "warn" : tone(nodesReady, nodesTotal),
-      words: words.nodes(nodesReady, nodesTotal) + dead,
+      words: hidden ? words.reallyDown(nodesReady, nodesReallyDown) : words.nodes(nodesReady, nodesTotal),
     },
     { tone: tone(podsReady, podsWanted), words: words.pods(podsReady, podsWanted) },
     ...(usersFail(traffic) ? [{ tone: "bad", words: usersText(traffic, words) } as const] : []),
   ];
+}
+
+/** So many letters are read at a glance. */
+const GLANCE = 52;
+
+/** All that is wrong, and of what is well as much as there is room for. The order stays. */
+export function atAGlance(facts: readonly HealthFact[]): HealthFact[] {
+  const wrong = facts.filter((fact) => fact.tone !== "good");
+  let letters = wrong.reduce((sum, { words }) => sum + words.length, 0);
+  return facts.filter((fact) => wrong.includes(fact) || (letters += fact.words.length) <= GLANCE);
 }
 
 function writesFact({ writes, writeTime = 0 }: HealthView, words: typeof text.health): HealthFact {

@@ -21,9 +21,9 @@ describe("what the story tells, in words", () => {
 
   it("does not say that you wanted what an autoscaler did", () => {
     const scaled = { key: "deployment-scaled", values: { name: "web", want: 4, before: 1 } } as const;
-    expect(tellText(scaled)).toBe("You now want 4 of web instead of 1.");
+    expect(tellText(scaled)).toBe("You now want 4 pods of web instead of 1.");
     const automatic = { ...scaled, compared: { by: "horizontal-pod-autoscaler-controller" } };
-    expect(tellText(automatic)).toBe("The autoscaler now wants 4 of web instead of 1.");
+    expect(tellText(automatic)).toBe("The autoscaler now wants 4 pods of web instead of 1.");
     expect(beginningText({ ...automatic, id: 1, at: 0 } as CaptionView, 60_000_000)).toMatch(
       /^Because the autoscaler asked for 4 copies of web/,
     );
@@ -31,7 +31,9 @@ describe("what the story tells, in words", () => {
 
   it("says what OOMKilled means", () => {
     const values = { pod: "hog", host: "worker-1", reason: "OOMKilled", code: 137 };
-    expect(tell({ key: "container-died", values }).more).toBe("It took more memory than it could have.");
+    expect(tell({ key: "container-died", values }).more).toBe(
+      "OOMKilled: it took more memory than it could have.",
+    );
   });
 
   it("says who stands in for whom", () => {

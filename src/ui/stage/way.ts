@@ -40,6 +40,10 @@ function endsOf({ about, path = [] }: CaptionView): string[] {
   return (pods.length > 0 ? pods : ends).filter((id) => !path.includes(id)).slice(0, MOST_ENDS);
 }
 
+/** A write goes on from the API server that took it to the etcd beside it. */
+const stagePaths = (beat: CaptionView): (readonly string[])[] =>
+  handsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
+
 const pathText = ({ points }: Route): string => `M${points.join(" ")}`;
 
 /**
@@ -50,7 +54,7 @@ function decisionWay(layout: Picture, beat: CaptionView): Way {
   const moved = beat.key === "pods-back" ? volumeWay(layout, beat) : undefined;
   if (moved) return moved;
   const route = createRouter(layout, podsOn);
-  const ways = handsOf(beat).map((path) => ({
+  const ways = stagePaths(beat).map((path) => ({
     legs: path.slice(1).flatMap((to, i) => route(path[i] ?? "", to, []) ?? []),
     hops: path.flatMap((place, i) => discAt(layout, place, i + 1) ?? []),
   }));
@@ -66,7 +70,7 @@ export function marksOf(told: readonly CaptionView[]): Set<string> {
   const scene = currentScene();
   return new Set(
     told
-      .flatMap((beat) => [...beat.about, ...(beat.key === "pods-back" ? [] : handsOf(beat).flat())])
+      .flatMap((beat) => [...beat.about, ...(beat.key === "pods-back" ? [] : stagePaths(beat).flat())])
       .flatMap((id) => {
         if (scene?.pods[id]) return entityMark("pod", id);
         const workload = scene?.workloads[id];

@@ -106,13 +106,21 @@ function Greeting(): ReactNode {
     ? text.story.restored(twin.takenAt === undefined ? "" : momentText(twin.takenAt))
     : text.story.welcome(workload.want, workload.name);
   const invitation = text.story.invite(withShortNames(config)(host));
-  // Somebody else will do the first thing, or a lesson says what it is.
-  if (follows || learns) return <p className="said m-0">{welcome}</p>;
-  return (
-    <div className="welcome">
-      <p className="said" style={lettersOf(`${welcome}${invitation}`)}>
+  const greeting = (
+    <div>
+      <p className="said" style={lettersOf(follows || learns ? welcome : `${welcome}${invitation}`)}>
         {welcome}
       </p>
+      <p className="more" style={lettersOf(`${text.story.hint}${follows || learns ? "" : invitation}`)}>
+        {text.story.hint}
+      </p>
+    </div>
+  );
+  // Somebody else will do the first thing, or a lesson says what it is.
+  if (follows || learns) return greeting;
+  return (
+    <div className="welcome">
+      {greeting}
       <button
         type="button"
         className="btn invitation"

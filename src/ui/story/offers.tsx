@@ -45,7 +45,6 @@ function offersIn(now: string): readonly Offer[] {
       return [...off.slice(0, 1).map(powerOn), undo()];
     case "pods-unplaced":
     case "pods-waiting":
-    case "refused":
       return [undo()];
     default:
       return [];

@@ -6,17 +6,17 @@ export const status: Pick<Words["text"], "health" | "story"> = {
     users: "Nutzer sehen Fehler",
     shutOut: (policies) => `Nutzer ausgesperrt durch Policy: ${policies}`,
     label: "Zustand des Clusters",
-    etcd: (up, total) => `${up}/${total} etcd`,
+    etcd: (up, total) => `etcd ${up} von ${total}`,
     writes: {
-      ok: "Schreiben geht",
-      electing: "kein Leader: Wahl läuft",
-      "no-quorum": "kein Quorum: Schreiben scheitert",
-      "no-api": "API nicht erreichbar",
+      ok: "Speichern geht",
+      electing: "etcd wählt einen Leader",
+      "no-quorum": "keine Mehrheit: nichts wird gespeichert",
+      "no-api": "kein API-Server antwortet",
     },
     slowWrites: (seconds) => `Schreiben dauert ${seconds.replace(".", ",")} s`,
-    nodes: (ready, total) => `${ready}/${total} Nodes bereit`,
-    reallyDown: (count) => `(${count === 1 ? "einer ist" : `${count} sind`} tot)`,
-    pods: (ready, wanted) => `${ready}/${wanted} Pods bereit`,
+    nodes: (ready, total) => `${ready} von ${total} Nodes bereit`,
+    reallyDown: (ready, off) => `Nodes: ${ready} bereit gemeldet, ${off} ausgefallen`,
+    pods: (ready, wanted) => `${ready} von ${wanted} Pods bereit`,
   },
 
   story: {
@@ -27,6 +27,7 @@ export const status: Pick<Words["text"], "health" | "story"> = {
       want === 1
         ? `Du wolltest eine Kopie von ${name}. Hier ist sie.`
         : `Du wolltest ${want} Kopien von ${name}. Hier sind sie.`,
+    hint: "Jeder grüne Kasten ist ein Pod. Klicke auf ein Teil, um zu sehen, was es tut.",
     restored: (when) => `Dein Cluster, wie er war${when && ` (${when})`}. Jeder Pod ist, wo er stand.`,
     offers: "Was du jetzt tun könntest",
     back: "Zurück zu davor",

@@ -2,6 +2,7 @@
 import { controllerName } from "../controllers";
 import type { Story, Words } from "../en/story";
 import { deedIn } from "../deed-words";
+import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -36,6 +37,22 @@ const DNS = 53;
 const policy = (names: readonly string[]): string =>
   names.length === 1 ? `Policy ${names[0]} lässt` : `die Policies ${all(names)} lassen`;
 
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  policy: "lehnt ab: Eine Regel des Clusters verbietet das",
+  quota: "lehnt ab: Die Quota erlaubt das nicht",
+  unknown: "lehnt ab: Er weiß nicht, wer du bist",
+  forbidden: "lehnt ab: Dir fehlt die Berechtigung",
+  missing: "findet nicht, was du genannt hast",
+  exists: "lehnt ab: Der Name ist schon vergeben",
+  conflict: "lehnt ab: Das widerspricht einer anderen Änderung",
+  invalid: "lehnt ab: Deine Angaben sind ungültig",
+  budget: "lehnt ab: Es blieben zu wenige Pods übrig",
+  etcd: "hat von etcd keine Antwort bekommen",
+  failed: "konnte deine Anfrage nicht ausführen",
+  other: "lehnt deine Anfrage ab",
+};
+const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
+
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
@@ -66,8 +83,14 @@ const tellings: Story["tellings"] = {
         ? `${client} hat ${method} ${path} gesendet`
         : `Du hast ${method} ${path} gesendet`,
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",
-  "no-answer": ({ error }) => `Du hast keine Antwort bekommen: ${error}`,
-  refused: ({ status, message }) => `Du hast einen Fehler bekommen, ${status}${message && `: ${message}`}`,
+  "no-answer": ({ error, noMajority }) => [
+    noMajority ? NO_MAJORITY : "Kein API-Server hat dir geantwortet.",
+    error,
+  ],
+  refused: ({ status, message, noMajority }) => [
+    noMajority ? NO_MAJORITY : `Der API-Server ${REFUSALS[refusalReason(status, message)]}.`,
+    `${status}${message && `: ${message}`}`,
+  ],
 
   "power-lost": ({ host, known = false }) => [
     `${host} hat keinen Strom mehr.`,
@@ -75,11 +98,11 @@ const tellings: Story["tellings"] = {
       ? "Für den Cluster ist die Maschine schon länger nicht bereit."
       : "Der Cluster weiß es noch nicht. Er glaubt, dass dort noch alles läuft.",
   ],
-  "power-back": ({ host }) => `${host} hat wieder Strom und startet.`,
+  "power-back": ({ host }) => `${host} startet.`,
   "container-died": ({ pod, host, reason, code, isFault }) => {
-    const sentence = `Ein Container von ${pod} auf ${host} hat sich beendet: ${reason}, Exit-Code ${code}.`;
+    const sentence = `Ein Container von ${pod} auf ${host} hat sich beendet, mit Exit-Code ${code}.`;
     return reason === "OOMKilled"
-      ? [sentence, "Er wollte mehr Speicher, als er bekommen konnte."]
+      ? [sentence, "OOMKilled: Er wollte mehr Speicher, als er bekommen konnte."]
       : blamed(sentence, isFault);
   },
   "processes-died": ({ processes, host, code, isFault }) =>
@@ -111,12 +134,12 @@ const tellings: Story["tellings"] = {
     ),
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${all(processes)}.`,
-    "Der Lease des Leaders ist abgelaufen. Wer ihn zuerst nimmt, führt; die anderen stehen bereit.",
+    "Der alte Leader hat den Lease, das Recht zu führen, nicht erneuert. Wer ihn zuerst nimmt, führt.",
   ],
-  "etcd-leads": ({ host, term, votes, members }) => [
+  "etcd-leads": ({ host, votes, members }) => [
     votes > 0
-      ? `${host} bittet um Stimmen, bekommt ${votes} von ${members} und führt jetzt, in Term ${term}.`
-      : `${host} ist der neue Leader von etcd, in Term ${term}.`,
+      ? `${host} bittet um Stimmen, bekommt ${votes} von ${members} und führt jetzt etcd.`
+      : `${host} ist der neue Leader von etcd.`,
     "Ohne Leader konnte nichts geschrieben werden; was lief, lief weiter.",
   ],
   "etcd-restored": ({ host, revision }) =>
@@ -147,7 +170,7 @@ const tellings: Story["tellings"] = {
     `${host} schweigt schon zu lange: Der Node ist NotReady.`,
     "Das stellt der Node-Controller fest. Die Pods dort bekommen keine Anfragen mehr.",
   ],
-  "node-unready": ({ host, message }) => `${host} meldet, nicht bereit zu sein: ${message}`,
+  "node-unready": ({ host, message }) => [`${host} meldet, nicht bereit zu sein.`, message],
   "node-cordoned": ({ host }) => `${host} ist gesperrt (cordon): Keine neuen Pods kommen dorthin.`,
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
   "node-tainted": ({ host }) => [
@@ -191,7 +214,7 @@ const tellings: Story["tellings"] = {
   ],
   "pods-unplaced": ({ pods, message }) => [
     `${these(pods)} ${by(pods, "passt", "passen")} nirgendwohin.`,
-    message || "Kein Node hat die Filter bestanden.",
+    schedulerReasons(message) || "Kein Node ist geeignet.",
   ],
   "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} bereit auf ${all(nodes)}.`,
   "pods-unready": ({ pods }) =>
@@ -206,10 +229,10 @@ const tellings: Story["tellings"] = {
   "pods-waiting": ({ pods, reason, image = "", message = "" }) => [
     /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
       ? `Das Image ${image} lässt sich nicht holen: ${these(pods)} ${by(pods, "kann", "können")} nicht starten.`
-      : message === ""
-        ? `${these(pods)} ${by(pods, "wartet", "warten")}: ${reason}.`
-        : `${these(pods)} ${by(pods, "kann", "können")} nicht starten: ${message}.`,
-    `${reason}: Das Kubelet versucht es immer wieder und wartet jedes Mal länger.`,
+      : reason === "CrashLoopBackOff"
+        ? `${these(pods)} ${by(pods, "stürzt", "stürzen")} immer wieder ab.`
+        : `${these(pods)} ${by(pods, "kann", "können")} nicht starten.`,
+    `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${by(pods, "hat", "haben")} die Arbeit erledigt.`,
   "pods-evicted": ({ pods, host, seconds }) => [
@@ -263,7 +286,8 @@ const tellings: Story["tellings"] = {
 
   "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Kopie", "Kopien")} von ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
-    `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ${want}, zuvor waren es ${before}.`,
+    `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ` +
+    `${plural(want, "Pod", "Pods")} statt ${before}.`,
   "deployment-image": ({ name, images }) => [
     `${name} bekommt das Image ${images}.`,
     "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
@@ -278,7 +302,7 @@ const tellings: Story["tellings"] = {
   "replicaset-scaled": ({ name, want, before }) =>
     `Der Deployment-Controller skaliert ${name} von ${before} auf ${want}.`,
   "service-empty": ({ name }) => [
-    `Der Service ${name} hat niemanden, dem er Anfragen schicken kann.`,
+    `Der Service ${name} hat keinen Pod, dem er Anfragen schicken kann.`,
     "Kein bereiter Pod trägt die Labels, die er auswählt: Wer ihn fragt, bekommt einen Fehler.",
   ],
   "service-served": ({ name }) => `Der Service ${name} hat wieder einen bereiten Pod für Anfragen.`,

@@ -5,17 +5,17 @@ export const status = {
     users: "users get errors",
     shutOut: (policies: string) => `a policy blocks users: ${policies}`,
     label: "Health of the cluster",
-    etcd: (up: number, total: number) => `${up}/${total} etcd`,
+    etcd: (up: number, total: number) => `etcd ${up} of ${total}`,
     writes: {
-      ok: "writes OK",
-      electing: "no leader: electing",
-      "no-quorum": "no quorum: writes fail",
-      "no-api": "API unreachable",
+      ok: "changes are saved",
+      electing: "etcd elects a leader",
+      "no-quorum": "no majority: nothing is saved",
+      "no-api": "no API server answers",
     },
     slowWrites: (seconds: string) => `a write takes ${seconds} s`,
-    nodes: (ready: number, total: number) => `${ready}/${total} nodes ready`,
-    reallyDown: (count: number) => `(${count === 1 ? "one is" : `${count} are`} dead)`,
-    pods: (ready: number, wanted: number) => `${ready}/${wanted} pods ready`,
+    nodes: (ready: number, total: number) => `${ready} of ${total} nodes ready`,
+    reallyDown: (ready: number, off: number) => `nodes: ${ready} reported ready, ${off} actually down`,
+    pods: (ready: number, wanted: number) => `${ready} of ${wanted} pods ready`,
   },
 
   story: {
@@ -26,6 +26,7 @@ export const status = {
       want === 1
         ? `You asked for a copy of ${name}. Here it is.`
         : `You asked for ${want} copies of ${name}. Here they are.`,
+    hint: "Each green box is a pod. Click any part to see what it does.",
     restored: (when: string) =>
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is where it stood.`,
     offers: "What you could do now",

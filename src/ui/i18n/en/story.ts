@@ -2,6 +2,7 @@
 import type { TellingKey, Tellings } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import { deedIn } from "../deed-words";
+import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -49,6 +50,22 @@ const DNS = 53;
 const policy = (names: readonly string[], one: string, many: string): string =>
   names.length === 1 ? `policy ${names[0]} ${one}` : `policies ${all(names)} ${many}`;
 
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  policy: "refuses: a rule of the cluster forbids that",
+  quota: "refuses: the quota does not allow that",
+  unknown: "refuses: it does not know who you are",
+  forbidden: "refuses: you have no permission for that",
+  missing: "cannot find what you named",
+  exists: "refuses: that name is taken",
+  conflict: "refuses: that conflicts with another change",
+  invalid: "refuses: what you sent is not valid",
+  budget: "refuses: too few pods would be left",
+  etcd: "got no answer from etcd",
+  failed: "could not carry out your request",
+  other: "refuses your request",
+};
+const NO_MAJORITY = "Your request failed: etcd has no majority.";
+
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
   "you-gave-power": ({ host }) => `You gave ${host} its power back.`,
@@ -63,8 +80,11 @@ const tellings: Story["tellings"] = {
   "you-sent": ({ client, method, path, deed }) =>
     deed ? `You chose: ${deedIn(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
   "you-did": () => "You repeated an earlier action.",
-  "no-answer": ({ error }) => `You got no answer: ${error}`,
-  refused: ({ status, message }) => `You got an error, ${status}${message && `: ${message}`}`,
+  "no-answer": ({ error, noMajority }) => [noMajority ? NO_MAJORITY : "No API server answered you.", error],
+  refused: ({ status, message, noMajority }) => [
+    noMajority ? NO_MAJORITY : `The API server ${REFUSALS[refusalReason(status, message)]}.`,
+    `${status}${message && `: ${message}`}`,
+  ],
 
   "power-lost": ({ host, known = false }) => [
     `${host} lost its power.`,
@@ -72,11 +92,11 @@ const tellings: Story["tellings"] = {
       ? "The cluster counts it as not ready already."
       : "The cluster does not know it yet. It still believes that everything there runs.",
   ],
-  "power-back": ({ host }) => `${host} has power again and boots.`,
+  "power-back": ({ host }) => `${host} boots.`,
   "container-died": ({ pod, host, reason, code, isFault }) => {
-    const sentence = `A container of ${pod} on ${host} ended: ${reason}, exit code ${code}.`;
+    const sentence = `A container of ${pod} on ${host} ended with exit code ${code}.`;
     return reason === "OOMKilled"
-      ? [sentence, "It took more memory than it could have."]
+      ? [sentence, "OOMKilled: it took more memory than it could have."]
       : blamed(sentence, isFault);
   },
   "processes-died": ({ processes, host, code, isFault }) =>
@@ -99,12 +119,12 @@ const tellings: Story["tellings"] = {
     `${host} could not renew its lease: its ${all(processes)} ${it(processes, "stops", "stop")} leading.`,
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${it([...new Set(hosts)], "leads", "lead")} now: ${all(processes)}.`,
-    "The lease of the old leader expired. The first to take it leads, and the others stand by.",
+    "The old leader did not renew its lease, the right to lead. The first to take it leads.",
   ],
-  "etcd-leads": ({ host, term, votes, members }) => [
+  "etcd-leads": ({ host, votes, members }) => [
     votes > 0
-      ? `${host} asks for votes and gets ${votes} of ${members}. It leads now, in term ${term}.`
-      : `${host} is etcd’s new leader, in term ${term}.`,
+      ? `${host} asks for votes and gets ${votes} of ${members}. It leads etcd now.`
+      : `${host} is etcd’s new leader.`,
     "Without a leader nobody could write anything. Running programs kept running.",
   ],
   "etcd-restored": ({ host, revision }) =>
@@ -134,7 +154,7 @@ const tellings: Story["tellings"] = {
     `${host} has been silent for too long: it is NotReady.`,
     "The node controller marks it, and its pods get no more requests.",
   ],
-  "node-unready": ({ host, message }) => `${host} says that it is not ready: ${message}`,
+  "node-unready": ({ host, message }) => [`${host} says that it is not ready.`, message],
   "node-cordoned": ({ host }) => `${host} is cordoned: no new pods go there.`,
   "node-uncordoned": ({ host }) => `${host} takes new pods again.`,
   "node-tainted": ({ host }) => [
@@ -178,7 +198,7 @@ const tellings: Story["tellings"] = {
   ],
   "pods-unplaced": ({ pods, message }) => [
     `${these(pods)} ${it(pods, "fits", "fit")} nowhere.`,
-    message || "no node passed the filters",
+    schedulerReasons(message) || "No node is suitable.",
   ],
   "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} ready on ${all(nodes)}.`,
   "pods-unready": ({ pods }) =>
@@ -190,10 +210,8 @@ const tellings: Story["tellings"] = {
   "pods-waiting": ({ pods, reason, image = "", message = "" }) => [
     /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
       ? `The image ${image} cannot be pulled: ${these(pods)} cannot start.`
-      : message === ""
-        ? `${these(pods)} ${it(pods, "waits", "wait")}: ${reason}.`
-        : `${these(pods)} cannot start: ${message}.`,
-    `${reason}: the kubelet keeps trying, and waits longer each time.`,
+      : `${these(pods)} ${reason === "CrashLoopBackOff" ? `${it(pods, "keeps", "keep")} crashing` : "cannot start"}.`,
+    `${reason}: ${message || "the kubelet keeps trying, and waits longer each time"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has done its", "have done their")} work.`,
   "pods-evicted": ({ pods, host, seconds }) => [
@@ -239,18 +257,19 @@ const tellings: Story["tellings"] = {
 
   "deployment-made": ({ name, want }) => `You asked for ${plural(want, "copy", "copies")} of ${name}.`,
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
-    `${byAutoscaler ? "The autoscaler now wants" : "You now want"} ${want} of ${name} instead of ${before}.`,
+    `${byAutoscaler ? "The autoscaler now wants" : "You now want"} ` +
+    `${plural(want, "pod", "pods")} of ${name} instead of ${before}.`,
   "deployment-image": ({ name, images }) => [
     `${name} gets the image ${images}.`,
     "A rolling update begins: new pods replace the old ones, a few at a time.",
   ],
   "deployments-done": ({ names, wants }) =>
     names.length === 1
-      ? `${all(names)} is as declared: ${wants[0]} of ${wants[0]} ready.`
-      : `${all(names)} are as declared: all their pods are ready.`,
+      ? `${all(names)} is as desired: ${wants[0]} of ${wants[0]} ready.`
+      : `${all(names)} are as desired: all their pods are ready.`,
   "deployment-gone": ({ name }) => `The Deployment ${name} is gone.`,
   "replicaset-made": ({ name, want }) =>
-    `The Deployment controller made the ReplicaSet ${name} and wants ${want}.`,
+    `The Deployment controller created the ReplicaSet ${name} for ${plural(want, "pod", "pods")}.`,
   "replicaset-scaled": ({ name, want, before }) =>
     `The Deployment controller scales ${name} from ${before} to ${want}.`,
   "service-empty": ({ name }) => [

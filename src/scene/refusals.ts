@@ -1,0 +1,49 @@
+/** What an API server refused to the workstation. It is read off the kept messages, so telling changes no run. */
+import { baseName } from "../shared/path";
+import { outcomeOf } from "../sim/cluster/calls";
+import type { Fact, Trace } from "../sim/kernel/trace";
+import { apiCallOf } from "./message-view";
+import type { CaptionView } from "./types";
+
+const NOT_FOUND = 404;
+
+/** For the answer to a button or a client, and for the end of a typed program. */
+export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
+  const { id, at, cause } = fact;
+  const failed = fact.kind === "process-exit" && fact.host === "workstation" && fact.data.code === 1;
+  const answer = fact.kind === "answer" && fact.data.status >= 400 ? fact.data : undefined;
+  if (!failed && !answer) return undefined;
+  const told = { id, at, cause, weight: 2, about: ["workstation"] } as const;
+  // An earlier program may have had the same name.
+  const start = trace
+    .factsAfter(0)
+    .findLast((one) => one.id < id && one.kind === "process-start" && one.subject === fact.subject);
+  /** Only the last try of a request counts. */
+  const tried = new Set<string>();
+  for (const sent of trace.messagesSince(0).reverse()) {
+    if (start && sent.sent < start.at) break;
+    const { client, server } = sent.exchange?.connection ?? {};
+    const isOurs = answer ? client?.host.name === "workstation" : client?.id === fact.subject;
+    if (!isOurs || sent.received > at || !server || baseName(server.name) !== "kube-apiserver") continue;
+    if (failed && sent.kind === "request" && tried.size === 0)
+      return { ...told, key: "no-answer", values: { error: "" } };
+    if (sent.kind !== "response") continue;
+    const { request, response } = apiCallOf(sent);
+    const { status, message = "" } = outcomeOf({
+      status: 0,
+      headers: {},
+      body: undefined,
+      ...response,
+      error: "",
+    });
+    const name = request.method === "POST" ? `${sent.id}` : `${request.method} ${request.path}`;
+    if (answer ? sent.received !== at || status !== answer.status : tried.has(name)) continue;
+    // Clients ask for what may not be there, and go on.
+    const isExpected = status === NOT_FOUND && request.method !== "POST" && (!failed || tried.size > 0);
+    tried.add(name);
+    if (status < 400 || isExpected) continue;
+    const path = ["workstation/kubectl", `${server.host.name}/kube-apiserver`];
+    return { ...told, key: "refused", values: { status, message }, path };
+  }
+  return undefined;
+}

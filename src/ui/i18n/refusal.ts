@@ -1,0 +1,24 @@
+/** Why a request was refused. The first pattern that fits `STATUS MESSAGE` counts. */
+const REASONS = [
+  ["policy", /admission webhook|AdmissionPolicy|violates PodSecurity/],
+  ["quota", /^403 .*(?:exceeded|failed) quota/],
+  ["unknown", /^401/],
+  ["forbidden", /^403 .*(?:User ".*" cannot|RBAC)/],
+  ["policy", /^403/],
+  ["missing", /^404/],
+  ["exists", /^409 .*already exists/],
+  ["conflict", /^409/],
+  ["invalid", /^4(?:00|22)/],
+  ["budget", /^429 .*disruption budget/],
+  ["etcd", /^5.*etcdserver: (?:request timed out|no leader|leader changed)/],
+  ["failed", /^5/],
+] as const;
+
+export type RefusalReason = (typeof REASONS)[number][0] | "other";
+
+export const refusalReason = (status: number, message: string): RefusalReason =>
+  REASONS.find(([, pattern]) => pattern.test(`${status} ${message}`))?.[0] ?? "other";
+
+/** The scheduler's reasons for each node, without what it tried after that. */
+export const schedulerReasons = (message: string): string =>
+  message.replace(/ (?:no new claims|preemption:).*/, "");

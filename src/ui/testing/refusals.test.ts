@@ -1,0 +1,49 @@
+import { expect, it } from "vitest";
+import { SceneBuilder } from "../../scene/scene-builder";
+import type { CaptionView } from "../../scene/types";
+import { SECOND } from "../../sim/kernel/time";
+import { World } from "../../sim/testing/world";
+import { tell } from "../i18n/tell";
+
+function failures(act: (world: World) => unknown, seconds = 3): CaptionView[] {
+  const world = new World();
+  const builder = new SceneBuilder(world.cluster);
+  act(world);
+  for (let i = 0; i < seconds; i++) {
+    builder.listen();
+    world.run(SECOND);
+  }
+  return builder.snapshot().captions.filter(({ key, weight }) => weight > 0 && /refused|no-answer/.test(key));
+}
+
+const typing = (line: string) => (world: World) =>
+  world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
+
+it.each([
+  ["not valid", typing("kubectl create deployment Bad_Name --image=nginx")],
+  ["name is taken", typing("kubectl create deployment web --image=nginx; kubectl nonsense")],
+  ["no permission", typing("kubectl get pods --as=eve")],
+  ["cannot find", typing("kubectl run a --image=nginx -n nowhere")],
+  ["quota", typing("kubectl create quota q --hard=pods=1; sleep 1; kubectl run a --image=nginx")],
+  ["not valid", (world: World) => world.scale("web", -1)],
+])("a refusal stops at the API server, in plain words: %s", (words, act) => {
+  const told = failures(act);
+  expect(told.map((one) => tell(one).sentence)).toEqual([expect.stringContaining(words)]);
+  expect(told[0]?.path?.join(" ")).toMatch(/^workstation\/kubectl master-\d\/kube-apiserver$/);
+});
+
+it("says nothing of what kubectl expects to be missing", () => {
+  expect(failures(typing("kubectl create ns a --dry-run=client -o yaml | kubectl apply -f -"))).toEqual([]);
+});
+
+it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)])(
+  "names the lost majority %#",
+  (act) => {
+    const told = failures((world) => {
+      for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
+      world.run(20 * SECOND);
+      act(world);
+    }, 70);
+    expect(told.map((one) => tell(one).sentence)).toEqual(["Your request failed: etcd has no majority."]);
+  },
+);
