@@ -170,7 +170,10 @@ const tellings: Story["tellings"] = {
     `${host} schweigt schon zu lange: Der Node ist NotReady.`,
     "Das stellt der Node-Controller fest. Die Pods dort bekommen keine Anfragen mehr.",
   ],
-  "node-unready": ({ host, message }) => [`${host} meldet, nicht bereit zu sein.`, message],
+  "node-unready": ({ host, message }) => [
+    `${host} meldet, nicht bereit zu sein.`,
+    message || "Dorthin kommen keine neuen Pods.",
+  ],
   "node-cordoned": ({ host }) => `${host} ist gesperrt (cordon): Keine neuen Pods kommen dorthin.`,
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
   "node-tainted": ({ host }) => [

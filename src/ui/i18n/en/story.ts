@@ -154,7 +154,10 @@ const tellings: Story["tellings"] = {
     `${host} has been silent for too long: it is NotReady.`,
     "The node controller marks it, and its pods get no more requests.",
   ],
-  "node-unready": ({ host, message }) => [`${host} says that it is not ready.`, message],
+  "node-unready": ({ host, message }) => [
+    `${host} says that it is not ready.`,
+    message || "It gets no new pods.",
+  ],
   "node-cordoned": ({ host }) => `${host} is cordoned: no new pods go there.`,
   "node-uncordoned": ({ host }) => `${host} takes new pods again.`,
   "node-tainted": ({ host }) => [
