@@ -107,20 +107,20 @@ function Greeting(): ReactNode {
     : text.story.welcome(workload.want, workload.name);
   const invitation = text.story.invite(withShortNames(config)(host));
   const greeting = (
-    <div>
+    <>
       <p className="said" style={lettersOf(follows || learns ? welcome : `${welcome}${invitation}`)}>
         {welcome}
       </p>
       <p className="more" style={lettersOf(`${text.story.hint}${follows || learns ? "" : invitation}`)}>
         {text.story.hint}
       </p>
-    </div>
+    </>
   );
   // Somebody else will do the first thing, or a lesson says what it is.
   if (follows || learns) return greeting;
   return (
     <div className="welcome">
-      {greeting}
+      <div>{greeting}</div>
       <button
         type="button"
         className="btn invitation"
