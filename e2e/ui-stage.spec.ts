@@ -300,7 +300,7 @@ for (const theme of ["dark", "light"]) {
     await page.keyboard.press("Space");
     expect(await faults(page)).toEqual([]);
     await page.locator("section[data-host=worker-3] .name").dblclick();
-    await page.locator("[data-inspector] .facts").waitFor();
+    await page.locator("[data-inspector] .facts").first().waitFor();
     await page.keyboard.press("v");
     await page.locator("#outline").waitFor();
     expect(await faults(page)).toEqual([]);

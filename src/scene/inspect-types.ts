@@ -50,6 +50,43 @@ export type RowKey =
 /** With a name: a field that a component shows of itself. */
 export type Row = readonly [key: RowKey, value: string] | readonly [key: "own", value: string, name: string];
 
+export type ActKey =
+  | "started"
+  | "elected"
+  | "resigned"
+  | "created"
+  | "updated"
+  | "deleted"
+  | "accepted"
+  | "stored"
+  | "reported"
+  | "placed"
+  | "unplaced"
+  | "container-start"
+  | "container-exit"
+  | "rules"
+  | "healthy"
+  | "unhealthy"
+  | "balanced"
+  | "forwarded"
+  | "endpoints";
+
+/** Something that a part did, with the names that its sentence needs. */
+export type Act = readonly [key: ActKey, first?: string, second?: string];
+
+export interface Activity {
+  /** Why it does not work now: it is down, cut off, or stands by. */
+  readonly state: readonly Reason[];
+  /** Undefined when the trace does not tell. `ago` is in microseconds. */
+  readonly last: { readonly act: Act; readonly ago: number } | undefined;
+}
+
+/** What ties an object to others; "" for nothing. */
+export type Relation = readonly [
+  key: "owner" | "selector" | "clusterIP" | "external" | "ports" | "endpoints",
+  value: string,
+];
+
 /** Answer to `inspect`. */
 export interface Inspection {
   readonly title: string;
@@ -74,6 +111,8 @@ export interface Inspection {
     readonly source: string;
   }[];
   readonly why: Why;
+  readonly activity?: Activity;
+  readonly relations?: readonly Relation[];
   /** What the object says, in plain words. */
   readonly says?: readonly Reason[];
   /** Of a process that controls something. */

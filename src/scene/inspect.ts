@@ -5,9 +5,11 @@ import { formatTime, parseTime } from "../sim/api/notation/time";
 import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
+import { controllerOf } from "../sim/api/objects/meta";
+import { activityOf } from "./activity";
 import { lastRecordOf } from "./archive";
 import { eventsOf, timeOf } from "./events";
-import type { Inspection, InspectTarget, Row } from "./inspect-types";
+import type { Inspection, InspectTarget, Relation, Row } from "./inspect-types";
 import { lore } from "./lore";
 import { loopsOf } from "./loops";
 import { sourceOf, subjectOf, type Source } from "./source";
@@ -56,6 +58,11 @@ const NOTHING: Inspection = {
 export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros): Inspection {
   const source = sourceOf(cluster, at);
   if (source === undefined) return { ...NOTHING, why: unexplained("forgotten") };
+  const activity = activityOf(source, target);
+  return { ...inspectTarget(source, target), ...(activity && { activity }) };
+}
+
+function inspectTarget(source: Source, target: InspectTarget): Inspection {
   switch (target.kind) {
     case "pod":
       return inspectPod(source, target.uid);
@@ -83,7 +90,8 @@ export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros): I
       if (name !== undefined) return inspectWay(source, kind, namespace, name);
       const service = source.get(`services/${target.id}`) as Service | undefined;
       const base = inspectObject(source, service, target.id);
-      return service === undefined ? base : { ...base, why: whyService(source, service) };
+      if (service === undefined) return base;
+      return { ...base, relations: serviceRelations(source, service), why: whyService(source, service) };
     }
     case "policy": {
       const policy = source.get(`networkpolicies/${target.id}`) as NetworkPolicy | undefined;
@@ -91,6 +99,27 @@ export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros): I
       return policy === undefined ? base : { ...base, ...lore.get().whatPolicySays(source, policy) };
     }
   }
+}
+
+function serviceRelations(source: Source, { metadata, spec, status }: Service): Relation[] {
+  const relations: Relation[] = [
+    ["selector", labels(spec.selector ?? {})],
+    ["clusterIP", spec.clusterIP ?? ""],
+    ["external", spec.externalName ?? (status.loadBalancer?.ingress ?? []).map(({ ip }) => ip).join(", ")],
+    ["ports", (spec.ports ?? []).map(({ port, targetPort }) => `${port} → ${targetPort ?? port}`).join(", ")],
+  ];
+  // The slices are at hand only as they are now.
+  if (source.standing === undefined) return relations;
+  const endpoints = [...source.cluster.recorded.endpointSlices.values()]
+    .filter(
+      (slice) =>
+        slice.metadata.namespace === metadata.namespace &&
+        slice.metadata.labels?.["kubernetes.io/service-name"] === metadata.name,
+    )
+    .flatMap((slice) => slice.endpoints ?? [])
+    .filter(({ conditions }) => conditions?.ready !== false)
+    .map(({ addresses, targetRef }) => `${addresses.join(", ")}${targetRef ? ` (${targetRef.name})` : ""}`);
+  return [...relations, ["endpoints", endpoints.join("\n")]];
 }
 
 /** An Ingress or a Gateway. */
@@ -128,7 +157,9 @@ function shownOf(source: Source, pod: Pod): Inspection {
     ...standIns(source, pod),
   ];
   const hasStandIn = summary.some(([key]) => key === "stand-in");
-  return { ...base, summary, ...(hasStandIn && { says: [because("stand-in", {})] }) };
+  const owner = controllerOf(pod);
+  const relations: Relation[] = [["owner", owner ? `${owner.kind} ${owner.name}` : ""]];
+  return { ...base, summary, relations, ...(hasStandIn && { says: [because("stand-in", {})] }) };
 }
 
 /** Containers of images whose programs nobody here knows. */

@@ -18,14 +18,18 @@ export function whyProcess(source: Source, host: string, name: string): Why {
   };
 }
 
-function downOf(source: Source, host: string, process: string): readonly Reason[] {
+export function downOf(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
   const off = hostTroubles(source, host).filter(({ key }) => key !== "process-down" && key !== "barred");
   if (off.length > 0 || machine === undefined) return off;
   return machine.processes.get(process)?.alive === true ? [] : [because("process-down", { host, process })];
 }
 
-function roleOf({ cluster, standing, time }: Source, host: string, process: string): readonly Reason[] {
+export function roleOf(
+  { cluster, standing, time }: Source,
+  host: string,
+  process: string,
+): readonly Reason[] {
   const running = standing && cluster.kernel.network.hosts.get(host)?.processes.get(process);
   if (running === undefined) return [];
   const role = (running.view as { readonly role?: string } | undefined)?.role;

@@ -25,7 +25,7 @@ describe("what the story tells, in words", () => {
     const automatic = { ...scaled, compared: { by: "horizontal-pod-autoscaler-controller" } };
     expect(tellText(automatic)).toBe("The autoscaler now wants 4 pods of web instead of 1.");
     expect(beginningText({ ...automatic, id: 1, at: 0 } as CaptionView, 60_000_000)).toMatch(
-      /^Because the autoscaler asked for 4 copies of web/,
+      /^Because the autoscaler asked for 4 pods of web/,
     );
   });
 

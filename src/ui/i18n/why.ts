@@ -1,4 +1,5 @@
 /** Why things are as they are, in words. */
+import type { Activity } from "../../scene/inspect-types";
 import type { Reason, ReasonKey, Reasons, Verdict } from "../../scene/why/reasons";
 import type { TellingKey, Tellings } from "../../scene/tellings";
 import type { CaptionView } from "../../scene/types";
@@ -67,4 +68,11 @@ export function verdictsText(verdicts: readonly Verdict[]): string {
     ...lesser.map(({ node, score }) => `${node}: ${score} ${score < best ? "<" : "="} ${best}`),
     ...[...unfit(verdicts)].map(([reason, nodes]) => `${whyWords().nodes(nodes.length)}: ${reason}`),
   ].join(" · ");
+}
+
+/** "Last, 4 s ago: It placed web-1 on worker-2." */
+export function lastActText({ act, ago }: NonNullable<Activity["last"]>): string {
+  const [key, first = "", second = ""] = act;
+  const { last, acts } = whyWords();
+  return `${last(spanText(ago))} ${acts[key](first, second)}`;
 }

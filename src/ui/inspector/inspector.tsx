@@ -5,7 +5,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Cross } from "../components/glyphs";
 import { clockText, text } from "../i18n/text";
-import { reasonText } from "../i18n/why";
+import { reasonText, whyWords } from "../i18n/why";
 import { rowText, titleText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
@@ -13,13 +13,32 @@ import { openMenu, useUi } from "../store/ui-store";
 import type { InspectorTab } from "../store/ui-store";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { Explained } from "../words/explained";
+import type { Row } from "../../scene/inspect-types";
+import { About } from "../words/about";
 import { asksOf } from "./asks";
 import { CardWords } from "./card-words";
 import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
-import { useInspection } from "./use-inspection";
+import { useInspection } from "../hooks/use-inspection";
 import { WhyPanel } from "./why";
 import { YamlView } from "./yaml-view";
+import "./inspector.css";
+
+/** Rows that say little to a beginner: they are folded. */
+const RAW = new Set<Row[0]>(["own", "pid", "revision", "qos-class", "boots", "processes"]);
+
+function Facts({ rows }: { readonly rows: readonly (readonly [string, string])[] }): ReactNode {
+  return (
+    <dl className="facts">
+      {rows.map(([label, value], at) => (
+        <div key={`${label} ${at}`} className="contents">
+          <dt>{label}</dt>
+          <dd className="whitespace-pre-line">{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
 
 interface SummaryProps {
   readonly entity: Entity;
@@ -27,9 +46,13 @@ interface SummaryProps {
 }
 
 function Summary({ entity, found }: SummaryProps): ReactNode {
-  const { summary, loops = [], says = [] } = found;
+  const { summary, loops = [], says = [], relations = [] } = found;
+  const words = whyWords();
+  const related = relations.map(([key, value]) => [words.relations[key], value || words.none] as const);
+  const raw = summary.filter(([key]) => RAW.has(key));
   return (
     <>
+      <About entity={entity} found={found} />
       {says.length > 0 && (
         <ul className="says">
           {says.map(reasonText).map((line) => (
@@ -39,15 +62,14 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
           ))}
         </ul>
       )}
-      {loops.length > 0 && <ControlLoops loops={loops} />}
-      <dl className="facts">
-        {summary.map(rowText).map(([label, value], at) => (
-          <div key={`${label} ${at}`} className="contents">
-            <dt>{label}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      {loops.length > 0 && <ControlLoops loops={loops} now={found.why.time} />}
+      <Facts rows={[...related, ...summary.filter(([key]) => !RAW.has(key)).map(rowText)]} />
+      {raw.length > 0 && (
+        <details>
+          <summary>{words.rawFields}</summary>
+          <Facts rows={raw.map(rowText)} />
+        </details>
+      )}
       <CardWords entity={entity} />
     </>
   );
@@ -129,7 +151,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
-        <h2 className="mono mr-auto truncate text-[13.5px] font-semibold">
+        <h2 className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
           {found ? titleText(found) : entity.id}
         </h2>
         <Button

@@ -3,17 +3,22 @@ import type { ReactNode } from "react";
 import type { LoopView } from "../../worker/protocol/protocol";
 import { controllerName } from "../i18n/controllers";
 import { text } from "../i18n/text";
-import { clockText } from "../i18n/units";
+import { spanText } from "../i18n/units";
 import { comparedText } from "../i18n/views";
-import { sceneOf, useCluster } from "../store/cluster-store";
+import { whyWords } from "../i18n/why";
 
 /** Those with work first, then by who decided last; the others have had nothing to do yet. */
 export function inOrder(loops: readonly LoopView[]): readonly LoopView[] {
   return loops.toSorted((a, b) => b.queue - a.queue || (b.last?.at ?? 0) - (a.last?.at ?? 0));
 }
 
-export function ControlLoops({ loops }: { readonly loops: readonly LoopView[] }): ReactNode {
-  const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
+export function ControlLoops({
+  loops,
+  now,
+}: {
+  readonly loops: readonly LoopView[];
+  readonly now: number;
+}): ReactNode {
   return (
     <section aria-label={text.inspector.loops} className="mb-4">
       <h3 className="mb-2 text-[11px] font-semibold text-dim">{text.inspector.loops}</h3>
@@ -22,15 +27,17 @@ export function ControlLoops({ loops }: { readonly loops: readonly LoopView[] })
           <li key={name} data-loop={name}>
             <div className="flex items-baseline gap-2">
               <b className="mr-auto font-semibold first-letter:uppercase">{controllerName(name)}</b>
-              {last && last.at > opened && (
-                <span className="mono text-[11px] text-dim">{clockText(last.at - opened)}</span>
-              )}
-              <span className={queue > 0 ? "text-gold" : "text-dim"}>{text.inspector.queue(queue)}</span>
+              <span className={queue > 0 ? "text-gold" : "text-dim"}>
+                {queue > 0 ? text.inspector.queue(queue) : whyWords().idle}
+              </span>
             </div>
             {last && (
-              <div className="text-mut">
-                <span className="mono">{last.key}</span>: {comparedText(last)}
-              </div>
+              <details className="text-mut">
+                <summary>
+                  {whyWords().last(spanText(now - last.at))} <span className="mono">{last.key}</span>
+                </summary>
+                {comparedText(last)}
+              </details>
             )}
           </li>
         ))}

@@ -106,7 +106,14 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
     };
     place();
     // What it belongs to may move, as pictures change.
-    return onSlowPaint(place);
+    const stop = onSlowPaint(place);
+    // What a part says of itself comes later, and needs room.
+    const observer = new ResizeObserver(place);
+    if (bar.current) observer.observe(bar.current);
+    return () => {
+      stop();
+      observer.disconnect();
+    };
   }, [entity]);
   useEffect(() => {
     window.addEventListener("resize", wakeSlowly);

@@ -1,5 +1,6 @@
 /** What is selected, and the few things that are mostly done to it: nobody needs the right mouse button. */
 import { Ellipsis } from "lucide-react";
+import { lazy, Suspense } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { firstPart } from "../../shared/path";
 import { useDrains } from "../actions/draining";
@@ -36,6 +37,18 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
   }
 }
 
+/** Where it cannot be fetched, the actions stand alone. */
+const About = lazy(() =>
+  import("../words/about").then(
+    ({ AboutSelected }) => ({ default: AboutSelected }),
+    () => ({ default: (): ReactNode => null }),
+  ),
+);
+
+/** Parts of the architecture say what they do. */
+const isPart = ({ kind, id }: Entity): boolean =>
+  kind === "process" || kind === "service" || (kind === "host" && (id === "cloud" || id === "load-balancer"));
+
 interface Wordy {
   /** There is room for plain words. */
   readonly plain?: boolean;
@@ -49,6 +62,7 @@ export function Actions({
   named = true,
 }: Wordy & { readonly entity: Entity }): ReactNode {
   useDrains();
+  const inspecting = useUi((state) => state.inspecting);
   const context = contextOf(entity);
   const name = nameOf(entity);
   const more = ({ currentTarget }: MouseEvent): void => {
@@ -61,6 +75,11 @@ export function Actions({
         <b className="mono block truncate text-[12.5px]" title={name}>
           {name}
         </b>
+      )}
+      {isPart(entity) && !inspecting && (
+        <Suspense>
+          <About key={entity.id} entity={entity} />
+        </Suspense>
       )}
       <div className="doings">
         {mainActions(context).map((action) => {

@@ -7,6 +7,14 @@ export const glossary: Glossary = {
     as: "API-Server|kube-apiserver",
     says: "Der Eingang zur Control Plane. Nutzer und Komponenten lesen und ändern den Cluster nur durch ihn.",
   },
+  authentication: {
+    name: "Authentifizierung",
+    says: "Der API-Server prüft, von wem eine Anfrage kommt, anhand eines Zertifikats oder Tokens.",
+  },
+  authorization: {
+    name: "Autorisierung",
+    says: "Der API-Server prüft, ob der Absender einer Anfrage das darf. Roles legen fest, wer was darf.",
+  },
   autoscaler: {
     name: "HorizontalPodAutoscaler",
     as: "HorizontalPodAutoscaler|Autoscaler",
@@ -25,6 +33,11 @@ export const glossary: Glossary = {
     says:
       "Die Bitte um Speicher einer Größe und Klasse. Ein Pod, der den Claim nennt, bekommt das Volume, das " +
       "dahinter steht.",
+  },
+  cloud: {
+    name: "Cloud",
+    as: "",
+    says: "Der Anbieter außerhalb des Clusters, der Maschinen, Platten und Load Balancer bereitstellt.",
   },
   cloudController: {
     name: "Cloud-Controller",
@@ -57,8 +70,13 @@ export const glossary: Glossary = {
   },
   controller: {
     name: "Controller",
-    as: "Controller|Controllern|kube-controller-manager",
+    as: "Controller|Controllern",
     says: "Eine Schleife ohne Ende: Sie vergleicht, was sein soll, mit dem, was ist, und gleicht es an.",
+  },
+  controllerManager: {
+    name: "Controller-Manager",
+    as: "Controller-Manager|kube-controller-manager",
+    says: "Führt die Controller aus: Jeder vergleicht, was gewünscht ist, mit dem, was ist, und gleicht es an.",
   },
   controlPlane: {
     name: "Control Plane",
@@ -189,6 +207,10 @@ export const glossary: Glossary = {
       "Ein Eintrag, der abläuft, wenn sein Besitzer ihn nicht erneuert. So zeigen Nodes, dass sie leben, und " +
       "Scheduler und Controller, dass sie führen.",
   },
+  loadBalancer: {
+    name: "Load Balancer",
+    says: "Eine Adresse für mehrere Server, etwa die API-Server: Anfragen gehen an die, die antworten.",
+  },
   master: {
     name: "Master",
     as: "Master|Mastern",
@@ -211,6 +233,10 @@ export const glossary: Glossary = {
     name: "Node",
     says: "Eine echte oder virtuelle Maschine des Clusters, auf der Pods laufen können. Master und Worker sind Nodes.",
   },
+  owner: {
+    name: "Besitzer",
+    says: "Das Objekt, zu dem ein anderes gehört (Owner). Ein Deployment besitzt seine ReplicaSets, und diese ihre Pods.",
+  },
   pod: {
     name: "Pod",
     says:
@@ -228,7 +254,8 @@ export const glossary: Glossary = {
       "Services; scheitert eine Liveness Probe, startet der Container neu.",
   },
   quorum: {
-    name: "Quorum",
+    name: "Mehrheit (Quorum)",
+    as: "Mehrheit|Quorum",
     says: "Mehr als die Hälfte der Mitglieder von etcd. Ohne so viele kann nichts geschrieben werden.",
   },
   replicaSet: {

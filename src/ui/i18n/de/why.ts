@@ -72,7 +72,7 @@ const reasons: WhyWords["reasons"] = {
       ? `Weil ${name} auf jedem Node einen Pod möchte.`
       : kind === "Job"
         ? `Weil der Job ${name} erledigt werden soll.`
-        : `Weil du ${plural(want, "Kopie", "Kopien")} von ${name} möchtest.`,
+        : `Weil du ${plural(want, "Pod", "Pods")} von ${name} möchtest.`,
   static: ({ host }) => `Weil das Manifest auf ${host} liegt: Das Kubelet dort hält den Pod am Laufen.`,
   yours: () => "Weil du den Pod erstellt hast. Niemand ersetzt ihn, wenn er weg ist.",
 
@@ -170,7 +170,42 @@ const reasons: WhyWords["reasons"] = {
   "users-served": () => "Alle Anfragen werden beantwortet.",
 };
 
+const acts: WhyWords["acts"] = {
+  started: () => "Ist gestartet.",
+  elected: () => "Hat die Führung übernommen.",
+  resigned: () => "Hat die Führung abgegeben.",
+  created: (object) => `Hat ${object} angelegt.`,
+  updated: (object) => `Hat ${object} geändert.`,
+  deleted: (object) => `Hat ${object} gelöscht.`,
+  accepted: (object) => `Hat eine Änderung an ${object} in etcd geschrieben.`,
+  stored: (object) => `Hat eine Änderung an ${object} gespeichert.`,
+  reported: (object) => `Hat den Zustand von ${object} gemeldet.`,
+  placed: (pod, node) => `Hat für ${pod} den Node ${node} gewählt.`,
+  unplaced: (pod) => `Hat für ${pod} keinen Node gefunden.`,
+  "container-start": (pod) => `Hat einen Container von ${pod} gestartet.`,
+  "container-exit": (pod) => `Hat bemerkt, dass ein Container von ${pod} beendet ist.`,
+  rules: () => "Hat die Netzregeln des Nodes angepasst.",
+  healthy: (host) => `Hat erkannt, dass ${host} Anfragen annehmen kann.`,
+  unhealthy: (host) => `Hat erkannt, dass ${host} keine Anfragen annehmen kann.`,
+  balanced: (service, ip) => `Hat für ${service} einen Load Balancer unter ${ip} eingerichtet.`,
+  forwarded: (from, to) => `Hat eine Anfrage von ${from} an ${to} weitergegeben.`,
+  endpoints: () => "Die Liste seiner Pods hat sich geändert.",
+};
+
 export const why: WhyWords = {
+  acts,
+  last: (ago) => `Zuletzt, vor ${ago}:`,
+  relations: {
+    owner: "Besitzer",
+    selector: "Selektor",
+    clusterIP: "Adresse im Cluster",
+    external: "Externe Adresse",
+    ports: "Ports",
+    endpoints: "Bereite Endpoints",
+  },
+  none: "nicht vorhanden",
+  rawFields: "Technische Details",
+  idle: "nichts zu tun",
   reasons,
   ofPod: (sentence, pod) => sentence.replace(/\b[Dd]e[rn] Pod\b/, pod),
   beginnings: {
@@ -179,9 +214,9 @@ export const why: WhyWords = {
     "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,
     "cut-off": ({ host }) => `${host} abgeschnitten wurde`,
     "node-silent": ({ host }) => `${host} verstummt ist`,
-    "deployment-made": ({ name, want }) => `du ${plural(want, "Kopie", "Kopien")} von ${name} wolltest`,
+    "deployment-made": ({ name, want }) => `du ${plural(want, "Pod", "Pods")} von ${name} wolltest`,
     "deployment-scaled": ({ name, want }, byAutoscaler) => {
-      const copies = `${plural(want, "Kopie", "Kopien")} von ${name}`;
+      const copies = `${plural(want, "Pod", "Pods")} von ${name}`;
       return byAutoscaler ? `der Autoscaler ${copies} wollte` : `du ${copies} wolltest`;
     },
     "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,

@@ -17,7 +17,15 @@ export const glossary = {
   apiServer: {
     name: "API server",
     as: "API server|kube-apiserver",
-    says: "The front end of the control plane. Users and components read and change the cluster through it alone.",
+    says: "The entrance to the control plane: users and components read and change the cluster through it alone.",
+  },
+  authentication: {
+    name: "authentication",
+    says: "The API server checks who sends a request, by a certificate or a token.",
+  },
+  authorization: {
+    name: "authorization",
+    says: "The API server checks whether the sender of a request may do that. Roles say who may do what.",
   },
   autoscaler: {
     name: "HorizontalPodAutoscaler",
@@ -33,6 +41,11 @@ export const glossary = {
     name: "PersistentVolumeClaim",
     as: "PersistentVolumeClaim|claim",
     says: "A request for storage of some size and class. A pod that names the claim gets the volume behind it.",
+  },
+  cloud: {
+    name: "cloud",
+    as: "",
+    says: "The provider outside the cluster that supplies machines, disks and load balancers.",
   },
   cloudController: {
     name: "cloud controller",
@@ -64,8 +77,12 @@ export const glossary = {
   },
   controller: {
     name: "controller",
-    as: "controller|kube-controller-manager",
     says: "A loop without end. It compares what you want with what there is, and closes the gap.",
+  },
+  controllerManager: {
+    name: "controller manager",
+    as: "controller manager|kube-controller-manager",
+    says: "Runs the controllers: each compares what is desired with what there is, and closes the gap.",
   },
   controlPlane: {
     name: "control plane",
@@ -97,7 +114,7 @@ export const glossary = {
   },
   desired: {
     name: "desired state",
-    as: "desired state|declared",
+    as: "desired state|desired",
     says: "What users have asked for, such as three pods. Controllers change the cluster until it matches.",
   },
   drain: {
@@ -181,6 +198,10 @@ export const glossary = {
       "A record that expires unless its holder renews it. Nodes use leases to show that they are alive. Schedulers " +
       "and controllers use them to show who leads.",
   },
+  loadBalancer: {
+    name: "load balancer",
+    says: "One address for several servers, such as the API servers: it passes requests to those that answer.",
+  },
   master: {
     name: "master",
     says: "A machine that runs the control plane. The documentation of Kubernetes calls it a control plane node.",
@@ -202,6 +223,10 @@ export const glossary = {
     name: "node",
     says: "A machine of the cluster, real or virtual, that can run pods. Masters and workers are nodes.",
   },
+  owner: {
+    name: "owner",
+    says: "The object that another one belongs to. A Deployment owns its ReplicaSets, and they own their pods.",
+  },
   pod: {
     name: "pod",
     says:
@@ -219,7 +244,8 @@ export const glossary = {
       "when a liveness probe fails, the container is restarted.",
   },
   quorum: {
-    name: "quorum",
+    name: "majority (quorum)",
+    as: "majority|quorum",
     says: "More than half of the members of etcd. With fewer, nobody can write anything.",
   },
   replicaSet: {

@@ -1,4 +1,5 @@
 /** Why things are as they are, in English. */
+import type { ActKey, Relation } from "../../../scene/inspect-types";
 import type { PeerWords, Reasons } from "../../../scene/why/reasons";
 import type { TellingKey } from "../../../scene/tellings";
 import { bytesText, coresText, spanText } from "../units";
@@ -6,6 +7,13 @@ import { plural } from "./plural";
 import type { Wording } from "./story";
 
 export interface WhyWords {
+  readonly acts: Readonly<Record<ActKey, (first: string, second: string) => string>>;
+  /** What stands before something that is over. */
+  readonly last: (ago: string) => string;
+  readonly relations: Readonly<Record<Relation[0], string>>;
+  readonly none: string;
+  readonly rawFields: string;
+  readonly idle: string;
   readonly reasons: { readonly [K in keyof Reasons]: (values: Reasons[K]) => string };
   /** A reason that speaks of "it", said of a pod by its name. */
   readonly ofPod: (sentence: string, pod: string) => string;
@@ -95,11 +103,11 @@ const reasons: WhyWords["reasons"] = {
       ? `Because ${name} wants one on every node.`
       : kind === "Job"
         ? `Because the Job ${name} has work for it.`
-        : `Because you asked for ${plural(want, "copy", "copies")} of ${name}.`,
-  static: ({ host }) => `Because its manifest lies on ${host}: the kubelet there keeps it running.`,
+        : `Because you asked for ${plural(want, "pod", "pods")} of ${name}.`,
+  static: ({ host }) => `Because a file on ${host} describes it: the kubelet there keeps it running.`,
   yours: () => "Because you created it. If it goes, nobody replaces it.",
 
-  paused: () => "The roll-out is paused.",
+  paused: () => "The rollout is paused.",
   rolling: ({ held, minAvailable, maxTotal }) => {
     const keeps = `At least ${minAvailable} must be available, so the old pods stay`;
     if (held === "old") return `${keeps}.`;
@@ -108,7 +116,7 @@ const reasons: WhyWords["reasons"] = {
   },
   "not-made": ({ message }) => `Its pods cannot be created${because(message)}`,
   lacks: ({ ready, want, pod }) => `${ready} of ${want} are ready${pod && `; ${pod} is not`}.`,
-  "as-declared": ({ name, want }) => `${name} is as declared: ${want} of ${want} ready.`,
+  "as-declared": ({ name, want }) => `${name} is as desired: ${want} of ${want} ready.`,
 
   "no-claim": ({ name }) => `It waits for a claim ${name}, which does not exist.`,
   unbound: ({ name, message }) => `The claim ${name} has no volume yet${because(message)}`,
@@ -195,14 +203,49 @@ const beginnings: WhyWords["beginnings"] = {
   "power-lost": ({ host }) => `${host} lost its power`,
   "cut-off": ({ host }) => `${host} was cut off`,
   "node-silent": ({ host }) => `${host} became silent`,
-  "deployment-made": ({ name, want }) => `you asked for ${plural(want, "copy", "copies")} of ${name}`,
+  "deployment-made": ({ name, want }) => `you asked for ${plural(want, "pod", "pods")} of ${name}`,
   "deployment-scaled": ({ name, want }, byAutoscaler) =>
-    `${byAutoscaler ? "the autoscaler" : "you"} asked for ${plural(want, "copy", "copies")} of ${name}`,
+    `${byAutoscaler ? "the autoscaler" : "you"} asked for ${plural(want, "pod", "pods")} of ${name}`,
   "deployment-image": ({ name, images }) => `${name} got the image ${images}`,
   "pods-deleted": ({ pods, byYou }) => `${byYou ? "you" : "the cluster"} deleted ${pods.join(", ")}`,
 };
 
+const acts: WhyWords["acts"] = {
+  started: () => "It started.",
+  elected: () => "It became the leader.",
+  resigned: () => "It stopped leading.",
+  created: (object) => `It created ${object}.`,
+  updated: (object) => `It updated ${object}.`,
+  deleted: (object) => `It deleted ${object}.`,
+  accepted: (object) => `It wrote a change of ${object} to etcd.`,
+  stored: (object) => `It stored a change of ${object}.`,
+  reported: (object) => `It reported the state of ${object}.`,
+  placed: (pod, node) => `It placed ${pod} on ${node}.`,
+  unplaced: (pod) => `It found no node for ${pod}.`,
+  "container-start": (pod) => `It started a container of ${pod}.`,
+  "container-exit": (pod) => `It saw a container of ${pod} end.`,
+  rules: () => "It updated the network rules of its node.",
+  healthy: (host) => `It found that ${host} can take requests.`,
+  unhealthy: (host) => `It found that ${host} cannot take requests.`,
+  balanced: (service, ip) => `It set up a load balancer for ${service} at ${ip}.`,
+  forwarded: (from, to) => `It passed a request from ${from} to ${to}.`,
+  endpoints: () => "Its list of pods changed.",
+};
+
 export const why: WhyWords = {
+  acts,
+  last: (ago) => `Last, ${ago} ago:`,
+  relations: {
+    owner: "Owner",
+    selector: "Selector",
+    clusterIP: "Cluster address",
+    external: "External address",
+    ports: "Ports",
+    endpoints: "Ready endpoints",
+  },
+  none: "none",
+  rawFields: "Technical details",
+  idle: "nothing to do",
   reasons,
   ofPod: (sentence, pod) => sentence.replace(/^It(?= )/, pod).replace("this pod", pod),
   beginnings,
