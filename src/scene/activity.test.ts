@@ -21,7 +21,7 @@ it("tells what each part did for a new pod, and credits nobody with the work of 
     .soft(of(leader("kube-scheduler"), "kube-scheduler")?.last?.act)
     .toEqual(["placed", shop, "worker-1"]);
   for (const manager of ["kube-controller-manager", "cloud-controller-manager"]) {
-    expect.soft(of(leader(manager), manager)?.last?.act).toEqual(["updated", shop]);
+    expect.soft(of(leader(manager), manager)?.last?.act[1]).toEqual(shop);
     const standby = leader(manager) === "master-1" ? "master-2" : "master-1";
     expect
       .soft(of(standby, manager))

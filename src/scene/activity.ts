@@ -115,16 +115,14 @@ function ofProcess(source: Source, host: string, process: string): Activity {
   return { state, last: lastOf(source, (fact) => read(fact) ?? (isOwn(fact) ? ownAct(fact) : undefined)) };
 }
 
-/** Among so many of the newest messages a forwarded request is looked for. */
-const RECENT_MESSAGES = 2000;
-
 function lastForwarded({ cluster, time }: Source, host: string): Activity["last"] {
   const { trace } = cluster.kernel;
   const message = trace
-    .messagesSince(trace.messageCount - RECENT_MESSAGES)
+    .messagesSince(0)
     .findLast(
-      ({ kind, route, dropped, received }) =>
+      ({ kind, quiet, route, dropped, received }) =>
         kind === "request" &&
+        !quiet &&
         !dropped &&
         received <= time &&
         route.slice(1, -1).some(({ name }) => name === host),
