@@ -235,7 +235,7 @@ export const glossary: Glossary = {
   },
   owner: {
     name: "Besitzer",
-    says: "Das Objekt, zu dem ein anderes gehört (Owner). Ein Deployment besitzt seine ReplicaSets, und diese ihre Pods.",
+    says: "Das Objekt, zu dem ein anderes gehört (Owner). Ein Deployment besitzt ReplicaSets, und diese ihre Pods.",
   },
   pod: {
     name: "Pod",
