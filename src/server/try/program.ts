@@ -7,6 +7,7 @@ import type { Twin } from "../../shared/twin";
 import type { History } from "../../sim/cluster/commands";
 import { sessionOf, writeSession } from "../../sim/cluster/saved";
 import { SECOND } from "../../sim/kernel/time";
+import { faultText } from "../../ui/i18n/twin-faults";
 import { printableJson, printableLines } from "../printable";
 import { fromFiles } from "../twin/sources";
 import { byVerdict, judgedFuture } from "./judge";
@@ -64,9 +65,22 @@ export async function tried(
     keep(session, writeSession(sessionOf(history, time)));
     return { session };
   };
-  const { past, copies, idle, isEmpty, madeUp, untried } = arrived;
+  const { past, copies, idle, isEmpty, madeUp, untried, unjudged, down } = arrived;
+  const twinFaults = arrived.faults.map(faultText).map(censor);
   const troubles = arrived.troubles.map((one) => ({ ...one, reasons: one.reasons.map(censor) }));
-  const none = { madeUp, untried, idle, isEmpty, atLeast, secrets, futures: [], troubles };
+  const none = {
+    madeUp,
+    untried,
+    idle,
+    isEmpty,
+    atLeast,
+    secrets,
+    futures: [],
+    troubles,
+    twinFaults,
+    unjudged,
+    down,
+  };
   if (troubles.length > 0) return { ...none, holds: false, ...save("never-ready", past.history, past.time) };
   const variations = variationsOf(arrived, { lose, drain, restart });
   if (!variations.ok) throw new Error(variations.error);
@@ -89,7 +103,7 @@ export async function tried(
         past.time + (future.worstAt || 60 * SECOND),
       )),
   }));
-  return { ...none, holds: futures.every(({ holds }) => holds), futures };
+  return { ...none, holds: unjudged.length === 0 && futures.every(({ holds }) => holds), futures };
 }
 
 /** Applies manifests, with all that has to be made up for them. */

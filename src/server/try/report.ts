@@ -1,5 +1,6 @@
 /** What came of a trial, for people and for machines. */
 import { escapedMarkup } from "../../shared/markup";
+import { twinWords } from "../../ui/i18n/twin";
 import { printable } from "../printable";
 import type { Trouble } from "./arrival";
 import type { SecretsUsed } from "./secrets/choose";
@@ -13,6 +14,12 @@ export interface Report {
   readonly untried: readonly { readonly id: string; readonly order: string }[];
   /** Workloads that keep no pod here. */
   readonly idle: readonly string[];
+  /** What failed the twin's self-check, and why. */
+  readonly twinFaults: readonly string[];
+  /** Of these, the workloads that were to be judged: with any, there is no verdict. */
+  readonly unjudged: readonly string[];
+  /** Workloads of a twin that had no working copy in its dump either. */
+  readonly down: readonly string[];
   /** None of the manifests has a pod here: that it holds says little. */
   readonly isEmpty: boolean;
   /** With which values of their secrets the manifests were tried. */
@@ -37,8 +44,10 @@ const titleOf = (id: string): string => {
 };
 
 export function tableOf(report: Report): string {
-  const { madeUp, untried, idle, troubles, session, futures } = report;
+  const { madeUp, untried, idle, troubles, session, futures, twinFaults, down } = report;
   const lines: string[] = [];
+  if (twinFaults.length > 0)
+    lines.push(`${twinWords().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
   if (madeUp.length > 0)
     lines.push(`Made up, as the files name it and do not bring it: ${madeUp.join(", ")}`, "");
   for (const { id, order } of untried)
@@ -46,7 +55,8 @@ export function tableOf(report: Report): string {
       `Not tried: ${titleOf(id)}. The operator of ${order} would make its pods, and does not run here.`,
     );
   for (const id of idle) lines.push(`Not tried: ${titleOf(id)}. It has no pod here.`);
-  if (untried.length + idle.length > 0) lines.push("");
+  for (const id of down) lines.push(`Not tried: ${titleOf(id)}. It had no working copy to begin with.`);
+  if (untried.length + idle.length + down.length > 0) lines.push("");
   lines.push(...troubles.map((trouble) => `FAILS  ${troubleText(trouble)}`));
   if (session !== undefined) lines.push(`       See it: ${session}`);
   const width = Math.max(0, ...futures.map(({ what }) => what.length));
@@ -84,6 +94,8 @@ const troubleText = ({ id, reasons }: Trouble): string => `${titleOf(id)} never 
 function verdictText(report: Report): string {
   const { holds, isEmpty, idle, untried, atLeast, troubles, futures: lived } = report;
   if (troubles.length > 0) return "It does not hold: not everything works, even when nothing happens.";
+  if (report.unjudged.length > 0)
+    return "No verdict: pods that ran in your cluster did not start in its twin.";
   const all = lived.length;
   const fail = lived.filter((future) => !future.holds).length;
   const hint = hasFiles(report) ? " Drop a file on the page to see why." : "";
@@ -91,13 +103,15 @@ function verdictText(report: Report): string {
   if (isEmpty) return "Nothing fails, but that says little: nothing in these files has a pod here.";
   const copies = atLeast === 1 ? "a copy that works" : `${atLeast} copies that work`;
   const futures = all === 1 ? "the one future" : `each of ${all} futures`;
-  const tried = idle.length + untried.length > 0 ? " that was tried" : "";
+  const tried =
+    idle.length + untried.length + report.down.length + report.twinFaults.length > 0 ? " that was tried" : "";
   return `It holds: in ${futures}, every workload${tried} has ${copies} all the time.`;
 }
 
-export function junitOf({ troubles, futures }: Report): string {
+export function junitOf({ troubles, futures, twinFaults, unjudged }: Report): string {
+  const broken = [...(unjudged.length > 0 ? twinFaults : []), ...troubles.map(troubleText)];
   const cases = [
-    { name: "everything works", failure: troubles.map(troubleText).map(printable).join("\n") },
+    { name: "everything works", failure: broken.map(printable).join("\n") },
     ...futures.map(({ what, holds, sentences }) => ({
       name: printable(what),
       failure: holds ? "" : printable(sentences.join(" ")),

@@ -5,6 +5,8 @@ import type { Past } from "../../futures/living/live";
 import { isHelper, Watch } from "../../futures/living/watch";
 import { draining, losing, variationsFor, type Question } from "../../futures/questions";
 import { SceneBuilder } from "../../scene/scene-builder";
+import { twinFaultsOf } from "../../scene/twin-check";
+import type { TwinFault } from "../../scene/twin-faults";
 import type { Pod } from "../../sim/api/types";
 import type { Scene } from "../../scene/types";
 import type { TwinDeed } from "../../shared/twin";
@@ -17,6 +19,7 @@ import { idleOf, vainBudgets } from "./idle";
 import { containerKey, lackingIn } from "./lacking";
 import { idOf, objectsIn, type Manifest } from "./manifests";
 import type { TryOptions } from "./options";
+import { faultLines } from "./twin-check";
 import { typed } from "./typed";
 
 /** How things stand when the futures part. */
@@ -32,6 +35,12 @@ export interface Arrived {
   readonly idle: readonly string[];
   /** There are manifests, and none of them has a pod here. */
   readonly isEmpty: boolean;
+  /** What failed the twin's self-check. */
+  readonly faults: readonly TwinFault[];
+  /** Of these, the workloads that were to be judged: with any, there is no verdict. */
+  readonly unjudged: readonly string[];
+  /** Workloads of a twin that had no working copy in its dump either. */
+  readonly down: readonly string[];
   readonly scene: Scene;
   /** Containers that need what is missing here only. */
   readonly lacking: ReadonlySet<string>;
@@ -39,7 +48,7 @@ export interface Arrived {
 
 /**
  * @param excused what is not judged
- * @returns in `Err` what the API server refuses, in its words
+ * @returns in `Err` what the API server refuses, in its words, or why the control plane does not work
  */
 export function arrive(
   config: ClusterConfig,
@@ -50,6 +59,9 @@ export function arrive(
 ): Result<Arrived, string> {
   const cluster = new Cluster(config, { onFault: reportFault });
   cluster.boot();
+  const atBoot = twinFaultsOf(cluster);
+  if (atBoot.some(({ key }) => key === "no-leader"))
+    return err([...faultLines(atBoot), "No verdict: the control plane does not work."].join("\n"));
   if (first.length > 0) {
     const list = { apiVersion: "v1", kind: "List", items: first };
     const made = applied(cluster, "made-up", [
@@ -81,7 +93,10 @@ export function arrive(
     }));
   troubles = [...troubles, ...vainBudgets(cluster.recorded, ids)];
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
-  const copies = [...new Watch(cluster).workloads].flatMap(([id, [look]]) =>
+  const faults = twinFaultsOf(cluster);
+  const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
+  const watch = new Watch(cluster);
+  const copies = [...watch.workloads].flatMap(([id, [look]]) =>
     look !== undefined && look.ready > 0 && isTried(id) ? [[id, look.ready] as const] : [],
   );
   const { idle, isEmpty } = idleOf(cluster.recorded, ids);
@@ -90,6 +105,9 @@ export function arrive(
     troubles,
     copies: new Map(copies),
     isTried,
+    faults,
+    unjudged,
+    down: watch.down.filter((id) => manifests.length === 0 && isTried(id) && !unjudged.includes(id)),
     idle: idle.filter((id) => !troubles.some((trouble) => trouble.id === id)),
     isEmpty: isEmpty && manifests.length > 0,
     scene: new SceneBuilder(cluster).snapshot(),
@@ -140,7 +158,7 @@ const LOSSES: Readonly<Record<string, Question>> = {
 
 /** The futures that flags ask for. @returns in `Err` what there is not */
 export function variationsOf(
-  { scene, copies, isTried }: Arrived,
+  { scene, copies, isTried, unjudged }: Arrived,
   { lose, drain, restart }: Pick<TryOptions, "lose" | "drain" | "restart">,
 ): Result<readonly Variation[], string> {
   const hosts = Object.values(scene.hosts).filter(({ kind }) => kind === "master" || kind === "worker");
@@ -182,5 +200,5 @@ export function variationsOf(
     found.push(...all);
   }
   if (found.length === 0) return err("--restart each: there is no workload that can be rolled out");
-  return ok(found.map((variation) => ({ ...variation, only: [...copies.keys()] })));
+  return ok(found.map((variation) => ({ ...variation, only: [...copies.keys(), ...unjudged] })));
 }

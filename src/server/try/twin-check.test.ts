@@ -1,5 +1,8 @@
 /** From a dump to a twin that works, or that says what does not. */
-import { describe, expect, it } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { Future } from "../../futures/experiment";
 import { liveFuture } from "../../futures/living/live";
 import { applicable, losing } from "../../futures/questions";
@@ -9,7 +12,10 @@ import { twinFaultsOf } from "../../scene/twin-check";
 import type { Twin } from "../../shared/twin";
 import { SECOND } from "../../sim/kernel/time";
 import { readTwin } from "../../twin/read-twin";
+import { parseTryOptions } from "./options";
 import { configOf } from "./place";
+import { tried } from "./program";
+import { junitOf, tableOf } from "./report";
 import { selfCheck } from "./twin-check";
 import { typed } from "./typed";
 
@@ -189,6 +195,20 @@ describe("what did not run", () => {
     const harmed = without("a", cluster);
     expect(harmed.finding.key).toBe("gone-for-good");
     expect(harmed.grounds).toContainEqual(ground);
+  });
+
+  it("keeps `try --twin` from saying that all holds", async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), "twin-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = path.join(folder, "dump.json");
+    writeFileSync(file, listOf([node("a"), node("b"), pod("shop"), STALLED, UNREADY]));
+    const options = parseTryOptions(["--twin", file, "--lose", "b"]);
+    if (!options.ok || options.value === "help") throw new Error("these are options");
+    const report = await tried(options.value, 1, () => undefined);
+    expect(report).toMatchObject({ holds: false, unjudged: ["Pod/shop/db"], down: ["Pod/shop/broken"] });
+    expect(tableOf(report)).toMatch(/shop\/db.*password.*Not tried: Pod shop\/broken.*No verdict: /s);
+    expect(tableOf(report)).not.toContain("Nothing is missed");
+    expect(junitOf(report)).toContain("shop/db");
   });
 
   it("is no fault of the twin if it did not run in the dump, or if somebody broke it later", async () => {

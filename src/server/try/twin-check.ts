@@ -2,6 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import { Cluster } from "../../late/whole";
 import { twinFaultsOf } from "../../scene/twin-check";
+import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import { twinWords } from "../../ui/i18n/twin";
 import { faultText } from "../../ui/i18n/twin-faults";
@@ -13,8 +14,10 @@ export async function selfCheck(twin: Twin): Promise<readonly string[]> {
   const cluster = new Cluster(configOf(twin, [], 1), { onFault: reportFault });
   for (const _ of cluster.booting()) await setImmediate();
   const faults = twinFaultsOf(cluster);
-  const { works, faultTitle } = twinWords();
-  return faults.length === 0
-    ? [works]
-    : [`${faultTitle}:`, ...faults.map((fault) => `  ${faultText(fault)}`)];
+  return faults.length === 0 ? [twinWords().works] : faultLines(faults);
 }
+
+export const faultLines = (faults: readonly TwinFault[]): readonly string[] => [
+  `${twinWords().faultTitle}:`,
+  ...faults.map((fault) => `  ${faultText(fault)}`),
+];
