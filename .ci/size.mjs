@@ -40,6 +40,7 @@ const LATER_KIB = new Map([
   ["workshop", 64],
   ["helm", 33],
   ["twin", 10],
+  ["inside", 24],
 ]);
 
 /** Texts that survive minification and that only one side may hold. */

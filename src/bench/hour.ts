@@ -50,12 +50,12 @@ function hour(): Cluster {
   return session;
 }
 
-/** Living through the reference hour again. */
+/** Living through the reference hour again, with rounds noted as in the page. */
 export function hourCase(): Measurement[] {
   const session = hour();
   let replayed: Cluster | undefined;
   const { cpuMs } = cost(() => {
-    replayed = Cluster.replay(session.history, HOUR);
+    replayed = Cluster.replay(session.history, HOUR, { rounds: true });
   });
   if (replayed?.hash() !== session.hash()) throw new Error("the replay is not what was");
   return [{ name: "replay.hour_ms", value: cpuMs, unit: "ms" }];

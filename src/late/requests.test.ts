@@ -57,6 +57,8 @@ function examples(now: number): Examples {
     "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],
     complete: [{ t: "complete", session: "1", text: "l", width: 80 }],
     unfinished: [{ t: "unfinished", line: "ls |" }],
+    inside: [{ t: "inside", query: { component: "kubelet" } }],
+    hold: [{ t: "hold", on: false }],
     inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],
     open: [{ t: "open", text: "{}" }],
     recover: [{ t: "recover", config, branch, branches: [], withoutLast: false, twin: "{}" }],

@@ -31,6 +31,8 @@ export interface ClusterOptions {
   /** Messages that the trace keeps. */
   readonly traceMessages?: number;
   /** See `KernelOptions`. */
+  readonly rounds?: boolean;
+  /** See `KernelOptions`. */
   readonly pulse?: (now: Micros) => void;
   /** See `KernelOptions`. The same for all who live through one history: without it a fault ends the run. */
   readonly onFault?: OnFault;
@@ -150,7 +152,8 @@ export class Cluster {
     this.#entries.push(entry);
     this.#tellEntry?.(entry);
     kernel.external(() => {
-      kernel.fact("command", subjectOf(command), command);
+      const { id } = kernel.fact("command", subjectOf(command), command);
+      if (kernel.rounds && canBeFollowed(command)) kernel.rounds.trail = { fact: id, rounds: [] };
       planned.value();
     });
     return ok(undefined);
@@ -237,4 +240,11 @@ function subjectOf(command: Command): string {
     default:
       return command.host;
   }
+}
+
+/** Each action and each typed line; not what clients and the page ask on the side. */
+function canBeFollowed(command: Command): boolean {
+  if (command.type === "http") return command.request.method !== "GET";
+  if (command.type === "shell") return command.hidden !== true;
+  return !command.type.startsWith("http-") && command.type !== "shell-input";
 }

@@ -4,6 +4,7 @@ import type { KernelEvent } from "./event-queue";
 import { Future } from "./future";
 import type { Kernel } from "./kernel";
 import type { MessageKind } from "./message";
+import type { Call } from "./round";
 import { Mailbox, type Task } from "./task";
 import type { Micros } from "./time";
 
@@ -41,6 +42,8 @@ export class Exchange {
   endError: TransportError | undefined;
   /** In whose name the request is sent, while it waits for the connection to open. */
   origin: KernelEvent | undefined;
+  /** As the round that sent it has noted it; for rounds alone. */
+  readonly call: Call | undefined;
   /** Its neighbours among those in flight on its connection, which keeps them. */
   newer: Exchange | undefined;
   older: Exchange | undefined;
@@ -60,6 +63,7 @@ export class Exchange {
     this.quiet = quiet;
     this.#kernel = kernel;
     this.response = new Future(kernel);
+    this.call = kernel.rounds?.call(request, quiet);
   }
 
   /** Client's side: items of the stream, then STREAM_END. */
@@ -177,7 +181,7 @@ export class Exchange {
     } else {
       this.#disarm();
       if (!this.#streaming) this.#clientDone = true;
-      this.response.resolve({ ok: true, value: payload });
+      this.#answer({ ok: true, value: payload });
     }
     this.#forgetIfDone();
   }
@@ -190,7 +194,7 @@ export class Exchange {
     this.#clientDone = true;
     this.endError = error;
     if (this.response.settled) this.inbox.push(STREAM_END);
-    else this.response.resolve({ ok: false, error });
+    else this.#answer({ ok: false, error });
     this.#forgetIfDone();
   }
 
@@ -201,6 +205,14 @@ export class Exchange {
     this.#clientLeft = true;
     this.#closed?.resolve();
     this.#forgetIfDone();
+  }
+
+  #answer(result: RpcResult): void {
+    if (this.call !== undefined) {
+      this.call.answer = result;
+      this.call.answeredAt = this.#kernel.now;
+    }
+    this.response.resolve(result);
   }
 
   #forgetIfDone(): void {

@@ -4,6 +4,7 @@ import { EventQueue, KernelEvent } from "./event-queue";
 import { Future, type Waiter } from "./future";
 import { Network } from "./network";
 import { Rng } from "./rng";
+import { RoundLog } from "./round-log";
 import { Tally } from "./tally";
 import { EXIT } from "./thread";
 import type { Micros } from "./time";
@@ -26,6 +27,8 @@ export interface KernelOptions {
   readonly traceMessages?: number;
   /** Facts that the trace keeps at least; default 8000. */
   readonly traceFacts?: number;
+  /** Rounds are noted, so that somebody can look inside the processes. */
+  readonly rounds?: boolean;
   /** What stays of an old fact (see `TraceOptions`); default: all of it. */
   readonly slimFact?: (fact: Fact) => Fact;
   /** Called now and then between events, with the virtual time: who runs the kernel can tell that it still moves. */
@@ -48,6 +51,8 @@ export class Kernel {
   readonly seed: number;
   readonly trace: Trace;
   readonly network: Network;
+  /** undefined where nobody will look inside. */
+  readonly rounds: RoundLog | undefined;
   /** For names that nobody may be given twice. As with `rng`, those who count by one name share it. */
   readonly tally = new Tally();
   readonly #queue = new EventQueue();
@@ -72,6 +77,7 @@ export class Kernel {
 
   constructor(options: KernelOptions) {
     this.seed = options.seed;
+    this.rounds = options.rounds ? new RoundLog() : undefined;
     this.#pulse = options.pulse;
     this.#onFault = options.onFault;
     this.trace = new Trace({
@@ -207,6 +213,7 @@ export class Kernel {
     // A context of its own: whoever kept the one before must not inherit what came later.
     if (this.#busy) this.#current = new KernelEvent(c.at, c.id, c.cause, fact.id, c.quiet);
     if (c.id > 0 && this.#lastId - c.id < STORY_RING) this.#stories[c.id % STORY_RING] = fact.id;
+    this.rounds?.explain(fact.id, this.rounds.current);
     this.#mixText(kind);
     this.#mixText(subject);
     return fact;

@@ -76,6 +76,8 @@ export class Process {
   isGo = true;
   /** Memory that it uses right now, in bytes. */
   memoryBytes = 0;
+  /** Heartbeats and the like that it has worked on, where rounds are noted. */
+  quietRounds = 0;
   #cpuMilli = 0;
   #cpuSince: Micros = 0;
   #cpuTime: Micros = 0;

@@ -3,6 +3,7 @@ import type { KernelEvent } from "./event-queue";
 import { Future, type Waiter } from "./future";
 import type { Kernel } from "./kernel";
 import type { Process } from "./process";
+import type { Round } from "./round";
 import { TIMED_OUT, TimedWait, type Task } from "./task";
 
 /** Thrown by `Process.exit` to unwind the code that calls it. Whatever catches it must throw it on. */
@@ -21,6 +22,8 @@ export class Thread<T = unknown> implements Waiter {
   readonly #process: Process;
   #timer: KernelEvent | undefined;
   #waitingFor: Future<unknown> | undefined;
+  /** What it works on: at first what the thread did that started it. */
+  #round: Round | undefined;
   #dead = false;
   #running = false;
   #cancelled = false;
@@ -32,6 +35,8 @@ export class Thread<T = unknown> implements Waiter {
     this.name = name;
     this.done = new Future<T>(kernel);
     this.#task = task;
+    const round = kernel.rounds?.current;
+    this.#round = round?.process === process ? round : undefined;
   }
 
   get alive(): boolean {
@@ -75,6 +80,22 @@ export class Thread<T = unknown> implements Waiter {
   }
 
   #resume(input: unknown): void {
+    const { rounds } = this.#kernel;
+    if (rounds === undefined) {
+      this.#run(input);
+      return;
+    }
+    const outer = rounds.current;
+    rounds.current = this.#round?.endedAt === undefined ? this.#round : undefined;
+    try {
+      this.#run(input);
+    } finally {
+      this.#round = rounds.current;
+      rounds.current = outer;
+    }
+  }
+
+  #run(input: unknown): void {
     let value = input;
     for (;;) {
       let r: IteratorResult<unknown, T>;

@@ -1,4 +1,5 @@
 import { Cluster } from "../../late/whole";
+import type { ClusterOptions } from "../cluster/cluster";
 import type { ClusterConfig, Command, HttpRequestSpec } from "../cluster/commands";
 import type { Answer } from "../cluster/workstation";
 import { MS, SECOND } from "../kernel/time";
@@ -10,8 +11,8 @@ export class World {
   readonly cluster: Cluster;
   #requests = 0;
 
-  constructor(config: Partial<ClusterConfig> = {}) {
-    this.cluster = new Cluster({ ...DEFAULTS, ...config });
+  constructor(config: Partial<ClusterConfig> = {}, options?: ClusterOptions) {
+    this.cluster = new Cluster({ ...DEFAULTS, ...config }, options);
     this.cluster.boot();
   }
 

@@ -9,6 +9,7 @@ import { clockText, text } from "../i18n/text";
 import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
+import { useInside } from "../store/inside";
 import { embedded, toast, useUi } from "../store/ui-store";
 import { Doings } from "../stage/doings";
 import { Pocket } from "../stage/pocket";
@@ -49,6 +50,7 @@ const Outline = lazy(() => import("../outline/outline").then((m) => ({ default: 
 const Legend = lazy(() => import("../help/legend").then((m) => ({ default: m.Legend })));
 const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ default: m.HelpOverlay })));
 const Compare = lazy(() => import("../stage/compare").then((m) => ({ default: m.Compare })));
+const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.Inside })));
 const WhatIf = lazy(() => import("../futures/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
@@ -138,6 +140,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   const isTwin = useCluster((state) => state.twin !== null);
   const comparing = useUi((state) => state.comparing);
   const wondering = useUi((state) => state.wondering);
+  const inside = useInside((state) => state.place);
   const known = useCluster(
     ({ branches }) => branches.current !== comparing && branches.branches.some(({ id }) => id === comparing),
   );
@@ -154,6 +157,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
         <WhatIf />
       </Part>
     );
+  if (running && inside) return part(<Inside place={inside} />);
   if (!small) {
     return (
       <Stage alone={taught}>

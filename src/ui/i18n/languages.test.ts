@@ -7,6 +7,7 @@ import { german } from "./de/words";
 import { classroom } from "./en/classroom";
 import { desk } from "./en/console";
 import { futures } from "./en/futures";
+import { inside } from "./en/inside/words";
 import { keeping } from "./en/keeping";
 import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
@@ -43,6 +44,7 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     lessons,
     lessonFiles: {},
     classroom,
+    inside,
     desk,
     twin,
     browser,

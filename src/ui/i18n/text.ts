@@ -8,6 +8,7 @@ import type { BrowserWords } from "./en/browser";
 import type { ClassroomWords } from "./en/classroom";
 import type { DeskWords } from "./en/console";
 import type { FutureWords } from "./en/futures";
+import type { InsideWords } from "./en/inside/words";
 import type { KeepWords } from "./en/keeping";
 import type { LegendWords } from "./en/legend";
 import type { LessonWords } from "./en/lessons";
@@ -39,6 +40,7 @@ export interface Words {
   /** The lessons themselves, by the paths of their files. */
   readonly lessonFiles: Readonly<Record<string, string>>;
   readonly classroom: ClassroomWords;
+  readonly inside: InsideWords;
   readonly desk: DeskWords;
   readonly twin: TwinWords;
   readonly browser: BrowserWords;

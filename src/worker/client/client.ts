@@ -12,6 +12,7 @@ import type {
   BridgeState,
   FromWorker,
   HistoryAnswer,
+  InsideView,
   Inspection,
   LineEnd,
   PageRequest,
@@ -29,6 +30,7 @@ import { createWatchdog } from "./watchdog";
 interface ReplyValues {
   readonly request: ApiAnswer;
   readonly inspect: Inspection | null;
+  readonly inside: InsideView | null;
   readonly history: HistoryAnswer;
   readonly save: string;
   /** How long it waited in vain (µs), if it did. */

@@ -61,6 +61,7 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "led":
     case "future":
     case "inspect":
+    case "inside":
       return true;
     case "init":
       return request.config.twin !== undefined;
@@ -72,6 +73,7 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "pause":
     case "pace":
     case "linger":
+    case "hold":
     case "step":
     case "run-until":
     case "shell-state":

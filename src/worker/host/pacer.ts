@@ -25,6 +25,8 @@ export interface Audience {
 export class Pacer {
   pace: Pace = { mode: "director" };
   playing = false;
+  /** The page tells the stations of a round: the director waits for it. */
+  held = false;
   readonly director = new Director();
   readonly #clock: () => number;
   /** Virtual microseconds owed, fractions included, so that the slowest paces move at all. */
@@ -45,7 +47,7 @@ export class Pacer {
 
   /** Does the director hold the picture while a beat is read? */
   get holding(): boolean {
-    return this.playing && this.pace.mode === "director" && this.director.holding;
+    return this.playing && this.pace.mode === "director" && (this.held || this.director.holding);
   }
 
   /** Forgets what was owed and seen: the cluster was replaced or moved by other means. */
@@ -85,8 +87,9 @@ export class Pacer {
   #direct(cluster: Cluster, frame: number, deadline: number, audience: Audience): void {
     const { director } = this;
     const { kernel } = cluster;
-    director.pass(frame);
-    if (director.holding) return;
+    if (!this.held || director.holding) director.pass(frame);
+    if (this.held) this.#speed = 0;
+    if (this.holding) return;
     if (this.#moment === undefined) {
       if (audience.tell()) {
         this.#hold(kernel.now);

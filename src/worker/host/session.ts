@@ -7,6 +7,7 @@ import { twinNamed } from "../../sim/cluster/twin/twins";
 import type { Answer } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import { reportFault } from "../report-fault";
+import { visitor } from "../../scene/inside/visitor";
 import { inspector } from "../../scene/inspector";
 import { isAction } from "./actions";
 import { Chronicle } from "./chronicle";
@@ -85,7 +86,7 @@ export class Session {
       carryOut: (command, noted) => this.#command(command, noted && isAction({ command })),
     });
     const pulse = createPulse(clock, (at) => post({ t: "alive", at }));
-    this.#travel = new Travel(clock, { pulse, onFault: reportFault });
+    this.#travel = new Travel(clock, { pulse, onFault: reportFault, rounds: true });
     this.clients = new Clients(this);
     this.#chronicle = new Chronicle(this.#travel, post);
     this.pacer = new Pacer(clock);
@@ -186,6 +187,7 @@ export class Session {
     linger: ({ beat, ms }) => {
       if (beat === this.#film?.beat?.id) this.pacer.director.linger(ms);
     },
+    hold: ({ on }) => void (this.pacer.held = on),
     "run-until": ({ time }, reply) => {
       this.#goal.set(time, () => reply(undefined), this.#cluster);
       return LATER;
@@ -203,6 +205,15 @@ export class Session {
     "shell-state": ({ session }) => shellState(this.#need(), session),
     unfinished: ({ line }) => this.#desk.unfinished(line),
     inspect: ({ target, at }) => inspector.get()(this.#need(), target, at),
+    inside: ({ query }) => {
+      const cluster = this.#need();
+      if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";
+      const { until, unsettled } = needed(this.#film).outlook();
+      return (
+        query &&
+        visitor.get()(cluster, query, unsettled || until !== undefined || this.#desk.isAwaited(cluster))
+      );
+    },
 
     // What is kept of it, and of other futures.
     history: () => this.#historyAnswer(),

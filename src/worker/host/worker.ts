@@ -149,7 +149,8 @@ self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
     acked = data.ack;
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
-  else if (parts.keeps(data.request)) parts.whenThere(() => receive(data), data.request.t === "inspect");
+  else if (parts.keeps(data.request))
+    parts.whenThere(() => receive(data), ["inspect", "inside"].includes(data.request.t));
   else {
     receive(data);
     later ??= setTimeout(() => void parts.fetch(), ALONE_MS);

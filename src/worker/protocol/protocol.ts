@@ -12,6 +12,7 @@ import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cl
 import type { Future, Variation } from "../../futures/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { Deed } from "../../scene/deeds";
+import type { InsideQuery } from "../../scene/inside/types";
 import type { InspectTarget } from "../../scene/inspect-types";
 import type { Places } from "../../scene/slots";
 import type { CaptionView, MessageView, Scene, SceneDelta } from "../../scene/types";
@@ -24,6 +25,7 @@ export type * from "../../sim/cluster/commands";
 export type * from "../../scene/deeds";
 export type * from "../../scene/types";
 export type { Places };
+export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspect-types";
 export type * from "../../scene/why/reasons";
 export type { BridgeState } from "./bridge";
@@ -134,6 +136,10 @@ export type PageRequest =
   | { readonly t: "unfinished"; readonly line: string }
   /** The recorded object, its events, and why-facts, for the inspector; as of now, or of an earlier time. */
   | { readonly t: "inspect"; readonly target: InspectTarget; readonly at?: number }
+  /** What happens inside a component; null: nobody looks any more. */
+  | { readonly t: "inside"; readonly query: InsideQuery | null }
+  /** Time stands while the stations of a round are told, as it does for a beat. */
+  | { readonly t: "hold"; readonly on: boolean }
   /** Connect to the bridge of the server that the page came from, so that clients outside reach this cluster. */
   | { readonly t: "bridge"; readonly origin: string; readonly offer: BridgeOffer }
   /** Somebody looks at this tab: requests go to the one that was last looked at. */

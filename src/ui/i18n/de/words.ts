@@ -4,6 +4,7 @@ import { browser } from "./browser";
 import { classroom } from "./classroom";
 import { desk } from "./console";
 import { futures } from "./futures";
+import { inside } from "./inside/words";
 import { lessonFiles } from "./lesson-files";
 import { keeping } from "./keeping";
 import { legend } from "./legend";
@@ -29,6 +30,7 @@ export const german: Words = {
   lessons,
   lessonFiles,
   classroom,
+  inside,
   desk,
   twin,
   browser,

@@ -1,0 +1,3 @@
+export interface ApiserverPicture {
+  readonly kind: "apiserver";
+}

@@ -1,0 +1,3 @@
+export interface ControllerPicture {
+  readonly kind: "controller";
+}

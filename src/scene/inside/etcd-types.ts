@@ -1,0 +1,3 @@
+export interface EtcdPicture {
+  readonly kind: "etcd";
+}

@@ -1,0 +1,3 @@
+export interface KubeletPicture {
+  readonly kind: "kubelet";
+}

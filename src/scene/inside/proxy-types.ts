@@ -1,0 +1,3 @@
+export interface ProxyPicture {
+  readonly kind: "proxy";
+}

@@ -1,0 +1,3 @@
+export interface SchedulerPicture {
+  readonly kind: "scheduler";
+}

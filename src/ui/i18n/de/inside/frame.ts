@@ -1,0 +1,49 @@
+import type { InsideWords } from "../../en/inside/words";
+import { spoken } from "../../spoken";
+import { plural } from "../plural";
+
+export const frame: InsideWords["frame"] = {
+  label: "In einer Komponente",
+  machines: "Maschinen",
+  map: "Dieselbe Komponente auf anderen Maschinen",
+  on: (component, host) => `${component} auf ${host}`,
+  stations: "Die Schritte dieser Runde",
+  previous: "Schritt zurück",
+  next: "Nächster Schritt",
+  newest: "Neueste",
+  toLeader: "Zum Leader",
+  goThere: "Dorthin gehen",
+  atStart: "beim Start",
+  more: (count) => `${count} weitere`,
+  stop: (at, all, isOpen) => (isOpen ? `Teil ${at}` : `Teil ${at} von ${all}`),
+  allFromHere: "alles Wissen über den Cluster kommt von hier",
+  standby: (leader) =>
+    spoken(
+      "Dieser ist im *Standby*. Er fragt nur nach dem Lease.",
+      leader === ""
+        ? "Niemand führt. Wer das Lease zuerst bekommt, beginnt zu arbeiten."
+        : `Im Lease steht ${leader}. Nur wer es hält, arbeitet.`,
+    ),
+  stopped: (component) => spoken(`${component} *läuft nicht*.`, "Das Bild zeigt, was hier zuletzt geschah."),
+  "no-power": (_component, host) =>
+    spoken(`${host} hat *keinen Strom*.`, "Das Bild zeigt, was hier zuletzt geschah."),
+  absent: (component, host) => spoken(`Auf ${host} gibt es *${component} nicht*.`),
+  stale: (seconds, missed) =>
+    spoken(
+      `Die eigene Kopie ist *seit ${seconds} s veraltet*.`,
+      `Verpasst: ${plural(missed, "Änderung", "Änderungen")}. Es gilt, was zuletzt ankam.`,
+    ),
+  forgotten: spoken(
+    "Diese Runde ist *nicht mehr gespeichert*.",
+    "Jede Schleife behält ihre 64 neuesten Runden. Geh zu dem Moment, um sie zu sehen.",
+  ),
+  trailWaits: spoken(
+    "Jetzt *muss Zeit vergehen*.",
+    "Die nächste Komponente öffnet sich, sobald sie handelt.",
+  ),
+  trailEnds: spoken("Das war *der ganze Weg*.", "Keine Komponente hat dafür noch etwas zu tun."),
+  noTrail: spoken(
+    "*Keine Komponente* hat darauf reagiert.",
+    "Skaliere, tippe einen Befehl oder schalte eine Maschine aus. Folge dann dem.",
+  ),
+};

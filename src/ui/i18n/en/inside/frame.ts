@@ -1,0 +1,47 @@
+/** What is said around the picture of any component. */
+import { spoken } from "../../spoken";
+import { plural } from "../plural";
+
+export const frame = {
+  label: "Inside a component",
+  machines: "Machines",
+  map: "The same component on other machines",
+  on: (component: string, host: string) => `${component} on ${host}`,
+  stations: "The steps of this round",
+  previous: "Previous step",
+  next: "Next step",
+  newest: "Newest",
+  toLeader: "Open the leader",
+  goThere: "Go there",
+  atStart: "at start",
+  more: (count: number) => `${count} more`,
+  stop: (at: number, all: number, isOpen: boolean) => (isOpen ? `part ${at}` : `part ${at} of ${all}`),
+  allFromHere: "all that it knows of the cluster comes from here",
+  standby: (leader: string) =>
+    spoken(
+      "This one is a *standby*. It only asks for the lease.",
+      leader === ""
+        ? "Nobody leads now. The first to get the lease starts to work."
+        : `The lease names ${leader}. Only its holder works.`,
+    ),
+  stopped: (component: string, _host: string) =>
+    spoken(`${component} *does not run*.`, "The picture shows what it did last."),
+  "no-power": (_component: string, host: string) =>
+    spoken(`${host} has *no power*.`, "The picture shows what happened here last."),
+  absent: (component: string, host: string) => spoken(`There is *no ${component}* on ${host}.`),
+  stale: (seconds: number, missed: number) =>
+    spoken(
+      `Its own copy is *${seconds} s out of date*.`,
+      `It has missed ${plural(missed, "change")}. It goes on with what it heard last.`,
+    ),
+  forgotten: spoken(
+    "This round is *not kept* any more.",
+    "Each loop keeps its newest 64 rounds. Go to that moment to see it again.",
+  ),
+  trailWaits: spoken("Now *time has to pass*.", "The next component opens as soon as it acts."),
+  trailEnds: spoken("That was *the whole way*.", "No component has anything left to do for it."),
+  noTrail: spoken(
+    "*No component* has acted on it.",
+    "Scale a workload, type a command or power off a machine. Then follow that.",
+  ),
+};

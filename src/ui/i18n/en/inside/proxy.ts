@@ -1,0 +1,3 @@
+import { spoken } from "../../spoken";
+
+export const proxy = { idle: spoken("") };

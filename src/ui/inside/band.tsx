@@ -1,0 +1,51 @@
+/** The sentence of a station, where the stage has that of the story, and the buttons that step. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { styleVars } from "../components/style-vars";
+import { insideWords } from "../i18n/inside";
+import { withShortNames } from "../i18n/short-names";
+import type { Spoken } from "../i18n/tell";
+import { useCluster } from "../store/cluster-store";
+import { stepInside } from "../store/inside";
+
+interface BandProps {
+  readonly said: Spoken;
+  readonly canGoBack: boolean;
+  readonly canGoOn: boolean;
+  /** What else can be done now. */
+  readonly children: ReactNode;
+}
+
+export function Band({ said, canGoBack, canGoOn, children }: BandProps): ReactNode {
+  const short = withShortNames(useCluster((state) => state.config));
+  const [sentence, subject, more] = [short(said.sentence), short(said.subject), short(said.more)];
+  const at = subject === "" ? -1 : sentence.indexOf(subject);
+  const { frame } = insideWords();
+  return (
+    <div className="band">
+      <div aria-live="polite" aria-atomic data-inside-caption>
+        <p className="said" style={styleVars({ "--letters": sentence.length })}>
+          {at < 0 ? (
+            sentence
+          ) : (
+            <>
+              {sentence.slice(0, at)}
+              <em>{subject}</em>
+              {sentence.slice(at + subject.length)}
+            </>
+          )}
+        </p>
+        <p className="more" style={styleVars({ "--letters": more.length })}>
+          {more}
+        </p>
+      </div>
+      {children}
+      <Button icon label={frame.previous} disabled={!canGoBack} onClick={() => stepInside(-1)}>
+        ‹
+      </Button>
+      <Button icon label={frame.next} disabled={!canGoOn} onClick={() => stepInside(1)}>
+        ›
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+/** Where one is, the way out, and the way to the same component on other machines. */
+import type { ReactNode } from "react";
+import type { InsideView } from "../../scene/inside/types";
+import { Button } from "../components/button";
+import { healthFacts } from "../i18n/health";
+import { insideWords } from "../i18n/inside";
+import { withShortNames } from "../i18n/short-names";
+import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
+import { leaveInside, lookInside } from "../store/inside";
+
+/** Of more machines in a row the map has those around this one. */
+const MOST = 7;
+
+function MapCell({
+  id,
+  view: { component, host, loop },
+}: {
+  readonly id: string;
+  readonly view: InsideView;
+}): ReactNode {
+  const isAlive = useCluster(
+    (state) => sceneOf(state)?.hosts[id]?.processes.find(({ name }) => name === component)?.alive,
+  );
+  const label = insideWords().frame.on(component, id);
+  return (
+    <button
+      type="button"
+      aria-label={label}
+      title={label}
+      aria-current={id === host}
+      data-dead={isAlive === false}
+      disabled={isAlive === undefined}
+      onClick={() => lookInside({ component, host: id, loop })}
+    />
+  );
+}
+
+function MapRow({
+  kind,
+  view,
+}: {
+  readonly kind: "masters" | "workers";
+  readonly view: InsideView;
+}): ReactNode {
+  const all = useCluster((state) => listsOf(state)[kind]);
+  const from = Math.max(0, Math.min(all.length - MOST, all.indexOf(view.host) - 3));
+  return (
+    <div>
+      {all.slice(from, from + MOST).map((id) => (
+        <MapCell key={id} id={id} view={view} />
+      ))}
+    </div>
+  );
+}
+
+/** The worst that there is to say of the cluster. */
+function Trouble(): ReactNode {
+  const health = useCluster((state) => sceneOf(state)?.health);
+  const traffic = useCluster((state) => sceneOf(state)?.traffic);
+  const facts = health && traffic ? healthFacts({ health, traffic }, true) : [];
+  const worst = facts.find(({ tone }) => tone === "bad") ?? facts.find(({ tone }) => tone === "warn");
+  return (
+    <p className="trouble">
+      {worst && (
+        <>
+          <i className={`dot ${worst.tone}`} />
+          <span>{worst.words}</span>
+        </>
+      )}
+    </p>
+  );
+}
+
+export function Header({ view }: { readonly view: InsideView }): ReactNode {
+  const host = useCluster(({ config }) => withShortNames(config)(view.host));
+  const { frame } = insideWords();
+  return (
+    <div className="where">
+      <Button aria-label={frame.machines} onClick={leaveInside}>
+        ‹ <span>{frame.machines}</span>
+      </Button>
+      <h2>
+        <span>{host} ›</span> {view.component}
+      </h2>
+      <Trouble />
+      <nav className="map" aria-label={frame.map}>
+        <MapRow kind="masters" view={view} />
+        <MapRow kind="workers" view={view} />
+      </nav>
+    </div>
+  );
+}

@@ -1,0 +1,149 @@
+/** A component, open in the place of the machines. */
+import { useEffect, useMemo, useRef } from "react";
+import type { ReactNode } from "react";
+import type { InsideView } from "../../scene/inside/types";
+import type { InsidePlace } from "../../shared/components";
+import { Button } from "../components/button";
+import { insideWords } from "../i18n/inside";
+import type { Spoken } from "../i18n/tell";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { followAction, leaveInside, lookInside, moveInside, useInside } from "../store/inside";
+import { lookAtTime, settleHere } from "../store/time-travel";
+import "./inside.css";
+import { Band } from "./band";
+import { draw } from "./draw";
+import { Header } from "./header";
+import { showRound } from "./lists";
+import { StationContext } from "./station";
+import { useView, type Answer } from "./use-view";
+import { useWalk } from "./use-walk";
+
+type Condition = "works" | "standby" | "stopped" | "no-power" | "absent";
+
+const useCondition = ({ host, component }: InsideView): Condition =>
+  useCluster((state) => {
+    const machine = sceneOf(state)?.hosts[host];
+    const process = machine?.processes.find(({ name }) => name === component);
+    if (!machine || !process) return "absent";
+    if (!process.alive) return machine.powered ? "stopped" : "no-power";
+    return process.role === "standby" ? "standby" : "works";
+  });
+
+/** What is wrong with the component as a whole. */
+function troubleOf(
+  { component, host, leader, stale, time }: InsideView,
+  condition: Condition,
+): Spoken | undefined {
+  const { frame } = insideWords();
+  if (condition === "standby") return frame.standby(leader === host ? "" : leader);
+  if (condition !== "works") return frame[condition](component, host);
+  return stale && frame.stale(Math.round((time - stale.since) / 1e6), stale.missed);
+}
+
+/** Lives the history again up to there. What came after it stays as another future. */
+function goThere({ behind }: InsidePlace): void {
+  if (behind) lookAtTime(behind.at);
+  settleHere();
+}
+
+function Opened({ answer }: { readonly answer: Answer }): ReactNode {
+  const { view, place } = answer;
+  const { component, host, loop, leader, trail, isForgotten } = view;
+  const { frame } = insideWords();
+  const following = useInside((state) => state.following);
+  const condition = useCondition(view);
+  const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
+  const trouble = troubleOf(view, condition);
+  const { current, steps, stop } = useWalk(answer, stations, trouble === undefined);
+  const shown = useMemo(() => ({ stations, current }), [stations, current]);
+  const round = view.round?.id;
+  useEffect(() => {
+    if (place.behind && round !== undefined) lookInside({ component, host, loop, round });
+  }, [place, component, host, loop, round]);
+  const ending = following
+    ? view.isUnsettled
+      ? frame.trailWaits
+      : stop < 0
+        ? frame.noTrail
+        : frame.trailEnds
+    : undefined;
+  const said =
+    current?.said ??
+    ending ??
+    (isForgotten ? frame.forgotten : (trouble ?? warning ?? steps.at(-1)?.said ?? idle));
+  return (
+    <div className="opened" data-inside={`${host}/${component}`} data-loop={loop} data-condition={condition}>
+      <Header view={view} />
+      <StationContext value={shown}>
+        <div className="picture" role="group" aria-label={component} tabIndex={0}>
+          {picture}
+        </div>
+      </StationContext>
+      <ol className="sr-only" aria-label={frame.stations}>
+        {steps.map(({ id, title, said: own }) => (
+          <li key={id}>
+            {title}: {own?.sentence} {own?.more}
+          </li>
+        ))}
+      </ol>
+      <Band
+        said={said}
+        canGoBack={stop > 0 || current !== steps[0]}
+        canGoOn={following || current !== undefined}
+      >
+        {stop >= 0 && (
+          <small data-stop={stop + 1}>{frame.stop(stop + 1, trail.length, view.isUnsettled)}</small>
+        )}
+        {isForgotten && (view.isPast || place.behind) && (
+          <Button onClick={() => goThere(place)}>{frame.goThere}</Button>
+        )}
+        {!following && place.round !== undefined && (
+          <Button onClick={() => showRound(view)}>{frame.newest}</Button>
+        )}
+        {!current && condition !== "works" && leader !== "" && leader !== host && (
+          <Button onClick={() => lookInside({ component, host: leader, loop })}>{frame.toLeader}</Button>
+        )}
+      </Band>
+    </div>
+  );
+}
+
+/** After an action, or in another future, the view turns to what happens there. */
+function useNewest(): void {
+  useEffect(
+    () =>
+      useCluster.subscribe(({ epoch, clock }, before) => {
+        const { place, following } = useInside.getState();
+        const isSame = epoch === before.epoch && clock.marks.length === before.clock.marks.length;
+        if (isSame || !place || clock.led) return;
+        if (following) followAction();
+        else if (place.round !== undefined) moveInside({ place: { ...place, round: undefined } });
+      }),
+    [],
+  );
+}
+
+export function Inside({ place }: { readonly place: InsidePlace }): ReactNode {
+  const answer = useView(
+    place,
+    useInside((state) => state.following),
+  );
+  const section = useRef<HTMLElement>(null);
+  const { frame } = insideWords();
+  useNewest();
+  useEffect(() => {
+    // The button that opened it is gone. Who types elsewhere keeps the focus.
+    if (document.activeElement === document.body) section.current?.focus();
+  }, []);
+  return (
+    <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>
+      {answer instanceof Error ? (
+        <p role="alert" className="p-4">
+          {answer.message} <Button onClick={leaveInside}>{frame.machines}</Button>
+        </p>
+      ) : (
+        answer && <Opened answer={answer} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,88 @@
+/** Lists that all pictures have. */
+import type { ReactNode } from "react";
+import type { InsideView } from "../../scene/inside/types";
+import { Button } from "../components/button";
+import { insideWords } from "../i18n/inside";
+import { clockText } from "../i18n/text";
+import { currentScene } from "../store/cluster-store";
+import { lookInside, useInside } from "../store/inside";
+
+/** A time as the clock below the stage shows it. */
+export function timeText(at: number): string {
+  const since = at - (currentScene()?.openedAt ?? 0);
+  return since < 0 ? insideWords().frame.atStart : clockText(since);
+}
+
+/** Shows a round of the open component; without one, whichever is the newest. */
+export const showRound = ({ component, host, loop }: InsideView, round?: number): void =>
+  lookInside({ component, host, loop, round, detail: useInside.getState().place?.detail });
+
+/** The first items of a list, and how many more there are. */
+export function Few({
+  most,
+  total,
+  children,
+}: {
+  readonly most: number;
+  readonly total?: number;
+  readonly children: readonly ReactNode[];
+}): ReactNode {
+  const more = (total ?? children.length) - Math.min(most, children.length);
+  return (
+    <>
+      {children.slice(0, most)}
+      {more > 0 && <small>{insideWords().frame.more(more)}</small>}
+    </>
+  );
+}
+
+interface RoundChipsProps {
+  readonly view: InsideView;
+  readonly title: string;
+  /** The oldest first. */
+  readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
+}
+
+const CHIPS = 3;
+
+/** Earlier rounds: the one that is shown and its neighbours as chips, all of them in a list. */
+export function RoundChips({ view, title, rounds }: RoundChipsProps): ReactNode {
+  const shown = view.round?.id;
+  const at = rounds.findIndex(({ id }) => id === shown);
+  const from = Math.max(0, Math.min(rounds.length - CHIPS, at < 0 ? Infinity : at - 1));
+  return (
+    <div className="chips" role="group" aria-label={title}>
+      <small>{title}</small>
+      {rounds.slice(from, from + CHIPS).map(({ id, at: time, label }) => (
+        <Button
+          key={id}
+          aria-pressed={id === shown}
+          data-round={id}
+          title={label}
+          onClick={() => showRound(view, id)}
+        >
+          <span>
+            {timeText(time)} · {label}
+          </span>
+        </Button>
+      ))}
+      {rounds.length > CHIPS && (
+        <select
+          className="btn"
+          aria-label={title}
+          value=""
+          onChange={({ target }) => showRound(view, Number(target.value))}
+        >
+          <option value="" hidden>
+            {insideWords().frame.more(rounds.length - CHIPS)}
+          </option>
+          {rounds.toReversed().map(({ id, at: time, label }) => (
+            <option key={id} value={id}>
+              {timeText(time)} · {label}
+            </option>
+          ))}
+        </select>
+      )}
+    </div>
+  );
+}

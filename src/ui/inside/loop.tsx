@@ -1,0 +1,56 @@
+/** The loop that controllers, kubelet and kube-proxy share: the watch comes down at the left, the write goes up at the right. */
+import type { ReactNode } from "react";
+import { insideWords } from "../i18n/inside";
+import { useStation } from "./station";
+
+interface Leg {
+  /** The station that lights it. */
+  readonly station: string;
+  readonly label: ReactNode;
+  /** Nothing gets through. */
+  readonly isCut?: boolean;
+}
+
+function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up" }): ReactNode {
+  const { state, marks } = useStation(leg.station);
+  return (
+    <p
+      className={`leg ${way}`}
+      {...(leg.station === "watch" && marks)}
+      data-state={leg.isCut ? "failed" : state}
+    >
+      <i aria-hidden />
+      <span>{leg.label}</span>
+    </p>
+  );
+}
+
+interface LoopProps {
+  readonly watch: Leg;
+  readonly write?: Leg | undefined;
+  /** Who gets the write, if not the API server. */
+  readonly other?: string | undefined;
+  /** Stations, with arrows between them. */
+  readonly children: ReactNode;
+}
+
+export function Loop({ watch, write, other, children }: LoopProps): ReactNode {
+  return (
+    <div className="loop">
+      <div className="servers">
+        <p className="box">
+          <b>kube-apiserver</b>
+          {other === undefined && <small>{insideWords().frame.allFromHere}</small>}
+        </p>
+        {other !== undefined && (
+          <p className="box">
+            <b>{other}</b>
+          </p>
+        )}
+      </div>
+      <LegArrow leg={watch} way="down" />
+      {write && <LegArrow leg={write} way="up" />}
+      <div className="stations">{children}</div>
+    </div>
+  );
+}

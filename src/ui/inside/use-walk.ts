@@ -1,0 +1,81 @@
+/** Steps through the stations of a round while time stands, and from round to round for who follows an action. */
+import { useEffect } from "react";
+import { readingTime } from "../components/reading-time";
+import { useCluster } from "../store/cluster-store";
+import { leaveInside, moveInside, takeSteps, useInside } from "../store/inside";
+import { nextBeat } from "../store/time-travel";
+import { tell } from "../store/wire";
+import type { Station } from "./drawing";
+import type { Answer } from "./use-view";
+
+export interface Walk {
+  /** undefined: all are told, or there are none. */
+  readonly current: Station | undefined;
+  /** Those that have a sentence. */
+  readonly steps: readonly Station[];
+  /** Of the action that is followed: the stop that is shown; -1 before the first. */
+  readonly stop: number;
+}
+
+/** Time stands for as long as this is so. */
+function useHold(isHeld: boolean): void {
+  useEffect(() => {
+    if (!isHeld) return;
+    const hold = (on: boolean): void => void tell({ t: "hold", on }).catch(() => undefined);
+    hold(true);
+    return () => hold(false);
+  }, [isHeld]);
+}
+
+/** `isLive`: the component works. Of a dead one or a standby, old rounds are told only when they are asked for. */
+export function useWalk({ view, place: asked }: Answer, stations: readonly Station[], isLive: boolean): Walk {
+  const { place, following, told } = useInside();
+  const isLed = useCluster(({ clock }) => clock.led !== undefined);
+  const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
+  const isDirected = useCluster(({ clock }) => clock.pace.mode === "director");
+  const { trail, isUnsettled } = view;
+  const round = view.round?.id ?? 0;
+  const stop = trail.findIndex((one) => one.round === asked.round);
+  const steps = following && stop < 0 ? [] : stations.filter(({ said }) => said !== undefined);
+  // Heartbeats come too often to be told, and so does everything at a pace of one's own.
+  const isTold = asked.round !== undefined || (isLive && round > 0 && (isDirected || !plays));
+  const at = Math.min(steps.length, told?.round === round ? told.station : isTold ? 0 : Infinity);
+  const current = steps[at];
+  // The next station is yet to come, so time must pass.
+  const waits = at === steps.length - 1 && current?.state === "waiting";
+  const isCurrent = place === asked && !isLed;
+  const next = trail[stop + 1];
+  useHold(!isLed && current !== undefined && !waits);
+
+  const ms = isCurrent && plays && !following && !waits && current?.said ? readingTime(current.said) : 0;
+  useEffect(() => {
+    if (ms === 0) return;
+    const timer = setTimeout(() => moveInside({ told: { round, station: at + 1 } }), ms);
+    return () => clearTimeout(timer);
+  }, [ms, round, at]);
+
+  useEffect(() => {
+    if (isCurrent && following && !current && next) moveInside({ place: next });
+  }, [isCurrent, following, current, next]);
+
+  useEffect(() =>
+    takeSteps((by) => {
+      const before = trail[stop - 1];
+      const station = at + by;
+      if (place !== asked) return true;
+      if (station < 0 && before) moveInside({ place: before });
+      // Past the last sentence a key is for whoever else wants it.
+      else if (station < 0 || (!following && station >= steps.length)) {
+        if (station > 0 && !waits) moveInside({ told: { round, station } });
+        return false;
+      } else if (by > 0 && !current && !isUnsettled) leaveInside();
+      else if (by > 0 && (!current || waits)) nextBeat();
+      else {
+        moveInside({ told: { round, station } });
+        if (station === steps.length && !next) nextBeat();
+      }
+      return true;
+    }),
+  );
+  return { current, steps, stop };
+}

@@ -1,0 +1,48 @@
+/** Which component is open in the place of the machines, and how far its round has been told. */
+import { create } from "zustand";
+import { placeOfPath, type InsidePlace } from "../../shared/components";
+
+export interface InsideState {
+  /** null: the machines are shown. */
+  readonly place: InsidePlace | null;
+  /** The user's last action is followed from component to component. */
+  readonly following: boolean;
+  /** The station that is told, of which round. A round that is not named here is told from its first. */
+  readonly told: { readonly round: number; readonly station: number } | null;
+}
+
+const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
+
+export const useInside = create<InsideState>()(() => ({
+  place: placeOfPath(asked ?? ""),
+  following: false,
+  told: null,
+}));
+
+export const lookInside = (place: InsidePlace): void =>
+  useInside.setState({ place, following: false, told: null });
+
+export const leaveInside = (): void => useInside.setState({ place: null, following: false, told: null });
+
+/** Until some component has noticed the action, the API server is shown. */
+export const followAction = (): void =>
+  useInside.setState({ place: { component: "kube-apiserver" }, following: true, told: null });
+
+/** Goes on within the open view, or as somebody else's page does. */
+export const moveInside = (to: Partial<InsideState>): void => useInside.setState(to);
+
+/** Chooses something in the picture, and stays at the station. */
+export const chooseDetail = (detail: string): void =>
+  useInside.setState(({ place }) => ({ place: place && { ...place, detail } }));
+
+type Stepper = (by: 1 | -1) => boolean;
+let stepper: Stepper | undefined;
+
+/** The open view says how it steps. @returns ends that */
+export function takeSteps(taken: Stepper): () => void {
+  stepper = taken;
+  return () => (stepper = undefined);
+}
+
+/** To the next station, or to the one before. @returns false where there is none: the key is then for others */
+export const stepInside: Stepper = (by) => stepper?.(by) ?? false;
