@@ -1,1 +1,1 @@
-export type { Noun, Phrase, Phrases, Saying } from "../sim/controllers/framework/phrases";
+export type { Noun, Phrase, Phrases, Saying } from "../sim/client/phrases";

@@ -1,7 +1,70 @@
+/** Inside a controller manager: its loops, and one round of one of them. */
+import { SyncRound } from "../../sim/client/sync-round";
+import { watchedIn } from "../../sim/client/watched";
+import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
+import { CONTROLLERS } from "../../sim/controllers/table";
+import type { Round } from "../../sim/kernel/round";
 import type { ControllerPicture } from "./controller-types";
-import type { Reader } from "./reader";
+import type { Reader, Visit } from "./reader";
+import { actsOf, briefOf, nameOf, syncView } from "./sync-view";
+
+const CLOUD = "cloud-controller-manager";
+
+/** To write down how things stand decides nothing. A look at a node's heartbeat is that controller's main work. */
+function matters(round: Round): boolean {
+  if (!(round instanceof SyncRound)) return false;
+  const { compared, silence } = round;
+  if (silence) return true;
+  const writes = actsOf(round, Infinity).filter(({ line }) => !line.startsWith("GET"));
+  if (compared?.action === "nothing") return false;
+  return writes.some(({ line }) => !line.endsWith("/status"));
+}
+
+/** They do beside another controller what nobody asked about. */
+const ASIDE: ReadonlySet<string> = new Set([
+  "endpoints-controller",
+  "root-ca-certificate-publisher-controller",
+  "cloud-node-lifecycle-controller",
+]);
+
+function picture({ cluster, host, name, process, loop, time, round, rounds }: Visit): ControllerPicture {
+  const log = cluster.kernel.rounds;
+  const id = `${host}/${name}`;
+  const busy = new Set<string>();
+  for (const one of log?.trail?.rounds ?? [])
+    if (one.process.id === id && !busy.has(one.loop) && matters(one)) busy.add(one.loop);
+  const known = name === CLOUD ? CLOUD_CONTROLLERS : CONTROLLERS.map((entry) => entry.name);
+  const queues = (process && watchedIn(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
+  return {
+    kind: "controller",
+    loops: [...new Set([...known, ...(log?.rings.get(id)?.keys() ?? [])])].map((one) => ({
+      name: one,
+      isBusy: busy.has(one),
+    })),
+    sync: round instanceof SyncRound ? syncView(round, time) : undefined,
+    rounds: rounds.flatMap((one) =>
+      one instanceof SyncRound
+        ? { ...briefOf(one), id: one.id, at: one.at, hasFailed: one.retryAfter !== undefined }
+        : [],
+    ),
+    waiting: queues.reduce((sum, { length }) => sum + length, 0),
+    backoff: queues.flatMap((queue) =>
+      queue
+        .delayed()
+        .filter(({ key }) => queue.numRequeues(key) > 0)
+        .map(({ key, readyAt }) => ({ name: nameOf(key), after: readyAt - time })),
+    ),
+  };
+}
 
 export const controllerReader: Reader<ControllerPicture> = {
-  matters: () => true,
-  picture: () => ({ kind: "controller" }),
+  matters,
+  // A slice in which as many addresses are ready as before changes nobody's way.
+  isAside: (round) =>
+    ASIDE.has(round.loop) ||
+    (round instanceof SyncRound &&
+      round.addresses !== undefined &&
+      round.addresses.want === round.addresses.have),
+  firstLoop: (name) => (name === CLOUD ? "service-lb-controller" : "replicaset-controller"),
+  picture,
 };

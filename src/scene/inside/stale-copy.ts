@@ -1,5 +1,47 @@
+/** Holds the informers of a process against what was written to etcd. */
+import { firstPart } from "../../shared/path";
+import { compileFieldSelector } from "../../sim/api/requests/field-selector";
+import { parseLabelSelector } from "../../sim/api/requests/selector";
+import type { ApiObject } from "../../sim/api/types";
+import { objectKey } from "../../sim/api/objects/meta";
+import { watchedIn, type WatchedInformer } from "../../sim/client/watched";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Process } from "../../sim/kernel/process";
+import { SECOND } from "../../sim/kernel/time";
 import type { StaleCopy } from "./round-types";
 
-export const staleCopyOf = (_cluster: Cluster, _process: Process): StaleCopy | undefined => undefined;
+/** What is younger may be on its way. */
+const ON_ITS_WAY = SECOND;
+/** Older facts have lost their objects. */
+const FACTS = 4000;
+
+function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: boolean): boolean {
+  const { def, options, resourceVersion } = informer;
+  const { namespace = object.metadata.namespace, fieldSelector = "", labelSelector = "" } = options;
+  if (resourceVersion === "" || namespace !== object.metadata.namespace) return false;
+  if (isDeleted) return informer.get(objectKey(object))?.metadata.uid === object.metadata.uid;
+  return (
+    Number(object.metadata.resourceVersion) > Number(resourceVersion) &&
+    compileFieldSelector(def, fieldSelector).matches(object) &&
+    parseLabelSelector(labelSelector).matches(object.metadata.labels)
+  );
+}
+
+export function staleCopyOf({ kernel: { trace, now } }: Cluster, process: Process): StaleCopy | undefined {
+  const informers = new Map<string, WatchedInformer[]>();
+  for (const informer of watchedIn(process)?.informers ?? [])
+    if (!informers.get(informer.def.resource)?.push(informer))
+      informers.set(informer.def.resource, [informer]);
+  let stale: StaleCopy | undefined;
+  for (const { kind, subject, at, data } of trace.factsAfter(trace.lastFact - FACTS)) {
+    // After a restore the revisions of before count no more.
+    if (kind === "etcd-restored") stale = undefined;
+    if (kind !== "object" || at > now - ON_ITS_WAY || at < process.startedAt) continue;
+    const object = data.next ?? data.prev;
+    const isMissed =
+      object &&
+      informers.get(firstPart(subject))?.some((one) => hasMissed(one, object, data.type === "delete"));
+    if (isMissed) stale = { since: stale?.since ?? at, missed: (stale?.missed ?? 0) + 1 };
+  }
+  return stale;
+}

@@ -6,6 +6,8 @@ import type { Process } from "../kernel/process";
 import { ObjectStore, type IndexFunction } from "./object-store";
 import { Reflector, type ReflectorOptions, type ReflectorSink } from "./reflector";
 import type { RestClient } from "./rest-client";
+import { syncRound } from "./sync-round";
+import { watchedIn, type Watched } from "./watched";
 
 export type InformerOptions = ReflectorOptions;
 
@@ -27,15 +29,21 @@ export interface InformerHandler<T> {
  */
 export class Informer<T extends ApiObject> implements ReflectorSink<T> {
   readonly def: ResourceDefinition<T>;
+  readonly options: InformerOptions;
   /** Settles once the first list has been taken in. */
   readonly synced: Future<void>;
   readonly #store = new ObjectStore<T>();
   readonly #handlers: InformerHandler<T>[] = [];
   readonly #reflector: Reflector<T>;
+  readonly #process: Process;
+  readonly #watched: Watched | undefined;
   #started = false;
 
   constructor(client: RestClient, def: ResourceDefinition<T>, options: InformerOptions = {}) {
     this.def = def;
+    this.options = options;
+    this.#process = client.process;
+    this.#watched = watchedIn(client.process);
     this.synced = new Future(client.process.kernel);
     this.#reflector = new Reflector(client, def, options, this);
   }
@@ -44,12 +52,14 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
   start(process: Process): void {
     if (this.#started) return;
     this.#started = true;
+    this.#watched?.informers.add(this);
     process.spawn(`informer ${this.def.resource}`, this.#reflector.run());
   }
 
   /** Ends it for good: every object counts as deleted. */
   stop(): void {
     this.#reflector.stop();
+    this.#watched?.informers.delete(this);
     this.replace([]);
   }
 
@@ -73,7 +83,9 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
 
   /** One object by its key, `namespace/name` or `name`. */
   get(key: string): T | undefined {
-    return this.#store.get(key);
+    const object = this.#store.get(key);
+    syncRound(this.#process)?.read({ def: this.def, key, object, revision: this.resourceVersion });
+    return object;
   }
 
   /** All objects in a new list. */
@@ -129,26 +141,30 @@ export class Informer<T extends ApiObject> implements ReflectorSink<T> {
     const old = this.#store.set(obj);
     if (old !== undefined && old.metadata.uid !== obj.metadata.uid) {
       this.#store.delete(objectKey(old));
-      this.#tellGone(old);
+      this.#tell(old);
       this.upsert(obj);
-    } else if (old === undefined) {
-      for (const h of this.#handlers) h.onAdd?.(obj);
-    } else if (old.metadata.resourceVersion !== obj.metadata.resourceVersion) {
-      for (const h of this.#handlers) h.onUpdate?.(old, obj);
-    }
+    } else if (old === undefined || old.metadata.resourceVersion !== obj.metadata.resourceVersion)
+      this.#tell(old, obj);
   }
 
   /** Called by the reflector. */
   remove(obj: T): void {
-    if (this.#store.delete(objectKey(obj)) !== undefined) this.#tellGone(obj);
+    if (this.#store.delete(objectKey(obj)) !== undefined) this.#tell(obj);
   }
 
   #drop(key: string): void {
     const old = this.#store.delete(key);
-    if (old !== undefined) this.#tellGone(old);
+    if (old !== undefined) this.#tell(old);
   }
 
-  #tellGone(obj: T): void {
-    for (const h of this.#handlers) h.onDelete?.(obj);
+  #tell(old: T | undefined, next?: T): void {
+    const watched = this.#watched;
+    if (watched) watched.change = { def: this.def, old, next };
+    for (const handler of this.#handlers) {
+      if (old && next) handler.onUpdate?.(old, next);
+      else if (next) handler.onAdd?.(next);
+      else if (old) handler.onDelete?.(old);
+    }
+    if (watched) watched.change = undefined;
   }
 }

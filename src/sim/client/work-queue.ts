@@ -9,6 +9,8 @@ import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
 import { DefaultLimiter, type RateLimiter } from "./rate-limiter";
+import { SyncRound, syncRound, type WatchChange } from "./sync-round";
+import { watchedIn, type Watched } from "./watched";
 
 interface Waiting {
   readonly key: string;
@@ -18,6 +20,11 @@ interface Waiting {
 
 export class WorkQueue {
   readonly name: string;
+  /** Its controller: some have a second queue, with a longer name. */
+  readonly loop: string;
+  readonly #watched: Watched | undefined;
+  /** What put each key in, for its round. */
+  readonly #changes = new Map<string, WatchChange>();
   readonly #process: Process;
   readonly #kernel: Kernel;
   readonly #limiter: RateLimiter;
@@ -33,6 +40,9 @@ export class WorkQueue {
     this.#process = process;
     this.#kernel = process.kernel;
     this.name = name;
+    this.loop = name.replace(/(?<=-controller)[-/].*/, "");
+    this.#watched = watchedIn(process);
+    this.#watched?.queues.push(this);
     this.#limiter = limiter;
   }
 
@@ -54,6 +64,7 @@ export class WorkQueue {
   /** Puts a key in unless it is there. With a worker: it comes back when the worker is done. */
   add(key: string): void {
     const context = this.#kernel.context;
+    this.#noteChange(key);
     const known = this.#dirty.get(key);
     if (known !== undefined) {
       // Of several reasons the one that is part of a story is worth telling.
@@ -70,6 +81,7 @@ export class WorkQueue {
       this.add(key);
       return;
     }
+    this.#noteChange(key);
     const readyAt = this.#kernel.now + delay;
     const known = this.#waiting.get(key);
     if (known !== undefined) {
@@ -82,7 +94,10 @@ export class WorkQueue {
 
   /** Adds a key that failed, as soon as its rate limit allows. */
   addRateLimited(key: string): void {
-    this.addAfter(key, this.#limiter.when(key, this.#kernel.now));
+    const delay = this.#limiter.when(key, this.#kernel.now);
+    const round = syncRound(this.#process);
+    if (round?.subject === key) round.retryAfter = delay;
+    this.addAfter(key, delay);
   }
 
   /** The key went well: its next failure is its first. */
@@ -107,6 +122,15 @@ export class WorkQueue {
     this.#dirty.delete(key);
     this.#processing.add(key);
     if (context !== undefined) this.#kernel.adopt(context);
+    const round = this.#kernel.rounds?.begin(
+      new SyncRound(this.#process, this.loop, key),
+      this.#kernel.context.quiet,
+    );
+    if (round) {
+      round.queue = { waiting: this.length, retries: this.numRequeues(key) };
+      round.change = this.#changes.get(key);
+      this.#changes.delete(key);
+    }
     return key;
   }
 
@@ -122,8 +146,14 @@ export class WorkQueue {
 
   /** The worker has finished with a key; if it was added meanwhile it is up again. */
   done(key: string): void {
+    this.#kernel.rounds?.end(syncRound(this.#process));
     this.#processing.delete(key);
     if (this.#dirty.has(key)) this.#push(key);
+  }
+
+  #noteChange(key: string): void {
+    const change = this.#watched?.change;
+    if (change && !this.#changes.has(key)) this.#changes.set(key, change);
   }
 
   #due(key: string): void {

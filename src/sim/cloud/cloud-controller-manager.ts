@@ -38,7 +38,7 @@ export interface CloudControllerManagerView {
 
 const NAME = "cloud-controller-manager";
 const { port: HEALTH_PORT } = PORTS.cloudControllerManager;
-const CONTROLLERS = [
+export const CLOUD_CONTROLLERS = [
   "cloud-node-controller",
   "cloud-node-lifecycle-controller",
   "service-lb-controller",
@@ -119,5 +119,5 @@ function* lead(
   informers.start(process);
   yield* informers.waitForSync();
   for (const controller of [node, lifecycle, service, route]) controller.start();
-  for (const name of CONTROLLERS) klog(process, "I", "controllermanager.go:337", `Started "${name}"`);
+  for (const name of CLOUD_CONTROLLERS) klog(process, "I", "controllermanager.go:337", `Started "${name}"`);
 }

@@ -82,7 +82,7 @@ const events = (): string[] => world.api.all<Event>("events").map((e) => `${e.re
 it("leads", () => {
   const view = world.master.processes.get("cloud-controller-manager")?.view as CloudControllerManagerView;
   expect(view.leading).toBe(true);
-  expect(view.queues.map(({ name }) => name)).toEqual(["cloud-node", "service"]);
+  expect(view.queues.map(({ name }) => name)).toEqual(["cloud-node-controller", "service-lb-controller"]);
 });
 
 describe("a node", () => {

@@ -4,6 +4,7 @@ import { formatTime } from "../api/notation/time";
 import type { Node, NodeCondition, Taint } from "../api/types";
 import { isNotFound } from "../client/transport-error";
 import { WorkQueue } from "../client/work-queue";
+import { inRound, syncRound } from "../client/sync-round";
 import type { Task } from "../kernel/task";
 import { MINUTE } from "../kernel/time";
 import { PROVIDER, type Machine } from "./cloud-api";
@@ -26,7 +27,7 @@ export class NodeController {
 
   constructor(tools: CloudTools) {
     this.#tools = tools;
-    this.queue = new WorkQueue(tools.process, "cloud-node");
+    this.queue = new WorkQueue(tools.process, "cloud-node-controller");
     const enqueue = (node: Node) => {
       if (isUninitialized(node)) this.queue.add(node.metadata.name);
     };
@@ -34,23 +35,18 @@ export class NodeController {
   }
 
   start(): void {
-    this.#tools.process.spawn("cloud-node", this.#work());
+    this.#tools.process.spawn(
+      "cloud-node",
+      this.queue.work((name) => this.#initialize(name)),
+    );
     this.#tools.process.spawn("cloud-node refresh", this.#refresh());
-  }
-
-  *#work(): Task {
-    for (;;) {
-      const name = yield* this.queue.get();
-      if (yield* this.#initialize(name)) this.queue.forget(name);
-      else this.queue.addRateLimited(name);
-      this.queue.done(name);
-    }
   }
 
   /** False if it has to be tried again. */
   *#initialize(name: string): Task<boolean> {
     const node = this.#tools.nodes.get(name);
     if (node === undefined || !isUninitialized(node)) return true;
+    syncRound(this.#tools.process)?.compare(["data", "providerID, zone, IP"], "none", "write them");
     const found = yield* this.#tools.cloud.machine(name);
     if (!found.ok || found.value === undefined) return false;
     const machine = found.value;
@@ -102,7 +98,13 @@ export class NodeController {
       if (!machines.ok) continue;
       for (const machine of machines.value) {
         const node = this.#tools.nodes.get(machine.name);
-        if (node !== undefined && !isUninitialized(node)) yield* this.#writeStatus(node, machine, []);
+        if (node !== undefined && !isUninitialized(node))
+          yield* inRound(
+            this.#tools.process,
+            this.queue.loop,
+            machine.name,
+            this.#writeStatus(node, machine, []),
+          );
       }
     }
   }

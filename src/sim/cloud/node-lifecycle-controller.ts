@@ -4,11 +4,13 @@ import { addTaint, findTaint, removeTaint } from "../api/objects/taints";
 import { formatTime } from "../api/notation/time";
 import type { Node, Taint } from "../api/types";
 import type { KernelEvent } from "../kernel/event-queue";
+import { inRound, syncRound } from "../client/sync-round";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import { SHUTDOWN, writeTaints } from "./node-taints";
 import type { CloudTools } from "./tools";
 
+const NAME = "cloud-node-lifecycle-controller";
 const MONITOR_PERIOD = 5 * SECOND;
 
 /**
@@ -48,13 +50,21 @@ export class NodeLifecycleController {
       yield MONITOR_PERIOD;
       for (const name of [...this.#suspects.keys()]) {
         const suspect = this.#suspects.get(name);
-        if (suspect !== undefined) yield* this.#look(suspect.node, suspect.cause);
+        if (suspect !== undefined)
+          yield* inRound(this.#tools.process, NAME, name, this.#look(suspect.node, suspect.cause));
       }
     }
   }
 
   *#look(node: Node, cause: KernelEvent): Task {
     const { kernel } = this.#tools.process;
+    const round = syncRound(this.#tools.process);
+    round?.read({
+      def: nodes,
+      key: node.metadata.name,
+      object: node,
+      revision: this.#tools.nodes.resourceVersion,
+    });
     const taint = shutdownTaint(node);
     if (conditionHolds(node.status.conditions, "Ready")) {
       if (taint !== undefined) {
@@ -69,12 +79,14 @@ export class NodeLifecycleController {
     if (!found.ok) return;
     kernel.adopt(cause);
     if (found.value === undefined) {
+      round?.compare(["data", `VM ${name}`], "none", ["drop", `Node ${name}`]);
       const why = `Deleting node ${name} because it does not exist in the cloud provider`;
       this.#tools.recorder.event(node, "Normal", "DeletingNode", why);
       yield* this.#tools.client.delete(nodes, undefined, name);
       return;
     }
     if (found.value.state !== "stopped" || taint !== undefined) return;
+    round?.compare(["data", "VM: running"], ["data", "VM: stopped"], "write its taints");
     const added: Taint = {
       key: SHUTDOWN,
       effect: "NoSchedule",

@@ -1,7 +1,9 @@
+import { nodes } from "../api/kinds/node";
 import { findCondition } from "../api/objects/meta";
 import { formatTime } from "../api/notation/time";
 import type { Node, NodeCondition } from "../api/types";
 import type { KernelEvent } from "../kernel/event-queue";
+import { inRound, syncRound } from "../client/sync-round";
 import type { Task } from "../kernel/task";
 import type { Thread } from "../kernel/thread";
 import { SECOND } from "../kernel/time";
@@ -9,6 +11,7 @@ import type { CloudRoute } from "./cloud-api";
 import { writeCondition } from "./node-taints";
 import type { CloudTools } from "./tools";
 
+const NAME = "node-route-controller";
 const RECONCILE_PERIOD = 10 * SECOND;
 /** Routes that are created at once. */
 const MOST_AT_ONCE = 200;
@@ -69,14 +72,21 @@ export class RouteController {
       const exists = there.get(cidr) === name;
       if (exists && hasRoute(node)) continue;
       const task = exists ? this.#report(node, true) : this.#create(node, { cidr, machine: name });
-      threads.push(this.#tools.process.spawn(`route ${name}`, task));
+      threads.push(
+        this.#tools.process.spawn(`route ${name}`, inRound(this.#tools.process, NAME, name, task)),
+      );
       if (threads.length < MOST_AT_ONCE) continue;
       for (const thread of threads) yield* thread.done;
       threads = [];
     }
-    for (const { cidr } of routes) {
+    for (const { cidr, machine } of routes) {
       if (!wanted.has(cidr))
-        threads.push(this.#tools.process.spawn(`delete route ${cidr}`, this.#delete(cidr)));
+        threads.push(
+          this.#tools.process.spawn(
+            `delete route ${cidr}`,
+            inRound(this.#tools.process, NAME, machine, this.#delete(cidr)),
+          ),
+        );
     }
     for (const thread of threads) yield* thread.done;
   }
@@ -84,6 +94,14 @@ export class RouteController {
   *#create(node: Node, route: CloudRoute): Task {
     const cause = this.#causes.get(route.machine);
     if (cause !== undefined) this.#tools.process.kernel.adopt(cause);
+    const round = syncRound(this.#tools.process);
+    round?.read({
+      def: nodes,
+      key: route.machine,
+      object: node,
+      revision: this.#tools.nodes.resourceVersion,
+    });
+    round?.compare(["data", `Route ${route.cidr} → ${route.machine}`], "none", "create it");
     const since = this.#tools.process.now;
     const made = yield* this.#tools.cloud.createRoute(route);
     if (!made.ok) {
@@ -95,6 +113,7 @@ export class RouteController {
   }
 
   *#delete(cidr: string): Task {
+    syncRound(this.#tools.process)?.compare("none", ["data", `Route ${cidr}`], "delete it");
     yield* this.#tools.cloud.deleteRoute(cidr);
   }
 

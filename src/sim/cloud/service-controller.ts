@@ -4,9 +4,11 @@ import { isDeleting, objectKey } from "../api/objects/meta";
 import { findTaint } from "../api/objects/taints";
 import type { Node, Service } from "../api/types";
 import type { Informer } from "../client/informer";
+import type { Phrase } from "../client/phrases";
 import { DefaultLimiter } from "../client/rate-limiter";
 import { isNotFound } from "../client/transport-error";
 import { WorkQueue } from "../client/work-queue";
+import { syncRound } from "../client/sync-round";
 import type { Task } from "../kernel/task";
 import { SECOND } from "../kernel/time";
 import type { LoadBalancerSpec } from "./cloud-api";
@@ -33,7 +35,11 @@ export class ServiceController {
   constructor(tools: CloudTools, services: Informer<Service>) {
     this.#tools = tools;
     this.#services = services;
-    this.queue = new WorkQueue(tools.process, "service", new DefaultLimiter(FIRST_RETRY, LAST_RETRY));
+    this.queue = new WorkQueue(
+      tools.process,
+      "service-lb-controller",
+      new DefaultLimiter(FIRST_RETRY, LAST_RETRY),
+    );
     const enqueue = (service: Service) => this.queue.add(objectKey(service));
     this.#services.addHandler({
       onAdd: (service) => {
@@ -73,6 +79,12 @@ export class ServiceController {
     if (!wanted) return yield* this.#remove(key, service);
     const machines = this.#machines();
     const made = (service.status.loadBalancer?.ingress ?? []).length > 0 && this.#told.has(key);
+    const known = this.#told.get(key);
+    syncRound(this.#tools.process)?.compare(
+      balancerTo(machines),
+      known ? balancerTo(known) : "none",
+      known ? "write it again" : "create it",
+    );
     return made ? yield* this.#update(key, service, machines) : yield* this.#ensure(key, service, machines);
   }
 
@@ -135,6 +147,7 @@ export class ServiceController {
 
   *#remove(key: string, service: Service): Task<boolean> {
     if (!hasFinalizer(service)) return true;
+    syncRound(this.#tools.process)?.compare("none", ["data", "LoadBalancer"], "delete it");
     this.#tools.recorder.event(service, "Normal", "DeletingLoadBalancer", "Deleting load balancer");
     const gone = yield* this.#tools.cloud.deleteLoadBalancer(balancerName(service));
     if (!gone.ok) {
@@ -175,6 +188,8 @@ export class ServiceController {
     return names;
   }
 }
+
+const balancerTo = ({ length }: readonly string[]): Phrase => ["data", `LoadBalancer → ${length} × Node`];
 
 /** Whether a node belongs behind load balancers. */
 function isEligible(node: Node): boolean {

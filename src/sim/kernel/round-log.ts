@@ -41,7 +41,11 @@ export class RoundLog {
   add<R extends Round>(round: R, quiet: boolean): R {
     if (!quiet) return this.keep(round);
     round.process.quietRounds++;
-    if (this.watched !== round.process.name) return round;
+    return this.watched === round.process.name ? this.sample(round) : round;
+  }
+
+  /** Keeps a quiet round for a short while, whether somebody looks or not. */
+  sample<R extends Round>(round: R): R {
     round.id = --this.#lastQuietId;
     const { quiet: ring } = this.#ringOf(round);
     if (ring.push(round) > KEPT.quiet) ring.shift();

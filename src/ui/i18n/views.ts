@@ -9,7 +9,10 @@ import type { PhraseWords } from "./en/phrases";
 import { views as english } from "./en/views";
 import { foreign, text } from "./text";
 
-function phraseText(phrase: Phrase, { sayings, phrases }: PhraseWords): string {
+export function phraseText(
+  phrase: Phrase,
+  { sayings, phrases }: PhraseWords = foreign?.phrases ?? englishPhrases,
+): string {
   if (typeof phrase === "string") return sayings?.[phrase] ?? phrase;
   const [key, ...values] = phrase;
   return (phrases[key] as (...values: unknown[]) => string)(...values);

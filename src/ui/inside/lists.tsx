@@ -41,12 +41,14 @@ interface RoundChipsProps {
   readonly title: string;
   /** The oldest first. */
   readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
+  /** A button at its end. */
+  readonly children?: ReactNode;
 }
 
 const CHIPS = 3;
 
 /** Earlier rounds: the one that is shown and its neighbours as chips, all of them in a list. */
-export function RoundChips({ view, title, rounds }: RoundChipsProps): ReactNode {
+export function RoundChips({ view, title, rounds, children }: RoundChipsProps): ReactNode {
   const shown = view.round?.id;
   const at = rounds.findIndex(({ id }) => id === shown);
   const from = Math.max(0, Math.min(rounds.length - CHIPS, at < 0 ? Infinity : at - 1));
@@ -83,6 +85,7 @@ export function RoundChips({ view, title, rounds }: RoundChipsProps): ReactNode 
           ))}
         </select>
       )}
+      <span className="ml-auto flex-none">{children}</span>
     </div>
   );
 }

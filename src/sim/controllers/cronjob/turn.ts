@@ -18,7 +18,7 @@ import { MS, SECOND, type Micros } from "../../kernel/time";
 import type { Engine, SyncError } from "../framework/engine";
 import { isFinished } from "../job/outcome";
 import { dueTime, mailTime, scheduleOf, unixSeconds, zonedTime, zoneOf } from "./schedule";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 /** A little later than due, so that clocks that differ a little do no harm. */
 const DELTA: Micros = 100 * MS;

@@ -14,7 +14,7 @@ import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { Engine, SyncError } from "../framework/engine";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 import type { ManagedPods } from "../pods/managed-pods";
 import type { PodSet } from "../pods/owned-pods";
 import type { PodControl, PodExtras } from "../pods/pod-control";

@@ -112,6 +112,7 @@ class DeploymentController implements Controller {
     if (selectorOf(deployment).empty) return yield* this.#refuse(deployment);
     const sets = yield* this.#claim(deployment);
     if ("code" in sets) return sets;
+    this.engine.round?.count(sets, sets.length);
     const rollout = new Rollout(this.#tools, deployment, sets);
     if (isDeleting(deployment)) return yield* this.#statusOnly(rollout);
     const error = yield* markPaused(rollout);

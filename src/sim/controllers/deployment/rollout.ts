@@ -26,7 +26,7 @@ import {
   replicasOf,
 } from "./replica-sets";
 import { isRolling } from "./fenceposts";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 /** What rollouts work with; the same for all. */
 export interface RolloutTools {

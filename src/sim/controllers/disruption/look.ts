@@ -9,7 +9,7 @@ import { isNotFound } from "../../client/transport-error";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 import { countHealthy, expectation, nextStatus, stillDisrupted, syncFailed } from "./disruption-status";
 import type { OwnerScale } from "./owner-scale";
 import { selectorOf } from "./selector";

@@ -18,7 +18,7 @@ import { EndpointAddresses, MOST_ADDRESSES, type Subset } from "./endpoint-addre
 import { HEADLESS_LABEL, serviceEngine } from "./service-engine";
 import { ServiceMembers } from "./service-members";
 import type { Controller } from "../table";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 const NAME = "endpoints-controller";
 const OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
@@ -99,6 +99,7 @@ class EndpointsController {
     }
     const members = this.#members.of(key);
     if (members === undefined || service.spec.type === "ExternalName") return undefined;
+    this.engine.round?.count(members.values(), members.size);
     return yield* this.#write(key, service, this.#refresh(key, service, members));
   }
 
@@ -110,6 +111,8 @@ class EndpointsController {
     const ours = current !== undefined && current.metadata.resourceVersion === state.revision;
     if (ours && !wanted.changed && sameMetadata(current, metadata)) return undefined;
     const subsets = wanted.subsets();
+    const { round } = this.engine;
+    if (round) round.addresses = { want: readyIn(subsets), have: readyIn(current?.subsets) };
     if (current === undefined) return yield* this.#create(key, service, state, { metadata, subsets });
     if (!ours && deepEqual(current.subsets ?? [], subsets) && sameMetadata(current, metadata)) {
       wrote(state, current);
@@ -197,4 +200,8 @@ function count(subsets: readonly Subset[] | undefined): number {
     (n, s) => n + (s.addresses ?? []).length + (s.notReadyAddresses ?? []).length,
     0,
   );
+}
+
+function readyIn(subsets: Endpoints["subsets"] = []): number {
+  return subsets.reduce((sum, subset) => sum + (subset.addresses?.length ?? 0), 0);
 }

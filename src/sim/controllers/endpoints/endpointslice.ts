@@ -98,6 +98,7 @@ class EndpointSlices {
     }
     const members = this.#members.of(key);
     if (members === undefined || service.spec.type === "ExternalName") return undefined;
+    this.engine.round?.count(members.values(), members.size);
     // What was written last has not come back yet: to compare with what was before would undo it.
     if (this.#written.waits(key)) {
       this.engine.queue.addAfter(key, PATIENCE);
@@ -150,6 +151,14 @@ class EndpointSlices {
       }
     }
     const count = plan.creations.length + updates.length + plan.deletions.length;
+    const { round } = this.engine;
+    if (round) {
+      const kept = existing.filter((slice) => !handled.has(slice));
+      round.addresses = {
+        want: readyIn([...kept, ...plan.updates, ...plan.creations]),
+        have: readyIn(existing),
+      };
+    }
     if (count === 0) return undefined;
     const have = existing.reduce((n, slice) => n + slice.endpoints.length, 0);
     const want = this.#wanted.get(key)?.size ?? 0;
@@ -222,4 +231,11 @@ function draftSlice(
     ports: ports as EndpointPort[],
     endpoints: endpoints as Endpoint[],
   };
+}
+
+function readyIn(slices: readonly { readonly endpoints: Readonly<EndpointSlice["endpoints"]> }[]): number {
+  let ready = 0;
+  for (const { endpoints } of slices)
+    for (const { conditions } of endpoints) if (conditions?.ready !== false) ready++;
+  return ready;
 }

@@ -8,11 +8,12 @@ import { isNamespaceTerminating } from "../../client/transport-error";
 import { WorkQueue } from "../../client/work-queue";
 import type { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
+import { syncRound, type SyncRound } from "../../client/sync-round";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { objectKey } from "../../api/objects/meta";
 import { logFailure, type EngineName } from "./failures";
-import type { Phrase } from "./phrases";
+import type { Phrase } from "../../client/phrases";
 
 const DECISIONS_KEPT = 64;
 
@@ -82,6 +83,11 @@ export class Engine implements ControllerView {
     return this.decisions.at(-1);
   }
 
+  /** Of the sync that runs, where rounds are noted. */
+  get round(): SyncRound | undefined {
+    return syncRound(this.#process);
+  }
+
   /** Syncs finished so far. */
   get syncs(): number {
     return this.#syncs;
@@ -94,6 +100,7 @@ export class Engine implements ControllerView {
 
   /** Notes what the controller decided, for those who watch it. */
   decide(key: string, want: Phrase, have: Phrase, action: Phrase): void {
+    this.round?.compare(want, have, action);
     this.decisions.push({ key, want, have, action, at: this.#process.now });
     if (this.decisions.length > DECISIONS_KEPT) this.decisions.shift();
   }

@@ -18,7 +18,7 @@ import { FOREGROUND_FINALIZER, ORPHAN_FINALIZER, OwnerGraph, type GraphNode } fr
 import { parallel } from "../framework/parallel";
 import type { ServedKinds } from "../framework/served-kinds";
 import type { Controller } from "../table";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 const NAME = "garbage-collector-controller";
 const WORKERS = 20;

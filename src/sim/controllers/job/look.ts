@@ -33,7 +33,7 @@ import { finishTime, isIndexed, isTerminating, readyCount, replacesFailedOnly } 
 import { isTracked } from "../../api/objects/job-tracking";
 import { uncountedStatus, withCount, withOutcome, withSuspension } from "./status";
 import { countPods, indexTexts, type Count } from "./tally";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 /** At most so many pods are created or deleted in one look. */
 const MAX_PODS = 500;

@@ -46,6 +46,20 @@ export class NodeHealths {
     return this.#healths.get(name);
   }
 
+  /** How long a node has been silent, and how long it may be. */
+  silence(name: string, now: Micros): { readonly age: Micros; readonly limit: Micros } {
+    const { probeAt = now, ready } = this.#healths.get(name) ?? {};
+    return { age: now - probeAt, limit: ready === undefined ? STARTUP_GRACE : this.#monitorGrace };
+  }
+
+  /** The node that has been silent longest. */
+  quietest(): Node | undefined {
+    let found: NodeHealth | undefined;
+    for (const health of this.#healths.values())
+      if (health.probeAt < (found?.probeAt ?? Infinity)) found = health;
+    return found?.node;
+  }
+
   delete(name: string): void {
     this.#healths.delete(name);
   }

@@ -15,6 +15,7 @@ import type { Informer } from "../../client/informer";
 import type { RestClient } from "../../client/rest-client";
 import { isNotFound } from "../../client/transport-error";
 import type { KernelEvent } from "../../kernel/event-queue";
+import { inRound, SyncRound } from "../../client/sync-round";
 import type { Process } from "../../kernel/process";
 import { Signal, within, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
@@ -183,6 +184,13 @@ class NodeLifecycle {
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
       else troubled.push(node);
     }
+    // For who looks inside, the node that is nearest to the limit stands for all.
+    const { rounds } = this.#process.kernel;
+    const quietest = rounds && this.#healths.quietest();
+    if (quietest)
+      rounds.end(
+        this.#noteLook(rounds.sample(new SyncRound(this.#process, NAME, quietest.metadata.name)), quietest),
+      );
     if (troubled.length > 0) {
       const workers = Math.min(MONITOR_WORKERS, troubled.length);
       const threads = Array.from({ length: workers }, () =>
@@ -191,6 +199,20 @@ class NodeLifecycle {
       for (const thread of threads) yield* thread.done;
     }
     yield* this.#handleDisruption(zones);
+  }
+
+  #noteLook(round: SyncRound | undefined, node: Node): SyncRound | undefined {
+    if (!round) return undefined;
+    const key = node.metadata.name;
+    round.read({ def: nodes, key, object: node, revision: this.#nodes.resourceVersion });
+    round.read({
+      def: leases,
+      key,
+      object: this.#heartbeats.get(key),
+      revision: this.#leases.resourceVersion,
+    });
+    round.silence = this.#healths.silence(key, this.#process.now);
+    return round;
   }
 
   #greet(): void {
@@ -241,12 +263,13 @@ class NodeLifecycle {
 
   *#lookAfter(troubled: Node[], zones: Map<string, ZoneCount>): Task {
     for (let node = troubled.pop(); node !== undefined; node = troubled.pop()) {
-      yield* this.#lookAfterOne(node, zones);
+      yield* inRound(this.#process, NAME, node.metadata.name, this.#lookAfterOne(node, zones));
     }
   }
 
   *#lookAfterOne(node: Node, zones: Map<string, ZoneCount>): Task {
     const { name } = node.metadata;
+    this.#noteLook(this.nodeEngine.round, node);
     const found = yield* this.#updateHealth(node);
     if (found === undefined) return;
     const { observed, current } = found;
@@ -348,7 +371,8 @@ class NodeLifecycle {
       this.#queued.notify();
     }
     if (!stopsAll) return;
-    for (const node of this.#nodes.list()) yield* this.#markReachable(node);
+    for (const node of this.#nodes.list())
+      yield* inRound(this.#process, NAME, node.metadata.name, this.#markReachable(node));
   }
 
   #logZones(states: ReadonlyMap<string, ZoneState>, stopsAll: boolean, resumes: boolean): void {
@@ -392,22 +416,19 @@ class NodeLifecycle {
 
   *#taintZone(queue: ZoneQueue): Task {
     for (let turn = queue.take(this.#process.now); turn !== undefined; turn = queue.take(this.#process.now)) {
-      const node = this.#nodes.get(turn.node);
-      const ready = conditionStatus(node?.status.conditions, "Ready");
-      if (node === undefined || ready === undefined || ready === "True") {
-        queue.done(turn.node);
-        continue;
-      }
-      const [wanted, other] = ready === "False" ? [NOT_READY, UNREACHABLE] : [UNREACHABLE, NOT_READY];
-      this.nodeEngine.decide(
-        turn.node,
-        ["data", `taint ${wanted}:NoExecute`],
-        "none",
-        "its turn to be tainted",
-      );
-      if (yield* this.#swap(node, wanted, other)) queue.done(turn.node);
+      if (yield* inRound(this.#process, NAME, turn.node, this.#taint(turn.node))) queue.done(turn.node);
       else queue.retry(turn.node, this.#process.now + TAINT_RETRY);
     }
+  }
+
+  /** False if it has to be tried again. */
+  *#taint(name: string): Task<boolean> {
+    const node = this.#nodes.get(name);
+    const ready = conditionStatus(node?.status.conditions, "Ready");
+    if (node === undefined || ready === undefined || ready === "True") return true;
+    const [wanted, other] = ready === "False" ? [NOT_READY, UNREACHABLE] : [UNREACHABLE, NOT_READY];
+    this.nodeEngine.decide(name, ["data", `taint ${wanted}:NoExecute`], "none", "its turn to be tainted");
+    return yield* this.#swap(node, wanted, other);
   }
 
   /** True if some could not be marked. */

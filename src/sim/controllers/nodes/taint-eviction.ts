@@ -15,6 +15,7 @@ import type { Informer } from "../../client/informer";
 import type { RestClient } from "../../client/rest-client";
 import { isNotFound } from "../../client/transport-error";
 import type { Process } from "../../kernel/process";
+import { inRound } from "../../client/sync-round";
 import type { Task } from "../../kernel/task";
 import type { Thread } from "../../kernel/thread";
 import { MS, SECOND, type Micros } from "../../kernel/time";
@@ -196,6 +197,16 @@ class TaintEviction {
 
   *#evict(pod: Pod, delay: Micros): Task {
     yield delay;
+    yield* inRound(this.#process, NAME, objectKey(pod), this.#evictNow(pod));
+  }
+
+  *#evictNow(pod: Pod): Task {
+    this.podEngine.round?.read({
+      def: pods,
+      key: objectKey(pod),
+      object: pod,
+      revision: this.#pods.resourceVersion,
+    });
     const key = objectKey(pod);
     const own = this.#evictions.get(key);
     if (own !== undefined) own.begun = true;

@@ -19,7 +19,7 @@ import { PodControl } from "../pods/pod-control";
 import { podsToDelete } from "./pod-ranking";
 import { REPLICA_SET, REPLICATION_CONTROLLER, type ReplicaKind, type ReplicaObject } from "./replica-kinds";
 import { replicaStatus, sameReplicaStatus } from "./replicaset-status";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 /** At most so many pods are created or deleted in one sync. */
 export const BURST_REPLICAS = 500;
@@ -82,6 +82,7 @@ export class ReplicaSetController {
   }
 
   #decide(key: string, owner: ReplicaObject, set: PodSet, action: Phrase): void {
+    this.engine.round?.count(set.active.values(), set.active.size);
     this.engine.decide(
       key,
       ["have", owner.spec.replicas ?? 1, "pod"],

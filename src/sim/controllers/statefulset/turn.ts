@@ -26,7 +26,7 @@ import {
   startOrdinal,
   withIdentity,
 } from "./identity";
-import type { Phrase } from "../framework/phrases";
+import type { Phrase } from "../../client/phrases";
 
 /** What all turns work with. */
 export interface TurnTools {

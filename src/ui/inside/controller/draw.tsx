@@ -1,8 +1,79 @@
-import type { ControllerPicture } from "../../../scene/inside/controller-types";
+/** A controller's loop: watch, own copy, queue, compare, act. */
+import type { ReactNode } from "react";
+import type { ControllerPicture, SyncBrief } from "../../../scene/inside/controller-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
+import { phraseText } from "../../i18n/views";
 import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { Loop } from "../loop";
+import { Arrow, StationBox, useStation } from "../station";
+import { Act, Compare, OwnCopy, ToDo } from "./boxes";
+import "./controller.css";
+import { GiveWork, loopName, LoopTabs } from "./loops";
+import { mainAct, stationsOf } from "./stations";
 
-export function drawController(_view: InsideView<ControllerPicture>): Drawing {
-  return { stations: [], idle: insideWords().controller.idle, picture: null };
+function labelOf({ name, counts, silence, compared, hasFailed }: SyncBrief): string {
+  const words = insideWords().controller;
+  const counted = counts && `${words.want} ${counts.want}, ${words.have} ${counts.have}`;
+  const did = silence ? `${silence.age} s` : compared && phraseText(compared.action);
+  return `${hasFailed ? "✕ " : ""}${counted ?? (did ? `${name}: ${did}` : name)}`;
+}
+
+function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture> }): ReactNode {
+  const { picture, component, stale } = view;
+  const { sync, rounds } = picture;
+  const words = insideWords().controller;
+  const main = sync && mainAct(sync);
+  const { isReached } = useStation("act");
+  const watched = sync?.change
+    ? words.watched(sync.change.kind, sync.change.type)
+    : sync
+      ? words.byClock
+      : "watch";
+  return (
+    <>
+      <LoopTabs view={view} />
+      <Loop
+        watch={{ station: "watch", label: stale ? words.watchCut : watched, isCut: stale !== undefined }}
+        write={{ station: "act", label: isReached && main?.line }}
+        other={(main?.isCloud ?? component === "cloud-controller-manager") ? words.cloudApi : undefined}
+      >
+        <StationBox id="copy" className="sync">
+          {sync && <OwnCopy sync={sync} />}
+        </StationBox>
+        <Arrow to="queue" />
+        <StationBox id="queue" className="sync">
+          <ToDo picture={picture} />
+        </StationBox>
+        <Arrow to="compare" />
+        <StationBox id="compare" className="sync">
+          {sync && <Compare sync={sync} />}
+        </StationBox>
+        <Arrow to="act" />
+        <StationBox id="act" className="sync">
+          {sync && <Act sync={sync} />}
+        </StationBox>
+      </Loop>
+      <RoundChips
+        view={view}
+        title={words.rounds}
+        rounds={rounds.map((round) => ({ ...round, label: labelOf(round) }))}
+      >
+        <GiveWork view={view} />
+      </RoundChips>
+    </>
+  );
+}
+
+export function drawController(view: InsideView<ControllerPicture>): Drawing {
+  const { said } = insideWords().controller;
+  const who = loopName(view.loop);
+  const [failing] = view.picture.backoff;
+  return {
+    stations: stationsOf(view.picture.sync, who, view.round?.state === "open"),
+    idle: view.loop === "serviceaccount-token-controller" ? said.tokens : said.idle(who),
+    warning: failing && said.backsOff(failing.name),
+    picture: <ControllerLoop view={view} />,
+  };
 }

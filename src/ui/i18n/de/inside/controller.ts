@@ -1,4 +1,139 @@
 import type { InsideWords } from "../../en/inside/words";
 import { spoken } from "../../spoken";
+import { span } from "../../span";
+import { plural } from "../plural";
 
-export const controller: InsideWords["controller"] = { idle: spoken("") };
+const CHANGES = { added: "ist neu", changed: "ist geändert", deleted: "ist weg" };
+
+export const controller: InsideWords["controller"] = {
+  stations: {
+    watch: { title: "Von Änderungen hören", term: "Watch" },
+    copy: { title: "Eigene Kopie", term: "Informer" },
+    queue: { title: "Zu tun", term: "Work Queue" },
+    compare: { title: "Vergleichen", term: "Reconcile" },
+    act: { title: "Handeln", term: "Write" },
+  },
+  controllers: "Seine Controller",
+  busy: "Er hat seit deiner letzten Aktion gearbeitet",
+  rounds: "Runden",
+  cloudApi: "die API der Cloud",
+  makeNamespace: "Namespace anlegen",
+  makeSecret: "Token-Secret anlegen",
+  watched: (kind, change) => `Watch: ${kind} ${CHANGES[change]}`,
+  byClock: "nichts Neues: Sein Timer weckt ihn",
+  watchCut: "Watch: Nichts kommt an",
+  notThere: "nicht da",
+  itsPods: (count) => `seine Pods: ${count}`,
+  itsSets: (count) => `seine ReplicaSets: ${count}`,
+  asOf: (revision) => `Stand: Revision ${revision}`,
+  onlyName: "Nur der Name. Nicht die Änderung.",
+  noQueue: "Diese Arbeit geht nach der Uhr, ohne Queue.",
+  attempt: (count) => `${count}. Versuch`,
+  waiting: (count) => `wartend: ${count}`,
+  backoff: (name, after) => `${name} kommt in ${span(after)} wieder`,
+  want: "Soll",
+  have: "Ist",
+  gap: (missing) =>
+    missing === 0 ? "keine Lücke" : missing > 0 ? `${missing} zu wenig` : `${-missing} zu viel`,
+  provide: (what) => `${what} einrichten`,
+  outOfDate: "veraltet",
+  silentFor: (seconds) => `letzter Heartbeat vor ${seconds} s gesehen`,
+  limit: (seconds) => `Grenze: ${seconds} s`,
+  noAnswer: "keine Antwort",
+  said: {
+    idle: (who) =>
+      spoken(`Der ${who}-Controller hat *nichts zu tun*.`, "Er wartet, bis sein Watch eine Änderung bringt."),
+    tokens: spoken(
+      "Der Token-Controller füllt nur *Secrets, die für ihn angelegt sind*.",
+      "Pods bekommen ihre Tokens vom API-Server, über ihr kubelet.",
+    ),
+    watch: (kind, name, change) =>
+      spoken(
+        `Sein Watch meldet: ${kind} *${name}* ${CHANGES[change]}.`,
+        "Niemand gibt einem Controller Befehle. Er hört nur, was sich geändert hat.",
+      ),
+    monitors: spoken(
+      "Alle 5 s prüft er den *Heartbeat* jedes Nodes.",
+      "Eine tote Maschine schickt keine Nachricht. Nur ihr Schweigen fällt auf.",
+    ),
+    again: spoken(
+      "Der letzte Versuch schlug fehl. Er *versucht es wieder*.",
+      "Jeder Fehlschlag verdoppelt die Wartezeit.",
+    ),
+    timer: spoken(
+      "Sein *Timer* ist abgelaufen.",
+      "Manche Arbeit ist zu einer Zeit fällig, nicht nach einer Änderung.",
+    ),
+    copy: (kind, name, isThere) =>
+      spoken(
+        `In seiner Kopie ${isThere ? "steht" : "fehlt"} ${kind} *${name}*.`,
+        "Der Watch hält die Kopie aktuell. Ein Controller liest nie in etcd.",
+      ),
+    queue: (name) =>
+      spoken(
+        `Er setzt den Namen *${name}* auf seine Liste.`,
+        "Ein Name steht dort nur einmal, wie oft sich das Objekt auch ändert.",
+      ),
+    pods: (who, want, have) => {
+      const gap = `${plural(Math.abs(want - have), "Pod", "Pods")} zu ${want > have ? "wenig" : "viel"}`;
+      return spoken(
+        `Der ${who}-Controller zählt: *${want === have ? "Alle Pods sind da" : gap}*.`,
+        "Er zählt in seiner Kopie. Eine Maschine hat er nie gesehen.",
+      );
+    },
+    replicas: (_who, want, have) =>
+      spoken(
+        `Das Deployment will ${want}. *Seine ReplicaSets wollen ${have}*.`,
+        "Dieser Controller legt keine Pods an, nur ReplicaSets, und setzt deren Größe.",
+      ),
+    addresses: (_who, want, have) =>
+      spoken(
+        `Der Service hat *${plural(want, "bereiten Pod", "bereite Pods")}*. Seine Liste hat ${have}.`,
+        "Der Controller findet die Pods an ihren Labels und listet ihre Adressen.",
+      ),
+    silence: (node, age, limit, acts) =>
+      age > limit || (acts && age === limit)
+        ? spoken(
+            `${node} *schweigt zu lange*.`,
+            `Die Grenze ist ${limit} s. Ob die Maschine tot oder abgeschnitten ist, weiß er nicht.`,
+          )
+        : spoken(
+            `Den letzten Heartbeat von ${node} sah er *vor ${age} s*.`,
+            `Das liegt innerhalb der Grenze von ${limit} s.`,
+          ),
+    compared: (want, have) => spoken(`Soll: *${want}*.`, `Ist: ${have}.`),
+    differs: (name) => spoken(`Was über *${name}* gespeichert ist, ist veraltet.`),
+    agrees: (name) => spoken(`Für ${name} ist *nichts zu tun*.`, "So enden die meisten Runden."),
+    acts: (action, isCloud) =>
+      spoken(
+        `Er handelt: *${action}*.`,
+        isCloud
+          ? "Dazu ruft er die API der Cloud. Kubernetes selbst kennt keine Cloud."
+          : "Er schreibt nur an den API-Server. Andere erfahren es durch ihren Watch.",
+      ),
+    marks: (node) =>
+      spoken(
+        `Er markiert ${node} als *NotReady*.`,
+        "Er schreibt das nur auf. Andere Controller reagieren darauf.",
+      ),
+    reports: spoken("Er *meldet* nur, wie es steht.", "Das ist der Status, den kubectl zeigt."),
+    waits: (isCloud) => spoken(`Er *wartet* auf die Antwort ${isCloud ? "der Cloud" : "des API-Servers"}.`),
+    broken: spoken(
+      "Er endete, *bevor die Antwort kam*.",
+      "Der nächste Leader vergleicht neu. So geht keine Arbeit verloren.",
+    ),
+    failed: (status, isCloud, retry, message) => {
+      const who = isCloud ? "Die Cloud" : "Der API-Server";
+      const why =
+        status === 409
+          ? "*Jemand anderes schrieb zuerst*"
+          : `${who} *${status === 0 ? "antwortet nicht" : "lehnt ab"}*`;
+      return spoken(`${why}.${retry === undefined ? "" : ` Nächster Versuch in ${span(retry)}.`}`, message);
+    },
+    backsOff: (name) =>
+      spoken(
+        `${name} schlug fehl und *wartet auf den nächsten Versuch*.`,
+        "Jeder Fehlschlag verdoppelt die Wartezeit.",
+      ),
+  },
+};

@@ -1,0 +1,66 @@
+import { expect, it } from "vitest";
+import type { InsidePlace } from "../../shared/components";
+import { SECOND } from "../../sim/kernel/time";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+
+function inside(world: World, loop: string, more: Partial<InsidePlace> = {}) {
+  const view = lookInside(world.cluster, {
+    component: "kube-controller-manager",
+    loop: `${loop}-controller`,
+    ...more,
+  });
+  if (view?.picture.kind !== "controller") throw new Error("no controller");
+  return { ...view, ...view.picture };
+}
+
+const create = (world: World, path: string, body: object) => world.request({ method: "POST", path, body });
+
+it("shows what each loop had and did for a scale, also after its process has died", () => {
+  const world = new World({}, { rounds: true });
+  world.scale("web", 4);
+  world.run(10 * SECOND);
+  const { sync, host } = inside(world, "replicaset");
+  expect(sync).toMatchObject({
+    change: { kind: "ReplicaSet", type: "changed" },
+    copies: [{ fields: [{ name: "replicas", was: "3", value: "4" }] }],
+    memberCount: 3,
+    counts: { want: 4, have: 3 },
+  });
+  expect(sync?.acts[0]).toMatchObject({ line: "POST /pods", status: 201 });
+  expect(inside(world, "deployment").sync).toMatchObject({
+    counts: { want: 4, have: 3 },
+    members: [{ replicas: 3 }],
+  });
+  expect(inside(world, "endpointslice").sync?.counts).toEqual({ of: "addresses", want: 4, have: 3 });
+  const { sync: balancer } = inside(world, "service-lb", { component: "cloud-controller-manager" });
+  expect(balancer?.acts.some(({ isCloud }) => isCloud)).toBe(true);
+  world.do({ type: "power-off", host });
+  expect(inside(world, "replicaset", { host }).sync).toEqual(sync);
+});
+
+it("shows a refused write that backs off, a silent node, and a copy that grows old", () => {
+  const world = new World({}, { rounds: true });
+  create(world, "/api/v1/namespaces/default/resourcequotas", {
+    metadata: { name: "small" },
+    spec: { hard: { pods: "3" } },
+  });
+  world.run(SECOND);
+  world.scale("web", 4);
+  world.run(5 * SECOND);
+  const { sync, backoff, stale } = inside(world, "replicaset");
+  expect([sync?.acts[0]?.status, sync?.retryAfter, backoff.length, stale]).toEqual([403, 5000, 1, undefined]);
+
+  world.do({ type: "cut", a: "worker-2", b: "*", direction: "both" });
+  world.run(30 * SECOND);
+  expect(inside(world, "node-lifecycle").sync).toMatchObject({
+    name: "worker-2",
+    silence: { limit: 50 },
+    acts: [],
+  });
+  world.run(40 * SECOND);
+  expect(inside(world, "node-lifecycle").sync?.acts[0]?.line).toBe("PUT /nodes/status");
+  const staleOn = (host: string) => lookInside(world.cluster, { component: "kube-proxy", host })?.stale;
+  expect(staleOn("worker-1")).toBeUndefined();
+  expect(staleOn("worker-2")?.missed).toBeGreaterThan(0);
+});

@@ -1,0 +1,64 @@
+import { expect, it } from "vitest";
+import { COMPONENTS, isComponent } from "../../shared/components";
+import { textIn } from "../../shared/record";
+import { Rng } from "../../sim/kernel/rng";
+import { SECOND } from "../../sim/kernel/time";
+import { doSomething } from "../../sim/testing/swarm/deeds";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+
+/** Leases and Events are written beside the loops. That a driver of disks is there, no controller says. */
+const BESIDE = /\/(?:leases|events|csidrivers|csinodes)(?:\/|$)/;
+
+function lived(seed: number, rounds: boolean) {
+  const world = new World({ seed, traffic: 2 }, { rounds });
+  const { cluster } = world;
+  const log = cluster.kernel.rounds;
+  const noted = new Set<unknown>();
+  const writes: unknown[] = [];
+  const call = log?.call.bind(log);
+  if (log && call)
+    log.call = (request, quiet) => {
+      const made = call(request, quiet);
+      if (made && made.round.id > 0) noted.add(request);
+      const isWrite = textIn(request, "method") !== "GET" && !BESIDE.test(textIn(request, "path"));
+      if (
+        isWrite &&
+        /"user-agent":"[^"]*controller-manager/.test(
+          JSON.stringify(Reflect.get(Object(request), "headers") ?? {}),
+        )
+      )
+        writes.push(request);
+      return made;
+    };
+  const rng = new Rng(seed, "visits");
+  const components = Object.keys(COMPONENTS).filter(isComponent);
+  for (let step = 0; step < 24; step++) {
+    doSomething(cluster, rng);
+    world.run(4 * SECOND);
+    // The last one is watched until the next step.
+    for (const component of [...components, components[step % components.length]!])
+      structuredClone(
+        lookInside(cluster, {
+          component,
+          withTrail: true,
+          at: step % 5 === 4 ? world.now - 6 * SECOND : undefined,
+        }),
+      );
+  }
+  return {
+    hash: cluster.hash(),
+    writes,
+    unnoted: writes.filter((one) => !noted.has(one)).map((one) => textIn(one, "path")),
+  };
+}
+
+it.each([1, 2, 3])(
+  "a visitor changes nothing of random run %i, and each write of a controller has a round",
+  (seed) => {
+    const visited = lived(seed, true);
+    expect(visited.hash).toBe(lived(seed, false).hash);
+    expect(visited.writes.length).toBeGreaterThan(0);
+    expect(visited.unnoted).toEqual([]);
+  },
+);

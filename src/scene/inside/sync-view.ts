@@ -1,0 +1,128 @@
+/** One round of a controller, from the objects and requests that it has noted. */
+import { baseName } from "../../shared/path";
+import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import type { ApiObject } from "../../sim/api/types";
+import type { CacheRead, SyncRound } from "../../sim/client/sync-round";
+import type { Call } from "../../sim/kernel/round";
+import { SECOND } from "../../sim/kernel/time";
+import { shortPodName } from "../pod-name";
+import type { ActView, CopyView, FieldView, SyncView } from "./controller-types";
+
+export const nameOf = (key: string): string => shortPodName(baseName(key));
+
+const readyOf = (object: ApiObject): string =>
+  textIn(
+    recordsIn(at(object, "status.conditions")).find(({ type }) => type === "Ready"),
+    "status",
+  );
+
+/** What is shown of an object. Never the data of a Secret. */
+const FIELDS: Readonly<Record<string, (object: ApiObject) => unknown>> = {
+  replicas: (object) => at(object, "spec.replicas"),
+  image: (object) =>
+    object.kind === "Deployment" &&
+    baseName(textIn(recordsIn(at(object, "spec.template.spec.containers"))[0], "image")),
+  selector: (object) => {
+    const selector = object.kind === "Service" && at(object, "spec.selector");
+    return (
+      isRecord(selector) &&
+      Object.entries(selector)
+        .map((pair) => pair.join("="))
+        .join(",")
+    );
+  },
+  type: (object) => baseName(textIn(object, "type") || textIn(at(object, "spec"), "type")),
+  Ready: readyOf,
+  phase: (object) => at(object, "status.phase"),
+};
+
+const plain = (value: unknown): string =>
+  typeof value === "string" || typeof value === "number" ? String(value) : "";
+
+function copyOf({ def, key, object }: CacheRead, { change }: SyncRound): CopyView {
+  const old = change?.old?.metadata.uid === object?.metadata.uid ? change?.old : undefined;
+  const fields =
+    object &&
+    Object.entries(FIELDS).flatMap(([name, read]): FieldView | [] => {
+      const [value, was] = [plain(read(object)), plain(old && read(old))];
+      return value === "" ? [] : { name, value, ...(was !== "" && was !== value && { was }) };
+    });
+  return { kind: def.kind, name: nameOf(key), fields };
+}
+
+const API_PATH =
+  /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+(?=\/(?!status$|finalize$)))?(\/[^/]+)(?:\/[^/]+(\/.+)?)?$/;
+
+/** Reads of the API and Events are no acts. */
+function actOf({ request, answer, answeredAt = Infinity }: Call, time: number): ActView | undefined {
+  const [method, path] = [textIn(request, "method"), textIn(request, "path")];
+  const [, resource, subresource = ""] = API_PATH.exec(path) ?? [];
+  if (resource !== undefined && (method === "GET" || resource === "/events")) return undefined;
+  const response = answer?.ok ? answer.value : undefined;
+  const status = answeredAt > time ? undefined : Number(at(response, "status") ?? 0);
+  const line = `${method} ${resource ?? path.replace(/^(?:\/v\d+)?(\/[^/]+).*/, "$1")}${subresource}`;
+  return {
+    line,
+    count: 1,
+    isCloud: resource === undefined,
+    status,
+    message: textIn(response, "body") || textIn(at(response, "body"), "message"),
+  };
+}
+
+export function actsOf({ calls }: SyncRound, time: number): ActView[] {
+  const acts = new Map<string, ActView>();
+  for (const call of calls) {
+    const act = call.at <= time ? actOf(call, time) : undefined;
+    const key = `${act?.line} ${act?.status}`;
+    if (act) acts.set(key, { ...act, count: (acts.get(key)?.count ?? 0) + 1 });
+  }
+  return [...acts.values()];
+}
+
+function countsOf({ compared, addresses, loop }: SyncRound): SyncView["counts"] {
+  if (addresses) return { of: "addresses", ...addresses };
+  const { want, have } = compared ?? {};
+  if (typeof want !== "object") return undefined;
+  if (loop.startsWith("replica") && want[0] === "have" && typeof have === "object" && have[0] === "have")
+    return { of: "pods", want: want[1], have: have[1] };
+  if (want[0] !== "of-template") return undefined;
+  const sets = typeof have === "object" && have[0] === "of-sets" ? have[1] : [];
+  return { of: "replicas", want: want[1], have: sets.reduce((sum, [pods]) => sum + pods, 0) };
+}
+
+/** What tells one round from another. */
+export function briefOf(round: SyncRound): Pick<SyncView, "name" | "compared" | "counts" | "silence"> {
+  const { subject, compared, silence } = round;
+  return {
+    name: nameOf(subject),
+    compared,
+    counts: countsOf(round),
+    silence: silence && { age: Math.round(silence.age / SECOND), limit: silence.limit / SECOND },
+  };
+}
+
+export function syncView(round: SyncRound, time: number): SyncView {
+  const { change, queue, reads, members, memberCount, retryAfter } = round;
+  const changed = nameOf((change?.next ?? change?.old)?.metadata.name ?? "");
+  return {
+    ...briefOf(round),
+    change: change && {
+      kind: change.def.kind,
+      name: changed,
+      type: !change.old ? "added" : change.next ? "changed" : "deleted",
+    },
+    queue,
+    copies: reads.slice(0, memberCount === undefined ? 2 : 1).map((read) => copyOf(read, round)),
+    revision: Number(reads[0]?.revision ?? 0),
+    members: members.map((member) => ({
+      kind: member.kind ?? "",
+      name: nameOf(member.metadata.name ?? ""),
+      isReady: readyOf(member) === "True",
+      replicas: member.kind === "ReplicaSet" ? Number(at(member, "spec.replicas") ?? 1) : undefined,
+    })),
+    memberCount,
+    acts: actsOf(round, time),
+    retryAfter,
+  };
+}

@@ -1,0 +1,191 @@
+/** What stands in the stations of a controller's round. */
+import type { ReactNode } from "react";
+import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
+import { insideWords } from "../../i18n/inside";
+import { phraseText } from "../../i18n/views";
+import { Few } from "../lists";
+import { useStation } from "../station";
+import { hasFailed } from "./stations";
+
+interface SyncProps {
+  readonly sync: SyncView;
+}
+
+const MOST_SQUARES = 24;
+
+type Look = "wanted" | "ready" | "unready" | "missing" | "surplus";
+
+function Squares({
+  count,
+  lookOf,
+}: {
+  readonly count: number;
+  readonly lookOf: (at: number) => Look;
+}): ReactNode {
+  return (
+    <div className="tally" data-many={count > 5} aria-hidden>
+      <Few most={MOST_SQUARES} total={count}>
+        {Array.from({ length: Math.min(count, MOST_SQUARES) }, (_, at) => (
+          <i key={at} data-tally={lookOf(at)} />
+        ))}
+      </Few>
+    </div>
+  );
+}
+
+export function OwnCopy({ sync: { copies, members, memberCount, revision } }: SyncProps): ReactNode {
+  const words = insideWords().controller;
+  const sets = members
+    .filter(({ replicas }) => replicas !== undefined)
+    .toSorted((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
+  return (
+    <>
+      {copies.map(({ kind, name, fields }) => (
+        <div key={kind} className="object">
+          <small>{kind}</small>
+          <b title={name}>{name}</b>
+          {fields?.slice(0, 2).map((field) => (
+            <span key={field.name}>
+              {field.name}:{" "}
+              {field.was === undefined ? (
+                field.value
+              ) : (
+                <>
+                  <s>{field.was}</s> <em>{field.value}</em>
+                </>
+              )}
+            </span>
+          )) ?? <em>{words.notThere}</em>}
+        </div>
+      ))}
+      {memberCount !== undefined && (
+        <div className="object">
+          <small>
+            {copies[0]?.kind === "Deployment" ? words.itsSets(memberCount) : words.itsPods(memberCount)}
+          </small>
+          {sets.length > 0 ? (
+            sets.slice(0, 2).map(({ name, replicas }) => (
+              <span key={name}>
+                {name}: {replicas}
+              </span>
+            ))
+          ) : (
+            <Squares count={memberCount} lookOf={(at) => (members[at]?.isReady ? "ready" : "unready")} />
+          )}
+        </div>
+      )}
+      {revision > 0 && <small className="aside">{words.asOf(revision)}</small>}
+    </>
+  );
+}
+
+export function ToDo({
+  picture: { sync, waiting, backoff },
+}: {
+  readonly picture: ControllerPicture;
+}): ReactNode {
+  const words = insideWords().controller;
+  return (
+    <>
+      {sync?.queue && (
+        <span className="tag" data-lit title={sync.name}>
+          {sync.name}
+        </span>
+      )}
+      {sync && (
+        <small>
+          {!sync.queue
+            ? words.noQueue
+            : sync.queue.retries > 0
+              ? words.attempt(sync.queue.retries + 1)
+              : words.onlyName}
+        </small>
+      )}
+      {waiting > 0 && <em>{words.waiting(waiting)}</em>}
+      <Few most={1}>
+        {backoff.map(({ name, after }) => (
+          <small key={name} className="bad">
+            {words.backoff(name, after)}
+          </small>
+        ))}
+      </Few>
+    </>
+  );
+}
+
+export function Compare({ sync: { silence, counts, compared, acts } }: SyncProps): ReactNode {
+  const words = insideWords().controller;
+  if (!useStation("compare").isReached) return null;
+  if (silence) {
+    const { age, limit } = silence;
+    return (
+      <>
+        <b>{words.silentFor(age)}</b>
+        <meter
+          min={0}
+          max={limit}
+          value={age}
+          low={limit / 3}
+          high={limit - 1}
+          optimum={0}
+          aria-label={words.silentFor(age)}
+        />
+        <b>{words.limit(limit)}</b>
+      </>
+    );
+  }
+  if (counts && (counts.of !== "replicas" || counts.want !== counts.have)) {
+    const { want, have } = counts;
+    return (
+      <>
+        <b>
+          {words.want} {want}
+        </b>
+        <Squares count={want} lookOf={() => "wanted"} />
+        <b>
+          {words.have} {have}
+        </b>
+        <Squares
+          count={Math.max(want, have)}
+          lookOf={(at) => (at >= have ? "missing" : at >= want ? "surplus" : "ready")}
+        />
+        <em className="aside">{words.gap(want - have)}</em>
+      </>
+    );
+  }
+  if (!compared) return <span>{acts.length > 0 ? words.outOfDate : words.gap(0)}</span>;
+  return (
+    <>
+      <b>{words.want}</b>
+      <span className="thing" data-tally="wanted">
+        {phraseText(compared.want)}
+      </span>
+      <b>{words.have}</b>
+      <span className="thing" data-tally={compared.have === "none" ? "missing" : "wanted"}>
+        {phraseText(compared.have)}
+      </span>
+    </>
+  );
+}
+
+export function Act({ sync: { compared, acts } }: SyncProps): ReactNode {
+  const words = insideWords().controller;
+  if (!useStation("act").isReached) return null;
+  return (
+    <>
+      {(compared ?? acts.length === 0) && <span>{phraseText(compared?.action ?? "nothing")}</span>}
+      <Few most={2}>
+        {acts.map((act) => (
+          <small
+            key={`${act.line} ${act.status}`}
+            className={hasFailed(act) ? "bad" : undefined}
+            title={act.message}
+          >
+            {act.line.replaceAll(/(?<=\w)\//g, "\u200b/")}
+            {act.count > 1 && ` ×${act.count}`} → {act.status === 0 ? words.noAnswer : (act.status ?? "…")}
+          </small>
+        ))}
+      </Few>
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+/** The five stations of a controller's round, each with its sentence. */
+import type { ActView, SyncView } from "../../../scene/inside/controller-types";
+import { insideWords } from "../../i18n/inside";
+import type { Spoken } from "../../i18n/tell";
+import { phraseText } from "../../i18n/views";
+import type { Station } from "../drawing";
+
+/** That the cloud does not know a machine is an answer. */
+export const hasFailed = ({ status, line }: ActView): boolean =>
+  status !== undefined && (status === 0 || status >= 400) && !(status === 404 && line.startsWith("GET"));
+
+/** The request that stands for what it did: the cloud's, else the first that is no report. */
+export const mainAct = ({ acts }: SyncView): ActView | undefined =>
+  acts.find(({ isCloud }) => isCloud) ?? acts.find(({ line }) => !line.endsWith("/status")) ?? acts[0];
+
+function saidOfCompare({ name, silence, counts, compared, acts }: SyncView, who: string): Spoken {
+  const { said } = insideWords().controller;
+  if (silence) return said.silence(name, silence.age, silence.limit, acts.length > 0);
+  if (counts && (counts.of !== "replicas" || counts.want !== counts.have))
+    return said[counts.of](who, counts.want, counts.have);
+  if (compared) return said.compared(phraseText(compared.want), phraseText(compared.have));
+  return acts.length > 0 ? said.differs(name) : said.agrees(name);
+}
+
+/** "write it" alone says too little for a headline. */
+function deedOf({ want, action }: NonNullable<SyncView["compared"]>): string {
+  const isVague = typeof action === "string" && /^(?:create|write) (?:it|them)\b/.test(action);
+  return isVague ? insideWords().controller.provide(phraseText(want)) : phraseText(action);
+}
+
+function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said"> {
+  const { said } = insideWords().controller;
+  const { compared, silence, name, retryAfter, acts } = sync;
+  const main = mainAct(sync);
+  if (!main) return { state: isOpen ? "ahead" : "skipped" };
+  // A report that is refused is news only where it sends the key back.
+  const failed = acts.find((act) => hasFailed(act) && (retryAfter !== undefined || act.line === main.line));
+  if (failed)
+    return {
+      state: "failed",
+      said: said.failed(failed.status ?? 0, failed.isCloud, retryAfter, failed.message),
+    };
+  if (main.status === undefined)
+    return isOpen
+      ? { state: "waiting", said: said.waits(main.isCloud) }
+      : { state: "failed", said: said.broken };
+  if (silence && main.line === "PUT /nodes/status") return { state: "done", said: said.marks(name) };
+  if (main.line.endsWith("/status")) return { state: "done", said: said.reports };
+  return { state: "done", said: said.acts(compared ? deedOf(compared) : main.line, main.isCloud) };
+}
+
+export function stationsOf(sync: SyncView | undefined, who: string, isOpen: boolean): Station[] {
+  const { stations, said } = insideWords().controller;
+  const station = (id: keyof typeof stations, of: (round: SyncView) => Spoken | undefined): Station => {
+    const sentence = sync && of(sync);
+    return { id, ...stations[id], state: !sync ? "ahead" : sentence ? "done" : "skipped", said: sentence };
+  };
+  return [
+    station("watch", ({ change, queue, silence }) =>
+      change
+        ? said.watch(change.kind, change.name, change.type)
+        : silence
+          ? said.monitors
+          : (queue?.retries ?? 0) > 0
+            ? said.again
+            : said.timer,
+    ),
+    station(
+      "copy",
+      ({ copies: [copy] }) => copy && said.copy(copy.kind, copy.name, copy.fields !== undefined),
+    ),
+    station("queue", ({ queue, name }) => queue && said.queue(name)),
+    station("compare", (round) => saidOfCompare(round, who)),
+    { ...station("act", () => undefined), ...(sync && actOf(sync, isOpen)) },
+  ];
+}
