@@ -1,7 +1,133 @@
-import type { SchedulerPicture } from "./scheduler-types";
-import type { Reader } from "./reader";
+/** Inside a scheduler: one attempt for one pod, and the pods that wait. */
+import { baseName } from "../../shared/path";
+import { textIn } from "../../shared/record";
+import { toleratesAny } from "../../sim/api/objects/taints";
+import type { Decision } from "../../sim/scheduler/decision";
+import type { QueuedKeys } from "../../sim/scheduler/queue/scheduling-queue";
+import { schedulingQueues, SchedulingRound, type DroppedNode } from "../../sim/scheduler/scheduling-round";
+import type { Reader, Visit } from "./reader";
+import type { AttemptView, DroppedRow, QueueName, QueuesView, SchedulerPicture } from "./scheduler-types";
+import { nameOf } from "./sync-view";
 
-export const schedulerReader: Reader<SchedulerPicture> = {
-  matters: () => true,
-  picture: () => ({ kind: "scheduler" }),
-};
+/** So many fit on a projector. */
+const ROWS = 5;
+
+function queuesView(queued: QueuedKeys): QueuesView {
+  const of = (name: QueueName): QueuesView[QueueName] => ({
+    names: queued[name].keys.map(nameOf),
+    count: queued[name].count,
+  });
+  return { active: of("active"), backoff: of("backoff"), unschedulable: of("unschedulable") };
+}
+
+function shortOf({ rejection: { reasons }, allocatable, ...node }: DroppedNode): DroppedRow["short"] {
+  if (reasons.includes("Insufficient cpu"))
+    return { of: "cpu", used: node.usedCpu, all: allocatable.cpuMilli };
+  if (!reasons.includes("Insufficient memory")) return undefined;
+  return { of: "memory", used: node.usedMemory, all: allocatable.memoryBytes };
+}
+
+const freeIn = ({ short }: DroppedRow): number => (short ? short.all - short.used : 0);
+
+/** Joins the rows that have the same key. */
+function joined(rows: readonly DroppedRow[], keyOf: (row: DroppedRow) => string): DroppedRow[] {
+  const found = new Map<string, DroppedRow>();
+  for (const row of rows) {
+    const known = found.get(keyOf(row));
+    const closest = known && freeIn(known) >= freeIn(row) ? known : row;
+    const areMasters = row.areMasters && known?.areMasters !== false;
+    found.set(keyOf(row), { ...closest, areMasters, count: row.count + (known?.count ?? 0) });
+  }
+  return [...found.values()];
+}
+
+const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
+  a.name.length - b.name.length || (a.name < b.name ? -1 : 1);
+
+function droppedRows({ dropped, others, pod, process }: SchedulingRound, room: number): DroppedRow[] {
+  const rows = dropped.toSorted(byName).map((node): DroppedRow => {
+    const { name, hardTaints, rejection } = node;
+    const { plugin, reasons } = rejection;
+    const taint =
+      plugin === "TaintToleration" && hardTaints.find((one) => !toleratesAny(pod.pod.spec.tolerations, one));
+    const reason = taint ? `${baseName(taint.key)}:${taint.effect}` : reasons.join(", ");
+    const areMasters = process.kernel.network.hosts.get(name)?.kind === "master";
+    return { name, count: 1, areMasters, plugin, reason, short: shortOf(node) };
+  });
+  if (others && others.count > 0) {
+    const { plugin, reasons } = others.rejection;
+    rows.push({ name: "", count: others.count, areMasters: false, plugin, reason: reasons.join(", ") });
+  }
+  const apart = joined(rows, ({ reason, areMasters, name }) => (areMasters ? reason : name));
+  return (apart.length <= room ? apart : joined(rows, ({ reason }) => reason))
+    .toSorted((a, b) => Number(a.areMasters) - Number(b.areMasters))
+    .slice(0, room);
+}
+
+function scoresOf(
+  { nodes, plugins }: Decision,
+  most: number,
+): Pick<AttemptView, "plugins" | "feasible" | "decisive"> {
+  const best = nodes.filter(({ failed }) => failed === undefined).slice(0, most);
+  const giving = plugins
+    .map((plugin, i) => ({ plugin, points: best.map(({ scores }) => (scores?.[i] ?? 0) * plugin.weight) }))
+    .filter(({ points }) => points.some((one) => one > 0));
+  const leadOf = ({ points: [first = 0, second = 0] }: (typeof giving)[number]): number => first - second;
+  const [decisive] =
+    best[0]?.score === best[1]?.score ? [] : giving.toSorted((a, b) => leadOf(b) - leadOf(a));
+  return {
+    plugins: giving.map(({ plugin }) => plugin),
+    feasible: best
+      .map(({ node, score = 0 }, i) => ({
+        name: node,
+        total: score,
+        points: giving.map(({ points }) => points[i] ?? 0),
+      }))
+      .toSorted(byName),
+    decisive: decisive?.plugin.name,
+  };
+}
+
+function bindingOf(
+  { decision, calls, error, endedAt = Infinity }: SchedulingRound,
+  time: number,
+): AttemptView["binding"] {
+  if (decision.node === "") return undefined;
+  const isSent = calls.some(({ request, at }) => at <= time && textIn(request, "path").endsWith("/binding"));
+  if (endedAt <= time) return error === "" ? "written" : "failed";
+  return isSent || calls.length === 0 ? "sent" : "volumes";
+}
+
+function attemptView(round: SchedulingRound, time: number): AttemptView {
+  const { decision, pod, error, queued } = round;
+  const { preemption } = decision;
+  const dropped = droppedRows(round, ROWS - Math.min(3, decision.feasible));
+  return {
+    pod: nameOf(pod.key),
+    number: decision.attempt,
+    asks: { cpu: pod.requests.cpuMilli, memory: pod.requests.memoryBytes },
+    nodeCount: decision.total,
+    feasibleCount: decision.feasible,
+    ...scoresOf(decision, ROWS - dropped.length),
+    dropped,
+    chosen: decision.node,
+    preemption: preemption && { node: preemption.node, victims: preemption.victims.map(nameOf) },
+    binding: bindingOf(round, time),
+    error,
+    queues: queuesView(queued),
+  };
+}
+
+function picture({ round, rounds, process, time }: Visit): SchedulerPicture {
+  const queue = process && schedulingQueues.get(process);
+  return {
+    kind: "scheduler",
+    attempt: round instanceof SchedulingRound ? attemptView(round, time) : undefined,
+    queues: queue && queuesView(queue.firstKeys()),
+    rounds: rounds
+      .filter((one) => one instanceof SchedulingRound)
+      .map(({ id, at, decision }) => ({ id, at, pod: nameOf(decision.pod), node: decision.node })),
+  };
+}
+
+export const schedulerReader: Reader<SchedulerPicture> = { matters: () => true, picture };

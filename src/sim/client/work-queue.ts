@@ -64,8 +64,8 @@ export class WorkQueue {
   /** Puts a key in unless it is there. With a worker: it comes back when the worker is done. */
   add(key: string): void {
     const context = this.#kernel.context;
-    this.#noteChange(key);
     const known = this.#dirty.get(key);
+    this.#noteChange(key);
     if (known !== undefined) {
       // Of several reasons the one that is part of a story is worth telling.
       if (known.quiet && !context.quiet) this.#dirty.set(key, context);
@@ -151,9 +151,10 @@ export class WorkQueue {
     if (this.#dirty.has(key)) this.#push(key);
   }
 
+  /** The change that puts a key in counts more than one that only asked for a later look. */
   #noteChange(key: string): void {
     const change = this.#watched?.change;
-    if (change && !this.#changes.has(key)) this.#changes.set(key, change);
+    if (change && !(this.#changes.has(key) && this.#dirty.has(key))) this.#changes.set(key, change);
   }
 
   #due(key: string): void {

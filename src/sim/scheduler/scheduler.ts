@@ -35,6 +35,7 @@ import { defaultProfile } from "./profile";
 import { Nominator } from "./queue/nominator";
 import type { QueuedPod } from "./queue/queued-pod";
 import { SchedulingQueue } from "./queue/scheduling-queue";
+import { schedulingQueues, SchedulingRound } from "./scheduling-round";
 import { PodVolumes, type Reservation, type VolumeTools } from "./volumes/pod-volumes";
 
 export interface SchedulerOptions {
@@ -138,6 +139,7 @@ class Scheduler {
       },
       interests: (plugin) => (plugin === PREEMPTION ? [{ kinds: POD_DELETED }] : framework.interests(plugin)),
     });
+    schedulingQueues.set(process, this.#queue);
     this.#volumeTools = {
       client,
       informers: this.#informers,
@@ -216,6 +218,9 @@ class Scheduler {
       yield CYCLE_TIME;
       this.#process.kernel.adopt(item.context);
       this.#scheduleOne(item);
+      // Its round goes on in the thread that writes.
+      const { rounds } = this.#process.kernel;
+      if (rounds) rounds.current = undefined;
     }
   }
 
@@ -243,7 +248,7 @@ class Scheduler {
     this.#cache.assume(info, node);
     this.#nominator.remove(item.key);
     this.#record(item, info, attempt, "", undefined);
-    this.#process.spawn(`bind ${item.key}`, this.#bind(item, node, volumes));
+    this.#process.spawn(`bind ${item.key}`, this.#endsRound(this.#bind(item, node, volumes)));
   }
 
   #noNode(item: QueuedPod, info: PodInfo, attempt: Attempt): void {
@@ -270,7 +275,7 @@ class Scheduler {
     this.#preempting.add(item.key);
     this.#nominator.nominate(info, candidate.node.name);
     this.#putBack(item, rejectedBy, "Unschedulable", message, candidate.node.name);
-    this.#process.spawn(`preempt for ${item.key}`, this.#preempt(item, candidate));
+    this.#process.spawn(`preempt for ${item.key}`, this.#endsRound(this.#preempt(item, candidate)));
   }
 
   #logUnfit(pod: string, err: string): void {
@@ -305,6 +310,7 @@ class Scheduler {
       volumes?.release();
       if (!this.#volumeTools.isWanted(pod)) {
         this.#queue.done(item.key);
+        this.#noteError(unbound);
         // Another one of its name has come while it waited.
         if (item.pod.metadata.uid !== pod.metadata.uid) this.#queue.add(item.pod);
         return;
@@ -334,6 +340,7 @@ class Scheduler {
     const { pod, key } = item;
     const values = { err: message, pod: key };
     klogS(this.#process, "E", "schedule_one.go:1118", "Error scheduling pod; retrying", values);
+    this.#noteError(message);
     this.#cache.forget(key);
     this.#queue.moveAll({ kind: POD_DELETED, what: "pod", old: pod, new: undefined });
     this.#putBack(item, new Set(), "SchedulerError", message, undefined);
@@ -364,5 +371,22 @@ class Scheduler {
     this.#decisions.push(decision);
     if (this.#decisions.length > DECISIONS_KEPT) this.#decisions.shift();
     this.#process.fact("schedule-decision", `pods/${item.key}`, decision);
+    const { rounds, trace } = this.#process.kernel;
+    if (!rounds) return;
+    const queued = this.#queue.firstKeys();
+    const round = new SchedulingRound(this.#process, info, decision, attempt.diagnosis, queued);
+    rounds.explain(trace.lastFact, rounds.begin(round, false));
+    if (!attempt.chosen && !candidate) rounds.end(round);
+  }
+
+  *#endsRound(work: Task): Task {
+    yield* work;
+    const { rounds } = this.#process.kernel;
+    rounds?.end(rounds.current);
+  }
+
+  #noteError(message: string): void {
+    const round = this.#process.kernel.rounds?.current;
+    if (round instanceof SchedulingRound) round.error = message;
   }
 }

@@ -17,6 +17,19 @@ export interface QueueRules {
   interests(plugin: string): readonly EventInterest[] | undefined;
 }
 
+interface FirstKeys {
+  readonly keys: readonly string[];
+  readonly count: number;
+}
+
+export type QueuedKeys = Readonly<Record<"active" | "backoff" | "unschedulable", FirstKeys>>;
+
+function firstOf(items: Iterable<QueuedPod>, count: number): FirstKeys {
+  const keys: string[] = [];
+  for (const { key } of items) if (keys.push(key) === 2) break;
+  return { keys, count };
+}
+
 /** A pod that is being scheduled or bound, and what has happened since it was taken. */
 interface InFlight {
   readonly item: QueuedPod;
@@ -75,6 +88,16 @@ export class SchedulingQueue {
   /** The pods in back-off, for views. */
   backingOff(): readonly QueuedPod[] {
     return [...this.#backoff.values(), ...this.#errorBackoff.values()];
+  }
+
+  /** A few pods of each queue, for views. */
+  firstKeys(): QueuedKeys {
+    const { active, backoff, unschedulable } = this.lengths;
+    return {
+      active: firstOf(this.#active.values(), active),
+      backoff: firstOf((this.#backoff.size > 0 ? this.#backoff : this.#errorBackoff).values(), backoff),
+      unschedulable: firstOf(this.#unschedulable.values(), unschedulable),
+    };
   }
 
   get hasBackoff(): boolean {

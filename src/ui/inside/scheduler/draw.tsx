@@ -1,8 +1,113 @@
-import type { SchedulerPicture } from "../../../scene/inside/scheduler-types";
+/** The scheduler: the pods that wait, and a table of nodes for the one whose turn it is. */
+import { useContext } from "react";
+import type { ReactNode } from "react";
+import type { AttemptView, QueuesView, SchedulerPicture } from "../../../scene/inside/scheduler-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
+import { Few, RoundChips } from "../lists";
+import { Arrow, Heading, StationBox, StationContext, useStation } from "../station";
+import { amountText, NodeRows, pluginName } from "./rows";
+import "./scheduler.css";
+import { stationsOf } from "./stations";
 
-export function drawScheduler(_view: InsideView<SchedulerPicture>): Drawing {
-  return { stations: [], idle: insideWords().scheduler.idle, picture: null };
+const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): ReactNode =>
+  queue && (
+    <Few most={queue.count > 2 ? 1 : 2} total={queue.count}>
+      {queue.names.map((name, i) => (
+        <span key={i} className="tag" title={name}>
+          {name}
+        </span>
+      ))}
+    </Few>
+  );
+
+function Queues({ picture: { attempt, queues: now } }: { readonly picture: SchedulerPicture }): ReactNode {
+  const words = insideWords().scheduler;
+  // While a round is told, all is as it was then.
+  const isTold = useContext(StationContext).current !== undefined;
+  const queues = isTold ? attempt?.queues : now;
+  return (
+    <StationBox id="queue" className="queues">
+      {isTold && (
+        <span className="tag" data-lit>
+          {attempt?.pod}
+        </span>
+      )}
+      <Pods queue={queues?.active} />
+      {!isTold && queues?.active.count === 0 && <small>{words.empty}</small>}
+      {(["backoff", "unschedulable"] as const).map((name) => (
+        <div key={name} data-queue={name} data-empty={!queues?.[name].count}>
+          <Heading {...words.queues[name]} />
+          <Pods queue={queues?.[name]} />
+        </div>
+      ))}
+    </StationBox>
+  );
+}
+
+function Column({ id, children }: { readonly id: string; readonly children?: ReactNode }): ReactNode {
+  const { title, term, marks } = useStation(id);
+  return (
+    <h3 className="heading" {...marks}>
+      {title} <small>{children || term}</small>
+    </h3>
+  );
+}
+
+function Table({ attempt }: { readonly attempt: AttemptView | undefined }): ReactNode {
+  const words = insideWords().scheduler;
+  const asked = (["cpu", "memory"] as const).flatMap((of) =>
+    attempt?.asks[of] ? amountText(of, attempt.asks[of]) : [],
+  );
+  const plugins = attempt?.plugins ?? [];
+  return (
+    <div className="nodes">
+      {attempt && (
+        <p>
+          <b className="tag" data-lit>
+            {attempt.pod}
+          </b>{" "}
+          {words.asks(asked.join(", "))}
+        </p>
+      )}
+      <div className="columns">
+        <Column id="filter" />
+        <Column id="score">
+          {plugins.length > 0 &&
+            plugins.map(({ name, weight }) => (
+              <i key={name} title={name}>
+                {pluginName(name)}
+                {weight > 1 && ` ×${weight}`}
+              </i>
+            ))}
+        </Column>
+        <Column id="bind" />
+      </div>
+      {attempt && <NodeRows attempt={attempt} />}
+    </div>
+  );
+}
+
+export function drawScheduler(view: InsideView<SchedulerPicture>): Drawing {
+  const words = insideWords().scheduler;
+  const { attempt, rounds } = view.picture;
+  return {
+    stations: stationsOf(attempt, view.round?.state === "broken"),
+    idle: words.said.idle,
+    picture: (
+      <>
+        <div className="stations scheduling">
+          <Queues picture={view.picture} />
+          <Arrow to="filter" />
+          <Table attempt={attempt} />
+        </div>
+        <RoundChips
+          view={view}
+          title={words.rounds}
+          rounds={rounds.map(({ id, at, pod, node }) => ({ id, at, label: `${pod}: ${node || words.none}` }))}
+        />
+      </>
+    ),
+  };
 }

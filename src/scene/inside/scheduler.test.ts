@@ -1,0 +1,43 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../../sim/kernel/time";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+
+function inside(world: World) {
+  const picture = lookInside(world.cluster, { component: "kube-scheduler" })?.picture;
+  if (picture?.kind !== "scheduler" || !picture.attempt) throw new Error("no attempt");
+  return { ...picture.attempt, now: picture.queues };
+}
+
+function run(world: World, name: string, cpu: string, more = {}) {
+  const containers = [{ name, image: "nginx", resources: { requests: { cpu } } }];
+  const body = { metadata: { name }, spec: { containers, ...more } };
+  world.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body });
+  world.run(SECOND);
+  return inside(world);
+}
+
+it.each([1, 2, 3])("shows points that add up to the choice that was written (seed %i)", (seed) => {
+  const world = new World({ seed, workers: 2 * seed }, { rounds: true });
+  for (const name of ["a", "b", "c"]) {
+    const { feasible, dropped, chosen, binding } = run(world, name, `${300 * seed}m`);
+    for (const { points, total } of feasible) expect(points.reduce((a, b) => a + b)).toBe(total);
+    const best = Math.max(...feasible.map(({ total }) => total));
+    expect(feasible.find((node) => node.name === chosen)?.total).toBe(best);
+    expect(dropped).toMatchObject([{ count: 3, areMasters: true, reason: "control-plane:NoSchedule" }]);
+    expect(binding).toBe("written");
+    const pod = world.request({ method: "GET", path: `/api/v1/namespaces/default/pods/${name}` });
+    expect(pod).toMatchObject({ body: { spec: { nodeName: chosen } } });
+  }
+});
+
+it("shows what was free for a pod that fits nowhere, and who goes for one of a higher priority", () => {
+  const world = new World({ workers: 1 }, { rounds: true });
+  run(world, "first", "3");
+  const { dropped, binding, now } = run(world, "second", "3");
+  expect(dropped[0]).toMatchObject({ name: "worker-1", short: { of: "cpu", all: 4000 } });
+  expect(dropped[0]?.short?.used).toBeGreaterThanOrEqual(3000);
+  expect([binding, now?.unschedulable]).toEqual([undefined, { names: ["second"], count: 1 }]);
+  const { preemption } = run(world, "urgent", "3", { priorityClassName: "system-cluster-critical" });
+  expect(preemption).toEqual({ node: "worker-1", victims: ["first"] });
+});

@@ -1,0 +1,48 @@
+/** One attempt for one pod, as those see it who look inside. */
+import type { Process } from "../kernel/process";
+import { Round } from "../kernel/round";
+import type { Decision } from "./decision";
+import type { Diagnosis } from "./diagnosis";
+import type { Rejection } from "./framework/plugin";
+import type { NodeInfo } from "./node-info";
+import type { PodInfo } from "./pod-info";
+import type { QueuedKeys, SchedulingQueue } from "./queue/scheduling-queue";
+
+/** A node as the filter that dropped it saw it. */
+export interface DroppedNode extends Pick<
+  NodeInfo,
+  "name" | "hardTaints" | "allocatable" | "usedCpu" | "usedMemory"
+> {
+  readonly rejection: Rejection;
+}
+
+const MOST_NODES = 32;
+
+export class SchedulingRound extends Round {
+  readonly pod: PodInfo;
+  readonly decision: Decision;
+  /** What waited behind it. */
+  readonly queued: QueuedKeys;
+  /** The first of them. */
+  readonly dropped: readonly DroppedNode[];
+  /** Why the remaining nodes were not even looked at, and how many those are. */
+  readonly others: { readonly rejection: Rejection; readonly count: number } | undefined;
+  /** Why the binding failed. */
+  error = "";
+
+  constructor(process: Process, pod: PodInfo, decision: Decision, diagnosis: Diagnosis, queued: QueuedKeys) {
+    super(process, "", pod.key);
+    const { rejected, others, nodes } = diagnosis;
+    this.pod = pod;
+    this.decision = decision;
+    this.queued = queued;
+    this.others = others && { rejection: others, count: nodes - rejected.length - decision.feasible };
+    this.dropped = rejected.slice(0, MOST_NODES).map(({ node, rejection }) => {
+      const { name, hardTaints, allocatable, usedCpu, usedMemory } = node;
+      return { name, hardTaints, allocatable, usedCpu, usedMemory, rejection };
+    });
+  }
+}
+
+/** The queue of each scheduler. No component reads it here. */
+export const schedulingQueues = new WeakMap<Process, SchedulingQueue>();
