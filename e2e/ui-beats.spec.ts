@@ -73,7 +73,7 @@ test("a situation begins with what goes wrong, says who decided it, and opens it
   await expect(told(page, "service-empty")).toContainText("The Service web has no pod for its requests");
   await expect(page.locator(".compared")).toContainText(/want 0 \w+.* have 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();
-  await page.getByRole("button", { name: "Open its controllers" }).click();
+  await page.keyboard.press("i");
   const loop = page.locator('[data-loop="endpointslice-controller"]');
   await expect(loop).toContainText("want 0 endpoints · have 3 endpoints");
   await page.keyboard.press("z");

@@ -2,6 +2,7 @@
  * What a class is told, in order: enough for every device in it to live the teacher's cluster to the byte. Late joiners
  * read it from the newest `begin`; of entries that replace each other (`replaces`) they need only the last.
  */
+import type { InsideState } from "../shared/components";
 import type { CaptionView, ClusterConfig, HistoryEntry, Stand } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
@@ -34,6 +35,8 @@ export type ClassEntry =
   | ClusterEntry
   /** What the lesson says at this moment; null: there is none. */
   | { readonly t: "board"; readonly board: Board | null }
+  /** Which component is open on the teacher's stage, and at which station. */
+  | { readonly t: "inside"; readonly inside: InsideState }
   /** How many chose each answer of a question: the teacher shows it to all. */
   | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
   /** Those who try it themselves are asked to come back, once for each `id`: a log can be told again. */

@@ -37,3 +37,16 @@ export function placeOfPath(path: string): InsidePlace | null {
   const component = parts[at] ?? "";
   return isComponent(component) ? { component, host: parts[at - 1], loop: parts[at + 1] } : null;
 }
+
+export const pathOfPlace = ({ host, component, loop }: InsidePlace): string =>
+  [host, component, loop].filter(Boolean).join("/");
+
+/** What a page shows of the inside. A class follows it. */
+export interface InsideState {
+  /** null: the machines are shown. */
+  readonly place: InsidePlace | null;
+  /** The user's last action is followed from component to component. */
+  readonly following: boolean;
+  /** The station that is told, of which round. A round that is not named here is told from its first. */
+  readonly told: { readonly round: number; readonly station: number } | null;
+}

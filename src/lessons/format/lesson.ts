@@ -1,4 +1,5 @@
 /** What a lesson is once its file has been read. */
+import type { InsidePlace } from "../../shared/components";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Knob } from "../../futures/experiment";
 import type { Condition } from "./condition";
@@ -52,8 +53,9 @@ export type Shown = (typeof SHOWN)[number];
 /** See, predict, do it, look what happens, understand. Texts are Markdown; "" for none. */
 export interface Step {
   readonly title: string;
-  /** What the stage shows when the step begins; else its checks choose. */
+  /** What the stage shows when the step begins: a row of machines, or the inside of a component. */
   readonly show: Shown | undefined;
+  readonly inside: InsidePlace | undefined;
   /** Done to the cluster when the step begins. */
   readonly setup: readonly Move[];
   /** Stands there from the beginning. */
@@ -79,6 +81,7 @@ export interface Step {
 export const EMPTY_STEP: Step = {
   title: "",
   show: undefined,
+  inside: undefined,
   setup: [],
   see: "",
   question: undefined,

@@ -2,6 +2,7 @@
 import { KNOBS } from "../../futures/experiment";
 import { readCondition } from "./condition";
 import { readHead, type Head } from "./front-matter";
+import { INSIDE_NAMES, readInside } from "./inside";
 import {
   EMPTY_STEP,
   SHOWN,
@@ -103,7 +104,12 @@ function readShown(step: Draft, { text, line }: Part, findings: Findings): strin
   const said = SHOW.exec(text)?.groups?.["what"]?.trim();
   if (said === undefined) return text;
   step.show = SHOWN.find((one) => one === said);
-  if (step.show === undefined) findings.add(line, "wrong-field", { field: "show", takes: SHOWN.join(", ") });
+  step.inside = readInside(said);
+  if (step.show === undefined && step.inside === undefined) {
+    const isInside = /^inside\b/i.test(said);
+    const takes = (isInside ? [...INSIDE_NAMES.keys()] : [...SHOWN, "inside …"]).join(", ");
+    findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
+  }
   return text.replace(SHOW, "").trim();
 }
 

@@ -38,6 +38,11 @@ function roundsIn(log: RoundLog, scope: Scope, time: number): Round[] {
 const originOf = (round: Round): Round =>
   round.caller && readerOf(round.caller) ? originOf(round.caller) : round;
 
+/** The round that brought a fact about. For what a user did, the first one that came of it. */
+const roundBehind = ({ behind, trail }: RoundLog, fact: number): Round | undefined =>
+  behind.get(fact) ??
+  [...behind.values(), ...(trail?.rounds ?? [])].find((round) => round.cause === fact && matters(round));
+
 function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   const isIt = (round: Round): boolean => round.id === id;
   const near = roundsIn(log, scope, Infinity).find(isIt) ?? log.trail?.rounds.find(isIt);
@@ -85,7 +90,7 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const log = kernel.rounds;
   if (!log) return null;
   recorded.refresh();
-  const told = log.behind.get(asked.behind?.fact ?? 0);
+  const told = asked.behind && roundBehind(log, asked.behind.fact);
   const [origin] = told ? stopAt(originOf(told)) : [];
   const query = { ...asked, ...origin };
   const { component, detail = "" } = query;

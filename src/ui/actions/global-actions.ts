@@ -5,10 +5,12 @@ import { deedText } from "../i18n/views";
 import { followsClass, useClasses } from "../store/classes";
 import { flowOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
+import { leaveInside } from "../store/inside";
 import { send } from "../store/session";
 import { goBack, lookAhead, toggleFilm } from "../store/time-travel";
 import { browse, recentre, setSingleKeys, setTheme, toast, useUi } from "../store/ui-store";
 import type { DockTab } from "../store/ui-store";
+import { followItAction } from "./inside-actions";
 import { attempt } from "./requests";
 import type { Action } from "./types";
 import { endWondering, whatIfAction } from "./what-if";
@@ -130,6 +132,25 @@ export const terminalAction: Action = {
   main: () => text.transport.terminal,
 };
 
+export const closeAction: Action = view(
+  "close",
+  "Esc",
+  () => text.inspector.close,
+  () => {
+    const { wondering, inspecting, legend, help } = useUi.getState();
+    if (wondering) endWondering();
+    else if (!inspecting && !legend && !help) leaveInside();
+    useUi.setState({
+      inspecting: false,
+      cutting: false,
+      legend: false,
+      help: false,
+      comparing: null,
+      menu: null,
+    });
+  },
+);
+
 export const globalActions: readonly Action[] = [
   playAction,
   stepAction,
@@ -138,6 +159,7 @@ export const globalActions: readonly Action[] = [
   undoAction,
   restartAction,
   whatIfAction,
+  followItAction,
   view(
     "truth",
     "H",
@@ -233,20 +255,5 @@ export const globalActions: readonly Action[] = [
     label: () => `${text.top.density}: ${text.top.densities[density]}`,
     perform: () => useUi.setState({ density }),
   })),
-  view(
-    "close",
-    "Esc",
-    () => text.inspector.close,
-    () => {
-      if (useUi.getState().wondering) endWondering();
-      useUi.setState({
-        inspecting: false,
-        cutting: false,
-        legend: false,
-        help: false,
-        comparing: null,
-        menu: null,
-      });
-    },
-  ),
+  closeAction,
 ];

@@ -1,11 +1,12 @@
 /** What can be done to pods and to what keeps them. */
-import { firstPart } from "../../shared/path";
 import type { PodView, WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../i18n/text";
 import { noteKubectl } from "../store/kubectl-log";
 import { run } from "../store/session";
 import { useUi } from "../store/ui-store";
+import { bindAction } from "./binding";
 import { imageChoices } from "./images";
+import { lookInsideAction } from "./inside-actions";
 import { namespaceFlag } from "./kubectl-words";
 import { prompt } from "./prompt";
 import { ask, attempt, deletePodRequest, isScalable, setImage } from "./requests";
@@ -24,7 +25,7 @@ const scalable = (context: ActionContext): WorkloadView | undefined => {
 };
 
 /** The one workload that + and − mean when none is selected: the first that users made. */
-function meant(context: ActionContext): WorkloadView | undefined {
+export function meantWorkload(context: ActionContext): WorkloadView | undefined {
   const chosen = scalable(context);
   if (chosen || !context.scene) return chosen;
   const pod = podOf(context);
@@ -38,17 +39,17 @@ const scaleStep = (id: string, key: string, by: 1 | -1, label: () => string): Ac
   keys: [key],
   label,
   kubectl: (context) => {
-    const workload = meant(context);
+    const workload = meantWorkload(context);
     return workload ? scaleWords(workload, Math.max(0, wantedOf(workload) + by)) : "";
   },
   shown: (context) => scalable(context) !== undefined,
   enabled: (context) => {
-    const workload = meant(context);
+    const workload = meantWorkload(context);
     return workload !== undefined && isOffered(workload, wantedOf(workload) + by);
   },
-  harms: (context) => (by < 0 ? meant(context)?.name : undefined),
+  harms: (context) => (by < 0 ? meantWorkload(context)?.name : undefined),
   perform: (context) => {
-    const workload = meant(context);
+    const workload = meantWorkload(context);
     if (workload) scaleBy(workload, by);
   },
 });
@@ -158,22 +159,6 @@ const inspectAction: Action = {
   perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "summary" }),
 };
 
-const CONTROLLERS = "kube-controller-manager";
-
-/** Whoever leads has control loops to show. */
-const openControllersAction: Action = {
-  id: "controllers",
-  group: "selected",
-  main: () => text.selection.open,
-  label: () => text.menu.controllers,
-  shown: ({ scene, entity }) => {
-    if (entity?.kind !== "process" || !entity.id.endsWith(`/${CONTROLLERS}`)) return false;
-    const host = scene?.hosts[firstPart(entity.id)];
-    return host?.processes.find(({ id }) => id === entity.id)?.role === "leading";
-  },
-  perform: ({ entity }) => useUi.setState({ selected: entity, inspecting: true, tab: "summary" }),
-};
-
 const whyAction: Action = {
   id: "why",
   group: "selected",
@@ -215,8 +200,9 @@ function describeWords(scene: ActionContext["scene"], entity: ActionContext["ent
 }
 
 export const podActions: readonly Action[] = [
+  lookInsideAction,
+  bindAction,
   whyAction,
-  openControllersAction,
   inspectAction,
   yamlAction,
   crashContainerAction,

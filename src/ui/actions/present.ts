@@ -1,9 +1,10 @@
 /** What keys mean while presenting: those of a clicker, and what a teacher needs while talking. */
 import { text } from "../i18n/text";
 import { doInLesson } from "../store/board";
+import { stepInside, useInside } from "../store/inside";
 import { nextBeat, previousBeat } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
-import { togglePlay } from "./global-actions";
+import { closeAction, togglePlay } from "./global-actions";
 import type { Action } from "./types";
 
 const presenting = (
@@ -20,18 +21,31 @@ export const leaveAction = presenting(
   () => useUi.setState({ present: false, blackout: false, spotlight: false }),
 );
 
+const nextAction = presenting(
+  "next-beat",
+  ["→", "PageDown"],
+  () => text.help.nextBeat,
+  // A clicker leads through a lesson, too: its answers, what is to be done, the sentences, why, and the next one.
+  () => {
+    if (!stepInside(1) && !(useUi.getState().present && doInLesson("click"))) nextBeat();
+  },
+);
+
+/** The station before, or on the stage the sentence before. */
+export function stepBack(): void {
+  if (useInside.getState().place) stepInside(-1);
+  else previousBeat();
+}
+
+const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);
+
+/** Inside a component these go first, whether somebody presents or not. */
+export const insideKeyActions: readonly Action[] = [nextAction, previousAction, closeAction];
+
 /** They go before what the same keys mean elsewhere. */
 export const presentActions: readonly Action[] = [
-  // A clicker leads through a lesson, too: its answers, what is to be done, the sentences, why, and the next one.
-  presenting(
-    "next-beat",
-    ["→", "PageDown"],
-    () => text.help.nextBeat,
-    () => {
-      if (!doInLesson("click")) nextBeat();
-    },
-  ),
-  presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, previousBeat),
+  nextAction,
+  previousAction,
   presenting("pause", ["."], () => text.help.pause, togglePlay),
   presenting(
     "blackout",

@@ -9,7 +9,7 @@ import { clockText, text } from "../i18n/text";
 import { useClasses } from "../store/classes";
 import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useInside } from "../store/inside";
+import { leaveInside, useInside } from "../store/inside";
 import { embedded, toast, useUi } from "../store/ui-store";
 import { Doings } from "../stage/doings";
 import { Pocket } from "../stage/pocket";
@@ -205,7 +205,8 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const small = useMedia(embedded ? FRAMED : SMALL);
   const enlarged = useMedia(ENLARGED);
   const wondering = useUi((state) => state.wondering);
-  const list = (useUi((state) => state.list) || enlarged) && !wondering;
+  const isInside = useInside((state) => state.place !== null);
+  const list = (useUi((state) => state.list) || enlarged) && !wondering && !isInside;
   const present = useUi((state) => state.present);
   const learning = useUi((state) => state.learning);
   const browsing = useUi((state) => state.browser !== null);
@@ -219,6 +220,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
         type="button"
         className="btn skip"
         onClick={() => {
+          leaveInside();
           useUi.setState({ list: true });
           requestAnimationFrame(() => document.getElementById("outline")?.focus());
         }}
@@ -257,7 +259,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <SilenceNote />
             {browsing && isTight && part(<BrowserPanel />)}
           </main>
-          <Dock captioned={!list && !small && !present} />
+          <Dock captioned={!list && !small && !present && !isInside} />
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && part(<BrowserPanel />)}
@@ -270,7 +272,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             {!small && !list && <SideBelow />}
           </div>
         )}
-        {!small && !list && <Doings />}
+        {!small && !list && !isInside && <Doings />}
       </div>
       {!taught && <Toasts />}
       <TransportBar>

@@ -167,7 +167,8 @@ export const automation: Kubarium = {
   pause: () => send({ t: "pause" }),
   resume: () => send({ t: "play" }),
   setPace: (pace) => send({ t: "pace", pace }),
-  step: (kind = "message") => send({ t: "step", kind }),
+  // A script waits for its message, however quiet the cluster is.
+  step: (kind = "message") => send({ t: "step", kind, patient: true }),
   request: requestApi,
   undo: () => goBack("undo"),
   restart: () => goBack("restart"),

@@ -7,6 +7,7 @@ import { useQuestion } from "../actions/prompt";
 import { endWondering } from "../actions/what-if";
 import { keepAddress } from "../store/address";
 import { doInLesson } from "../store/board";
+import { leaveInside, useInside } from "../store/inside";
 import { embedded, useUi, type UiState } from "../store/ui-store";
 
 const { setState: set, getState: get } = useUi;
@@ -37,6 +38,7 @@ const LAYERS: readonly Layer[] = [
   { isOpen: ({ wondering }) => wondering, close: endWondering },
   { isOpen: ({ comparing }) => comparing !== null, close: () => set({ comparing: null }) },
   { isOpen: ({ browser }) => browser !== null, close: () => set({ browser: null }) },
+  { isOpen: () => useInside.getState().place !== null, close: leaveInside },
   { isOpen: ({ dock }) => dock !== null, close: () => set({ dock: null }) },
   {
     isOpen: ({ learning }) => learning,
@@ -93,7 +95,7 @@ const isFramed = (): boolean => embedded || window.parent !== window;
 /** @returns a function that ends it */
 export function backCloses(): () => void {
   if (isFramed()) return () => undefined;
-  const stops = [useUi, useAsked, useQuestion].map((store) => store.subscribe(settle));
+  const stops = [useUi, useAsked, useQuestion, useInside].map((store) => store.subscribe(settle));
   const touched = ["click", "keyup"] as const;
   for (const event of touched) window.addEventListener(event, settle);
   window.addEventListener("popstate", arrive);

@@ -1,10 +1,12 @@
 /** Does on the stage what the teacher's console asks for, as a key or a click there would. */
 import type { DeskDeed } from "../../class/entry";
 import { togglePlay, undoAction } from "../actions/global-actions";
+import { stepBack } from "../actions/present";
 import { perform } from "../actions/registry";
 import { doInLesson } from "../store/board";
 import { flowOf, useCluster } from "../store/cluster-store";
-import { nextBeat, previousBeat } from "../store/time-travel";
+import { stepInside } from "../store/inside";
+import { nextBeat } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
 import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
@@ -18,8 +20,8 @@ type StageDeed = Exclude<DeskDeed, "hand-over">;
 const DEEDS: Readonly<Record<StageDeed, () => void>> = {
   play: () => letPlay(true),
   pause: () => letPlay(false),
-  "next-beat": nextBeat,
-  "previous-beat": previousBeat,
+  "next-beat": () => stepInside(1) || nextBeat(),
+  "previous-beat": stepBack,
   undo: () => perform(undoAction),
   // Only who presents can be in the dark, and has the keys to end it.
   blackout: () =>

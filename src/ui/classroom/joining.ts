@@ -7,6 +7,7 @@ import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 import { askOffer, openLogs } from "../../class/open-logs";
 import { useCluster } from "../store/cluster-store";
+import { leaveInside, moveInside } from "../store/inside";
 import { follow, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
 import { dismiss, select, toast } from "../store/ui-store";
@@ -64,6 +65,12 @@ const calls = new Set<string>();
 const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
   entry.t === "begin" || entry.t === "history" || entry.t === "stand";
 
+function followStage(entry: ClassEntry): void {
+  if (entry.t === "begin") leaveInside();
+  if (entry.t === "inside") moveInside(entry.inside);
+  else if (isOfCluster(entry)) follow(entry);
+}
+
 /** The note that says that this device has left the class. */
 let noteOfLeaving = 0;
 
@@ -72,7 +79,7 @@ export function comeBack(): void {
   select(null);
   dismiss(noteOfLeaving);
   set({ alone: false });
-  told.read(0, (entry) => isOfCluster(entry) && follow(entry))();
+  told.read(0, followStage)();
 }
 
 function hear(entry: ClassEntry): void {
@@ -80,8 +87,8 @@ function hear(entry: ClassEntry): void {
   silentSeconds = 0;
   const { alone, quiet } = useJoining.getState();
   if (quiet) set({ quiet: false });
+  if (!alone) followStage(entry);
   if (isOfCluster(entry)) {
-    if (!alone) follow(entry);
     if (entry.t === "begin") set({ begun: true });
     if (entry.t === "stand") {
       set({ plays: entry.stand.playing });
@@ -89,7 +96,7 @@ function hear(entry: ClassEntry): void {
     }
   } else if (entry.t === "board") set({ board: entry.board });
   else if (entry.t === "tally") set({ tally: entry });
-  else if (!calls.has(entry.id)) {
+  else if (entry.t === "come-back" && !calls.has(entry.id)) {
     calls.add(entry.id);
     if (!alone) return;
     comeBack();

@@ -3,6 +3,7 @@ import { REPLACED, type ClassEntry } from "../../class/entry";
 import { KeptLog } from "../../class/kept-log";
 import { piecesOf } from "../../class/pieces";
 import { useBoard } from "../store/board";
+import { useInside } from "../store/inside";
 import { lead } from "../store/lockstep";
 
 export const told = new KeptLog<ClassEntry>(REPLACED.class);
@@ -16,6 +17,11 @@ function tellTally(): void {
   const { board, tally } = useBoard.getState();
   const question = board?.question?.id;
   if (question !== undefined && tally !== null) tell({ t: "tally", question, counts: tally });
+}
+
+function tellInside(): void {
+  const { place, following, told: station } = useInside.getState();
+  tell({ t: "inside", inside: { place, following, told: station } });
 }
 
 /** After so long nobody is called back any more, also where everything is told anew (ms). */
@@ -34,7 +40,9 @@ export function beginTelling(): void {
     if (entry.t !== "begin") return;
     tell({ t: "board", board: useBoard.getState().board });
     tellTally();
+    if (useInside.getState().place) tellInside();
   });
+  useInside.subscribe(tellInside);
   useBoard.subscribe((now, before) => {
     if (now.board !== before.board) tell({ t: "board", board: now.board });
     if (now.tally !== before.tally) tellTally();

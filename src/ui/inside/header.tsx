@@ -1,6 +1,9 @@
 /** Where one is, the way out, and the way to the same component on other machines. */
 import type { ReactNode } from "react";
 import type { InsideView } from "../../scene/inside/types";
+import { meantWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-actions";
+import { contextOf, isEnabled, perform } from "../actions/registry";
+import type { Action } from "../actions/types";
 import { Button } from "../components/button";
 import { healthFacts } from "../i18n/health";
 import { insideWords } from "../i18n/inside";
@@ -71,6 +74,31 @@ function Trouble(): ReactNode {
   );
 }
 
+/** The ledger is out of sight, and every component has work to do when a workload is scaled. */
+function Scale(): ReactNode {
+  const workload = useCluster((state) => meantWorkload({ scene: sceneOf(state), entity: null }));
+  const context = contextOf(null);
+  const button = (action: Action, sign: string): ReactNode => (
+    <Button
+      aria-label={action.label(context)}
+      disabled={!isEnabled(action, context)}
+      onClick={() => perform(action, contextOf(null))}
+    >
+      {sign}
+    </Button>
+  );
+  return (
+    workload && (
+      <div className="scale" role="group" aria-label={workload.name}>
+        <span>{workload.name}</span>
+        {button(scaleDownAction, "−")}
+        <b>{workload.want}</b>
+        {button(scaleUpAction, "+")}
+      </div>
+    )
+  );
+}
+
 export function Header({ view }: { readonly view: InsideView }): ReactNode {
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
   const { frame } = insideWords();
@@ -83,6 +111,7 @@ export function Header({ view }: { readonly view: InsideView }): ReactNode {
         <span>{host} ›</span> {view.component}
       </h2>
       <Trouble />
+      <Scale />
       <nav className="map" aria-label={frame.map}>
         <MapRow kind="masters" view={view} />
         <MapRow kind="workers" view={view} />

@@ -15,6 +15,7 @@ import { draw } from "./draw";
 import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
+import { useAddress, useGrowing, useSilentStory } from "./use-opening";
 import { useView, type Answer } from "./use-view";
 import { useWalk } from "./use-walk";
 
@@ -131,10 +132,9 @@ export function Inside({ place }: { readonly place: InsidePlace }): ReactNode {
   const section = useRef<HTMLElement>(null);
   const { frame } = insideWords();
   useNewest();
-  useEffect(() => {
-    // The button that opened it is gone. Who types elsewhere keeps the focus.
-    if (document.activeElement === document.body) section.current?.focus();
-  }, []);
+  useGrowing(section);
+  useAddress(place);
+  useSilentStory();
   return (
     <section ref={section} id="stage" className="inside" aria-label={frame.label} tabIndex={-1}>
       {answer instanceof Error ? (

@@ -1,7 +1,8 @@
 /**
  * A session as a link: its text, deflated, in the part of the address that browsers send to no server.
- * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM`
+ * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT`
  */
+import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/components";
 import { type Entity, ENTITY_KINDS, entityMark, entityOfMark } from "../store/entity-mark";
 import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";
@@ -12,6 +13,8 @@ export interface View {
   readonly at: number | undefined;
   readonly selected: Entity | null;
   readonly camera: Camera | null;
+  /** The component that is open. */
+  readonly inside?: InsidePlace | undefined;
 }
 
 const VERSION = "1";
@@ -21,12 +24,13 @@ export const LONGEST_LINK = 8000;
 const LARGEST_TEXT = 50 * 1024 * 1024;
 
 /** The fragment for a session's text and what is shown of it. */
-export async function fragmentOf(text: string, { at, selected, camera }: View): Promise<string> {
+export async function fragmentOf(text: string, { at, selected, camera, inside }: View): Promise<string> {
   const parts = [`s=${VERSION}.${await pack(text)}`];
   if (at !== undefined) parts.push(`at=${Math.round(at)}`);
   if (selected && ENTITY_KINDS[selected.kind].keeps)
     parts.push(`on=${entityMark(selected.kind, encodeURIComponent(selected.id))}`);
   if (camera) parts.push(`eye=${Math.round(camera.x)},${Math.round(camera.y)},${camera.zoom.toFixed(2)}`);
+  if (inside) parts.push(`inside=${encodeURIComponent(pathOfPlace(inside)).replaceAll("%2F", "/")}`);
   return `#${parts.join("&")}`;
 }
 
@@ -51,6 +55,10 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     );
   const text = await unpack(data, LARGEST_TEXT);
   const at = Number(values.get("at") ?? Number.NaN);
-  const view = { selected: entityOf(values.get("on")), camera: cameraOf(values.get("eye")) };
+  const view = {
+    selected: entityOf(values.get("on")),
+    camera: cameraOf(values.get("eye")),
+    inside: placeOfPath(values.get("inside") ?? "") ?? undefined,
+  };
   return { text, view: { ...view, at: Number.isFinite(at) ? at : undefined } };
 }

@@ -4,6 +4,7 @@ import { text } from "../i18n/text";
 import { tellText } from "../i18n/tell";
 import { clockText } from "../i18n/units";
 import { currentScene, useCluster } from "../store/cluster-store";
+import { lookInside, useInside } from "../store/inside";
 import { openSession } from "../store/session";
 import { lookAtTime } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
@@ -14,8 +15,9 @@ import { fragmentOf, readLink } from "./link";
 export async function linkNow(): Promise<string> {
   const { looking } = useCluster.getState();
   const { selected, camera } = useUi.getState();
+  const inside = useInside.getState().place ?? undefined;
   const saved = await tell({ t: "save", brief: true });
-  return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera }));
+  return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, inside }));
 }
 
 /** Opens a link, and shows what it showed. */
@@ -24,6 +26,7 @@ export async function openLink(link: string, open: typeof openSession = openSess
   await open(saved);
   useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
   if (view.at !== undefined) lookAtTime(view.at);
+  if (view.inside) lookInside(view.inside);
 }
 
 /** A session from its text, or from a link to it. */

@@ -2,11 +2,12 @@
  * Plays a lesson on the stage: sets the cluster up, waits for the answer, watches what the learner does, and says what
  * is still missing. All that it does to the cluster, a user could do.
  */
-import type { Sight, Verdict } from "../../lessons/judge/judge";
+import { withNames, type Sight, type Verdict } from "../../lessons/judge/judge";
 import { attempt } from "../actions/requests";
 import { takeLessonDeeds } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { LiveScene } from "../store/fold";
+import { leaveInside, lookInside, useInside } from "../store/inside";
 import { recorded, witness } from "../store/picture";
 import { send } from "../store/session";
 import { switchTo } from "../store/time-travel";
@@ -86,6 +87,7 @@ export async function reopenLesson(shelved: Shelved, step: number): Promise<void
   }
   if (turn !== mine) return;
   set({ mishaps: way.mishaps, ready: true });
+  showInside();
   rememberPlace();
   look(sceneNow());
   if (left.plays) await send({ t: "play" });
@@ -109,6 +111,7 @@ export async function changeLesson(shelved: Shelved): Promise<void> {
     answer: at < 0 ? null : at,
     verdicts: [],
   });
+  showInside();
   rememberPlace();
   look(sceneNow());
 }
@@ -140,6 +143,7 @@ export async function toStep(at: number): Promise<void> {
   stopTelling();
   stopHurry();
   clearStage();
+  leaveInside();
   closeLentTerminal();
   forgetAnswers();
   const phase = step.question === undefined ? "work" : "predict";
@@ -149,7 +153,17 @@ export async function toStep(at: number): Promise<void> {
   await arriving;
   if (turn !== mine) return;
   set({ names: way.names, mishaps: way.mishaps, ready: true });
+  showInside();
   if (get().phase === "work") await beginWork();
+}
+
+/** Opens the component that the step is about. */
+function showInside(): void {
+  const place = stepNow(get())?.inside;
+  if (!place) return;
+  const wanted = { ...place, host: place.host && withNames(place.host, get().names) };
+  // What has been told there is not told again.
+  if (JSON.stringify(wanted) !== JSON.stringify(useInside.getState().place)) lookInside(wanted);
 }
 
 /** Time goes on, unless something is to be seen first. */
@@ -193,6 +207,7 @@ export async function showMe(): Promise<void> {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
       set({ names: way.names, aside: isAside ? own : null });
+      showInside();
       openTerminalFor(step);
       await send({ t: "play" });
     };

@@ -2,9 +2,12 @@
  * What can be selected marks itself with one attribute, `data-entity="kind:id"`; the stage listens once, at its
  * root, and finds out what was meant. Ten thousand pods then need no closures of their own.
  */
-import type { PointerEvent as ReactPointerEvent, KeyboardEvent, MouseEvent } from "react";
+import type { DragEvent, PointerEvent as ReactPointerEvent, KeyboardEvent, MouseEvent } from "react";
 
 export { entityMark } from "../store/entity-mark";
+import { bindPod, POD_DRAG_TYPE } from "../actions/binding";
+import { openInside, placeOfEntity } from "../actions/inside-actions";
+import { currentScene } from "../store/cluster-store";
 import { type Entity, entityOfMark } from "../store/entity-mark";
 import { inspect, openMenu, select, useUi } from "../store/ui-store";
 
@@ -25,6 +28,13 @@ function openAt(element: Element, entity: Entity): void {
   openMenu(entity, box.left + Math.min(box.width, 40), box.top + Math.min(box.height, 28));
 }
 
+/** The machine that a waiting pod is dragged over. */
+function dropTarget({ target, dataTransfer }: DragEvent): string | undefined {
+  if (!(target instanceof Element) || !dataTransfer.types.includes(POD_DRAG_TYPE)) return undefined;
+  const host = target.closest("[data-host]")?.getAttribute("data-host") ?? "";
+  return currentScene()?.hosts[host]?.node ? host : undefined;
+}
+
 /** Handlers for the element around everything that is marked. */
 export const entityHandlers = {
   onClick: (event: MouseEvent): void => {
@@ -33,7 +43,9 @@ export const entityHandlers = {
   },
   onDoubleClick: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
-    if (hit && hit.entity.kind !== "link") inspect(hit.entity);
+    const place = placeOfEntity(hit?.entity ?? null);
+    if (place) openInside(place);
+    else if (hit && hit.entity.kind !== "link") inspect(hit.entity);
   },
   onContextMenu: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
@@ -47,7 +59,17 @@ export const entityHandlers = {
     const hit = entityAt(event.target);
     if (!hit || hit.element !== event.target) return;
     event.preventDefault();
-    openAt(hit.element, hit.entity);
+    const place = event.key === "Enter" && placeOfEntity(hit.entity);
+    if (place) openInside(place);
+    else openAt(hit.element, hit.entity);
+  },
+  onDragOver: (event: DragEvent): void => {
+    if (dropTarget(event)) event.preventDefault();
+  },
+  onDrop: (event: DragEvent): void => {
+    const pod = currentScene()?.pods[event.dataTransfer.getData(POD_DRAG_TYPE)];
+    const node = dropTarget(event);
+    if (pod && node) bindPod(pod, node);
   },
   onPointerDown: (event: ReactPointerEvent): void => {
     if (event.pointerType !== "touch") return;

@@ -1,5 +1,6 @@
 import { memo } from "react";
 import type { ReactNode } from "react";
+import { POD_DRAG_TYPE } from "../actions/binding";
 import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { PodCell } from "./pod-cell";
@@ -33,15 +34,21 @@ export const WaitingRow = memo(function WaitingRow({
     <div className="waiting">
       <span>{text.stage.waiting}</span>
       {pods.slice(0, shown).map((pod) => (
-        <PodCell
+        <div
           key={pod.uid}
-          pod={pod}
-          level="name"
-          truth={truth}
-          selected={pod.uid === selected}
-          born={false}
-          letters={letters + 2}
-        />
+          className="nopan flex"
+          draggable
+          onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
+        >
+          <PodCell
+            pod={pod}
+            level="name"
+            truth={truth}
+            selected={pod.uid === selected}
+            born={false}
+            letters={letters + 2}
+          />
+        </div>
       ))}
       {pods.length > shown && <b>{text.stage.more(pods.length - shown)}</b>}
       <VolumesOf host="" />

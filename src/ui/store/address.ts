@@ -2,13 +2,16 @@
 
 export const LESSON_PARTS = ["lesson", "step", "course"] as const;
 
+/** The one that the first page offers. */
+export const FIRST_LESSON = "42-masters-and-workers";
+
 /** Does an address, or its last part, carry a session? */
 export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.test(link);
 
-/** As it is, but for the lesson: whoever opens it gets what stands behind the `#`. */
+/** As it is, but for the lesson and the open component: whoever opens it gets what stands behind the `#`. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);
-  for (const part of LESSON_PARTS) address.searchParams.delete(part);
+  for (const part of [...LESSON_PARTS, "inside"]) address.searchParams.delete(part);
   address.hash = fragment;
   return address.href;
 }

@@ -1,28 +1,25 @@
 /** Which component is open in the place of the machines, and how far its round has been told. */
 import { create } from "zustand";
-import { placeOfPath, type InsidePlace } from "../../shared/components";
+import { placeOfPath, type InsidePlace, type InsideState } from "../../shared/components";
 
-export interface InsideState {
-  /** null: the machines are shown. */
-  readonly place: InsidePlace | null;
-  /** The user's last action is followed from component to component. */
-  readonly following: boolean;
-  /** The station that is told, of which round. A round that is not named here is told from its first. */
-  readonly told: { readonly round: number; readonly station: number } | null;
+interface Opening {
+  /** Where the card stood that was opened. */
+  readonly origin?: DOMRect | undefined;
 }
 
 const asked = new URLSearchParams(typeof location === "undefined" ? "" : location.search).get("inside");
 
-export const useInside = create<InsideState>()(() => ({
+export const useInside = create<InsideState & Opening>()(() => ({
   place: placeOfPath(asked ?? ""),
   following: false,
   told: null,
 }));
 
-export const lookInside = (place: InsidePlace): void =>
-  useInside.setState({ place, following: false, told: null });
+export const lookInside = (place: InsidePlace, origin?: DOMRect): void =>
+  useInside.setState({ place, following: false, told: null, origin });
 
-export const leaveInside = (): void => useInside.setState({ place: null, following: false, told: null });
+export const leaveInside = (): void =>
+  useInside.setState({ place: null, following: false, told: null, origin: undefined });
 
 /** Until some component has noticed the action, the API server is shown. */
 export const followAction = (): void =>

@@ -14,6 +14,7 @@ import type {
 import { joinBridge, offersBridge } from "./bridge";
 import { useCluster } from "./cluster-store";
 import { forgetForeseen, hearForeseen } from "./foreseen";
+import { leaveInside } from "./inside";
 import { forgetRecordings, onBranches, onFilm, onFrame, onSnapshot } from "./picture";
 import { hearTerminal } from "./terminal-news";
 import { comeBack, forgetWaiting, settleHere } from "./time-travel";
@@ -74,6 +75,8 @@ export const beforeLeaving = (work: () => Promise<unknown>): void => {
 };
 
 function anotherSession(given: number): void {
+  // The address of the page may ask for a component of the first one.
+  if (useCluster.getState().session > 0) leaveInside();
   useCluster.setState(({ session }) => ({ session: session + 1, given }));
   useUi.setState({ comparing: null, wondering: false });
 }

@@ -5,6 +5,7 @@ import type { CSSProperties, ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { once } from "../components/button";
 import { InTurn } from "../components/in-turn";
+import { readingTime } from "../components/reading-time";
 import { styleVars } from "../components/style-vars";
 import { text } from "../i18n/text";
 import { withShortNames } from "../i18n/short-names";
@@ -16,6 +17,8 @@ import { isHeld, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
 import { linger } from "../store/time-travel";
 import type { CaptionView } from "../../worker/protocol/protocol";
+import { CourseOffer } from "./course-offer";
+import { How } from "./how";
 
 let areLoaded = false;
 /** What moves the sentence. Where it does not arrive, the sentence stands there at once. */
@@ -28,15 +31,8 @@ const loadFeatures = () =>
     () => new Promise<never>(() => undefined),
   );
 
-/** So fast people read who see a picture as well: before the first word, and for each letter (ms). */
-const BEGIN_MS = 900;
-const LETTER_MS = 38;
 /** What is asked about stays as long as the picture can wait. */
 const LONGER_MS = 60_000;
-
-/** How long it takes to read, in milliseconds. */
-export const readingTime = ({ sentence, more }: Spoken): number =>
-  BEGIN_MS + LETTER_MS * (sentence.length + more.length);
 
 /** Draws what is no name. */
 type Say = (words: string) => ReactNode;
@@ -108,10 +104,16 @@ function Greeting(): ReactNode {
   const invitation = text.story.invite(withShortNames(config)(host));
   const greeting = (
     <>
-      <p className="said" style={lettersOf(follows || learns ? welcome : `${welcome}${invitation}`)}>
+      <p
+        className="said"
+        style={lettersOf(follows || learns ? welcome : `${welcome}${invitation}${text.story.course}`)}
+      >
         {welcome}
       </p>
-      <p className="more" style={lettersOf(`${text.story.hint}${follows || learns ? "" : invitation}`)}>
+      <p
+        className="more"
+        style={lettersOf(`${text.story.hint}${follows || learns ? "" : invitation + text.story.course}`)}
+      >
         {text.story.hint}
       </p>
     </>
@@ -128,6 +130,7 @@ function Greeting(): ReactNode {
       >
         {invitation}
       </button>
+      {!twin && <CourseOffer />}
     </div>
   );
 }
@@ -189,6 +192,7 @@ function Beat({ beat, asked, onAsk }: BeatProps): ReactNode {
           {say(spoken.more, spoken.sentence)}
         </p>
       )}
+      <How caption={beat} />
       <i className="reading" data-held={held} style={{ animationDuration: `${ms}ms` }} />
     </>
   );

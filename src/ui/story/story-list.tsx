@@ -10,6 +10,7 @@ import { lookAtCaption } from "../store/time-travel";
 import { select } from "../store/ui-store";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { Sentence } from "./caption";
+import { How } from "./how";
 
 const SHOWN = 120;
 /** What follows the instant that is looked at. */
@@ -83,6 +84,7 @@ export function StoryList(): ReactNode {
         {rows.map((caption, row) => (
           <li
             key={caption.id}
+            className="flex items-start gap-2"
             ref={row === place ? intoView : undefined}
             style={{ paddingLeft: `calc(${indents.get(caption.id) ?? 0} * min(18px, 2vw))` }}
           >
@@ -104,6 +106,7 @@ export function StoryList(): ReactNode {
                 <Sentence caption={caption} />
               </span>
             </button>
+            <How caption={caption} />
           </li>
         ))}
       </ol>

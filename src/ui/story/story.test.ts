@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { placeOf, readingTime } from "./caption";
+import { readingTime } from "../components/reading-time";
+import { placeOf } from "./caption";
 import { depths, sinceOpened } from "./story-list";
 
 const caption = (id: number, weight: 0 | 1 | 2, at = id, cause = 0): CaptionView => ({

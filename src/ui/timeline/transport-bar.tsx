@@ -4,6 +4,7 @@ import {
   ChevronLast,
   ChevronUp,
   ExternalLink,
+  Footprints,
   Pause,
   Play,
   SkipBack,
@@ -22,6 +23,7 @@ import {
   undoAction,
   undoLabel,
 } from "../actions/global-actions";
+import { followItAction } from "../actions/inside-actions";
 import { labelWithKey } from "../actions/keys";
 import { leaveAction } from "../actions/present";
 import { perform } from "../actions/registry";
@@ -97,6 +99,7 @@ function DockButton(props: {
 export function TransportBar({ children }: { readonly children?: ReactNode }): ReactNode {
   const playing = useCluster((state) => flowOf(state).playing);
   const canUndo = useCluster((state) => state.clock.canUndo);
+  const hasActed = useCluster((state) => state.clock.done > 0);
   const undoWords = useCluster(undoLabel);
   const dock = useUi((state) => state.dock);
   const present = useUi((state) => state.present);
@@ -129,6 +132,16 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
         <Track />
         <BranchesMenu />
         <Clock />
+        <Button
+          className="flex-none"
+          aria-label={text.menu.followIt}
+          title={labelWithKey(text.menu.followItHint, followItAction.id)}
+          disabled={!hasActed}
+          onClick={() => perform(followItAction)}
+        >
+          <Footprints size={15} aria-hidden />
+          <span className="max-lg:hidden">{text.menu.followIt}</span>
+        </Button>
       </div>
       {children}
       {embedded ? (

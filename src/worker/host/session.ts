@@ -176,12 +176,12 @@ export class Session {
     play: () => void (this.pacer.playing = true),
     pause: () => void (this.pacer.playing = false),
     pace: ({ pace }) => void (this.pacer.pace = pace),
-    step: ({ kind }) => {
+    step: ({ kind, patient = false }) => {
       this.pacer.playing = false;
       const cluster = this.#need();
       return stepTo(cluster, kind, {
         ...needed(this.#film).outlook(),
-        awaited: this.#desk.isAwaited(cluster),
+        awaited: patient || this.#desk.isAwaited(cluster),
       });
     },
     linger: ({ beat, ms }) => {

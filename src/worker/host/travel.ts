@@ -1,7 +1,7 @@
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
 import { forgetTwinsBut } from "../../sim/cluster/twin/twins";
-import { sessionReader, writeSession, type SavedLine } from "../../sim/cluster/saved";
+import { isUncomparable, sessionReader, writeSession, type SavedLine } from "../../sim/cluster/saved";
 import { keepRecords } from "../../scene/archive";
 import type {
   BranchesView,
@@ -225,7 +225,7 @@ export class Travel {
     const { entries, time, engine = ENGINE, checkpoints = [] } = aim;
     const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
     const life = Cluster.relive(history, time, this.#options);
-    const mayDiffer = engine !== ENGINE && checkpoints.every(({ seen }) => seen === undefined);
+    const mayDiffer = isUncomparable(history);
     let film: Film | undefined;
     let scene: Scene | undefined;
     for (;;) {

@@ -112,7 +112,7 @@ export type PageRequest =
   | { readonly t: "pace"; readonly pace: Pace }
   /** How long it takes to read a beat, in wall milliseconds: the page knows its words. */
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
-  | { readonly t: "step"; readonly kind: StepKind }
+  | { readonly t: "step"; readonly kind: StepKind; readonly patient?: boolean }
   /** Run as fast as it goes until this virtual time (µs since boot), then pause. */
   | { readonly t: "run-until"; readonly time: number }
   /** Back to just before the last action. */

@@ -6,7 +6,6 @@ export const selected: Pick<Words["text"], "selection" | "inspector"> = {
     label: "Was sich tun lässt",
     hint: "Wähle eine Maschine, einen Pod oder einen Workload aus, um etwas damit zu tun.",
     more: "Mehr",
-    open: "Öffnen",
     crash: "Absturz",
     delete: "Löschen",
     image: "Image…",

@@ -217,7 +217,10 @@ export const text: Words["text"] = {
   },
 
   menu: {
-    controllers: "Controller öffnen",
+    lookInside: "Hineinsehen",
+    followIt: "Verfolgen",
+    followItHint: "Deine letzte Aktion durch die Komponenten verfolgen",
+    bind: "Binden an…",
     of: (label, name) => `${name}: ${label}`,
     imageOf: (name) => `${name}: Image setzen…`,
     inspect: "Untersuchen",
@@ -255,6 +258,7 @@ export const text: Words["text"] = {
   },
 
   ask: {
+    bind: (name) => `Welche Maschine für ${name}?`,
     scale: (name) => `Wie viele Replicas von ${name}?`,
     image: (name) => `Welches Image für ${name}?`,
     ok: "OK",

@@ -5,7 +5,6 @@ export const selected = {
     label: "What can be done",
     hint: "Select a machine, a pod or a workload to act on it.",
     more: "More",
-    open: "Open",
     crash: "Crash",
     delete: "Delete",
     image: "Image…",

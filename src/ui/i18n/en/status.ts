@@ -29,6 +29,9 @@ export const status = {
     hint: "Each green box is a pod. Click any part to see what it does.",
     restored: (when: string) =>
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is where it stood.`,
+    how: "How?",
+    course: "Start the course",
+    courseHint: "The parts of a cluster: nine short lessons",
     offers: "What you could do now",
     back: "Go back to before that",
     invite: (host: string) => `Pull the plug of ${host}`,

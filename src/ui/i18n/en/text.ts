@@ -215,7 +215,10 @@ export const text = {
   },
 
   menu: {
-    controllers: "Open its controllers",
+    lookInside: "Look inside",
+    followIt: "Follow it",
+    followItHint: "Follow your last action through the components",
+    bind: "Bind to…",
     /** An action together with what it acts on. */
     of: (label: string, name: string) =>
       label.endsWith("…") ? `${label.slice(0, -1)} ${name}…` : `${label} ${name}`,
@@ -255,6 +258,7 @@ export const text = {
   },
 
   ask: {
+    bind: (name: string) => `Which machine for ${name}?`,
     scale: (name: string) => `How many replicas of ${name}?`,
     image: (name: string) => `Which image for ${name}?`,
     ok: "OK",

@@ -1,0 +1,31 @@
+/** `show: inside kubelet on worker-2`: which component a step opens. */
+import { placeOfPath, type InsidePlace } from "../../shared/components";
+
+const MANAGER = "kube-controller-manager";
+
+/** What a lesson can say, each with its path as an address has it. */
+export const INSIDE_NAMES: ReadonlyMap<string, string> = new Map([
+  ["api server", "kube-apiserver"],
+  ["etcd", "etcd"],
+  ["scheduler", "kube-scheduler"],
+  ["controller manager", MANAGER],
+  ["deployment controller", `${MANAGER}/deployment-controller`],
+  ["replicaset controller", `${MANAGER}/replicaset-controller`],
+  ["node controller", `${MANAGER}/node-lifecycle-controller`],
+  ["endpoints controller", `${MANAGER}/endpoints-controller`],
+  ["endpointslice controller", `${MANAGER}/endpointslice-controller`],
+  ["serviceaccount controller", `${MANAGER}/serviceaccount-controller`],
+  ["token controller", `${MANAGER}/serviceaccount-token-controller`],
+  ["cloud controller manager", "cloud-controller-manager"],
+  ["kubelet", "kubelet"],
+  ["containerd", "containerd"],
+  ["kube-proxy", "kube-proxy"],
+]);
+
+/** Its host may still be a `{name}`. */
+export function readInside(said: string): InsidePlace | undefined {
+  const words = said.split(/\s+/).join(" ");
+  const [, name = "", host] = /^inside (?:the )?(.+?)(?: on (\S+))?$/i.exec(words) ?? [];
+  const place = placeOfPath(INSIDE_NAMES.get(name.toLowerCase()) ?? name);
+  return place ? { ...place, host: host ?? place.host } : undefined;
+}

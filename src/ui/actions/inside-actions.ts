@@ -1,0 +1,59 @@
+/** The ways into a component. */
+import { placeOfPath, type InsidePlace } from "../../shared/components";
+import type { CaptionView } from "../../worker/protocol/protocol";
+import { text } from "../i18n/text";
+import { currentScene, useCluster } from "../store/cluster-store";
+import type { Entity } from "../store/entity-mark";
+import { followAction, lookInside } from "../store/inside";
+import { comeBack } from "../store/time-travel";
+import { useUi } from "../store/ui-store";
+import type { Action } from "./types";
+
+/** The id of a process is its path. */
+export const placeOfEntity = (entity: Entity | null): InsidePlace | null =>
+  entity?.kind === "process" ? placeOfPath(entity.id) : null;
+
+/** What would lie over the view, or stand in its place, goes. */
+const makeWay = (): void =>
+  useUi.setState({ inspecting: false, legend: false, cutting: false, wondering: false, comparing: null });
+
+export function openInside(place: InsidePlace): void {
+  const card = document.querySelector(
+    `[data-entity="${CSS.escape(`process:${place.host}/${place.component}`)}"]`,
+  );
+  makeWay();
+  lookInside(place, card?.getBoundingClientRect());
+}
+
+/** Where to look for the round behind a sentence. The worker knows better, if that round is still kept. */
+export function placeBehind({ id, at, until, path = [], about }: CaptionView): InsidePlace {
+  const { hosts = {} } = currentScene() ?? {};
+  const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);
+  const [place] = [...path, ...about, ...machines].flatMap((one) => placeOfPath(one) ?? []);
+  return { component: "kube-apiserver", ...place, behind: { fact: id, at: until ?? at } };
+}
+
+export const lookInsideAction: Action = {
+  id: "look-inside",
+  group: "selected",
+  main: () => text.menu.lookInside,
+  label: () => text.menu.lookInside,
+  shown: ({ entity }) => placeOfEntity(entity) !== null,
+  perform: ({ entity }) => {
+    const place = placeOfEntity(entity);
+    if (place) openInside(place);
+  },
+};
+
+export const followItAction: Action = {
+  id: "follow-it",
+  group: "view",
+  keys: ["G"],
+  label: () => text.menu.followIt,
+  enabled: () => useCluster.getState().clock.done > 0,
+  perform: () => {
+    if (useCluster.getState().looking) comeBack();
+    makeWay();
+    followAction();
+  },
+};

@@ -1,0 +1,74 @@
+/** What opening a component does to the page: the card grows into the view, the address names it, the story is silent. */
+import { useEffect, useLayoutEffect, type RefObject } from "react";
+import { pathOfPlace, type InsidePlace } from "../../shared/components";
+import { setAddress } from "../store/address";
+import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
+import { focusEntity } from "../store/entity-mark";
+import { useInside } from "../store/inside";
+import { linger } from "../store/time-travel";
+import { useUi } from "../store/ui-store";
+
+const TIMING = { duration: 260, easing: "ease-out" };
+
+const keyframeOf = ({ x, y, width, height }: DOMRect, opacity: number): Keyframe => ({
+  left: `${x}px`,
+  top: `${y}px`,
+  width: `${width}px`,
+  height: `${height}px`,
+  opacity,
+});
+
+/** A card without content goes from one place to the other, over whatever is drawn meanwhile. */
+function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
+  if (!from || !to || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+  const card = Object.assign(document.createElement("div"), { className: "inside-morph" });
+  document.body.append(card);
+  card
+    .animate([keyframeOf(from, 1), keyframeOf(to, 0.2)], TIMING)
+    .addEventListener("finish", () => card.remove());
+}
+
+/** The element that had the focus is gone. Who types elsewhere keeps it. */
+const isFocusLost = (): boolean => document.activeElement === document.body;
+
+export function useGrowing(section: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const { current } = section;
+    const { origin } = useInside.getState();
+    morph(origin, current?.getBoundingClientRect());
+    if (isFocusLost()) current?.focus();
+    return () => {
+      morph(current?.getBoundingClientRect(), origin);
+      setTimeout(() => {
+        const { selected } = useUi.getState();
+        if (selected && isFocusLost()) focusEntity(selected);
+      }, TIMING.duration);
+    };
+  }, [section]);
+}
+
+function noteInAddress(path: string | null): void {
+  const address = new URL(location.href);
+  if (path === address.searchParams.get("inside")) return;
+  if (path === null) address.searchParams.delete("inside");
+  else address.searchParams.set("inside", path);
+  address.search = address.search.replaceAll("%2F", "/");
+  setAddress(address);
+}
+
+export function useAddress(place: InsidePlace): void {
+  const path = pathOfPlace(place);
+  useEffect(() => noteInAddress(path), [path]);
+  useEffect(() => () => noteInAddress(null), []);
+}
+
+/** Long enough for the view to find a round of that moment, and to hold time for it (ms). */
+const GLANCE_MS = 450;
+
+/** Nobody reads the sentences of the story meanwhile, so time does not wait for them. */
+export function useSilentStory(): void {
+  const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
+  useEffect(() => {
+    if (beat !== undefined) linger(beat, GLANCE_MS);
+  }, [beat]);
+}

@@ -1,0 +1,24 @@
+/** For who is new: the first lesson of the first course. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { text } from "../i18n/text";
+import { FIRST_LESSON, setAddress } from "../store/address";
+import { embedded, useUi } from "../store/ui-store";
+
+/** The lessons read the address when they open. */
+function startCourse(): void {
+  const address = new URL(location.href);
+  address.searchParams.set("lesson", FIRST_LESSON);
+  setAddress(address);
+  useUi.setState({ learning: true });
+}
+
+export function CourseOffer(): ReactNode {
+  const isBusy = useUi(({ present, learning }) => present || learning);
+  if (isBusy || embedded) return null;
+  return (
+    <Button className="course-offer" title={text.story.courseHint} onClick={startCourse}>
+      {text.story.course}
+    </Button>
+  );
+}
