@@ -1,7 +1,50 @@
+/** Inside an API server: one request at its gates, and the newest others. */
+import { RequestRound } from "../../sim/apiserver/request-round";
+import type { Round } from "../../sim/kernel/round";
+import { MS } from "../../sim/kernel/time";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { Reader } from "./reader";
+import { isOperators, isRead, requestBrief, requestView } from "./request-view";
+
+/** A client that reads an object in order to change it has done so by then. */
+const PREPARING = 200 * MS;
+
+/** What components write beside their work. */
+const isChore = ({ info }: RequestRound): boolean =>
+  /^(?:events|leases)$|reviews$/.test(info.resource) || info.subresource === "token";
+
+const isDenied = ({ answer }: RequestRound): boolean => answer?.status === 401 || answer?.status === 403;
+
+/** Before it asks what it was told to, kubectl asks what the server serves. */
+const isDiscovery = ({ info }: RequestRound): boolean =>
+  !info.isResource && /^\/(?:api|openapi)/.test(info.path);
+
+function matters(round: Round): boolean {
+  if (!(round instanceof RequestRound)) return false;
+  if (isOperators(round)) return !isDiscovery(round) || isDenied(round);
+  return !isChore(round) && (!isRead(round) || isDenied(round));
+}
+
+const isOperatorsWrite = (round: Round): boolean =>
+  round instanceof RequestRound && isOperators(round) && !isRead(round);
+
+/** A read that only prepares a write, or may yet turn out to. */
+function isAside(round: Round): boolean {
+  if (!(round instanceof RequestRound) || !isRead(round)) return false;
+  if (!isOperators(round)) return true;
+  const { client, process, info } = round;
+  if (process.kernel.rounds?.trail?.rounds.some(isOperatorsWrite)) return true;
+  return client.alive && info.verb === "get" && !isDenied(round) && process.now - round.at < PREPARING;
+}
 
 export const apiserverReader: Reader<ApiserverPicture> = {
-  matters: () => true,
-  picture: () => ({ kind: "apiserver" }),
+  matters,
+  isAside,
+  picture: ({ round, rounds, time }) => ({
+    kind: "apiserver",
+    request: round instanceof RequestRound ? requestView(round, time) : undefined,
+    requests: rounds.flatMap((one) =>
+      one instanceof RequestRound && (one === round || matters(one)) ? requestBrief(one, time) : [],
+    ),
+  }),
 };

@@ -1,4 +1,117 @@
-import type { EtcdPicture } from "./etcd-types";
-import type { Reader } from "./reader";
+/** Inside etcd: the newest entries in the logs of all members, and the keys of one. */
+import { at } from "../../shared/record";
+import { LOOPBACK } from "../../sim/apiserver/auth/user";
+import { StoredValue } from "../../sim/apiserver/storage/stored-value";
+import { memberOf } from "../../sim/cluster/member-of";
+import { EntryRound } from "../../sim/etcd/entry-round";
+import { REQUEST_TIMEOUT } from "../../sim/etcd/options";
+import type { Op } from "../../sim/etcd/records";
+import type { EtcdView } from "../../sim/etcd/view";
+import type { Host } from "../../sim/kernel/host";
+import type { Round } from "../../sim/kernel/round";
+import { keysView } from "./etcd-keys";
+import type { EntryBrief, EntryView, EtcdPicture } from "./etcd-types";
+import type { Reader, Visit } from "./reader";
+import { nameOf } from "./sync-view";
 
-export const etcdReader: Reader<EtcdPicture> = { matters: () => true, picture: () => ({ kind: "etcd" }) };
+const EARLIER = 3;
+const CHORES = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
+
+const opOf = (round: Round | undefined): Op | undefined =>
+  round instanceof EntryRound && round.body.method === "txn" ? round.body.success[0] : undefined;
+
+function valueOf(round: Round): StoredValue | undefined {
+  const op = opOf(round);
+  return op?.op === "put" && op.value instanceof StoredValue ? op.value : undefined;
+}
+
+function matters(round: Round): round is EntryRound {
+  const op = opOf(round);
+  return op !== undefined && !CHORES.test(op.key);
+}
+
+const appendedBy = ({ appended }: EntryRound, time: number): EntryRound["appended"] =>
+  appended && appended.at <= time ? appended : undefined;
+
+function briefOf(round: EntryRound, time: number): EntryBrief {
+  const { op, key = "" } = opOf(round) ?? {};
+  const { write, object } = valueOf(round) ?? {};
+  return {
+    id: round.id,
+    at: round.at,
+    index: appendedBy(round, time)?.entry.index,
+    deed: op === "delete" ? op : write?.verb === "bind" ? "bind" : (write?.type ?? "update"),
+    kind: object?.kind ?? key.split("/")[2] ?? "",
+    name: nameOf(key),
+  };
+}
+
+/** A machine, and its member if that can be asked: it runs, and the present is shown. */
+type Member = readonly [host: Host, live: EtcdView | undefined];
+
+function copyOf(round: EntryRound, [{ name }, live]: Member, time: number): EntryView["copies"][number] {
+  const appended = appendedBy(round, time);
+  if (!appended) return "missing";
+  const { index, term } = appended.entry;
+  if (live) {
+    const isInSnapshot =
+      live.termAt(index) === undefined && live.applied >= index && round.reply !== undefined;
+    if (live.termAt(index) !== term && !isInSnapshot) return "missing";
+    return live.applied >= index ? "applied" : live.durable >= index ? "stored" : "writing";
+  }
+  if ((round.appliedAt.get(name) ?? Infinity) <= time) return "applied";
+  if ((round.storedAt.get(name) ?? Infinity) <= time) return "stored";
+  return name === appended.leader && time < round.process.now ? "writing" : "missing";
+}
+
+function stateOf(round: EntryRound, members: readonly Member[], time: number): EntryView["state"] {
+  if ((round.endedAt ?? Infinity) <= time) return "committed";
+  const index = round.appended?.entry.index ?? Infinity;
+  if (members.some(([, live]) => live && live.applied >= index)) return "lost";
+  return time - round.at < REQUEST_TIMEOUT ? "waiting" : "late";
+}
+
+function entryView(round: EntryRound, members: readonly Member[], time: number): EntryView {
+  const { leader = "", voters = members.length } = appendedBy(round, time) ?? {};
+  return {
+    ...briefOf(round, time),
+    leader,
+    voters,
+    copies: members.map((member) => copyOf(round, member, time)),
+    state: stateOf(round, members, time),
+    revision:
+      at(round.reply, "value.succeeded") === true ? Number(at(round.reply, "value.revision")) : undefined,
+  };
+}
+
+function picture({ cluster: { kernel }, process, detail, time, round, rounds }: Visit): EtcdPicture {
+  const isNow = time >= kernel.now;
+  const members = [...kernel.network.hosts.values()]
+    .filter(({ kind }) => kind === "master")
+    .map((host): Member => [host, isNow ? memberOf(host) : undefined]);
+  const listed = rounds.filter(matters);
+  const indexOf = (one: EntryRound): number => appendedBy(one, time)?.entry.index ?? Infinity;
+  const upTo = (last: EntryRound): EntryRound[] => {
+    const before = listed.filter((one) => one.at <= last.at && indexOf(one) < indexOf(last));
+    return [...before.slice(-EARLIER).toSorted((a, b) => indexOf(a) - indexOf(b)), last];
+  };
+  const open = process && memberOf(process.host);
+  return {
+    kind: "etcd",
+    members: members.map(([{ name, powered }, live]) => ({
+      host: name,
+      role: isNow ? (live?.role ?? (powered ? "stopped" : "no-power")) : undefined,
+    })),
+    entries: round instanceof EntryRound ? upTo(round).map((one) => entryView(one, members, time)) : [],
+    rounds: listed.map((one) => briefOf(one, time)),
+    keys: open && keysView(open, detail || (opOf(round)?.key ?? "/registry/")),
+  };
+}
+
+export const etcdReader: Reader<EtcdPicture> = {
+  matters,
+  // What an API server writes on the way, such as the charge of a quota.
+  isAside: (round) => valueOf(round)?.write.user === LOOPBACK.name,
+  isShared: true,
+  picture,
+};

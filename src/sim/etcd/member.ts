@@ -30,6 +30,7 @@ import {
 import type { StateImage } from "./state-machine";
 import { Wal } from "./wal";
 import { WatchHub } from "./watch-hub";
+import { EntryRound, entryRound, noteAppended, noteStored } from "./entry-round";
 
 /** Somebody took the data folder away: a log that is open can still be written, a new file can not. */
 const DATA_GONE = "failed to save Raft snapshot: open snap: no such file or directory";
@@ -132,6 +133,9 @@ export class EtcdMember {
     const { context, now } = this.#kernel;
     const deadline = now + REQUEST_TIMEOUT;
     const seq = this.proposals.open({ exchange, started: now, deadline, quiet: context.quiet });
+    const { rounds } = this.#kernel;
+    if (!context.quiet) rounds?.keep(new EntryRound(this.process, exchange.call?.round.subject ?? "", body));
+    else if (rounds) this.process.quietRounds++;
     this.#enqueue(body, seq, context.id, context.quiet);
   }
 
@@ -174,6 +178,7 @@ export class EtcdMember {
         return;
       }
       this.#wal.write(ready);
+      if (this.#kernel.rounds) noteAppended(this.process, ready.entries, raft.membership.voters.length);
       if (ready.sync) {
         this.#writes.push(ready);
         if (!this.#syncing) this.#sync();
@@ -289,6 +294,7 @@ export class EtcdMember {
     for (; this.#covered > 0; this.#covered--) {
       const ready = this.#writes.shift() as Ready;
       this.raft.persisted();
+      if (this.#kernel.rounds) noteStored(this.process, ready.entries);
       this.#send(ready.afterSync);
     }
     if (this.#trimAfterSync > 0) {
@@ -312,6 +318,7 @@ export class EtcdMember {
   #applyRequest(entry: Entry): void {
     const { pid, seq, body } = entry.data as ReplicatedRequest;
     const { reply, events } = this.state.apply(body, this.#kernel.now);
+    if (this.#kernel.rounds) entryRound(entry)?.applied(this.process, reply);
     if (body.method === "leaseRevoke") this.#revoking.delete(body.lease);
     if (body.method === "compact" && reply.ok) this.log.compacted(body.revision);
     const waits = pid === this.process.pid && seq > 0;

@@ -19,6 +19,7 @@ import { serviceAccount } from "./service-account";
 import { storageObjectInUseProtection } from "./storage-protection";
 import { taintNodesByCondition } from "./taint-nodes-by-condition";
 import { mutatingWebhooks, validatingWebhooks } from "./webhooks";
+import { requestRound } from "../request-round";
 
 export const PLUGINS: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
@@ -58,13 +59,20 @@ export class AdmissionChain {
    * @param judges only those that come after validation, or only the others; default: all
    */
   *admit(attributes: AdmissionAttributes, judges?: boolean): Task<Verdict> {
+    const round = requestRound(this.#environment.process.kernel, attributes.user);
+    round?.enter(judges ? "admission" : "mutation");
+    if (round && !judges) round.defaulted = attributes.object;
     for (const plugin of this.#pluginsFor(attributes)) {
       if (judges !== undefined && judges !== (plugin.judges === true)) continue;
       const outcome = plugin.admit(attributes, this.#environment);
       if (outcome === undefined) continue;
+      const gate = plugin.judges ? "admission" : "mutation";
+      round?.enter(gate, plugin.name);
       const verdict = "kind" in outcome ? outcome : yield* outcome;
+      round?.enter(gate, verdict && plugin.name, verdict);
       if (verdict !== undefined) return verdict;
     }
+    if (round && !judges) round.mutated = attributes.object;
     return undefined;
   }
 

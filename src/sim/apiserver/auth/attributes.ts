@@ -19,5 +19,11 @@ export interface AuthorizationAttributes {
 /** `allow`, or no opinion with the reason for it. Nobody here denies what another allows. */
 export type Decision = { readonly allowed: true } | { readonly allowed: false; readonly reason: string };
 
+/** Why a request is allowed; `name` is that of the group or the role. */
+export interface Grant {
+  readonly by: "group" | "role" | "node" | "always";
+  readonly name: string;
+}
+
 export const ALLOWED: Decision = { allowed: true };
 export const NO_OPINION: Decision = { allowed: false, reason: "" };

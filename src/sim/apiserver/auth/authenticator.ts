@@ -65,6 +65,18 @@ export class Authenticator {
     return this.ofToken(authorization.slice(BEARER.length).trim(), now);
   }
 
+  /** What decides who the sender is. A certificate that is good comes before a token. */
+  proofOf(
+    identity: unknown,
+    authorization: string | undefined,
+    now: Micros,
+  ): "certificate" | "token" | "nothing" {
+    if (identity === undefined) return authorization === undefined ? "nothing" : "token";
+    return authorization === undefined || this.authenticate(identity, undefined, now)
+      ? "certificate"
+      : "token";
+  }
+
   /** The user behind a bearer token; undefined when it is not valid. */
   ofToken(token: string, now: Micros): User | undefined {
     const operator = this.#static.get(token);

@@ -5,7 +5,7 @@
 import { forbidden } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { Caches } from "../cache/caches";
-import { ALLOWED, type AuthorizationAttributes, type Decision } from "./attributes";
+import { ALLOWED, type AuthorizationAttributes, type Decision, type Grant } from "./attributes";
 import { NodeAuthorizer } from "./node-authorizer";
 import { RbacAuthorizer } from "./rbac";
 import { MASTERS } from "./user";
@@ -35,6 +35,14 @@ export class Authorizer {
     if (byRbac.allowed) return ALLOWED;
     const reasons = [byNode.reason, byRbac.reason].filter((reason) => reason !== "");
     return { allowed: false, reason: reasons.join(", ") };
+  }
+
+  /** Of a request that is allowed. */
+  grantOf(asked: AuthorizationAttributes): Grant {
+    if (asked.user.groups.includes(MASTERS)) return { by: "group", name: MASTERS };
+    if (this.#allowsAll || ALWAYS_ALLOWED_PATHS.has(asked.path)) return { by: "always", name: "" };
+    if (this.#node.authorize(asked).allowed) return { by: "node", name: "" };
+    return { by: "role", name: this.rbac.roleFor(asked) };
   }
 }
 

@@ -12,10 +12,14 @@ import { ALLOWED, type AuthorizationAttributes, type Decision } from "./attribut
 import { ByCollection } from "./by-collection";
 import type { User } from "./user";
 
+type Bound = readonly [role: string, namespace: string, rules: readonly PolicyRule[]];
+
 /** The rules that a user has: everywhere, and in single namespaces. */
 interface Rules {
   readonly everywhere: readonly PolicyRule[];
   readonly inNamespace: ReadonlyMap<string, readonly PolicyRule[]>;
+  /** The roles that they come from, each with the namespace of its binding. */
+  readonly bound: readonly Bound[];
   /** Bindings whose role does not exist, by namespace; `""`: those that count everywhere. */
   readonly errors: readonly (readonly [namespace: string, text: string])[];
   /** Those that allow a request if it is about the right object. */
@@ -52,6 +56,13 @@ export class RbacAuthorizer {
     return { allowed: false, reason: listed && `RBAC: ${listed}` };
   }
 
+  /** The first role that allows it; "" for none. */
+  roleFor(asked: AuthorizationAttributes): string {
+    const allows = ([, where, rules]: Bound): boolean =>
+      (where === "" || where === asked.namespace) && rules.some((rule) => ruleAllows(rule, asked));
+    return this.rulesOf(asked.user).bound.find(allows)?.[0] ?? "";
+  }
+
   /** All that a user may do, resolved through bindings. */
   rulesOf(user: User): Rules {
     const known = this.#rules.get(user);
@@ -81,11 +92,13 @@ export class RbacAuthorizer {
     const everywhere: PolicyRule[] = [];
     const inNamespace = new Map<string, PolicyRule[]>();
     const errors: [string, string][] = [];
+    const bound: Bound[] = [];
     const rulesOf = (
       { roleRef }: RoleBinding | ClusterRoleBinding,
       namespace: string,
     ): readonly PolicyRule[] => {
       const rules = this.rulesOfRef(roleRef, namespace);
+      bound.push([roleRef.name, namespace, rules ?? []]);
       if (rules !== undefined) return rules;
       errors.push([
         namespace,
@@ -105,7 +118,7 @@ export class RbacAuthorizer {
       if (list === undefined) inNamespace.set(namespace, [...rules]);
       else list.push(...rules);
     }
-    return { everywhere, inNamespace, errors, fitting: new ByCollection() };
+    return { everywhere, inNamespace, bound, errors, fitting: new ByCollection() };
   }
 }
 

@@ -6,6 +6,7 @@ import type { Micros } from "../../kernel/time";
 import type { CacheEvent } from "./cache-event";
 import type { Cacher } from "./cacher";
 import type { Selection } from "./selection";
+import { RequestRound } from "../request-round";
 
 /** Turns an object into what this client asked to see: another version, a table row. */
 export type Presenter = (obj: ApiObject) => unknown;
@@ -94,6 +95,11 @@ export class Watcher implements Waiter {
     quiet: boolean | undefined,
     wire: WatchEvent | undefined,
   ): void {
+    if (quiet === false) {
+      const { client } = this.exchange.connection;
+      const round = client.kernel.rounds?.behind.get(client.kernel.context.story);
+      if (round instanceof RequestRound) round.told(client, object);
+    }
     if (this.#present !== undefined) this.#out.push({ type, object: this.#present(object) }, quiet);
     else this.#out.push(wire ?? { type, object }, quiet);
   }

@@ -25,6 +25,7 @@ import { dispatch } from "./dispatch";
 import type { Health } from "./health";
 import { lateDoors } from "./late-doors";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
+import { RequestRound, requestRound } from "../request-round";
 
 /** How long a request may take (`--request-timeout`), and the part of that for which it may wait in a queue. */
 const REQUEST_TIMEOUT: Micros = 60 * SECOND;
@@ -62,10 +63,14 @@ export class HandlerChain {
     const { identity, source } = exchange.connection;
     const asked = kernel.now;
     let response: ApiResponse | undefined;
+    let round: RequestRound | undefined;
     try {
       const info = requestInfoOf(request.method, request.path, request.query);
-      const user = this.#whoAsks(identity, request, info);
+      if (!exchange.quiet) round = kernel.rounds?.begin(new RequestRound(process, exchange, info), false);
+      else if (kernel.rounds) process.quietRounds++;
+      const user = this.#whoAsks(identity, request, info, round);
       if (user.ok) {
+        if (round) round.user = user.value;
         response = yield* this.#serve(info, user.value, request, exchange);
         requests.count(info, response?.status ?? 200);
         audit?.(process, { info, user: user.value, request, response, source, asked });
@@ -73,6 +78,7 @@ export class HandlerChain {
     } catch (error) {
       response = this.#recover(error, exchange, request);
     }
+    round?.answered(response);
     if (response === undefined) return;
     if (response.status >= 400) this.refusedTotal++;
     exchange.respond(response);
@@ -92,9 +98,18 @@ export class HandlerChain {
     return undefined;
   }
 
-  #whoAsks(identity: unknown, { headers }: ApiRequest, info: RequestInfo): Result<User, Status> {
+  #whoAsks(
+    identity: unknown,
+    { headers }: ApiRequest,
+    info: RequestInfo,
+    round?: RequestRound,
+  ): Result<User, Status> {
     const { authenticator, feed, kernel } = this.#server;
     const caller = authenticator.authenticate(identity, headers["authorization"], kernel.now);
+    if (round) {
+      round.sender = caller;
+      round.proof = authenticator.proofOf(identity, headers["authorization"], kernel.now);
+    }
     if (caller === undefined) return err(unauthorized());
     // Without its caches the server knows no roles, and would refuse what it ought to allow.
     if (info.isResource && !feed.synced.settled)
@@ -150,6 +165,9 @@ export class HandlerChain {
   #denied(info: RequestInfo, user: User): ApiResponse | undefined {
     const asked = attributesOf(user, info);
     const decision = this.#server.authorizer.authorize(asked, info.collection);
+    const round = requestRound(this.#server.kernel, user);
+    round?.enter("authorization");
+    if (round && decision.allowed) round.grant = this.#server.authorizer.grantOf(asked);
     return decision.allowed ? undefined : refusal(accessDenied(asked, decision.reason));
   }
 

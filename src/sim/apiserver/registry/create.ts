@@ -21,6 +21,7 @@ import { trackWrite, type Manage } from "./manage";
 import { chargeQuotas, isQuotaed } from "./quota";
 import { groupResource, keyOf, newWrite, type Scope } from "./scope";
 import { warnOf } from "./warnings";
+import { requestRound } from "../request-round";
 
 /** Tries with new names when a generated one is taken. */
 const NAME_TRIES = 8;
@@ -122,6 +123,8 @@ function* prepare(
 ): Task<Result<ApiObject, Status>> {
   const { hub } = scope;
   const { name = "" } = draft.metadata;
+  const round = requestRound(server.kernel, scope.user);
+  if (round) round.sent = draft;
   const whole = hub.applyDefaults(asRequestedBy(scope, draft));
   const attributes = {
     operation: "CREATE" as const,
@@ -151,6 +154,7 @@ function* prepare(
   if (judged !== undefined) return err(judged);
   if (isQuotaed(server, scope)) {
     const exceeded = yield* chargeQuotas.get()(server, { ...scope, name }, object, undefined);
+    if (exceeded) round?.enter("admission", "ResourceQuota", exceeded);
     if (exceeded !== undefined) return err(exceeded);
   }
   return ok(object);

@@ -8,8 +8,9 @@ import type { GroupResource } from "../../api/requests/status";
 import type { ApiObject } from "../../api/types";
 import { LOOPBACK, type User } from "../auth/user";
 import type { Server } from "../server";
-import type { Write, WriteType } from "../storage/stored-value";
+import { writers, type Write, type WriteType } from "../storage/stored-value";
 import { newNotes, type Notes } from "./warnings";
+import { RequestRound } from "../request-round";
 
 export interface Scope {
   readonly user: User;
@@ -90,7 +91,7 @@ export function newWrite(
 ): Write {
   const { process } = server;
   const { quiet } = scope;
-  return {
+  const write: Write = {
     verb: scope.verb,
     type,
     subject: quiet ? "" : `${subjectKind(scope.hub)}/${joinKey(scope.namespace, name)}`,
@@ -103,4 +104,7 @@ export function newWrite(
     next: undefined,
     fact: 0,
   };
+  const round = server.kernel.rounds?.current;
+  if (round instanceof RequestRound) writers.set(write, round);
+  return write;
 }

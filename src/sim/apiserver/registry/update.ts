@@ -28,6 +28,7 @@ import { chargeQuotas, isQuotaed } from "./quota";
 import { renewalOf } from "./renewal";
 import { groupResource, type Scope } from "./scope";
 import { warnOf } from "./warnings";
+import { requestRound } from "../request-round";
 
 /** Kinds whose updates must say which revision they are based on. */
 const CONDITIONAL = new Set<ResourceDefinition>([leases, podDisruptionBudgets, customResourceDefinitions]);
@@ -91,6 +92,8 @@ function* planChange(
   const outdated = checkPreconditions(scope, wanted.value, existing);
   if (outdated !== undefined) return err(outdated);
   const onObject = !DOORS.has(scope.subresource);
+  const round = requestRound(server.kernel, scope.user);
+  if (round) round.sent = wanted.value;
   const whole = onObject ? scope.hub.applyDefaults(wanted.value) : wanted.value;
   const resizes = scope.subresource === "resize";
   const counted = resizes ? lateDoors.get().onlyResize(whole as Pod, existing as Pod) : whole;
@@ -209,6 +212,7 @@ function* planAdmitted(
   if (judged !== undefined) return err(judged);
   if (isQuotaed(server, scope)) {
     const exceeded = yield* chargeQuotas.get()(server, scope, object, existing);
+    if (exceeded) requestRound(server.kernel, scope.user)?.enter("admission", "ResourceQuota", exceeded);
     if (exceeded !== undefined) return err(exceeded);
   }
   warnOf(scope, object, existing);

@@ -10,6 +10,7 @@ import { copyWith } from "../../api/copy";
 import type { ApiObject, ObjectMeta } from "../../api/types";
 import type { KeyValue } from "../../etcd/records";
 import type { Kernel } from "../../kernel/kernel";
+import type { RequestRound } from "../request-round";
 
 export type WriteType = "create" | "update" | "status" | "delete";
 
@@ -86,6 +87,9 @@ export function decode(value: unknown, revision: number): ApiObject {
   return copyWith(value.object, { metadata });
 }
 
+/** The rounds of writes, until these are recorded. */
+export const writers = new WeakMap<Write, RequestRound>();
+
 /** Records that a write was committed, unless that was done; what follows in this event is its consequence. */
 export function recordWrite(kernel: Kernel, write: Write): void {
   if (write.quiet) return;
@@ -97,6 +101,12 @@ export function recordWrite(kernel: Kernel, write: Write): void {
   const { verb, type, prev, next, user } = write;
   const data: ObjectFact = { verb, type, prev, next, user };
   write.fact = kernel.fact("object", write.subject, data, { host: write.host, process: write.process }).id;
+  const round = kernel.rounds && writers.get(write);
+  if (round) {
+    writers.delete(write);
+    kernel.rounds?.explain(write.fact, round);
+    if (user === round.user?.name) round.stored = next ?? prev;
+  }
   write.prev = undefined;
   write.next = undefined;
 }

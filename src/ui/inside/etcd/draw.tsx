@@ -1,8 +1,43 @@
+/** etcd: one entry in the logs of all members, and what one of them keeps. */
 import type { EtcdPicture } from "../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { StationBox } from "../station";
+import "./etcd.css";
+import { Keys } from "./keys";
+import { Logs } from "./logs";
+import { labelOf, stationsOf } from "./stations";
 
-export function drawEtcd(_view: InsideView<EtcdPicture>): Drawing {
-  return { stations: [], idle: insideWords().etcd.idle, picture: null };
+export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
+  const { members, rounds, keys, entries } = view.picture;
+  const words = insideWords().etcd;
+  const stations = stationsOf(view.picture);
+  const isLeaderless = !view.isPast && members.every(({ role }) => role !== "leader");
+  const picture = (
+    <>
+      <div className="etcd-inside">
+        <div className="raft-side">
+          <h3>
+            <b>{words.title(members.length)}</b> <small>{words.leftOut}</small>
+          </h3>
+          <div className="raft-steps">
+            {stations.map(({ id }) => (
+              <StationBox key={id} id={id} />
+            ))}
+          </div>
+          <Logs picture={view.picture} />
+        </div>
+        <Keys keys={keys} />
+      </div>
+      <RoundChips
+        view={view}
+        title={words.entries}
+        rounds={rounds.map((one) => ({ ...one, label: labelOf(one) }))}
+      />
+    </>
+  );
+  const warning = isLeaderless && entries.at(-1)?.state !== "late" ? words.said.leaderless : undefined;
+  return { stations, idle: words.idle, warning, picture };
 }

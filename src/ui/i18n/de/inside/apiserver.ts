@@ -1,4 +1,173 @@
 import type { InsideWords } from "../../en/inside/words";
 import { spoken } from "../../spoken";
+import { plural } from "../plural";
 
-export const apiserver: InsideWords["apiserver"] = { idle: spoken("") };
+const PROOFS = { certificate: "laut Zertifikat", token: "laut Token", nothing: "ohne Nachweis" };
+
+export const apiserver: InsideWords["apiserver"] = {
+  idle: spoken(
+    "Hier kam zuletzt *keine Anfrage* an.",
+    "Heartbeats sind ausgelassen. Sende eine Anfrage, um ihren Weg zu sehen.",
+  ),
+  you: "du",
+  newest: "Neueste Anfragen",
+  requests: "Anfragen",
+  leftOut: "ohne Routineverkehr",
+  send: "Anfrage senden",
+  samples: {
+    pod: "Einen Pod anlegen",
+    list: "Die Pods auflisten",
+    stranger: "Mit falschem Token",
+    guest: "Als Benutzer ohne Rechte",
+    invalid: "Ein Pod mit ungültigem Namen",
+  },
+  gates: {
+    authentication: "Wer bist du?",
+    authorization: "Darfst du das?",
+    mutation: "Ergänzen",
+    validation: "Stimmt die Form?",
+    admission: "Ist es hier erlaubt?",
+    storage: "Aufschreiben",
+    watch: "Weitersagen",
+  },
+  lookUp: "Nachschlagen",
+  yes: "ja",
+  skipped: "nicht erreicht",
+  unneeded: "nichts zu tun",
+  waiting: "wartet…",
+  known: (user, proof) => `${user}, ${PROOFS[proof]}`,
+  actsAs: (sender, user) => `${sender}, im Namen von ${user}`,
+  grants: {
+    group: (name) => `ja, als Mitglied von ${name}`,
+    role: (name) => `ja, durch die Rolle ${name}`,
+    node: () => "ja, ein kubelet braucht das für seinen Node",
+    always: () => "ja, das dürfen alle",
+  },
+  added: (fields) => (fields === "" ? "nichts zu ergänzen" : `ergänzt: ${fields}`),
+  stored: (revision) => `gespeichert als Revision ${revision}`,
+  sources: {
+    unwritten: "nichts wird geschrieben",
+    read: "aus etcd",
+    cache: "aus seinem Cache",
+    checked: "aus seinem Cache",
+    itself: "nicht aus etcd",
+  },
+  items: (count) => plural(count, "Objekt", "Objekte"),
+  nobody: "niemand",
+  said: {
+    authentication: (user) =>
+      spoken(
+        `Die Anfrage kommt von *${user}*.`,
+        "Der API-Server prüft zuerst, wer fragt. Das gilt auch für Komponenten.",
+      ),
+    authorization: (verb, resource) =>
+      spoken(`Dieser Benutzer darf *${verb} ${resource}*.`, "Was keine Regel erlaubt, ist verboten."),
+    mutation: (count) =>
+      spoken(
+        count === 0
+          ? "Es gibt *nichts zu ergänzen*."
+          : `Der API-Server ergänzt *${plural(count, "Feld", "Felder")}*.`,
+        "Fehlende Felder bekommen Standardwerte. Dann dürfen Plugins und Webhooks das Objekt ändern.",
+      ),
+    validation: spoken(
+      "Die *Form stimmt*.",
+      "Namen, Zahlen und Pflichtfelder folgen den Regeln dieser Art von Objekt.",
+    ),
+    admission: spoken(
+      "*Keine Regel dieses Clusters* spricht dagegen.",
+      "Quotas, Pod Security, Policies und Webhooks könnten hier ablehnen.",
+    ),
+    watch: (count) =>
+      spoken(
+        count === 0 ? "*Kein Beobachter* hat davon gehört." : `Die Änderung geht an *${count} Beobachter*.`,
+        "API-Server befehlen nichts. Jede Komponente beobachtet und entscheidet selbst.",
+      ),
+  },
+  storage: {
+    written: spoken(
+      "*etcd* hat die Änderung gespeichert.",
+      "Die Mehrheit der Mitglieder hat sie auf der Platte. Erst jetzt kommt die Antwort.",
+    ),
+    unwritten: spoken(
+      "In etcd wird *nichts geschrieben*.",
+      "Ein Probelauf, eine Frage oder ein Schreiben ohne Änderung bekommt nur eine Antwort.",
+    ),
+    read: spoken(
+      "Die Antwort wird *aus etcd* gelesen.",
+      "Lesen ändert nichts. Es braucht weder Admission noch Validierung.",
+    ),
+    cache: spoken(
+      "Die Antwort kommt *aus dem Cache*.",
+      "etcd wird nicht gefragt. Die Antwort kann also etwas älter sein.",
+    ),
+    checked: spoken(
+      "Die Antwort kommt *aus dem Cache*.",
+      "etcd nennt nur seine neueste Revision. So steht fest, dass der Cache aktuell ist.",
+    ),
+    itself: spoken(
+      "Diese Antwort kommt *nicht aus etcd*.",
+      "Der API-Server kennt sie selbst oder reicht die Anfrage weiter.",
+    ),
+  },
+  waits: {
+    busy: spoken("Die Anfrage *wartet, bis sie dran ist*.", "Der API-Server bearbeitet zu viele andere."),
+    webhook: spoken("Die Anfrage *wartet auf einen Webhook*.", "Erst muss ein anderes Programm antworten."),
+    etcd: spoken(
+      "Die Anfrage *wartet auf etcd*.",
+      "etcd antwortet erst, wenn die Mehrheit seiner Mitglieder zustimmt.",
+    ),
+    other: spoken("Der API-Server *arbeitet noch daran*."),
+  },
+  byPlugin: (plugin) => spoken(`Abgelehnt vom Plugin *${plugin}*.`, "Das Objekt wurde nicht geschrieben."),
+  refused: {
+    stranger: spoken(
+      "Abgelehnt: Der API-Server *weiß nicht, wer fragt*.",
+      "Es fehlt ein gültiges Token oder Zertifikat. Mehr wird nicht geprüft.",
+    ),
+    forbidden: spoken(
+      "Abgelehnt: Dieser Benutzer *darf das nicht*.",
+      "Der API-Server weiß, wer fragt. Aber keine Rolle erlaubt es.",
+    ),
+    busy: spoken(
+      "Abgelehnt: Der API-Server *kann gerade nicht*.",
+      "Der Absender soll es gleich noch einmal versuchen.",
+    ),
+    invalid: spoken(
+      "Abgelehnt: Die *Form stimmt nicht*.",
+      "Nichts wurde geschrieben. Für den übrigen Cluster ist nichts geschehen.",
+    ),
+    quota: spoken(
+      "Abgelehnt: *Eine Quota* erlaubt es nicht.",
+      "Nichts wurde geschrieben. Für den übrigen Cluster ist nichts geschehen.",
+    ),
+    webhook: spoken(
+      "Abgelehnt: *Ein Webhook* hat nicht zugestimmt.",
+      "Er hat Nein gesagt oder nicht geantwortet. Nichts wurde geschrieben.",
+    ),
+    budget: spoken(
+      "Abgelehnt: *Ein Disruption Budget* schützt den Pod.",
+      "Das prüft die Eviction selbst. Der Absender kann es später wieder versuchen.",
+    ),
+    missing: spoken(
+      "Dieses Objekt *gibt es nicht*.",
+      "Die Anfrage war erlaubt, aber nichts trägt diesen Namen.",
+    ),
+    exists: spoken(
+      "Abgelehnt: *Der Name ist vergeben*.",
+      "etcd hat diesen Schlüssel schon. Das Objekt dort bleibt, wie es ist.",
+    ),
+    conflict: spoken(
+      "Abgelehnt: *Jemand hat es vorher geändert*.",
+      "Der Absender muss das Objekt neu lesen und es noch einmal versuchen.",
+    ),
+    etcd: spoken(
+      "Die Anfrage scheitert: *etcd bestätigt sie nicht*.",
+      "etcd hat keine Mehrheit, ist zu langsam oder nicht erreichbar. Eine Änderung kann später noch gelten.",
+    ),
+    died: spoken(
+      "Der API-Server *endete vor seiner Antwort*.",
+      "Der Absender weiß nicht, was aus seiner Anfrage wurde.",
+    ),
+    other: spoken("Hier *scheitert* die Anfrage."),
+  },
+};

@@ -1,4 +1,92 @@
 import type { InsideWords } from "../../en/inside/words";
 import { spoken } from "../../spoken";
+import { plural } from "../plural";
 
-export const etcd: InsideWords["etcd"] = { idle: spoken("") };
+export const etcd: InsideWords["etcd"] = {
+  idle: spoken(
+    "Zuletzt wurde *nichts Neues* geschrieben.",
+    "Heartbeats und Events sind ausgelassen. Ändere etwas, um den Eintrag zu sehen.",
+  ),
+  title: (members) => `Ein Log, ${plural(members, "Kopie", "Kopien")}`,
+  leftOut: "Raft · ohne Heartbeats und Events",
+  entries: "Einträge",
+  stations: { append: "Eintragen", replicate: "Kopieren", commit: "Mehrheit", apply: "Anwenden" },
+  roles: {
+    leader: "Leader",
+    follower: "Follower",
+    candidate: "Kandidat",
+    "pre-candidate": "Kandidat",
+    learner: "Learner",
+    stopped: "läuft nicht",
+    "no-power": "kein Strom",
+  },
+  deeds: { create: "neu", update: "geändert", status: "Status", delete: "entfernt", bind: "gebunden" },
+  copies: { missing: "fehlt", writing: "schreibt", stored: "auf Platte", applied: "angewandt" },
+  quorum: (needed) => `Quorum: ${needed}`,
+  count: (have, all) => `${have} von ${all}`,
+  states: { committed: "✓ gilt", waiting: "noch nicht", late: "keine Mehrheit", lost: "verworfen" },
+  keeps: "Was es speichert",
+  size: (keys, revision) => `${keys} Schlüssel, Revision ${revision}`,
+  noKeys: "Schlüssel lassen sich nur in der Gegenwart lesen, bei einem Mitglied, das läuft.",
+  up: "Einen Ordner höher",
+  close: "Zurück zum Log",
+  encrypted: "verschlüsselt",
+  plain: "unverschlüsselt; als YAML gezeigt, ohne managedFields",
+  said: {
+    seeksLeader: spoken(
+      "Die Änderung *wartet auf einen Leader*.",
+      "Nur ein Leader trägt ins Log ein. Seine Wahl braucht eine Mehrheit.",
+    ),
+    noLeader: spoken(
+      "*Kein Leader* hat die Änderung angenommen.",
+      "Sie steht in keinem Log. Ohne Mehrheit gibt es keinen Leader, und nichts ändert sich.",
+    ),
+    append: (leader, index, what) =>
+      spoken(
+        `Der Leader ${leader} schreibt *Eintrag ${index}* in sein Log.`,
+        `${what}. Der Eintrag gilt noch nicht.`,
+      ),
+    sends: spoken(
+      "Der Leader *sendet den Eintrag* an die anderen.",
+      "Noch hat ihn keiner von ihnen auf der Platte. Der Absender wartet.",
+    ),
+    copied: (count, lacking) =>
+      spoken(
+        `*${plural(count, "weiteres Mitglied hat", "weitere Mitglieder haben")}* ihn kopiert.`,
+        lacking === ""
+          ? "Jedes schreibt ihn auf seine Platte und meldet es dem Leader."
+          : `Er fehlt noch auf: ${lacking}.`,
+      ),
+    committed: (have, all, needed) =>
+      spoken(
+        `Er steht auf ${have} von ${plural(all, "Platte", "Platten")}: *Der Eintrag gilt*.`,
+        `Die Mehrheit ist ${needed}. Auf mehr wartet niemand.`,
+      ),
+    waiting: (needed, all) =>
+      spoken(
+        "Der Eintrag *wartet auf seine Mehrheit*.",
+        `Er gilt, sobald der Leader weiß, dass ihn ${needed} von ${all} auf der Platte haben.`,
+      ),
+    late: spoken(
+      "*Keine Mehrheit* hat den Eintrag bestätigt.",
+      "Der Absender bekam einen Fehler. Ein späterer Leader kann den Eintrag behalten oder verwerfen.",
+    ),
+    lost: spoken(
+      "Der Eintrag wurde *verworfen*.",
+      "Er hat nie gegolten. Ein neuer Leader hat ihn durch einen anderen ersetzt.",
+    ),
+    applied: (name, revision) =>
+      spoken(
+        `Der Schlüssel von *${name}* ändert sich: Revision ${revision}.`,
+        "Alle wenden dieselben Einträge in derselben Reihenfolge an. Jetzt erfahren es die API-Server.",
+      ),
+    inVain: spoken(
+      "Der Eintrag *ändert keinen Schlüssel*.",
+      "Der Schlüssel war anders, als der Absender erwartet hat. Jemand war schneller.",
+    ),
+    leaderless: spoken(
+      "etcd hat jetzt *keinen Leader*.",
+      "Nichts lässt sich schreiben, bis eine Mehrheit einen wählt.",
+    ),
+  },
+};

@@ -1,0 +1,93 @@
+import { expect, it } from "vitest";
+import { SAMPLE_REQUESTS } from "../../shared/sample-requests";
+import { RequestRound } from "../../sim/apiserver/request-round";
+import { Rng } from "../../sim/kernel/rng";
+import { SECOND } from "../../sim/kernel/time";
+import { doSomething } from "../../sim/testing/swarm/deeds";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+import { requestView } from "./request-view";
+
+/** The first stop of who follows a typed line. */
+function follow(world: World, line: string, seconds = 2) {
+  const id = `line-${world.now}`;
+  world.do({ type: "shell", id, session: id, line, width: 80 });
+  world.run(seconds * SECOND);
+  const { trail } = lookInside(world.cluster, { component: "kube-apiserver", withTrail: true })!;
+  const picture = trail[0] && lookInside(world.cluster, trail[0])?.picture;
+  if (picture?.kind !== "apiserver" || !picture.request) throw new Error(`no request for ${line}`);
+  const stop = picture.request.gates.find(({ state }) => state === "failed" || state === "waiting");
+  return { ...picture.request, stop: stop?.id, next: trail[1]?.component };
+}
+
+it("shows each request at the gate where it has stopped", () => {
+  const world = new World({}, { rounds: true });
+  const samples = SAMPLE_REQUESTS.map(([, line]) => follow(world, line));
+  expect(samples).toMatchObject([
+    { status: 201, stop: undefined, client: "", proof: "certificate", storage: "written", next: "etcd" },
+    { status: 200, storage: "checked", items: 4, next: undefined },
+    { status: 401, stop: "authentication", proof: "token" },
+    { status: 403, stop: "authorization", user: "guest", sender: "kubernetes-admin" },
+    { status: 422, stop: "validation" },
+  ]);
+  expect(samples[0]?.added).toEqual(expect.arrayContaining(["tolerations", "schedulerName"]));
+  expect(samples[0]?.watchers).toContain("kube-scheduler");
+  const lines = {
+    "run extra --image=nginx": { stop: "storage", hindrance: "exists" },
+    "run a --image=nginx -n none": { stop: "mutation", plugin: "NamespaceLifecycle" },
+    "run a --image=nginx --dry-run=server": { storage: "unwritten" },
+    "get pod extra": { storage: "read" },
+    "scale deployment web --replicas=4": { resource: "deployments/scale", added: [], next: "etcd" },
+    "create quota small --hard=pods=1": { status: 201 },
+    "run b --image=nginx": { stop: "admission", hindrance: "quota" },
+  };
+  for (const [line, shown] of Object.entries(lines))
+    expect(follow(world, `kubectl ${line}`)).toMatchObject(shown);
+
+  const rules = [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: ["secrets"] }];
+  const clientConfig = { service: { namespace: "default", name: "none" } };
+  const webhooks = [
+    { name: "a.example.com", rules, clientConfig, sideEffects: "None", admissionReviewVersions: ["v1"] },
+  ];
+  const path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
+  world.request({ method: "POST", path, body: { metadata: { name: "hook" }, webhooks } });
+  expect(follow(world, "kubectl create secret generic a")).toMatchObject({
+    stop: "admission",
+    hindrance: "webhook",
+  });
+
+  world.do({ type: "http", id: "bad", request: { method: "POST", path, body: {} } });
+  world.run(SECOND);
+  const { rounds, trace } = world.cluster.kernel;
+  const refusal = [...trace.factsAfter(rounds!.trail!.fact)].find(({ kind }) => kind === "answer")!;
+  const how = lookInside(world.cluster, { component: "etcd", behind: { fact: refusal.id, at: refusal.at } });
+  expect(how?.picture).toMatchObject({ request: { status: 422 } });
+
+  for (const host of ["master-1", "master-2", "master-3"])
+    world.do({ type: "slow-disk", host, factor: 1000 });
+  expect(follow(world, "kubectl create configmap a", 0.3)).toMatchObject({
+    hindrance: "etcd",
+    status: undefined,
+  });
+});
+
+it.each([1, 2])("each write of a client in random run %i is explained by its request", (seed) => {
+  const world = new World({ seed }, { rounds: true });
+  const { rounds, trace } = world.cluster.kernel;
+  const rng = new Rng(seed, "visits");
+  for (let step = 0; step < 12; step++) {
+    doSomething(world.cluster, rng);
+    world.run(3 * SECOND);
+  }
+  const writes = [...trace.factsAfter(0)].flatMap((fact) =>
+    fact.kind === "object" && fact.data.user !== "system:apiserver" ? fact : [],
+  );
+  expect(writes.length).toBeGreaterThan(50);
+  for (const { id, host, data, subject } of writes) {
+    const round = rounds?.behind.get(id);
+    if (!(round instanceof RequestRound)) throw new Error(`no request wrote ${subject}`);
+    const { user, storage, grant } = requestView(round, world.now);
+    expect([round.process.host.name, user, storage]).toEqual([host, data.user, "written"]);
+    expect(grant).not.toEqual({ by: "role", name: "" });
+  }
+});

@@ -1,0 +1,42 @@
+/** The keys of an etcd member as folders, and one value as `etcdctl get` gives it. */
+import { StoredValue } from "../../sim/apiserver/storage/stored-value";
+import type { KeyValue } from "../../sim/etcd/records";
+import type { EtcdView } from "../../sim/etcd/view";
+import { valueText } from "../../sim/etcdctl/print";
+import { toYaml } from "../../sim/kubectl/print/yaml";
+import type { KeysView } from "./etcd-types";
+
+const MOST = { children: 200, letters: 20_000 };
+
+/** Who owns which field would fill the box. The revision belongs to the key, not to its value. */
+const shown = (name: string, value: unknown): unknown =>
+  name === "managedFields" || name === "resourceVersion" ? undefined : value;
+
+function valueOf({ key, value }: KeyValue): KeysView["value"] {
+  const isObject = value instanceof StoredValue;
+  const isEncrypted = isObject && value.seal !== "";
+  const text = isObject && !isEncrypted ? toYaml(JSON.parse(valueText(value), shown)) : valueText(value);
+  return { key, isEncrypted, text: text.length > MOST.letters ? `${text.slice(0, MOST.letters)}…` : text };
+}
+
+/** @param path a key, or a folder with its slash */
+export function keysView(member: EtcdView, path: string): KeysView {
+  const folder = path.slice(0, path.lastIndexOf("/") + 1);
+  const counts = new Map<string, number>();
+  for (const { key } of member.list(folder)) {
+    const name = key.slice(folder.length, key.indexOf("/", folder.length) + 1 || undefined);
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+  }
+  // The list lies around the chosen key, so choosing its last one leads further.
+  const chosen = [...counts.keys()].indexOf(path.slice(folder.length));
+  const from = Math.max(0, Math.min(counts.size - MOST.children, chosen - MOST.children / 2));
+  const entry = member.get(path);
+  return {
+    total: member.keys,
+    revision: member.revision,
+    folder,
+    children: [...counts].slice(from, from + MOST.children).map(([name, keys]) => ({ name, keys })),
+    childCount: counts.size,
+    value: entry && valueOf(entry),
+  };
+}

@@ -1,0 +1,66 @@
+import { expect, it } from "vitest";
+import { Rng } from "../../sim/kernel/rng";
+import { SECOND } from "../../sim/kernel/time";
+import { doSomething } from "../../sim/testing/swarm/deeds";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+import type { InsideQuery } from "./types";
+
+function inside(world: World, more: Partial<InsideQuery> = {}) {
+  const picture = lookInside(world.cluster, { component: "etcd", ...more })?.picture;
+  if (picture?.kind !== "etcd") throw new Error("no etcd");
+  return { ...picture, entry: picture.entries.at(-1)! };
+}
+
+function write(world: World, name: string): void {
+  const body = { metadata: { name }, stringData: { word: "sesame" } };
+  world.do({
+    type: "http",
+    id: name,
+    request: { method: "POST", path: "/api/v1/namespaces/default/secrets", body },
+  });
+  world.run(SECOND / 4);
+}
+
+it("shows an entry that a dead member lacks, its value, and one that gets no majority", () => {
+  const world = new World({}, { rounds: true });
+  const [dead = "", other = ""] = inside(world).members.flatMap(({ host, role }) =>
+    role === "leader" ? [] : host,
+  );
+  world.do({ type: "power-off", host: dead });
+  world.run(20 * SECOND);
+  write(world, "one");
+  const { entry, members, keys } = inside(world);
+  expect(entry).toMatchObject({ kind: "Secret", name: "one", deed: "create", state: "committed", voters: 3 });
+  expect(entry.copies).toEqual(members.map(({ role }) => (role === "no-power" ? "missing" : "applied")));
+  expect(world.get("/api/v1/namespaces/default/secrets/one").body).toMatchObject({
+    metadata: { resourceVersion: String(entry.revision) },
+  });
+  expect(keys?.value?.text).toContain("word: sesame");
+  expect(inside(world, { detail: "/registry/pods/" }).keys?.children).toContainEqual({
+    name: "default/",
+    keys: 3,
+  });
+  expect(inside(world, { round: entry.id, at: entry.at }).entry.state).toBe("waiting");
+
+  world.do({ type: "cut", a: entry.leader, b: other, direction: "both" });
+  write(world, "two");
+  expect(inside(world).entry).toMatchObject({ name: "two", state: "waiting" });
+  world.run(8 * SECOND);
+  expect(inside(world).entry).toMatchObject({ name: "two", state: "late" });
+});
+
+it.each([1, 2])("in random run %i an entry counts only when a majority has it", (seed) => {
+  const world = new World({ seed }, { rounds: true });
+  const rng = new Rng(seed, "visits");
+  for (let step = 0; step < 12; step++) {
+    doSomething(world.cluster, rng);
+    world.run(3 * SECOND);
+    const entries = [...inside(world).entries, ...inside(world, { at: world.now - SECOND }).entries];
+    expect(entries).not.toEqual([]);
+    for (const { state, copies, voters } of entries) {
+      const have = copies.filter((copy) => copy === "stored" || copy === "applied").length;
+      expect(state === "committed" ? have > voters / 2 : !copies.includes("applied")).toBe(true);
+    }
+  }
+});

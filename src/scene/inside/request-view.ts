@@ -1,0 +1,139 @@
+/** One request to an API server: which gates it has passed, and where it stands. */
+import { at, isRecord, listIn, textIn } from "../../shared/record";
+import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
+import { shortPodName } from "../pod-name";
+import type { GateView, Hindrance, RequestBrief, RequestView } from "./apiserver-types";
+
+const GATES: readonly Gate[] = [
+  "authentication",
+  "authorization",
+  "mutation",
+  "validation",
+  "admission",
+  "storage",
+  "watch",
+];
+const READS: ReadonlySet<string> = new Set(["get", "list", "watch", "head"]);
+const MALFORMED: ReadonlySet<number> = new Set([400, 405, 406, 413, 415, 422]);
+
+export const isRead = ({ info }: RequestRound): boolean => READS.has(info.verb);
+export const isOperators = ({ client }: RequestRound): boolean => client.host.kind === "workstation";
+
+type Stop = readonly [gate: Gate, why: Hindrance, plugin?: string];
+
+const atPlugin = (gate: Gate, plugin: string): Stop => [
+  gate,
+  plugin === "ResourceQuota" ? "quota" : plugin.endsWith("Webhook") ? "webhook" : "plugin",
+  plugin,
+];
+
+/** Is the last thing that it asked a question to etcd which got no good answer? */
+function lacksEtcd({ calls }: RequestRound, time: number): boolean {
+  const last = calls.findLast((call) => call.at <= time);
+  if (!last || !/^(?:txn|range|lease)/.test(textIn(last.request, "method"))) return false;
+  return (last.answeredAt ?? Infinity) > time || at(last.answer, "value.ok") !== true;
+}
+
+function refusalOf(round: RequestRound, status: number, message: string): Stop {
+  const { sender, grant, verdict, steps, info } = round;
+  const last = steps.at(-1);
+  if (!sender) return ["authentication", "stranger"];
+  if (!grant) return ["authorization", status === 403 ? "forbidden" : status === 429 ? "busy" : "other"];
+  if (last && verdict?.code === status) return atPlugin(last.gate, last.plugin);
+  // Nobody may give away or sign for what they lack: the registry asks the authorizer once more.
+  if (status === 403) return ["authorization", "forbidden"];
+  if (MALFORMED.has(status)) return ["validation", "invalid"];
+  if (status === 429 && info.subresource === "eviction") return ["admission", "budget"];
+  if (status === 404) return ["storage", "missing"];
+  if (status === 409) return ["storage", message.includes("already exists") ? "exists" : "conflict"];
+  return ["storage", lacksEtcd(round, round.process.now) ? "etcd" : "other"];
+}
+
+const answerAt = ({ answer, endedAt = Infinity }: RequestRound, time: number): RequestRound["answer"] =>
+  endedAt <= time ? answer : undefined;
+
+const hasDied = ({ endedAt, process }: RequestRound, time: number): boolean =>
+  endedAt === undefined && !process.alive && time >= process.now;
+
+/** undefined: it got through. */
+function stopOf(round: RequestRound, time: number): Stop | undefined {
+  const answer = answerAt(round, time);
+  if (answer) return answer.status < 400 ? undefined : refusalOf(round, answer.status, answer.message);
+  const last = round.steps.findLast((step) => step.at <= time);
+  if (!last) return ["authorization", "busy"];
+  if (last.plugin !== "") return atPlugin(last.gate, last.plugin);
+  return ["storage", lacksEtcd(round, time) ? "etcd" : "other"];
+}
+
+function gatesOf(round: RequestRound, time: number): GateView[] {
+  const [stop] = stopOf(round, time) ?? [];
+  const isOver = answerAt(round, time) !== undefined || hasDied(round, time);
+  const isAdmitted = round.steps.some(({ gate }) => gate === "mutation");
+  const met: Partial<Record<Gate, boolean>> = {
+    mutation: isAdmitted,
+    validation: isAdmitted && round.sent !== undefined,
+    admission: isAdmitted,
+    watch: round.stored !== undefined,
+  };
+  return GATES.map((id, index) => {
+    if (id === stop) return { id, state: isOver ? "failed" : "waiting" };
+    if (stop && index > GATES.indexOf(stop)) return { id, state: isOver ? "skipped" : "ahead" };
+    return { id, state: met[id] === false ? "unneeded" : "done" };
+  });
+}
+
+/** Names of the fields that are new or different. */
+function fieldsSet(before: unknown, after: unknown, name = ""): string[] {
+  if (before === after || after === undefined || name === "managedFields" || name === "status") return [];
+  if (isRecord(before) && isRecord(after))
+    return Object.keys(after).flatMap((key) => fieldsSet(before[key], after[key], key));
+  const [old, next] = [listIn(before), listIn(after)];
+  if (!Array.isArray(after) || old.length !== next.length) return [name];
+  return next.flatMap((item, index) => fieldsSet(old[index], item, name));
+}
+
+function storageOf(round: RequestRound): RequestView["storage"] {
+  const { info, calls, stored } = round;
+  if (!isRead(round)) return stored ? "written" : "unwritten";
+  const ranges = calls.filter(({ request }) => textIn(request, "method") === "range");
+  if (!info.isResource || ranges.length < calls.length) return "itself";
+  if (ranges.length === 0) return "cache";
+  return ranges.every(({ request }) => at(request, "countOnly") === true) ? "checked" : "read";
+}
+
+export function requestBrief(round: RequestRound, time: number): RequestBrief {
+  const { id, info, client, caller, stored, sent } = round;
+  return {
+    id,
+    at: round.at,
+    client: isOperators(round) ? "" : caller?.loop.endsWith("-controller") ? caller.loop : client.name,
+    verb: info.verb,
+    resource: info.isResource ? [info.resource, info.subresource].filter(Boolean).join("/") : info.path,
+    name: shortPodName(info.name || ((stored ?? sent)?.metadata.name ?? "")),
+    gates: gatesOf(round, time),
+    status: answerAt(round, time)?.status,
+  };
+}
+
+export function requestView(round: RequestRound, time: number): RequestView {
+  const { sender, user, proof, grant, sent, defaulted, mutated, watchers, watcherCount, calls, info } = round;
+  const [, hindrance, plugin = ""] = stopOf(round, time) ?? [];
+  const answer = answerAt(round, time);
+  return {
+    ...requestBrief(round, time),
+    isRead: isRead(round),
+    sender: sender?.name ?? "",
+    user: (user ?? sender)?.name ?? "",
+    proof,
+    grant,
+    added: [...new Set([...fieldsSet(defaulted, mutated), ...fieldsSet(sent ?? defaulted, defaulted)])],
+    hindrance: hasDied(round, time) ? "died" : hindrance,
+    plugin,
+    message: hindrance && answer ? answer.message.slice(0, 600) : "",
+    storage: storageOf(round),
+    revision: Number(at(calls.at(-1)?.answer, "value.value.revision") ?? 0),
+    items: info.verb === "list" ? answer?.items : undefined,
+    watchers: [...new Set(watchers.map(({ name }) => name))],
+    watcherCount,
+  };
+}

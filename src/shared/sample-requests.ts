@@ -1,0 +1,10 @@
+const SERVER = "$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')";
+
+/** Lines for the simulated workstation that show what an API server lets through, and where it says no. */
+export const SAMPLE_REQUESTS = [
+  ["pod", "kubectl run extra --image=nginx"],
+  ["list", "kubectl get pods"],
+  ["stranger", `curl -sk -H 'Authorization: Bearer wrong' ${SERVER}/api/v1/namespaces/default/pods`],
+  ["guest", "kubectl run extra --image=nginx --as=guest"],
+  ["invalid", "kubectl run My_Pod --image=nginx"],
+] as const;

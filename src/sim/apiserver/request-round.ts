@@ -1,0 +1,93 @@
+/** One request on its way through an API server, as those see it who look inside. */
+import { isRecord, listIn, textIn } from "../../shared/record";
+import type { ApiResponse } from "../api/requests/http";
+import type { RequestInfo } from "../api/requests/request-info";
+import type { ApiObject, Status } from "../api/types";
+import type { Exchange } from "../kernel/connection";
+import type { Kernel } from "../kernel/kernel";
+import type { Process } from "../kernel/process";
+import { Round } from "../kernel/round";
+import type { Micros } from "../kernel/time";
+import type { Grant } from "./auth/attributes";
+import type { User } from "./auth/user";
+
+export type Gate =
+  | "authentication"
+  | "authorization"
+  | "mutation"
+  | "validation"
+  | "admission"
+  | "storage"
+  | "watch";
+
+interface Step {
+  readonly gate: Gate;
+  /** The admission plugin that it waits for, or that refuses it. */
+  readonly plugin: string;
+  readonly at: Micros;
+}
+
+const MOST = { steps: 24, watchers: 12 };
+
+/** By the body of the refusal. */
+const refusals = new WeakMap<object, Round>();
+
+export const roundOfRefusal = (body: unknown): Round | undefined =>
+  isRecord(body) ? refusals.get(body) : undefined;
+
+export class RequestRound extends Round {
+  readonly info: RequestInfo;
+  readonly client: Process;
+  readonly steps: Step[] = [];
+  /** Who has proved to be the sender, and by what. */
+  sender: User | undefined;
+  proof: "certificate" | "token" | "nothing" = "nothing";
+  /** Whom the request is treated as coming from. */
+  user: User | undefined;
+  grant: Grant | undefined;
+  /** The object as it came, with its defaults, and after the plugins that change it. */
+  sent: ApiObject | undefined;
+  defaulted: ApiObject | undefined;
+  mutated: ApiObject | undefined;
+  /** The newest refusal by a plugin. */
+  verdict: Status | undefined;
+  /** What it has written or removed, once that was committed. */
+  stored: ApiObject | undefined;
+  /** The first of those to whom any API server has sent the change, and how many they are. */
+  readonly watchers: Process[] = [];
+  watcherCount = 0;
+  answer: { readonly status: number; readonly message: string; readonly items: number } | undefined;
+
+  constructor(process: Process, { connection: { client }, call }: Exchange, info: RequestInfo) {
+    // What the operator asks is never the system's own business, whatever its namespace.
+    const namespace = client.host.kind === "workstation" ? "" : info.namespace;
+    super(process, "", namespace === "" ? info.name : `${namespace}/${info.name}`, call?.round);
+    this.info = info;
+    this.client = client;
+  }
+
+  enter(gate: Gate, plugin = "", verdict?: Status): void {
+    this.steps[Math.min(this.steps.length, MOST.steps)] = { gate, plugin, at: this.process.now };
+    this.verdict = verdict;
+  }
+
+  told(watcher: Process, { metadata }: ApiObject): void {
+    if (metadata.uid === this.stored?.metadata.uid && this.watcherCount++ < MOST.watchers)
+      this.watchers.push(watcher);
+  }
+
+  /** Without a response a stream has begun. */
+  answered({ status = 200, body }: Partial<ApiResponse> = {}): void {
+    const record = isRecord(body) ? body : {};
+    const items = listIn(record["items"] ?? record["rows"]).length;
+    this.answer = { status, message: textIn(body, "message"), items };
+    if (status >= 400) refusals.set(record, this);
+    this.process.kernel.rounds?.end(this);
+  }
+}
+
+/** The round of the running request. What the server writes on the way in its own name passes no gate of that. */
+export function requestRound({ rounds }: Kernel, user: User): RequestRound | undefined {
+  const round = rounds?.current;
+  return round instanceof RequestRound && round.user === user ? round : undefined;
+}

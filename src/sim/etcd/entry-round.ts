@@ -1,0 +1,52 @@
+/** One entry on its way through the logs of all members, as those see it who look inside. */
+import { isRecord } from "../../shared/record";
+import type { Process } from "../kernel/process";
+import { Round } from "../kernel/round";
+import type { Micros } from "../kernel/time";
+import type { Entry } from "../raft/types";
+import type { EtcdReply } from "./records";
+import type { ReplicatedBody } from "./state-machine";
+
+const rounds = new WeakMap<object, EntryRound>();
+
+/** It begins at the member that a client asks. */
+export class EntryRound extends Round {
+  readonly body: ReplicatedBody;
+  /** undefined until a leader has it in its log. */
+  appended:
+    | { readonly entry: Entry; readonly leader: string; readonly voters: number; readonly at: Micros }
+    | undefined;
+  /** By machine: since when it is on the disk, and when it was applied. */
+  readonly storedAt = new Map<string, Micros>();
+  readonly appliedAt = new Map<string, Micros>();
+  reply: EtcdReply | undefined;
+
+  constructor(process: Process, subject: string, body: ReplicatedBody) {
+    super(process, "", subject);
+    this.body = body;
+    rounds.set(body, this);
+  }
+
+  applied({ host, now }: Process, reply: EtcdReply): void {
+    // A member that starts again applies its log again.
+    if (!this.appliedAt.has(host.name)) this.appliedAt.set(host.name, now);
+    this.reply ??= reply;
+    this.endedAt ??= now;
+  }
+}
+
+export function entryRound({ quiet, data }: Entry): EntryRound | undefined {
+  return !quiet && isRecord(data) && isRecord(data["body"]) ? rounds.get(data["body"]) : undefined;
+}
+
+/** The first to append an entry is its leader. */
+export function noteAppended({ host, now }: Process, entries: readonly Entry[], voters: number): void {
+  for (const entry of entries) {
+    const round = entryRound(entry);
+    if (round) round.appended ??= { entry, leader: host.name, voters, at: now };
+  }
+}
+
+export function noteStored({ host, now }: Process, entries: readonly Entry[]): void {
+  for (const entry of entries) entryRound(entry)?.storedAt.set(host.name, now);
+}

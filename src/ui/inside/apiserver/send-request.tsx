@@ -1,0 +1,38 @@
+import type { ReactNode } from "react";
+import { SAMPLE_REQUESTS } from "../../../shared/sample-requests";
+import { attempt } from "../../actions/requests";
+import { insideWords } from "../../i18n/inside";
+import { followAction } from "../../store/inside";
+import { send } from "../../store/session";
+
+/** Any API server may get the request, so the view follows it. */
+function sendSample(chosen: string): void {
+  const [name, line] = SAMPLE_REQUESTS.find(([one]) => one === chosen) ?? SAMPLE_REQUESTS[0];
+  const typed = send({ t: "shell", session: `sample-${name}`, line, width: 80 });
+  attempt(insideWords().apiserver.send, Promise.all([typed, send({ t: "play" }).then(followAction)]));
+}
+
+export function SendRequest(): ReactNode {
+  const words = insideWords().apiserver;
+  return (
+    <select
+      className="btn"
+      aria-label={words.send}
+      value=""
+      onChange={({ target }) => {
+        sendSample(target.value);
+        // The next key of a clicker is for the gates, and must not choose again.
+        target.closest("section")?.focus();
+      }}
+    >
+      <option value="" hidden>
+        {words.send}
+      </option>
+      {SAMPLE_REQUESTS.map(([name, line]) => (
+        <option key={name} value={name} title={line}>
+          {words.samples[name]}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,82 @@
+/** The keys of a member as folders, and the value of one. */
+import type { MouseEvent, ReactNode } from "react";
+import type { KeysView } from "../../../scene/inside/etcd-types";
+import { Button } from "../../components/button";
+import { insideWords } from "../../i18n/inside";
+import { chooseDetail, useInside } from "../../store/inside";
+import { Few } from "../lists";
+import { Heading } from "../station";
+
+/** The button of a folder goes when the folder opens: the focus stays in the list. */
+function open({ currentTarget }: MouseEvent, path: string): void {
+  if (path.endsWith("/")) currentTarget.parentElement?.focus();
+  chooseDetail(path);
+}
+
+function reveal(chosen: HTMLElement | null): void {
+  const list = chosen?.parentElement;
+  if (list) list.scrollTop = chosen.offsetTop - (list.clientHeight - chosen.offsetHeight) / 2;
+}
+
+function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
+  const words = insideWords().etcd;
+  return (
+    <>
+      <button
+        type="button"
+        className="key-folder"
+        title={words.up}
+        onClick={() => chooseDetail(folder.replace(/[^/]+\/$/, ""))}
+      >
+        ‹ {folder}
+      </button>
+      <div className="key-list" tabIndex={-1}>
+        <Few most={children.length} total={childCount}>
+          {children.map(({ name, keys }) => {
+            const path = folder + name;
+            const isChosen = path === value?.key;
+            return (
+              <button
+                key={path}
+                ref={isChosen ? reveal : undefined}
+                type="button"
+                aria-current={isChosen}
+                onClick={(event) => open(event, path)}
+              >
+                {name} <span className="flex-none text-mut">{name.endsWith("/") && keys}</span>
+              </button>
+            );
+          })}
+        </Few>
+      </div>
+      {value && (
+        <>
+          <pre
+            key={value.key}
+            role="group"
+            aria-label={value.key}
+            tabIndex={0}
+            data-encrypted={value.isEncrypted}
+          >
+            {value.text}
+          </pre>
+          <small>{value.isEncrypted ? words.encrypted : words.plain}</small>
+        </>
+      )}
+    </>
+  );
+}
+
+export function Keys({ keys }: { readonly keys: KeysView | undefined }): ReactNode {
+  const words = insideWords().etcd;
+  const isBrowsed = useInside(({ place }) => (place?.detail ?? "") !== "");
+  return (
+    <div className="box etcd-keys" data-browsed={isBrowsed}>
+      <div className="flex justify-between">
+        <Heading title={words.keeps} term={keys ? words.size(keys.total, keys.revision) : words.noKeys} />
+        {isBrowsed && <Button onClick={() => chooseDetail("")}>{words.close}</Button>}
+      </div>
+      {keys && <Folder {...keys} />}
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+/** The logs of all members, one below the other. */
+import type { ReactNode } from "react";
+import type { EntryView, EtcdPicture } from "../../../scene/inside/etcd-types";
+import { insideWords } from "../../i18n/inside";
+import { useStation } from "../station";
+import { isOnDisk, labelOf, majorityOf } from "./stations";
+
+/** The last entry is shown only as far as it has been told. */
+function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
+  const isCopied = useStation("replicate").isReached;
+  const isCounted = useStation("commit").isReached;
+  const isApplied = useStation("apply").isReached;
+  const last = entries.at(-1);
+  if (!last) return entries;
+  const copies = last.copies.map((copy, at) => {
+    if (!isCopied && members[at]?.host !== last.leader) return "missing";
+    return copy === "applied" && !isApplied ? "stored" : copy;
+  });
+  return entries.with(-1, { ...last, copies, state: isCounted ? last.state : "waiting" });
+}
+
+export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode {
+  const { members } = picture;
+  const entries = useEntries(picture);
+  const words = insideWords().etcd;
+  return (
+    <table className="raft-logs" data-dense={members.length > 4} aria-label={words.title(members.length)}>
+      <thead>
+        <tr>
+          <td />
+          {entries.map((entry) => (
+            <th key={entry.id} scope="col" title={labelOf(entry)}>
+              <small>{entry.kind}</small>
+              <b>{entry.name}</b>
+              <small>{words.deeds[entry.deed]}</small>
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {members.map(({ host, role }, at) => (
+          <tr key={host} data-member={role}>
+            <th scope="row">
+              <b>{host}</b> <small>{role && words.roles[role]}</small>
+            </th>
+            {entries.map(({ id, index, copies: { [at]: copy = "missing" } }) => (
+              <td key={id} data-copy={copy}>
+                {copy !== "missing" && <b>{index}</b>} <small>{words.copies[copy]}</small>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+      <tfoot>
+        <tr>
+          <th scope="row">
+            <b>{words.stations.commit}</b>
+            <small>{words.quorum(majorityOf(entries.at(-1)?.voters ?? members.length))}</small>
+          </th>
+          {entries.map(({ id, copies, state }) => (
+            <td key={id} data-entry={state}>
+              <b>{words.count(copies.filter(isOnDisk).length, copies.length)}</b>
+              <small>{words.states[state]}</small>
+            </td>
+          ))}
+        </tr>
+      </tfoot>
+    </table>
+  );
+}
