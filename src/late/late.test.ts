@@ -27,6 +27,7 @@ const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[
     { type: "cloud-outage", on: true },
     { type: "cloud-outage", on: false },
   ],
+  "send-request": [{ type: "send-request", host: "master-1", namespace: "default", service: "web" }],
   "add-worker": [{ type: "add-worker" }],
   "set-traffic": [{ type: "set-traffic", requestsPerSecond: 5 }],
   "write-file": ["a", "b"].map((name) => ({ type: "write-file", path: `/root/${name}`, text: "a-1\n" })),

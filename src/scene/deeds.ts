@@ -25,6 +25,7 @@ export interface Deeds {
   "add-worker": object;
   "remove-worker": OfHost;
   traffic: { readonly rate: number };
+  "send-request": OfHost & { readonly service: string };
   "cloud-out": object;
   "cloud-back": object;
   typed: { readonly line: string };

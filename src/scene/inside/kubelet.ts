@@ -1,7 +1,136 @@
-import type { KubeletPicture } from "./kubelet-types";
-import type { Reader } from "./reader";
+/** Inside a kubelet: its work on one pod, beside all that should run and runs on its machine. */
+import { compareText } from "../../shared/compare";
+import type { Pod } from "../../sim/api/types";
+import type { Host } from "../../sim/kernel/host";
+import type { Round } from "../../sim/kernel/round";
+import { SECOND } from "../../sim/kernel/time";
+import { LEASE_RENEW } from "../../sim/node/kubelet/defaults";
+import { PodRound, podRounds } from "../../sim/node/kubelet/pod-round";
+import { newest } from "../../sim/node/kubelet/status/container-statuses";
+import { isOver } from "../../sim/node/kubelet/status/status-patch";
+import { containerdView } from "../../sim/node/runtime/containerd";
+import type { PodStatus as CriPod } from "../../sim/node/runtime/cri/types";
+import { containersOn, shimsOf } from "../../sim/node/runtime/shims";
+import { shortPodName } from "../pod-name";
+import { kubeletOf } from "../pod-timers";
+import { containersOf, lastOf, reasonOf, reportOf, stepsOf } from "./kubelet-steps";
+import type { KubeletPicture, PodLine, PodSyncView, SandboxView } from "./kubelet-types";
+import type { Reader, Visit } from "./reader";
 
-export const kubeletReader: Reader<KubeletPicture> = {
-  matters: () => true,
-  picture: () => ({ kind: "kubelet" }),
-};
+const STATES = { RUNNING: "running", EXITED: "exited", CREATED: "missing", UNKNOWN: "missing" } as const;
+
+function sandboxOf(
+  pod: Pod,
+  host: Host,
+  runtime: CriPod | undefined,
+  pulling?: string,
+  percent?: number,
+): SandboxView {
+  const sandbox = runtime?.sandboxes.find(({ state }) => state === "READY");
+  return {
+    ip: sandbox && (sandbox.ip || host.ip),
+    containers: containersOf(pod).map(({ name }) => {
+      const { state = "UNKNOWN", exitCode = 0 } = newest(runtime, name) ?? {};
+      return { name, state: STATES[state], exitCode, pulled: name === pulling ? percent : undefined };
+    }),
+  };
+}
+
+function syncOf(round: PodRound, { cluster, time, process }: Visit): PodSyncView {
+  const {
+    pod,
+    exited,
+    endedAt,
+    process: { host, alive },
+  } = round;
+  const { uid, name } = pod.metadata;
+  const notes = round.notes.filter(({ at }) => at <= time);
+  const isOpen = endedAt === undefined ? alive : endedAt > time;
+  const isLive = isOpen && process !== undefined;
+  const runtime = isLive ? containerdView(host.processes.get("containerd")) : undefined;
+  const pull = [...(runtime?.pulls.values() ?? [])].find(({ podUids }) => podUids.includes(uid));
+  const percent =
+    pull &&
+    (pull.end > pull.start
+      ? Math.min(100, Math.floor((100 * (time - pull.start)) / (pull.end - pull.start)))
+      : 0);
+  const probes = isLive ? kubeletOf(cluster, pod)?.pod(uid)?.probes : undefined;
+  const complaint = probes?.find((probe) => probe.complaint !== "")?.complaint ?? "";
+  const now = runtime?.pods().find((one) => one.uid === uid) ?? lastOf(notes, "seen")?.runtime;
+  return {
+    uid,
+    name: shortPodName(name),
+    why: reasonOf(round),
+    cause: exited
+      ? `${exited.reason}, exit ${exited.exitCode}`
+      : ((lastOf(notes, "signal") ?? lastOf(notes, "hook"))?.message ??
+        lastOf(notes, "status")?.status?.message ??
+        ""),
+    steps: stepsOf(round, notes, time, isOpen).map((step) =>
+      step.id === "probes" ? { ...step, message: complaint } : step,
+    ),
+    before: sandboxOf(pod, host, notes[0]?.runtime),
+    after: sandboxOf(pod, host, now, lastOf(notes, "image")?.container, percent),
+    report: reportOf(round, notes, isOpen),
+  };
+}
+
+const peoplesFirst = (a: PodLine, b: PodLine): number =>
+  Number(a.isSystem) - Number(b.isSystem) || compareText(a.name, b.name);
+
+function picture(visit: Visit): KubeletPicture {
+  const {
+    cluster: { kernel },
+    process,
+    round,
+    time,
+  } = visit;
+  const host = time < kernel.now ? undefined : kernel.network.hosts.get(visit.host);
+  const own = process && podRounds(process);
+  const sync = round instanceof PodRound ? syncOf(round, visit) : undefined;
+  const rounds = visit.rounds.filter((one) => one instanceof PodRound);
+  const newestOf = new Map(rounds.map(({ pod, id }) => [pod.metadata.uid, id]));
+  const line = (
+    uid: string,
+    { name, namespace }: { name: string; namespace?: string | undefined },
+  ): PodLine => ({
+    uid,
+    name: shortPodName(name),
+    isSystem: namespace === "kube-system",
+    round: newestOf.get(uid),
+  });
+  const alive = host ? containersOn(host).filter((shim) => shim.alive) : [];
+  const age = own?.leaseRenewedAt === undefined ? undefined : time - own.leaseRenewedAt;
+  return {
+    kind: "kubelet",
+    sync,
+    wanted: [...(own?.wanted?.values() ?? [])]
+      .filter(
+        ({ metadata, status }) =>
+          metadata.uid !== sync?.uid && !metadata.deletionTimestamp && !isOver(status),
+      )
+      .map(({ metadata }) => line(metadata.uid, metadata))
+      .toSorted(peoplesFirst),
+    running: [...(host?.powered ? shimsOf(host).sandboxes.values() : [])]
+      .filter(({ config }) => config.podUid !== sync?.uid)
+      .map(({ id, config }) => ({
+        ...line(config.podUid, config),
+        containers: alive.filter(({ sandbox }) => sandbox.id === id).length,
+      }))
+      .toSorted(peoplesFirst),
+    isRuntimeDown: host?.powered === true && !host.processes.has("containerd"),
+    lease: age === undefined ? undefined : { age: Math.floor(age / SECOND), isLate: age > 1.5 * LEASE_RENEW },
+    rounds: rounds.map((one) => ({
+      id: one.id,
+      at: one.at,
+      name: shortPodName(one.pod.metadata.name),
+      why: reasonOf(one),
+    })),
+  };
+}
+
+/** One that gave way to the next at once has done nothing. */
+const matters = (round: Round): boolean =>
+  round instanceof PodRound && (round.endedAt !== round.at || reasonOf(round) === "found");
+
+export const kubeletReader: Reader<KubeletPicture> = { matters, picture };

@@ -90,6 +90,17 @@ type Deed =
   | { readonly type: "remove-worker"; readonly host: string }
   /** Requests a second that users send to a Service's outside address or node port. */
   | { readonly type: "set-traffic"; readonly requestsPerSecond: number }
+  /**
+   * One request to a Service through the rules of `host`: from a user to its node port, or without one from the machine
+   * itself to its cluster address. `port` is one of the Service's; default: the first.
+   */
+  | {
+      readonly type: "send-request";
+      readonly host: string;
+      readonly namespace: string;
+      readonly service: string;
+      readonly port?: number;
+    }
   /** The cloud's own API stops answering, or answers again. */
   | { readonly type: "cloud-outage"; readonly on: boolean }
   /** The operator's workstation sends a request to the API. `id` names it for whoever waits for the answer. */

@@ -25,6 +25,7 @@ const COMMANDS: Readonly<Record<Command["type"], readonly string[]>> = {
   "add-worker": [],
   "remove-worker": ["host"],
   "set-traffic": [],
+  "send-request": ["host", "namespace", "service"],
   "cloud-outage": [],
   http: ["id"],
   shell: ["id", "session", "line"],
@@ -177,6 +178,8 @@ function numbersError(command: Command): string | undefined {
       );
     case "slow-disk":
       return between("factor", command.factor, 1, 10_000);
+    case "send-request":
+      return command.port === undefined ? undefined : between("port", command.port, 1, 65_535);
     case "set-traffic":
       return between("requestsPerSecond", command.requestsPerSecond, 0, 1000);
     case "cut":

@@ -5,6 +5,7 @@ import type { Cluster } from "./cluster";
 import type { Command } from "./commands";
 import { planTerminal } from "./terminal-commands";
 import type { StreamCall } from "./workstation";
+import { sendRequest } from "./send-request";
 
 /** What a command will do, or why it cannot be done, in words. */
 type Plan = Result<() => void, string>;
@@ -44,6 +45,8 @@ export function plan(cluster: Cluster, command: Command): Plan {
         cluster.machines.users.control.requestsPerSecond = command.requestsPerSecond;
         cluster.kernel.fact("traffic", "users", { requestsPerSecond: command.requestsPerSecond });
       });
+    case "send-request":
+      return withHost(cluster, command.host, (h) => sendRequest(h, command));
     case "cloud-outage":
       return cloudOutage(cluster, command.on);
     case "shell":

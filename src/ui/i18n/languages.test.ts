@@ -193,6 +193,7 @@ const OTHER_REASON: Values<Reasons> = {
 };
 
 const DEED: Values<Deeds> = {
+  service: "web",
   host: "worker-1",
   what: "default/web-a",
   a: "worker-1",

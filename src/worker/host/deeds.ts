@@ -27,6 +27,8 @@ export function deedOf(command: Command): Deed {
       return { key: "add-worker", values: {} };
     case "set-traffic":
       return { key: "traffic", values: { rate: command.requestsPerSecond } };
+    case "send-request":
+      return { key: command.type, values: { host: command.host, service: command.service } };
     case "cloud-outage":
       return { key: command.on ? "cloud-out" : "cloud-back", values: {} };
     case "shell":

@@ -9,6 +9,7 @@ export interface Endpoint {
   readonly ip: string;
   readonly port: number;
   readonly nodeName: string;
+  readonly pod?: string | undefined;
   readonly ready: boolean;
   /** It answers, though it may be ending. */
   readonly serving: boolean;
@@ -33,13 +34,13 @@ function parse(slice: EndpointSlice): ByPort {
   for (const { name, port } of slice.ports ?? []) {
     if (port === undefined) continue;
     const list: Endpoint[] = [];
-    for (const { addresses, conditions, nodeName } of slice.endpoints) {
+    for (const { addresses, conditions, nodeName, targetRef } of slice.endpoints) {
       const ip = addresses[0];
       if (ip === undefined) continue;
       const ready = conditions?.ready !== false;
       const serving = conditions?.serving ?? ready;
       const terminating = conditions?.terminating === true;
-      list.push({ ip, port, nodeName: nodeName ?? "", ready, serving, terminating });
+      list.push({ ip, port, nodeName: nodeName ?? "", pod: targetRef?.name, ready, serving, terminating });
     }
     byPort.set(name ?? "", list);
   }

@@ -9,6 +9,8 @@ import type { EndpointSlice, Service } from "../../api/types";
 import { versionOf } from "../../api/version";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
+import type { WatchChange } from "../../client/sync-round";
+import { watchedIn } from "../../client/watched";
 import type { Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
 import type { Process, Program } from "../../kernel/process";
@@ -17,6 +19,7 @@ import { MS, SECOND, type Micros } from "../../kernel/time";
 import { HealthPorts } from "./health-ports";
 import { RuleTable } from "./rule-table";
 import { servicePorts } from "./service-ports";
+import { RulesRound } from "./rounds";
 
 /** pkg/proxy/apis/config/v1alpha1/defaults.go: MinSyncPeriod. The full sync each 30 s would change nothing here. */
 const MIN_SYNC: Micros = 1 * SECOND;
@@ -71,7 +74,8 @@ class KubeProxy implements KubeProxyView {
   readonly #checks: HealthPorts;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
-  readonly #dirty = new Set<string>();
+  /** Keys of Services; where rounds are noted, with what the watch brought. */
+  readonly #dirty = new Map<string, WatchChange | undefined>();
   readonly #mode: string;
   #syncing = false;
   #ready = false;
@@ -82,6 +86,7 @@ class KubeProxy implements KubeProxyView {
     this.#mode = options.mode ?? "iptables";
     const nodeName = options.nodeName ?? process.host.name;
     this.#table = new RuleTable(process.host, nodeName, options.clusterCidr);
+    this.#table.writer = process;
     this.#checks = new HealthPorts(process);
     const { ip, port } = options.apiServer;
     const { token } = options;
@@ -128,7 +133,7 @@ class KubeProxy implements KubeProxyView {
   }
 
   #touch(key: string): void {
-    this.#dirty.add(key);
+    this.#dirty.set(key, watchedIn(this.#process)?.change);
     if (this.#ready) this.#schedule();
   }
 
@@ -153,12 +158,17 @@ class KubeProxy implements KubeProxyView {
 
   #write(): void {
     const changed: { service: string; endpoints: number }[] = [];
-    for (const key of this.#dirty) {
+    const { rounds } = this.#process.kernel;
+    for (const [key, change] of this.#dirty) {
       const service = this.#services.get(key);
       const ports = service === undefined ? NO_PORTS : servicePorts(service, this.#slicesOf(key));
       this.#checks.update(key, service, ports[0] === undefined ? 0 : this.#table.readyHere(ports[0]));
-      if (this.#table.program(key, ports))
-        changed.push({ service: key, endpoints: ports[0]?.cluster.length ?? 0 });
+      const before = this.#table.portsOf(key);
+      if (!this.#table.program(key, ports)) continue;
+      rounds?.end(
+        rounds.keep(Object.assign(new RulesRound(this.#process, "", key), { change, before, ports })),
+      );
+      changed.push({ service: key, endpoints: ports[0]?.cluster.length ?? 0 });
     }
     this.#dirty.clear();
     if (!this.#installed) {

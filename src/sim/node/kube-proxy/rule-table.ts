@@ -1,10 +1,12 @@
 import { compareText } from "../../../shared/compare";
 import { addressBits, isWithin, type Block } from "../../api/notation/cidr";
 import type { Host, Translation } from "../../kernel/host";
+import type { Process } from "../../kernel/process";
 import type { Rng } from "../../kernel/rng";
 import type { Micros } from "../../kernel/time";
 import { usable, type Endpoint } from "./endpoints";
 import type { ServicePortInfo } from "./service-ports";
+import type { RequestRound } from "./rounds";
 
 /** What happens to a new connection. */
 export interface Rule {
@@ -51,6 +53,9 @@ const installed = new WeakMap<Host, RuleTable>();
  */
 export class RuleTable {
   readonly pods: string;
+  /** For rounds alone: who wrote these rules, and the requests that somebody follows to them. */
+  writer: Process | undefined;
+  readonly traced = new Set<RequestRound>();
   readonly #host: Host;
   readonly #nodeName: string;
   readonly #rng: Rng;
@@ -87,6 +92,10 @@ export class RuleTable {
     return [...this.#programmed].sort(([a], [b]) => compareText(a, b)).flatMap(([, ports]) => ports);
   }
 
+  portsOf(key: string): readonly ServicePortInfo[] {
+    return this.#programmed.get(key) ?? [];
+  }
+
   /** The endpoints that are on this node. */
   localOf(port: ServicePortInfo): readonly Endpoint[] {
     return this.#rule(port, true, false).endpoints;
@@ -119,8 +128,18 @@ export class RuleTable {
     if (rule === undefined) return undefined;
     if (rule.sources !== undefined && !isAmong(rule.sources, source)) return "drop";
     const endpoint = this.#choose(rule, source);
+    if (this.traced.size > 0) this.#trace(rule, source, endpoint);
     if (endpoint === undefined) return rule.none;
     return { ip: endpoint.ip, port: endpoint.port, masquerade: rule.masquerade || undefined };
+  }
+
+  #trace({ service }: Rule, source: string, endpoint: Endpoint | undefined): void {
+    const round = [...this.traced].find((one) => one.source === source && one.port?.name === service);
+    if (!round) return;
+    this.traced.delete(round);
+    round.port = this.portsOf(round.subject).find(({ name }) => name === service);
+    round.matchedAt = this.#host.kernel.now;
+    round.target = endpoint?.ip;
   }
 
   #find(dst: { ip: string; port: number }, incoming: boolean): Rule | undefined {

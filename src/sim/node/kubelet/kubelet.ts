@@ -49,6 +49,7 @@ import { StaticPods } from "./pods/static-pods";
 import { StatusManager } from "./status/status-manager";
 import { viewOf, type KubeletView } from "./view";
 import { VolumeManager } from "./volumes/volume-manager";
+import { podRounds } from "./pod-round";
 
 /** The kubelet of a node: a service of its host. Its view is a `KubeletView`. */
 export function kubeletProgram(options: KubeletOptions): Program {
@@ -173,6 +174,8 @@ class Kubelet {
       fieldSelector: `metadata.name=${this.#nodeName}`,
     });
     process.view = this.#view();
+    const rounds = podRounds(process);
+    if (rounds) rounds.wanted = this.#podManager.pods;
   }
 
   *run(): Task {

@@ -1,4 +1,5 @@
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
+import type { RpcResult } from "../../kernel/exchange";
 import type { Process, Program } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -74,6 +75,21 @@ function byName(host: string, path: string): ApiRequest {
   return { ...REQUEST, path, headers: { ...REQUEST.headers, host } };
 }
 
+/** One request over a connection of its own: what came back, and from whom. */
+export function* askSite(
+  process: Process,
+  { ip, port, host, path = "/" }: Site,
+  source = process.ip,
+): Task<{ answer: RpcResult; server: Process | undefined }> {
+  const connection = process.connect(ip, port, { dialTimeout: TIMEOUT, source });
+  const answer = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
+    timeout: TIMEOUT,
+    quiet: true,
+  });
+  connection.close();
+  return { answer, server: connection.server };
+}
+
 class Users implements UsersView {
   total = 0;
   answered = 0;
@@ -122,14 +138,9 @@ class Users implements UsersView {
     }
   }
 
-  *#request({ ip, port, host, path = "/" }: Site): Task {
+  *#request(site: Site): Task {
     const from = this.#process.now;
-    const connection = this.#process.connect(ip, port, { dialTimeout: TIMEOUT });
-    const answer = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
-      timeout: TIMEOUT,
-      quiet: true,
-    });
-    connection.close();
+    const { answer } = yield* askSite(this.#process, site);
     const status = answer.ok ? (answer.value as ApiResponse).status : 0;
     let error = "";
     if (!answer.ok) error = ERRORS[answer.error];

@@ -75,8 +75,17 @@ const DEEDS: { readonly [T in Command["type"]]: Deed<T> } = {
       lossPpm: rng.below(200_000),
     }),
   ],
+  "send-request": [
+    1,
+    ({ host, rng }) => ({
+      type: "send-request",
+      host: host.name,
+      namespace: "default",
+      service: rng.pick(["web", "kubernetes", "none"]),
+    }),
+  ],
   "slow-disk": [
-    4,
+    3,
     ({ host, rng }) => ({ type: "slow-disk", host: host.name, factor: rng.pick([1, 10, 100]) }),
   ],
   "add-worker": [1, ({ hosts }) => (hosts.length < 10 ? { type: "add-worker" } : undefined)],

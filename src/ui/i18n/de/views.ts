@@ -11,6 +11,7 @@ const deeds: Words["views"]["deeds"] = {
   heal: ({ a, b }) => `${a} – ${other(b)} verbinden`,
   "bad-link": ({ a, b }) => `schlechte Leitung ${a} – ${b}`,
   "slow-disk": ({ host, factor }) => `Festplatte von ${host} ×${factor}`,
+  "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
   "add-worker": () => "Worker hinzufügen",
   "remove-worker": ({ host }) => `${host} entfernen`,
   traffic: ({ rate }) => `${rate} Anfragen/s`,

@@ -15,6 +15,7 @@ const deeds: DeedWords = {
   heal: ({ a, b }) => `heal ${a} – ${other(b)}`,
   "bad-link": ({ a, b }) => `bad link ${a} – ${b}`,
   "slow-disk": ({ host, factor }) => `disk of ${host} ×${factor}`,
+  "send-request": ({ host, service }) => `request to ${service} through ${host}`,
   "add-worker": () => "add worker",
   "remove-worker": ({ host }) => `remove ${host}`,
   traffic: ({ rate }) => `${rate} requests/s`,

@@ -1,8 +1,60 @@
+/** The kubelet's loop: what should run, what closes the gap, what runs, and the report. */
+import type { ReactNode } from "react";
 import type { KubeletPicture } from "../../../scene/inside/kubelet-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { Loop } from "../loop";
+import { Arrow } from "../station";
+import { CloseGap, Report, RunsHere, ShouldRun, type KubeletProps } from "./boxes";
+import "./kubelet.css";
+import { stationsOf } from "./stations";
 
-export function drawKubelet(_view: InsideView<KubeletPicture>): Drawing {
-  return { stations: [], idle: insideWords().kubelet.idle, picture: null };
+function KubeletLoop({ view }: KubeletProps): ReactNode {
+  const { kubelet: words, controller } = insideWords();
+  const { stale, host } = view;
+  const { sync, rounds, lease } = view.picture;
+  return (
+    <>
+      <Loop
+        watch={{
+          station: "should",
+          label: stale ? controller.watchCut : words.watch(host),
+          isCut: stale !== undefined,
+        }}
+        write={{
+          station: "report",
+          label: sync?.report.state === "deleted" ? "PATCH status, DELETE" : "PATCH status",
+          isCut: lease?.isLate === true,
+        }}
+      >
+        <ShouldRun view={view} />
+        <Arrow to={sync?.steps[0]?.id ?? "runs"} />
+        <CloseGap view={view} />
+        <Arrow to={sync?.steps[1]?.id ?? "runs"} />
+        <RunsHere view={view} />
+        <Arrow to="report" />
+        <Report view={view} />
+      </Loop>
+      <RoundChips
+        view={view}
+        title={controller.rounds}
+        rounds={rounds.map((round) => ({ ...round, label: `${round.name}: ${words.reasons[round.why]}` }))}
+      />
+    </>
+  );
+}
+
+export function drawKubelet(view: InsideView<KubeletPicture>): Drawing {
+  const { idle, runtimeDown, leaseLate } = insideWords().kubelet;
+  const { sync, isRuntimeDown, lease } = view.picture;
+  const stations = stationsOf(sync);
+  const failure = stations.findLast(({ state }) => state === "failed")?.said;
+  return {
+    stations,
+    idle,
+    warning: isRuntimeDown ? runtimeDown : (failure ?? (lease?.isLate ? leaseLate(lease.age) : undefined)),
+    picture: <KubeletLoop view={view} />,
+  };
 }

@@ -1,8 +1,86 @@
+/** kube-proxy's loop: the watch fills its own copy, and from that it writes rules into the kernel. */
+import { useContext } from "react";
+import type { ReactNode } from "react";
 import type { ProxyPicture } from "../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { Loop } from "../loop";
+import { Heading, StationContext, useStation } from "../station";
+import { SendRequest, ServiceChoice, type ProxyProps } from "./controls";
+import "./proxy.css";
+import { Rules } from "./rules";
+import { stationsOf } from "./stations";
 
-export function drawProxy(_view: InsideView<ProxyPicture>): Drawing {
-  return { stations: [], idle: insideWords().proxy.idle, picture: null };
+const MOST_SQUARES = 5;
+
+function ProxyLoop({ view }: ProxyProps): ReactNode {
+  const { proxy: words, controller } = insideWords();
+  const { picture, stale } = view;
+  const { service, believed, isOrphaned, rounds } = picture;
+  // Once the round has been told, the rules are those of this moment.
+  const isOfRound = useContext(StationContext).current !== undefined || !picture.hasChangedSince;
+  const [round, rules] = isOfRound ? [picture.round, picture.ofRound] : [undefined, picture.now];
+  const copy = useStation("copy");
+  const written = useStation("rules");
+  return (
+    <>
+      <Loop
+        watch={{
+          station: "watch",
+          label: stale ? controller.watchCut : words.stations.watch.term,
+          isCut: stale !== undefined,
+        }}
+      >
+        <div className="proxier">
+          <div className="box own-copy" {...(round?.kind === "change" && copy.marks)}>
+            <Heading {...words.stations.copy} />
+            <ServiceChoice view={view} />
+            {rules && (!isOrphaned || copy.isCurrent) && (
+              <>
+                {rules.known <= MOST_SQUARES &&
+                  Array.from({ length: rules.known }, (_, at) => (
+                    <i key={at} data-target={at < rules.ready ? "up" : "unknown"} />
+                  ))}
+                {words.ready(rules.ready, rules.known)}
+              </>
+            )}
+          </div>
+          {believed !== undefined && (
+            <div className="box" data-state="skipped">
+              <Heading {...words.believed(believed)} />
+            </div>
+          )}
+          <p className="leg down" data-state={isOrphaned ? "failed" : written.state}>
+            <i aria-hidden />
+            <span>{isOrphaned ? words.orphaned : words.writes}</span>
+          </p>
+          <Rules service={service} rules={rules} round={round} />
+        </div>
+      </Loop>
+      <RoundChips
+        view={view}
+        title={controller.rounds}
+        rounds={rounds.map((one) => ({
+          ...one,
+          label: one.rules === undefined ? words.stations.address.title : words.count(one.rules),
+        }))}
+      >
+        <SendRequest view={view} />
+      </RoundChips>
+    </>
+  );
+}
+
+export function drawProxy(view: InsideView<ProxyPicture>): Drawing {
+  const { idle, dead, since } = insideWords().proxy;
+  const { now, round, service, hasChangedSince } = view.picture;
+  const change = round && hasChangedSince ? since(service, now?.total ?? 0) : undefined;
+  return {
+    stations: stationsOf(view.picture),
+    idle,
+    warning: now && now.dead > 0 ? dead(now.dead, now.total) : change,
+    picture: <ProxyLoop view={view} />,
+  };
 }

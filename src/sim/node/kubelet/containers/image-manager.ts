@@ -13,6 +13,7 @@ import { BACKOFF_INITIAL, BACKOFF_MAX } from "../defaults";
 import type { Extras } from "../extras";
 import { goDuration } from "../go-duration";
 import { pullSecrets } from "./pull-secrets";
+import { podRounds } from "../pod-round";
 
 /** Why a container could not be started. */
 export interface StartError {
@@ -141,6 +142,8 @@ export class ImageManager {
       this.#recorder.event(objectRef(pod), "Warning", "FailedToRetrieveImagePullSecret", message);
     }
     this.#event(pod, container, "Normal", "Pulling", `Pulling image "${image}"`);
+    if (container.name !== "")
+      podRounds(this.#process)?.note(pod, "image", "waiting", { container: container.name });
     const done = new Future<Pulled>(this.#process.kernel);
     this.#queue.push({ image, podUid: pod.metadata.uid, logins, done });
     const futures = [done as Future<unknown>, cancel as Future<unknown>];

@@ -10,6 +10,7 @@ import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import { LEASE_BACKOFF_MAX, LEASE_DURATION_SECONDS, LEASE_RENEW, LEASE_UPDATE_RETRIES } from "../defaults";
+import { podRounds } from "../pod-round";
 
 const NAMESPACE = "kube-node-lease";
 
@@ -57,6 +58,8 @@ export class NodeLease {
       const updated = yield* this.#client.update<Lease>(leases, copyWith(lease, { spec }), options);
       if (updated.ok) {
         this.#lease = updated.value;
+        const rounds = podRounds(this.#process);
+        if (rounds) rounds.leaseRenewedAt = this.#process.now;
         return true;
       }
       if (isNotFound(updated.error)) {

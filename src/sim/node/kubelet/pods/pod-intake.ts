@@ -12,6 +12,7 @@ import type { PodManager } from "./pod-manager";
 import type { PodWorkers } from "./pod-workers";
 import type { ResizeManager } from "../resize/resize-manager";
 import type { StatusManager } from "../status/status-manager";
+import { podRounds } from "../pod-round";
 
 export interface PodIntakeParts {
   readonly pods: PodManager;
@@ -157,6 +158,7 @@ export class PodIntake {
     if (refusal === undefined || this.#parts.pleg.get(pod.metadata.uid) !== undefined) return true;
     if (pod.status.phase === "Running" || pod.status.phase === "Failed") return true;
     this.#parts.recorder.event(objectRef(pod), "Warning", refusal.reason, refusal.message);
+    podRounds(this.#parts.process)?.begin(pod, "refuse");
     const message = `Pod was rejected: ${refusal.message}`;
     this.#parts.statuses.set(pod, { ...pod.status, phase: "Failed", reason: refusal.reason, message });
     return false;

@@ -12,6 +12,7 @@ import type { ContainerStatus as CriContainer, PodStatus as CriPod } from "../..
 import { MINIMUM_GRACE } from "../defaults";
 import { runHook } from "../containers/hooks";
 import { isSidecar, specGrace } from "./pod-kind";
+import { podRounds } from "../pod-round";
 
 /** Ends containers as gently as time allows (`pkg/kubelet/kuberuntime/kuberuntime_container.go` killContainer). */
 export class PodKiller {
@@ -82,6 +83,8 @@ export class PodKiller {
       const ref = objectRef(pod, `spec.containers{${container.name}}`);
       this.#recorder.event(ref, "Normal", "Killing", message ?? `Stopping container ${container.name}`);
     }
+    const rounds = podRounds(this.#process);
+    const of = { container: container.name, message };
     let left = grace;
     const preStop = spec?.lifecycle?.preStop;
     if (pod !== undefined && spec !== undefined && preStop !== undefined && grace > 0) {
@@ -90,8 +93,10 @@ export class PodKiller {
       const target = { pod, container: spec, containerId: container.id, podIp };
       const hurried = new Future<void>(this.#process.kernel);
       this.#hooks.set(container.id, hurried);
+      rounds?.note(pod, "hook", "waiting", of);
       const failed = yield* runHook(this.#process, this.#cri, preStop, target, grace, hurried);
       this.#hooks.delete(container.id);
+      rounds?.note(pod, "hook", "done", of);
       if (failed !== undefined) {
         const ref = objectRef(pod, `spec.containers{${container.name}}`);
         this.#recorder.event(ref, "Warning", "FailedPreStopHook", "PreStopHook failed");
@@ -100,7 +105,14 @@ export class PodKiller {
     }
     const timeout = Math.max(left, MINIMUM_GRACE);
     const params = { containerId: container.id, timeout };
+    rounds?.note(pod, "signal", "waiting", { ...of, retryAt: this.#process.now + timeout });
     const result = yield* this.#cri.call("StopContainer", params, { timeout: timeout + 120 * SECOND });
+    rounds?.note(
+      pod,
+      "signal",
+      result.ok ? "done" : "failed",
+      result.ok ? of : { ...of, reason: result.error.code },
+    );
     return result.ok || result.error.code === "NotFound";
   }
 

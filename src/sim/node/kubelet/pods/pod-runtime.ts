@@ -39,6 +39,7 @@ import type { ReasonCache } from "../containers/reason-cache";
 import { rootProblem } from "../containers/run-as";
 import type { ServiceVariables } from "../containers/service-variables";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
+import { podRounds, type PodNote, type SyncStep } from "../pod-round";
 
 /** What a sync of a pod's containers came to. */
 export interface RuntimeOutcome {
@@ -103,12 +104,14 @@ export class PodRuntime {
       }
       yield* killer.killPod(pod, status, graceOf(pod));
     } else {
+      if (actions.toKill.length > 0) podRounds(process)?.begin(pod, "kill");
       for (const kill of actions.toKill) {
         yield* killer.killContainer(pod, kill.container, kill.message, probeGrace(pod, kill.name));
       }
     }
     let { sandbox } = actions;
     if (actions.createSandbox && !cancel.settled) {
+      podRounds(process)?.note(pod, "sandbox", "waiting");
       const made = yield* this.#createSandbox(pod, actions.attempt);
       if (!made.ok) return { failed: true, retryAt: undefined, reasonsChanged: false };
       onSandbox(made.value.listed);
@@ -161,6 +164,10 @@ export class PodRuntime {
     const failed = (why: string): Result<never, string> => {
       const message = `Failed to create pod sandbox: ${why}`;
       recorder.event(objectRef(pod), "Warning", "FailedCreatePodSandBox", message);
+      podRounds(this.#parts.process)?.note(pod, "sandbox", "failed", {
+        reason: "FailedCreatePodSandBox",
+        message,
+      });
       return err(message);
     };
     const config = sandboxConfig(pod, attempt, dns(pod), clusterDomain);
@@ -197,6 +204,10 @@ export class PodRuntime {
   ): Task<Result<null, StartError>> {
     const last = newest(status, container.name);
     const held = this.#heldBack(pod, container, status);
+    const rounds = podRounds(this.#parts.process);
+    const note = (step: SyncStep, state: PodNote["state"], error?: StartError): void =>
+      rounds?.note(pod, step, state, { container: container.name, ...error });
+    if (last) note("backoff", held ? "waiting" : "done", held);
     if (held !== undefined) return err(held);
     const claimed = claimsDevices(pod)
       ? yield* devices.get().prepare(this.#parts.client, pod, container)
@@ -204,22 +215,28 @@ export class PodRuntime {
     if (claimed?.ok === false) {
       const text = `Failed to prepare dynamic resources: prepare dynamic resources: ${claimed.error}`;
       this.#parts.recorder.event(objectRef(pod), "Warning", "FailedPrepareDynamicResources", text);
+      note("container", "failed", { reason: "FailedPrepareDynamicResources", message: text });
       return err({ reason: "ContainerCreating", message: "" });
     }
     for (const wanted of [...imagesMounted(pod, container), container]) {
       const image = yield* this.#parts.images.ensure(pod, wanted, cancel);
+      note("image", image.ok ? "done" : "failed", image.ok ? undefined : image.error);
       if (!image.ok) return err(this.#failed(pod, container, image.error.reason, image.error));
       if (image.value.asksApi === true) yield* this.#parts.look(pod.metadata.uid);
     }
     if (cancel.settled) return err({ reason: "ContainerCreating", message: "" });
     const attempt = last === undefined ? restartsSoFar(reported, container.name) : last.attempt + 1;
+    note("container", "waiting");
     const config = yield* this.#config(pod, container, attempt, podIp);
     if (!config.ok) {
       const error = { reason: "CreateContainerConfigError", message: config.error };
+      note("container", "failed", error);
       return err(this.#failed(pod, container, config.error, error));
     }
     const whole = claimed ? { ...config.value, env: [...config.value.env, ...claimed.value] } : config.value;
-    return yield* this.#createAndStart(pod, container, sandboxId, whole, podIp, cancel);
+    const started = yield* this.#createAndStart(pod, container, sandboxId, whole, podIp, cancel);
+    note("container", started.ok ? "done" : "failed", started.ok ? undefined : started.error);
+    return started;
   }
 
   *#config(

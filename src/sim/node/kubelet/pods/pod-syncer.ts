@@ -25,6 +25,7 @@ import type { RuntimeState } from "../runtime-state";
 import type { StatusManager } from "../status/status-manager";
 import { isOver } from "../status/status-patch";
 import type { VolumeManager } from "../volumes/volume-manager";
+import { podRounds } from "../pod-round";
 
 export interface PodSyncerParts {
   readonly process: Process;
@@ -58,6 +59,8 @@ export class KubeletPodSyncer implements PodSyncer {
   *sync(worker: PodWorker, wanted: Pod): Task<SyncOutcome> {
     const { pleg, probes, runtime, runtimeState, mirrors, recorder, allocations, resizes, volumes } =
       this.#parts;
+    const rounds = podRounds(this.#parts.process);
+    rounds?.note(wanted, "runtime", runtimeState.up ? "done" : "waiting");
     // Every pod is looked at again when the runtime can be reached.
     if (!pleg.listed) return DONE;
     yield* pleg.fresh(worker.uid);
@@ -73,14 +76,18 @@ export class KubeletPodSyncer implements PodSyncer {
     if (runtimeState.networkError !== undefined && pod.spec.hostNetwork !== true) {
       const text = `network is not ready: container runtime network not ready: ${runtimeState.networkError}`;
       recorder.event(objectRef(pod), "Warning", "NetworkNotReady", text);
+      rounds?.note(pod, "network", "waiting");
       return { kind: "network" };
     }
     if (isStatic(pod)) mirrors.ensure(pod);
     if (!volumes.ready(pod) && !(yield* volumes.mount(pod, worker.ending))) return FAILED;
+    rounds?.note(pod, "volumes", "done");
     probes.add(pod);
     let made: CriPod | undefined;
     const outcome = yield* runtime.sync(pod, runtimePod, status, worker.ending, (listed) => {
       made = listed;
+      rounds?.note(pod, "sandbox", "done");
+      rounds?.see(pod, listed);
       const { process, statuses } = this.#parts;
       statuses.set(pod, withSandbox(pod, statuses.previous(pod), formatTime(process.now)));
     });
@@ -110,6 +117,7 @@ export class KubeletPodSyncer implements PodSyncer {
     if (worker.pod !== undefined && pleg.listed) this.report(worker.pod, pleg.get(uid), false);
     // Whatever was being made when the end came is in the runtime's list now.
     const listed = yield* cri.call("ListPodSandbox", { podUids: [uid] });
+    podRounds(process)?.note(worker.pod, "runtime", listed.ok ? "done" : "waiting");
     if (!listed.ok) return false;
     const status = listed.value[0];
     const { pod } = worker;
@@ -128,6 +136,7 @@ export class KubeletPodSyncer implements PodSyncer {
     if (!after.ok) return false;
     const left = after.value[0];
     if (left?.containers.some((c) => c.state === "RUNNING") === true) return false;
+    podRounds(process)?.note(pod, "teardown", "done");
     if (worker.pod !== undefined) this.report(worker.pod, left, true);
     return true;
   }
@@ -144,6 +153,7 @@ export class KubeletPodSyncer implements PodSyncer {
   report(wanted: Pod, runtimePod: CriPod | undefined, terminal: boolean): PodStatus {
     const { statuses, process, allocations, resizes } = this.#parts;
     const pod = allocations.apply(wanted);
+    podRounds(process)?.see(pod, runtimePod);
     const previous = statuses.previous(pod);
     const status = podStatusOf({
       pod,

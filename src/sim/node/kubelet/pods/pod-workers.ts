@@ -6,6 +6,7 @@ import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import { SECOND, type Micros } from "../../../kernel/time";
 import { NETWORK_BACKOFF, SYNC_BACKOFF } from "../defaults";
+import { podRounds } from "../pod-round";
 
 /** A worker's way: a pod is synced, then ended, then cleared away; there is no way back. */
 export type WorkerState = "syncing" | "terminating" | "terminated" | "finished";
@@ -141,6 +142,7 @@ export class PodWorkers {
         timer: undefined,
       };
       this.#workers.set(uid, entry);
+      if (pod && pod.metadata.deletionTimestamp === undefined) podRounds(this.#process)?.begin(pod, "start");
     }
     return entry;
   }
@@ -154,6 +156,7 @@ export class PodWorkers {
     if (entry.state === "syncing") {
       entry.state = "terminating";
       entry.terminatingSince = this.#process.now;
+      if (entry.pod) podRounds(this.#process)?.begin(entry.pod, "stop");
     }
     entry.ending.resolve();
   }

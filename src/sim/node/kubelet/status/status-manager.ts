@@ -10,6 +10,7 @@ import { STATUS_RESYNC } from "../defaults";
 import { isStatic } from "../pods/pod-kind";
 import { mirrorIsCurrent, type PodManager } from "../pods/pod-manager";
 import { isOver, notYetOver, statusPatch } from "./status-patch";
+import { podRounds } from "../pod-round";
 
 interface Entry {
   pod: Pod;
@@ -87,6 +88,7 @@ export class StatusManager {
       entry.version++;
       entry.context = context;
     }
+    podRounds(this.#process)?.status(pod, status);
     this.#enqueue(uid);
     this.onChange?.(uid);
   }
@@ -104,6 +106,7 @@ export class StatusManager {
   }
 
   forget(uid: string): void {
+    podRounds(this.#process)?.forget(uid);
     this.#entries.delete(uid);
     this.#queue.delete(uid);
   }
@@ -174,6 +177,8 @@ export class StatusManager {
     // A static pod without a mirror waits for it; `retry` is called then.
     if (object === undefined) return true;
     const { version } = entry;
+    const rounds = podRounds(this.#process);
+    rounds?.enter(entry.pod);
     const known = entry.base?.metadata.uid === object.metadata.uid ? entry.base : undefined;
     if (entry.written < version || known === undefined) {
       const base = known ?? object;
@@ -184,7 +189,9 @@ export class StatusManager {
       entry.base = base;
       if (body !== undefined) {
         const options = { type: "strategic", subresource: "status", body } as const;
+        rounds?.note(entry.pod, "report", "waiting");
         const result = yield* this.#client.patch<Pod>(pods, namespace, name, options);
+        if (!result.ok) rounds?.note(entry.pod, "report", "failed", { reason: result.error.reason });
         if (!result.ok) return this.#refused(uid, result.error.code, result.error.reason);
         entry.base = result.value;
         // What it was compared with may have been old: then others' words are still there, and are corrected next.
@@ -194,6 +201,7 @@ export class StatusManager {
         }
       }
       entry.written = version;
+      rounds?.reported(entry.pod, told, entry.version === version);
     }
     return yield* this.#deleteFinished(entry);
   }
@@ -226,6 +234,7 @@ export class StatusManager {
     const options = { gracePeriodSeconds: 0, preconditions: { uid } };
     const result = yield* this.#client.delete<Pod>(pods, namespace, name, options);
     if (!result.ok && !isNotFound(result.error) && result.error.reason !== "Conflict") return false;
+    podRounds(this.#process)?.note(pod, "delete", "done");
     entry.finished = false;
     return true;
   }

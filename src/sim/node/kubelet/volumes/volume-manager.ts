@@ -13,6 +13,7 @@ import { sameFiles, volumeFiles, type VolumeFiles } from "./volume-files";
 import { isContent, PODS, volumePath } from "./volume-paths";
 import type { VolumeParts } from "./volume-parts";
 import { makeEmptyDir, showFiles } from "./volume-trees";
+import { podRounds } from "../pod-round";
 
 /** pkg/kubelet/volumemanager/volume_manager.go: podAttachAndMountTimeout. */
 const MOUNT_TIMEOUT: Micros = 2 * MINUTE + 3 * SECOND;
@@ -104,6 +105,7 @@ export class VolumeManager {
     const end = process.now + MOUNT_TIMEOUT;
     let problems: Problems = new Map();
     while (held.missing.length > 0) {
+      podRounds(process)?.note(pod, "volumes", "waiting", { message: [...problems.values()].map(textOf)[0] });
       const wait = Math.min(held.retryAt, end) - process.now;
       if (wait > 0 && (yield* within(cancel, wait)) !== TIMED_OUT) return false;
       if (process.now >= end) return this.#gaveUp(held, problems, "context deadline exceeded");
@@ -132,6 +134,10 @@ export class VolumeManager {
     const unattached = `unattached volumes=[${names("unattached")}]`;
     const what = `unmounted volumes=[${names()}], ${unattached}, failed to process volumes=[${names("unknown")}]`;
     const text = `Unable to attach or mount volumes: ${what}: ${why}`;
+    podRounds(this.#parts.process)?.note(held.pod, "volumes", "failed", {
+      reason: "FailedMount",
+      message: text,
+    });
     this.#parts.recorder.event(objectRef(held.pod), "Warning", "FailedMount", text);
     return false;
   }

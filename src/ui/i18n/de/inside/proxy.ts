@@ -1,4 +1,103 @@
 import type { InsideWords } from "../../en/inside/words";
 import { spoken } from "../../spoken";
+import { plural } from "../plural";
 
-export const proxy: InsideWords["proxy"] = { idle: spoken("") };
+const count = (rules: number): string => plural(rules, "Regel", "Regeln");
+
+export const proxy: InsideWords["proxy"] = {
+  stations: {
+    watch: { title: "Von Änderungen hören", term: "Watch" },
+    copy: { title: "Eigene Kopie", term: "Service, EndpointSlice" },
+    rules: { title: "Regeln", term: "im Kernel" },
+    address: { title: "Anfrage", term: "eines Nutzers" },
+    rule: { title: "Regeln", term: "im Kernel" },
+    pod: { title: "Die Pods", term: "wie sie tatsächlich sind" },
+  },
+  send: "Eine Anfrage senden",
+  fromHere: "von dieser Maschine",
+  nodePort: "Node-Port",
+  clusterIp: "Cluster-IP",
+  writes: "schreibt die Regeln; keine Anfrage geht durch ihn",
+  orphaned: "kube-proxy ist beendet; seine Regeln wirken weiter",
+  ready: (ready, known) => `${ready} von ${known} bereit`,
+  share: (total) => (total === 1 ? "alle" : `1 von ${total}`),
+  count,
+  noTarget: "kein Pod als Ziel",
+  believed: (node) => ({ title: `${node} ist Ready`, term: "sagt die API noch" }),
+  on: (node) => `auf ${node}`,
+  troubles: {
+    "no-power": (node) => `${node} ohne Strom`,
+    cut: (node) => `kein Weg zu ${node}`,
+    gone: () => "er ist weg",
+    closed: () => "dort lauscht nichts",
+    hangs: () => "er hängt",
+  },
+  outcomes: { waiting: "wartet …", answered: "beantwortet", refused: "abgewiesen", silent: "keine Antwort" },
+  idle: spoken(
+    "Auf jeder Maschine ist ein Service *eine Liste von Regeln*.",
+    "kube-proxy ändert sie, wenn sein Watch Neues bringt.",
+  ),
+  dead: (dead, total) =>
+    spoken(
+      `${dead} von ${count(total)} ${dead === 1 ? "führt" : "führen"} zu *einem Pod, der nicht antworten kann*.`,
+      "Die Regeln folgen dem, was der Cluster glaubt, nicht dem, was läuft.",
+    ),
+  since: (service, total) =>
+    spoken(
+      `Inzwischen hat ${service} hier *${count(total)}*.`,
+      "Die Regeln haben sich seit dieser Runde geändert.",
+    ),
+  said: {
+    watch: (kind, service) =>
+      spoken(
+        `Sein Watch bringt Neues zum *${kind}* ${kind === "Service" ? "" : "von "}${service}.`,
+        "Der kube-proxy jeder Maschine beobachtet dieselben Objekte.",
+      ),
+    copy: (service, ready) =>
+      spoken(
+        `In seiner Kopie hat ${service} *${plural(ready, "bereite Adresse", "bereite Adressen")}*.`,
+        "Er prüft keinen Pod selbst. Er glaubt dem EndpointSlice.",
+      ),
+    rules: (total, before, isLocal) =>
+      spoken(
+        `Er schreibt *${count(total)}* in den Kernel` +
+          `${before === total || before === 0 ? "" : `, statt bisher ${before}`}.`,
+        isLocal
+          ? "Die Traffic Policy ist Local: Nur Pods dieser Maschine bekommen eine Regel."
+          : "Jede Regel macht aus der Adresse des Service die Adresse eines Pods.",
+      ),
+    removed: (service) =>
+      spoken(
+        `Er *entfernt die Regeln*, die zu Pods von ${service} führten.`,
+        "Neue Anfragen an diese Adresse schlagen fehl.",
+      ),
+    address: (address, isUser) =>
+      spoken(
+        `${isUser ? "Ein Nutzer" : "Diese Maschine"} schickt eine Anfrage an *${address}*.`,
+        "An der Adresse eines Service lauscht kein Programm. Es gibt nur Regeln.",
+      ),
+    lost: spoken("Die Anfrage *erreicht diese Regeln nicht*.", "Sie wird auf dem Weg dorthin aufgehalten."),
+    rule: (ip, total, isSticky) =>
+      spoken(
+        `Eine Regel ändert ihre Adresse in *${ip}*.`,
+        isSticky
+          ? "Session Affinity hält jeden Client bei dem Pod, den er zuerst bekam."
+          : `Der Kernel ${total === 1 ? "hat nur diese eine" : `wählt zufällig eine von ${total}`}. ` +
+              "kube-proxy ist nicht beteiligt.",
+      ),
+    noRule: (isLocal) =>
+      spoken(
+        "*Keine Regel* führt zu einem Pod.",
+        `Der Service hat${isLocal ? " auf dieser Maschine" : ""} keinen bereiten Pod. Anfragen schlagen fehl.`,
+      ),
+    waiting: (pod) => spoken(`Die Anfrage *wartet* auf ${pod}.`, "Ihr Absender gibt nach 2 s auf."),
+    answered: (pod, status) =>
+      spoken(
+        `*${pod}* antwortet${status > 0 ? ` mit ${status}` : ""}.`,
+        "Der Absender sieht nur die Adresse des Service.",
+      ),
+    refused: (pod) =>
+      spoken(`Bei ${pod} wird die Anfrage *abgewiesen*.`, "Eine Regel versucht keinen anderen Pod."),
+    silent: (pod) => spoken(`Von ${pod} kommt *keine Antwort*.`, "Eine Regel prüft nicht, ob ihr Pod lebt."),
+  },
+};

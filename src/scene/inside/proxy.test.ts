@@ -1,0 +1,80 @@
+import { expect, it } from "vitest";
+import { parseHistory } from "../../sim/cluster/history";
+import { Rng } from "../../sim/kernel/rng";
+import { SECOND } from "../../sim/kernel/time";
+import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
+import { doSomething } from "../../sim/testing/swarm/deeds";
+import { World } from "../../sim/testing/world";
+import { lookInside } from "./inside";
+
+const SEND = { type: "send-request", host: "worker-1", namespace: "default", service: "web" } as const;
+
+function inside(world: World, detail?: string) {
+  const view = lookInside(world.cluster, { component: "kube-proxy", host: SEND.host, detail });
+  if (view?.picture.kind !== "proxy") throw new Error("no kube-proxy");
+  return view.picture;
+}
+
+function send(world: World, more: object = {}) {
+  world.do({ ...SEND, ...more });
+  world.run(2.5 * SECOND);
+  const { round, ofRound } = inside(world);
+  return `${ofRound?.rules.find(({ isLit }) => isLit)?.state} ${round?.kind === "request" && round.outcome}`;
+}
+
+it("shows a new rule, one that leads to a dead pod, and rules without their kube-proxy", () => {
+  const world = new World({ traffic: 5 }, { rounds: true });
+  world.scale("web", 4);
+  world.run(15 * SECOND);
+  expect(inside(world)).toMatchObject({
+    round: { watched: "EndpointSlice", before: 3 },
+    ofRound: { total: 4, dead: 0 },
+  });
+  world.do({ type: "crash-process", host: SEND.host, process: "kube-proxy" });
+  expect(inside(world)).toMatchObject({ isOrphaned: true, now: { total: 4 } });
+  expect(send(world)).toBe("up answered");
+  world.do({ type: "power-off", host: "worker-3" });
+  expect(inside(world, "default/web").believed).toBe("worker-3");
+  expect(new Set(Array.from({ length: 14 }, () => send(world)))).toEqual(
+    new Set(["up answered", "no-power silent"]),
+  );
+});
+
+it("sends to any Service, and refuses what has no rule", () => {
+  const world = new World({}, { rounds: true });
+  expect(send(world, { service: "kubernetes" })).toBe("up answered");
+  expect(send(world, { namespace: "kube-system", service: "kube-dns" })).toMatch(/^up /);
+  expect(inside(world, "default/web")).toMatchObject({ service: "web", round: { kind: "change" } });
+  world.scale("web", 0);
+  world.run(40 * SECOND);
+  expect(send(world)).toBe("undefined refused");
+  for (const wrong of [{ service: "none" }, { host: "none" }, { host: "users" }, { port: 1 }])
+    expect(world.cluster.apply({ ...SEND, ...wrong }).ok).toBe(false);
+  const isRead = (more: object) =>
+    parseHistory({
+      version: 1,
+      config: world.cluster.config,
+      entries: [{ at: 1, command: { ...SEND, ...more } }],
+    }).ok;
+  expect([{}, { port: 80 }, { port: "80" }, { service: 1 }].map(isRead)).toEqual([true, true, false, false]);
+});
+
+it.each([1, 2])(
+  "shows the machine's own rules in random run %i, which is the same without rounds",
+  (seed) => {
+    const [seen, unseen] = [true, false].map((rounds) => {
+      const world = new World({ seed, traffic: 2 }, { rounds });
+      const rng = new Rng(seed, "visits");
+      const counts = Array.from({ length: 15 }, () => {
+        doSomething(world.cluster, rng);
+        world.cluster.apply(SEND);
+        world.run(3 * SECOND);
+        if (rounds) return inside(world, "default/web").now?.total;
+        const host = world.cluster.kernel.network.hosts.get(SEND.host);
+        return host && RuleTable.of(host)?.portsOf("default/web")[0]?.cluster.length;
+      });
+      return { counts, hash: world.cluster.hash() };
+    });
+    expect(seen).toEqual(unseen);
+  },
+);

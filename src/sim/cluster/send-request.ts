@@ -1,0 +1,38 @@
+/** One request to a Service through the rules of one machine. */
+import { err, ok, type Result } from "../../shared/result";
+import type { Host } from "../kernel/host";
+import { RequestRound } from "../node/kube-proxy/rounds";
+import { RuleTable } from "../node/kube-proxy/rule-table";
+import { askSite } from "../node/traffic/users";
+import type { Command } from "./commands";
+
+/** The one user who sends it has an address that no other has. */
+const USER = "198.51.100.77";
+
+export function sendRequest(
+  host: Host,
+  command: Extract<Command, { type: "send-request" }>,
+): Result<() => void, string> {
+  const key = `${command.namespace}/${command.service}`;
+  const table = RuleTable.of(host);
+  const port = table?.portsOf(key).find((one) => one.port === (command.port ?? one.port));
+  if (!table || !port) return err(`${host.name} has no such rule for the Service ${key}`);
+  const { kernel } = host;
+  const [from, source, site] =
+    port.nodePort > 0
+      ? [kernel.network.host("users"), USER, { ip: host.ip, port: port.nodePort }]
+      : [host, host.ip, { ip: port.clusterIps[0] ?? "", port: port.port }];
+  return ok(() => {
+    const round = table.writer && kernel.rounds?.keep(new RequestRound(table.writer, "", key));
+    from.start(`curl-${kernel.newId()}`, function* (process) {
+      if (round) table.traced.add(Object.assign(round, { port, source }));
+      const { answer, server } = yield* askSite(process, site, source);
+      if (!round) return;
+      round.answer = answer;
+      // Where no route leads to the first choice, the packet is sent again and the rule chooses anew.
+      round.target = server?.ip ?? round.target;
+      table.traced.delete(round);
+      kernel.rounds?.end(round);
+    });
+  });
+}

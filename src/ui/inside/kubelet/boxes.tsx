@@ -1,0 +1,174 @@
+/** The four columns of the kubelet's loop. */
+import { useContext } from "react";
+import type { ReactNode } from "react";
+import type { KubeletPicture, PodSyncView, StepId, StepView } from "../../../scene/inside/kubelet-types";
+import type { InsideView } from "../../../scene/inside/types";
+import { styleVars } from "../../components/style-vars";
+import { insideWords } from "../../i18n/inside";
+import { span } from "../../i18n/span";
+import { Few, showRound } from "../lists";
+import { Heading, StationBox, StationContext, useStation } from "../station";
+
+export interface KubeletProps {
+  readonly view: InsideView<KubeletPicture>;
+}
+
+export function ShouldRun({ view }: KubeletProps): ReactNode {
+  const { sync, wanted } = view.picture;
+  return (
+    <StationBox id="should" className="pod-sync">
+      {sync && (
+        <span className="tag" data-lit title={sync.name}>
+          {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
+        </span>
+      )}
+      <Few most={5}>
+        {wanted.map(({ uid, name, isSystem, round }) => (
+          <button
+            key={uid}
+            type="button"
+            className="tag"
+            title={name}
+            data-minor={isSystem}
+            disabled={round === undefined}
+            onClick={() => showRound(view, round)}
+          >
+            {name}
+          </button>
+        ))}
+      </Few>
+    </StationBox>
+  );
+}
+
+const SIGNS = { done: "✓", failed: "✕", waiting: "●", ahead: "○", skipped: "○" };
+
+function Step({ step: { id, reason, left } }: { readonly step: StepView }): ReactNode {
+  const { title, term, state, marks, isReached } = useStation(id);
+  return (
+    <li {...marks}>
+      <span aria-hidden>{SIGNS[state]}</span>
+      {title}
+      <small title={term}>
+        {isReached && left !== undefined && `${span(left)} `}
+        {(isReached && reason) || term}
+      </small>
+    </li>
+  );
+}
+
+export function CloseGap({
+  view: {
+    picture: { sync },
+  },
+}: KubeletProps): ReactNode {
+  const { gap, noGap } = insideWords().kubelet;
+  return (
+    <div className="box pod-sync">
+      <Heading {...gap} />
+      {sync?.steps.length === 0 && <small>{noGap}</small>}
+      <ol>
+        {sync?.steps.map((step) => (
+          <Step key={step.id} step={step} />
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+/** It grows and shrinks as its steps are told. */
+function Sandbox({ sync: { name, before, after } }: { readonly sync: PodSyncView }): ReactNode {
+  const words = insideWords().kubelet;
+  const { stations, current } = useContext(StationContext);
+  const untold = current ? stations.slice(stations.indexOf(current) + 1).filter(({ said }) => said) : [];
+  const asOf = (...steps: StepId[]): typeof after =>
+    untold.some(({ id }) => steps.some((step) => step === id)) ? before : after;
+  const { ip } = asOf("sandbox", "teardown");
+  return (
+    <div className="sandbox" data-exists={ip !== undefined}>
+      <code title={name}>{name}</code>
+      <small>{ip === undefined ? words.noSandbox : `${words.sandbox} ${ip}`}</small>
+      {ip !== undefined && (
+        <div>
+          <span className="tag" data-minor>
+            pause
+          </span>
+          <Few most={3}>
+            {asOf("image", "container", "signal").containers.map(({ name: own, state, pulled, exitCode }) => (
+              <span
+                key={own}
+                className="tag"
+                title={own}
+                data-runs={state}
+                style={styleVars({ "--pulled": pulled ?? 0 })}
+              >
+                {pulled === undefined
+                  ? `${own}${state === "exited" ? ` exit ${exitCode}` : ""}`
+                  : `↓ ${pulled} % ${own}`}
+              </span>
+            ))}
+          </Few>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function RunsHere({
+  view: {
+    component,
+    picture: { sync, running, isRuntimeDown },
+  },
+}: KubeletProps): ReactNode {
+  const words = insideWords().kubelet;
+  return (
+    <StationBox id="runs" className={component === "containerd" ? "pod-sync is-visited" : "pod-sync"}>
+      {isRuntimeDown && <strong>{words.down}</strong>}
+      {sync && <Sandbox sync={sync} />}
+      <Few most={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}>
+        {running.map(({ uid, name, isSystem, containers }) => (
+          <p
+            key={uid}
+            className="tag"
+            data-minor={isSystem}
+            data-runs={containers > 0 ? "running" : "missing"}
+          >
+            <code title={name}>{name}</code>
+            {containers > 0 ? words.running : words.empty}
+          </p>
+        ))}
+      </Few>
+    </StationBox>
+  );
+}
+
+export function Report({
+  view: {
+    host,
+    picture: { sync, lease },
+  },
+}: KubeletProps): ReactNode {
+  const words = insideWords().kubelet;
+  const { current } = useContext(StationContext);
+  // It also reports while it waits.
+  const isShown = useStation("report").isReached || !current || current.state === "waiting";
+  return (
+    <StationBox id="report" className="pod-sync">
+      {sync && isShown && sync.report.state !== "gone" && (
+        <div className="grid">
+          <code title={sync.name}>{sync.name}</code>
+          <b>{sync.report.status.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "\u200b")}</b>
+          {sync.report.isReady ? words.ready : words.unready}
+          {sync.report.state === "failed" && <strong>{words.unsent}</strong>}
+        </div>
+      )}
+      {lease && (
+        <div className="mt-auto grid">
+          <code title={host}>{host}</code>
+          {words.alive}
+          {lease.isLate ? <strong>{words.ago(lease.age)}</strong> : <small>{words.ago(lease.age)}</small>}
+        </div>
+      )}
+    </StationBox>
+  );
+}

@@ -1,0 +1,54 @@
+/** The stations of a change of rules and of a request, each with its sentence. */
+import type { ProxyPicture, RequestView, RulesChange, RulesView } from "../../../scene/inside/proxy-types";
+import type { InsideWords } from "../../i18n/en/inside/words";
+import { insideWords } from "../../i18n/inside";
+import type { Spoken } from "../../i18n/tell";
+import type { Station } from "../drawing";
+
+function station(
+  id: keyof InsideWords["proxy"]["stations"],
+  said?: Spoken,
+  state: Station["state"] = "done",
+): Station {
+  return { id, ...insideWords().proxy.stations[id], said, state: said ? state : "ahead" };
+}
+
+function ofChange(
+  { watched, before }: RulesChange,
+  service: string,
+  rules: RulesView | undefined,
+): Station[] {
+  const { said } = insideWords().proxy;
+  const { ready = 0, total = 0, isLocal = false } = rules ?? {};
+  const none = before > 0 ? said.removed(service) : said.noRule(isLocal);
+  return [
+    station("watch", said.watch(watched, service)),
+    station("copy", said.copy(service, ready)),
+    station("rules", total > 0 ? said.rules(total, before, isLocal) : none),
+  ];
+}
+
+const STATES = { waiting: "waiting", answered: "done", refused: "failed", silent: "failed" } as const;
+
+function ofRequest({ hasArrived, outcome, status }: RequestView, rules: RulesView): Station[] {
+  const { said } = insideWords().proxy;
+  const isOnItsWay = !hasArrived && outcome === "waiting";
+  const address = station(
+    "address",
+    said.address(rules.address, rules.isNodePort),
+    isOnItsWay ? "waiting" : "done",
+  );
+  const taken = rules.rules.find(({ isLit }) => isLit);
+  const why = hasArrived ? said.noRule(rules.isLocal) : said.lost;
+  if (!taken) return [address, station("rule", isOnItsWay ? undefined : why, "failed"), station("pod")];
+  return [
+    address,
+    station("rule", said.rule(taken.ip, rules.total, rules.isSticky)),
+    station("pod", said[outcome](taken.pod || taken.ip, status), STATES[outcome]),
+  ];
+}
+
+export function stationsOf({ round, ofRound, service }: ProxyPicture): Station[] {
+  if (round?.kind === "change") return ofChange(round, service, ofRound);
+  return round && ofRound ? ofRequest(round, ofRound) : [station("watch"), station("copy"), station("rules")];
+}
