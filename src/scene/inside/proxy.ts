@@ -1,4 +1,5 @@
 /** Inside kube-proxy: the rules of one Service, and what is really at their ends. */
+import { compareText } from "../../shared/compare";
 import { at } from "../../shared/record";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { Host } from "../../sim/kernel/host";
@@ -28,7 +29,7 @@ const signature = (port: ServicePortInfo | undefined, node: string): string =>
     port?.nodePort,
     ...targetsOf(port, node)
       .map((one) => `${one.ip}:${one.port}`)
-      .toSorted(),
+      .toSorted(compareText),
   ].join();
 
 function stateOf({ ip, port, nodeName }: Endpoint, from: Host): TargetState {
@@ -123,7 +124,7 @@ function read(
 const choicesOf = (table: RuleTable | undefined): string[] =>
   table
     ? [...table.services]
-        .toSorted()
+        .toSorted(compareText)
         .flatMap((key) => table.portsOf(key).map(({ port }, index) => (index === 0 ? key : `${key}:${port}`)))
     : [];
 

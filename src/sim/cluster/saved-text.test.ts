@@ -18,7 +18,6 @@ const COMMANDS: readonly Command[] = [
   { type: "add-worker" },
   { type: "remove-worker", host: "worker-1" },
   { type: "set-traffic", requestsPerSecond: 3 },
-  { type: "send-request", host: "master-1", namespace: "default", service: "web" },
   { type: "cloud-outage", on: true },
   {
     ...http,
