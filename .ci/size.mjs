@@ -27,7 +27,7 @@ const LATER_KIB = new Map([
   ["docker", 28],
   ["expressions", 48],
   ["kinds", 116],
-  ["requests", 31],
+  ["requests", 33],
   ["images", 181],
   ["monitoring", 50],
   ["certificates", 3],

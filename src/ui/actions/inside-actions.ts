@@ -15,7 +15,14 @@ export const placeOfEntity = (entity: Entity | null): InsidePlace | null =>
 
 /** What would lie over the view, or stand in its place, goes. */
 const makeWay = (): void =>
-  useUi.setState({ inspecting: false, legend: false, cutting: false, wondering: false, comparing: null });
+  useUi.setState({
+    selected: null,
+    inspecting: false,
+    legend: false,
+    cutting: false,
+    wondering: false,
+    comparing: null,
+  });
 
 export function openInside(place: InsidePlace): void {
   const card = document.querySelector(

@@ -6,7 +6,6 @@ import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
 import { useInside } from "../store/inside";
 import { linger } from "../store/time-travel";
-import { useUi } from "../store/ui-store";
 
 const TIMING = { duration: 260, easing: "ease-out" };
 
@@ -34,14 +33,14 @@ const isFocusLost = (): boolean => document.activeElement === document.body;
 export function useGrowing(section: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = section;
-    const { origin } = useInside.getState();
+    const { origin, place } = useInside.getState();
     morph(origin, current?.getBoundingClientRect());
     if (isFocusLost()) current?.focus();
     return () => {
       morph(current?.getBoundingClientRect(), origin);
       setTimeout(() => {
-        const { selected } = useUi.getState();
-        if (selected && isFocusLost()) focusEntity(selected);
+        if (origin && isFocusLost())
+          focusEntity({ kind: "process", id: `${place?.host}/${place?.component}` });
       }, TIMING.duration);
     };
   }, [section]);

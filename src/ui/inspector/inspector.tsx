@@ -19,7 +19,7 @@ import { asksOf } from "./asks";
 import { CardWords } from "./card-words";
 import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
-import { useInspection } from "../hooks/use-inspection";
+import { useInspection } from "../store/use-inspection";
 import { WhyPanel } from "./why";
 import { YamlView } from "./yaml-view";
 import "./inspector.css";

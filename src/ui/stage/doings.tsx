@@ -73,6 +73,15 @@ function useMadeWay(entity: Entity | null): readonly [boolean, () => void] {
     }, LOOK_MS);
     return () => clearInterval(timer);
   }, [watches, entity]);
+  // The card of a part is large. It also makes way for what is done elsewhere.
+  useEffect(
+    () =>
+      useCluster.subscribe(({ clock }, before) => {
+        if (entity?.kind === "process" && clock.marks.length > before.clock.marks.length)
+          setDone({ entity, beat });
+      }),
+    [entity, beat],
+  );
   return [entity !== null && left === entity, () => entity && setDone({ entity, beat })];
 }
 

@@ -76,11 +76,6 @@ export function Actions({
           {name}
         </b>
       )}
-      {isPart(entity) && !inspecting && (
-        <Suspense>
-          <About key={entity.id} entity={entity} />
-        </Suspense>
-      )}
       <div className="doings">
         {mainActions(context).map((action) => {
           const words = plain ? action.plain?.(context) : undefined;
@@ -100,6 +95,12 @@ export function Actions({
           <Ellipsis size={14} aria-hidden />
         </Button>
       </div>
+      {/* It comes late, so it stands last: no button moves away under a hand. */}
+      {isPart(entity) && !inspecting && (
+        <Suspense>
+          <About key={entity.id} entity={entity} />
+        </Suspense>
+      )}
     </>
   );
 }

@@ -6,7 +6,7 @@ import { lastActText, reasonText } from "../i18n/why";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
 import { useEntityWords } from "./entity-words";
-import { useInspection } from "../hooks/use-inspection";
+import { useInspection } from "../store/use-inspection";
 import "./about.css";
 
 interface Props {

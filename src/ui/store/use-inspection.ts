@@ -1,9 +1,9 @@
 /** What the worker knows of one thing, asked again while it is looked at and time passes. */
 import { useEffect, useState } from "react";
-import type { Entity } from "../store/entity-mark";
-import { send } from "../store/session";
-import { useCluster } from "../store/cluster-store";
-import { useUi } from "../store/ui-store";
+import type { Entity } from "./entity-mark";
+import { send } from "./session";
+import { useCluster } from "./cluster-store";
+import { useUi } from "./ui-store";
 import type { Inspection, InspectTarget } from "../../worker/protocol/protocol";
 
 /** At most twice a second. */
