@@ -290,7 +290,7 @@ test("a phone folds what is the system's, and shows the Service", async ({ page 
     .click();
   await expect(system.first()).toBeVisible();
   await expect(page.locator("[data-workload]:visible")).toHaveCount(1);
-  await page.getByRole("button", { name: /of the system/ }).click();
+  await page.getByRole("button", { name: /system workloads/ }).click();
   await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
 });
 

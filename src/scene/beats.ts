@@ -79,6 +79,8 @@ const BEATS: Names = {
   "node-uncordoned": host,
   "pods-created": family,
   "pods-placed": family,
+  "pods-bound": family,
+  "pods-rejected": family,
   "pods-found": family,
   "pods-unplaced": family,
   "pods-ready": family,

@@ -109,6 +109,10 @@ export interface Tellings {
   /** `owner`: kind of what keeps them, "" for a pod of one's own. `placed`: how many of them have a machine already. */
   "pods-created": OneByOne & { readonly owner: string; readonly placed?: number };
   "pods-placed": OfPods & { readonly nodes: readonly string[] };
+  /** By hand, and not by a scheduler. */
+  "pods-bound": OfPods & OfHost;
+  /** Their kubelet does not admit them. */
+  "pods-rejected": OfPods & OfHost & { readonly reason: string };
   /** Kubelets have seen that these are theirs, and begin with them. */
   "pods-found": OfPods & { readonly nodes: readonly string[] };
   "pods-unplaced": OfPods & { readonly message: string };

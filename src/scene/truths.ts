@@ -30,6 +30,8 @@ const isEnding: OfPod = (pod) => isGone(pod) || pod?.look === "terminating";
 export const POD_TRUTHS = {
   "pods-created": isThere,
   "pods-placed": isPlaced,
+  "pods-bound": (pod) => pod !== undefined && pod.node !== "",
+  "pods-rejected": (pod) => pod?.phase === "Failed",
   "pods-found": isPlaced,
   "pods-unplaced": (pod) => pod?.recorded === true && pod.node === "" && pod.look === "pending",
   "pods-ready": (pod) => pod?.believedReady === true && pod.look !== "terminating",
@@ -139,6 +141,8 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
     !isSurplus(seen, about) &&
     (values.placed ?? 0) === uidsIn(about).filter((uid) => isPlaced(seen.pods.get(uid))).length,
   "pods-placed": ofPods("pods-placed"),
+  "pods-bound": ofPods("pods-bound"),
+  "pods-rejected": ofPods("pods-rejected"),
   "pods-found": ofPods("pods-found"),
   "pods-unplaced": ofAllPods("pods-unplaced"),
   "pods-ready": ofAllPods("pods-ready"),

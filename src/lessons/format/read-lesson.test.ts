@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { COMPONENTS } from "../../shared/components";
+import { INSIDE_NAMES } from "./inside";
 import type { Lesson } from "./lesson";
 import { commandOf } from "./move";
 import { readLesson } from "./read-lesson";
@@ -257,7 +259,17 @@ it("reads what the stage shows, and leaves it out of the text", () => {
   expect(read(step("show: masters")).steps[0]).toEqual({ ...PLAIN.steps[0], show: "masters" });
   expect(readLesson(step("show: master"))).toMatchObject({
     ok: false,
-    problems: [{ key: "wrong-field", values: { field: "show", takes: "masters, workers, hands" } }],
+    problems: [{ key: "wrong-field", values: { field: "show", takes: "masters, workers, hands, inside …" } }],
+  });
+  const inside = (said: string) => read(step(`show: inside ${said}`)).steps[0]!.inside;
+  expect(inside("kubelet on worker-2")).toEqual({ component: "kubelet", host: "worker-2" });
+  expect(inside("the  API server")).toEqual({ component: "kube-apiserver" });
+  expect(inside("kube-controller-manager/job-controller")?.loop).toBe("job-controller");
+  expect(new Set([...INSIDE_NAMES.keys()].map((name) => inside(name)?.component))).toEqual(
+    new Set(Object.keys(COMPONENTS)),
+  );
+  expect(readLesson(step("show: inside kublet"))).toMatchObject({
+    problems: [{ values: { field: "show: inside" } }],
   });
 });
 

@@ -81,7 +81,25 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
   }
   if (!prev.metadata.deletionTimestamp && next.metadata.deletionTimestamp)
     return deletion(pods, next, change);
-  return podStatusChange(pods, prev, next, change);
+  return placement(pods, prev, next, change) ?? podStatusChange(pods, prev, next, change);
+}
+
+/** A pod gets its node, or that node does not take it. */
+function placement(
+  pods: readonly string[],
+  prev: Pod,
+  next: Pod,
+  { user }: ObjectFact,
+): Sentence | undefined {
+  const host = next.spec.nodeName ?? "";
+  const about = [next.metadata.uid, host];
+  if (!prev.spec.nodeName && host !== "")
+    return user.startsWith("system:")
+      ? say("pods-placed", { pods, nodes: [host] }, 1, about)
+      : say("pods-bound", { pods, host }, 2, about);
+  const { reason = "", message = "" } = next.status;
+  const isRejected = message !== prev.status.message && message.startsWith("Pod was rejected");
+  return isRejected ? say("pods-rejected", { pods, host, reason }, 2, about) : undefined;
 }
 
 function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sentence {
@@ -143,8 +161,6 @@ function podStatusChange(
 ): Sentence | undefined {
   const about = [next.metadata.uid];
   const node = next.spec.nodeName ?? "";
-  if (!prev.spec.nodeName && node !== "")
-    return say("pods-placed", { pods, nodes: [node] }, 1, [...about, node]);
   if (user.startsWith("system:node:") && !isBegun(prev) && isBegun(next) && !next.metadata.deletionTimestamp)
     return say("pods-found", { pods, nodes: [node] }, 1, about);
   if (next.status.phase === "Succeeded" && prev.status.phase !== "Succeeded")

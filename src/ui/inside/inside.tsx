@@ -41,6 +41,13 @@ function troubleOf(
   return stale && frame.stale(Math.round((time - stale.since) / 1e6), stale.missed);
 }
 
+/** What is said when all stops of an action have been told. */
+function endingOf({ isUnsettled, trail }: InsideView): Spoken {
+  const { frame } = insideWords();
+  if (isUnsettled) return frame.trailWaits;
+  return trail.length === 0 ? frame.noTrail : frame.trailEnds;
+}
+
 /** Lives the history again up to there. What came after it stays as another future. */
 function goThere({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
@@ -61,13 +68,8 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   useEffect(() => {
     if (place.behind && round !== undefined) lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
-  const ending = following
-    ? view.isUnsettled
-      ? frame.trailWaits
-      : stop < 0
-        ? frame.noTrail
-        : frame.trailEnds
-    : undefined;
+  const isAtEnd = following && !current && stop === trail.length - 1;
+  const ending = isAtEnd ? endingOf(view) : undefined;
   const said =
     current?.said ??
     ending ??
@@ -93,7 +95,9 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
         canGoOn={following || current !== undefined}
       >
         {stop >= 0 && (
-          <small data-stop={stop + 1}>{frame.stop(stop + 1, trail.length, view.isUnsettled)}</small>
+          <small data-stop={stop + 1} data-trail={isAtEnd && !view.isUnsettled ? "over" : "open"}>
+            {frame.stop(stop + 1, trail.length, view.isUnsettled)}
+          </small>
         )}
         {isForgotten && (view.isPast || place.behind) && (
           <Button onClick={() => goThere(place)}>{frame.goThere}</Button>

@@ -8,6 +8,7 @@ const VIEW: View = {
   at: 12_345_678,
   selected: { kind: "workload", id: "Deployment/default/web & more" },
   camera: { x: 10, y: -20, zoom: 1.25 },
+  inside: { component: "kube-controller-manager", host: "master-2", loop: "job-controller" },
 };
 
 describe("a link", () => {

@@ -47,3 +47,24 @@ it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)]
     expect(told.map((one) => tell(one).sentence)).toEqual(["Your request failed: etcd has no majority."]);
   },
 );
+
+it("says who bound a pod by hand, and that its kubelet refuses it", () => {
+  const world = new World();
+  const builder = new SceneBuilder(world.cluster);
+  const path = "/api/v1/namespaces/default/pods";
+  const metadata = { name: "huge" };
+  const containers = [{ name: "a", image: "nginx", resources: { requests: { cpu: "9" } } }];
+  world.request({ method: "POST", path, body: { metadata, spec: { containers } } });
+  world.request({
+    method: "POST",
+    path: `${path}/huge/binding`,
+    body: { metadata, target: { name: "worker-1" } },
+  });
+  world.run(SECOND);
+  expect(
+    builder
+      .snapshot()
+      .captions.slice(-2)
+      .map((one) => tell(one).sentence),
+  ).toEqual(["You chose worker-1 for huge.", "The kubelet of worker-1 refuses huge."]);
+});

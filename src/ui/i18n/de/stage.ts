@@ -126,7 +126,7 @@ export const stage: Pick<Words["text"], "volume" | "stage" | "pocket" | "pod" | 
     desired: "Gewünscht",
     believed: "Geglaubt",
     actual: "Tatsächlich",
-    system: (count) => `${count} vom System`,
+    system: (count) => `System-Workloads: ${count}`,
     asking: (now, wish) => `${now} → ${wish}, angefragt…`,
     tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
     mostOffered: (most) => `Sie fordert höchstens ${most} Replicas an. Mit kubectl scale geht mehr.`,

@@ -207,6 +207,14 @@ const tellings: Story["tellings"] = {
     `Der Scheduler hat ${all(nodes)} für ${these(pods)} gewählt.`,
     "Er schreibt das auf und sagt es keiner Maschine.",
   ],
+  "pods-bound": ({ pods, host }) => [
+    `Du hast ${host} für ${these(pods)} gewählt.`,
+    "Kein Scheduler hat das geprüft.",
+  ],
+  "pods-rejected": ({ pods, host, reason }) => [
+    `Das kubelet von ${host} lehnt ${these(pods)} ab.`,
+    `Sein Grund: ${reason}. Ein Pod zieht nie auf einen anderen Node um.`,
+  ],
   "pods-found": ({ pods, nodes }) => [
     new Set(nodes).size === 1
       ? `Das Kubelet von ${all(nodes)} findet ${pods.length === 1 ? "seinen Pod" : "seine Pods"}.`

@@ -191,6 +191,14 @@ const tellings: Story["tellings"] = {
     `The scheduler chose ${all(nodes)} for ${these(pods)}.`,
     "It writes that down, and tells no machine.",
   ],
+  "pods-bound": ({ pods, host }) => [
+    `You chose ${host} for ${these(pods)}.`,
+    "No scheduler has checked that.",
+  ],
+  "pods-rejected": ({ pods, host, reason }) => [
+    `The kubelet of ${host} refuses ${these(pods)}.`,
+    `Its reason: ${reason}. A pod never moves to another node.`,
+  ],
   "pods-found": ({ pods, nodes }) => [
     new Set(nodes).size === 1
       ? `The kubelet of ${all(nodes)} finds ${pods.length === 1 ? "its pod" : "its pods"}.`

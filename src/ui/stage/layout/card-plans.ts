@@ -45,7 +45,7 @@ type Parts = readonly (readonly [PartName, Rect])[];
 /** containerd: its name and the system's mark in one line, and the pods below. */
 function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
   const line = box.h > 80 ? 28 : 24;
-  const name = rect(box.x, box.y, plan.form === "small" ? 92 : 108, line);
+  const name = rect(box.x, box.y, plan.form === "small" ? 98 : 108, line);
   return {
     ...plan,
     parts: new Map([...plan.parts, ["containerd", name]]),

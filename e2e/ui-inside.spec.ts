@@ -1,0 +1,173 @@
+/** Inside the components: the ways in and out, an action that is followed with one key, and whether it all fits. */
+import { expect, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
+
+const COMPONENTS = [
+  "kube-apiserver",
+  "etcd",
+  "kube-controller-manager",
+  "kube-scheduler",
+  "kubelet",
+  "kube-proxy",
+];
+
+async function open(page: Page, query: string): Promise<void> {
+  await page.goto(`/${query}`);
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+}
+
+const pass = (page: Page, seconds: number): Promise<unknown> =>
+  page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
+
+const makePod = (page: Page, name: string, cpu: string): Promise<unknown> =>
+  page.evaluate(
+    (body) => window.kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/pods", body }),
+    {
+      metadata: { name },
+      spec: { containers: [{ name: "a", image: "nginx", resources: { requests: { cpu } } }] },
+    },
+  );
+
+/** Words that are too small, lie over each other or leave the view. A phone may scroll down. */
+const unreadable = (page: Page): Promise<string[]> =>
+  page.locator(".opened").evaluate((view) => {
+    const isPhone = innerWidth < 700;
+    const words: { readonly text: string; readonly box: DOMRect; readonly size: number }[] = [];
+    const walker = document.createTreeWalker(view, NodeFilter.SHOW_TEXT);
+    /** What its ancestors leave of it. */
+    const clipped = (box: DOMRect, element: Element | null): DOMRect => {
+      if (!element || element === view) return box;
+      if (getComputedStyle(element).overflow === "visible") return clipped(box, element.parentElement);
+      const { left, top, right, bottom } = element.getBoundingClientRect();
+      const [x, y] = [Math.max(box.x, left), Math.max(box.y, top)];
+      const [w, h] = [Math.min(box.right, right) - x, Math.min(box.bottom, bottom) - y];
+      return clipped(new DOMRect(x, y, Math.max(0, w), Math.max(0, h)), element.parentElement);
+    };
+    while (walker.nextNode()) {
+      const { parentElement: parent, textContent } = walker.currentNode;
+      const text = textContent?.trim();
+      if (!text || !parent?.checkVisibility({ visibilityProperty: true }) || parent.closest(".sr-only"))
+        continue;
+      const range = document.createRange();
+      range.selectNode(walker.currentNode);
+      const size = Number.parseFloat(getComputedStyle(parent).fontSize);
+      for (const box of range.getClientRects()) words.push({ text, box: clipped(box, parent), size });
+    }
+    const isOver = (a: DOMRect, b: DOMRect): boolean =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > a.height / 3;
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = view.querySelector(".picture") ?? view;
+    return [
+      ...(scrollWidth > clientWidth + 1 ? ["too wide"] : []),
+      ...(!isPhone && scrollHeight > clientHeight + 1 ? ["too high"] : []),
+      ...words.filter(({ size }) => size < (isPhone ? 12 : 15.9)).map(({ text }) => `${text} is small`),
+      ...words.flatMap(({ text, box }, at) =>
+        words
+          .slice(at + 1)
+          .filter((other) => other.text !== text && isOver(box, other.box))
+          .map((other) => `${text} lies over ${other.text}`),
+      ),
+    ];
+  });
+
+/** Presses a clicker's key until the way is over. @returns each station, as `component station` */
+async function follow(page: Page, atEach: (where: string) => Promise<void>): Promise<string[]> {
+  const stations: string[] = [];
+  const now = (): Promise<string> =>
+    page.locator(".opened").evaluate((view) => {
+      const station = view.querySelector("[data-station][aria-current]")?.getAttribute("data-station");
+      const component = view.getAttribute("data-inside")?.split("/")[1];
+      return view.querySelector("[data-trail=over]") ? "over" : station ? `${component} ${station}` : "";
+    });
+  await page.keyboard.press("g");
+  for (;;) {
+    await expect.poll(now, { intervals: [30] }).not.toMatch(new RegExp(`^(${stations.at(-1)})?$`));
+    const where = await now();
+    if (where === "over") return stations;
+    stations.push(where);
+    await atEach(where);
+    await page.keyboard.press("PageDown");
+  }
+}
+
+const componentsOf = (stations: readonly string[]): unknown[] => [
+  ...new Set(stations.map((one) => one.split(" ")[0])),
+];
+
+for (const [width, height, query] of [
+  [960, 720, "?present=1"],
+  [960, 720, "?present=1&lang=de"],
+  [390, 844, "?lang=de&theme=dark"],
+] as const)
+  test(`a scale is followed through all components, and all can be read: ${width} ${query}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, query);
+    await page.keyboard.press("+");
+    await expect
+      .poll(() => page.evaluate(() => window.kubarium.history()))
+      .toHaveProperty("history.entries.0");
+    await pass(page, 10);
+    const stations = await follow(page, async (where) =>
+      expect.soft(await unreadable(page), where).toEqual([]),
+    );
+    expect(componentsOf(stations)).toEqual(COMPONENTS);
+    await page.keyboard.press("PageDown");
+    await expect(page.locator("section[data-host=worker-1]")).toBeVisible();
+  });
+
+test("a refused pod stops at its gate, and a dead worker is noticed by the node controller", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await open(page, "?present=1");
+  const seen = new Set<string>();
+  const look = async (where: string): Promise<void> => {
+    expect.soft(await unreadable(page), where).toEqual([]);
+    const [component = ""] = where.split(" ");
+    if (!seen.has(component)) expect.soft(await faults(page, ".opened"), where).toEqual([]);
+    seen.add(component);
+  };
+  await makePod(page, "Bad_Name", "1");
+  expect((await follow(page, look)).at(-1)).toBe("kube-apiserver validation");
+  await page.keyboard.press("Escape");
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+  await pass(page, 400);
+  const components = componentsOf(await follow(page, look));
+  expect(components[0]).toBe("kube-controller-manager");
+  expect(new Set(components)).toEqual(new Set(COMPONENTS));
+});
+
+test("a part opens by its button, Enter, How? and the address; Esc and Back lead out", async ({ page }) => {
+  await open(page, "?inside=worker-2/kubelet");
+  const view = page.locator(".opened");
+  await expect(view).toHaveAttribute("data-inside", "worker-2/kubelet");
+  await page.keyboard.press("Escape");
+  const standby = page.locator("[data-process$=kube-scheduler][data-role=standby]").first();
+  await standby.click();
+  await page.getByRole("button", { name: "Look inside" }).click();
+  await expect(view).toContainText("It only asks for the lease.");
+  await expect(page).toHaveURL(/inside=master-\d\/kube-scheduler/);
+  await page.goBack();
+  await expect(standby).toBeFocused();
+  await expect(page).not.toHaveURL(/inside/);
+  await page.keyboard.press("Enter");
+  await view.getByRole("button", { name: "Machines" }).click();
+
+  await makePod(page, "huge", "9");
+  await pass(page, 1);
+  await page.locator(".waiting [data-pod]").dragTo(page.locator("section[data-host=worker-2]"));
+  await pass(page, 2);
+  await page.getByRole("button", { name: "Story" }).click();
+  await page.locator("li", { hasText: "refuses huge" }).getByRole("button", { name: "How?" }).click();
+  await expect(view).toHaveAttribute("data-inside", "worker-2/kubelet");
+  await expect(view).toContainText("OutOfcpu");
+});
+
+test("the first page offers the first course", async ({ page }) => {
+  await open(page, "");
+  await page.getByRole("button", { name: "Start the course" }).click();
+  await expect(page.locator(".taught")).toContainText("1 of 9");
+});

@@ -1,0 +1,58 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../../sim/kernel/time";
+import { World } from "../../sim/testing/world";
+import { SceneBuilder } from "../scene-builder";
+import { lookInside } from "./inside";
+
+type Act = (world: World) => unknown;
+
+function lived(act: Act, seconds: number) {
+  const world = new World({}, { rounds: true });
+  const builder = new SceneBuilder(world.cluster);
+  const from = world.now;
+  act(world);
+  world.run(seconds * SECOND);
+  const look = (more: object) => lookInside(world.cluster, { component: "kube-apiserver", ...more })!;
+  const nameOf = ({ component, loop }: { component: string; loop: string }) =>
+    component.endsWith("manager") ? loop.replace("-controller", "") : component;
+  const told = builder.snapshot().captions.filter(({ at, weight }) => at >= from && weight > 0);
+  return {
+    trail: look({ withTrail: true }).trail.map(nameOf).join(" "),
+    how: Object.fromEntries(told.map(({ key, id, at }) => [key, nameOf(look({ behind: { fact: id, at } }))])),
+  };
+}
+
+const typing =
+  (line: string): Act =>
+  (world) =>
+    world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
+
+it.each<Act>([(world) => world.scale("web", 4), typing("kubectl scale deployment web --replicas=4")])(
+  "follows a scale through all components, and finds the round behind each sentence %#",
+  (act) => {
+    const { trail, how } = lived(act, 10);
+    expect(trail).toBe(
+      "kube-apiserver etcd deployment replicaset kube-scheduler kubelet endpointslice kube-proxy",
+    );
+    expect(how).toMatchObject({
+      "deployment-scaled": "kube-apiserver",
+      "replicaset-scaled": "deployment",
+      "pods-created": "replicaset",
+      "pods-placed": "kube-scheduler",
+      "pods-ready": "kubelet",
+    });
+  },
+);
+
+it.each(["kubectl run Bad_Name --image=nginx", "kubectl get pods --as=eve", "kubectl get pods"])(
+  "ends at the API server: %s",
+  (line) => expect(lived(typing(line), 3).trail).toBe("kube-apiserver"),
+);
+
+it("follows a dead worker from who notices it to the new pod", () => {
+  const { trail, how } = lived((world) => world.do({ type: "power-off", host: "worker-2" }), 380);
+  expect(trail).toMatch(
+    /^node-lifecycle .*kube-proxy .*taint-eviction .*replicaset .*kube-scheduler kubelet/,
+  );
+  expect(how).toMatchObject({ "node-silent": "node-lifecycle", "pods-evicted": "taint-eviction" });
+});
