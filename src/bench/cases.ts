@@ -7,7 +7,7 @@ import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
 import { cost, heapMb, type Measurement } from "./measure";
-import { pageCase, timeCase } from "./page";
+import { crowdCase, insideCase, pageCase, timeCase } from "./page";
 
 /** One measurement (or some that belong together), run in a process of its own. */
 export interface Case {
@@ -131,6 +131,8 @@ export const CASES: readonly Case[] = [
   { name: "idle.100", run: () => idleCase(100) },
   { name: "churn", run: churnCase },
   { name: "page", run: pageCase },
+  { name: "crowd", run: crowdCase },
+  { name: "inside", run: insideCase },
   { name: "time", run: timeCase },
   { name: "http.creates", run: createsCase },
   { name: "http.table", run: tableCase },

@@ -29,6 +29,9 @@ interface Handle {
   runUntil(time: number): Promise<unknown>;
   goTo(time: number): Promise<unknown>;
   undo(): Promise<unknown>;
+  resume(): Promise<unknown>;
+  save(): Promise<string>;
+  open(text: string): Promise<unknown>;
 }
 
 declare const kubarium: Handle;
@@ -194,5 +197,54 @@ export const pageCase = (): Promise<Measurement[]> =>
       { name: "page.first_click_ms", value: firstClick, unit: "ms" },
       { name: "page.longest_task_ms", value: used, unit: "ms" },
       { name: "page.opening_task_ms", value: opened, unit: "ms" },
+    ];
+  });
+
+async function openWith(page: Page, url: string, workers: number): Promise<void> {
+  await page.goto(url);
+  await page.evaluate(async (count) => {
+    await kubarium.ready;
+    await kubarium.open((await kubarium.save()).replace(/"workers": ?3/, `"workers":${count}`));
+    await kubarium.resume();
+  }, workers);
+  await wait(3000);
+}
+
+/** The same minute of use with 20 workers. */
+export const crowdCase = (): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    await openWith(page, url, 20);
+    await page.locator("section[data-host=worker-1] .name").click();
+    return [{ name: "crowd.longest_task_ms", value: await longestTaskMs(page, () => use(page)), unit: "ms" }];
+  });
+
+/** From the key to the picture. */
+const openingMs = (page: Page): Promise<number> =>
+  page.evaluate(async () => {
+    const began = performance.now();
+    window.dispatchEvent(new KeyboardEvent("keydown", { key: "g" }));
+    while (!document.querySelector("[data-station]")) await new Promise(requestAnimationFrame);
+    return performance.now() - began;
+  });
+
+/** A scale is followed through all components, among 500 workers. */
+export const insideCase = (): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    await openWith(page, url, 500);
+    await page.keyboard.press("+");
+    await wait(1000);
+    await page.evaluate((span) => kubarium.runUntil(kubarium.scene().time + span), 15 * SECOND);
+    await openingMs(page);
+    await page.keyboard.press("Escape");
+    await wait(3000);
+    let opening = 0;
+    const longest = await longestTaskMs(page, async () => {
+      opening = await openingMs(page);
+      for (let i = 0; i < 60 && (await page.locator("[data-trail=over]").count()) === 0; i++)
+        await page.keyboard.press("PageDown", { delay: 300 });
+    });
+    return [
+      { name: "inside.open_ms", value: opening, unit: "ms" },
+      { name: "inside.longest_task_ms", value: longest, unit: "ms" },
     ];
   });
