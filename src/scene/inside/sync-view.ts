@@ -50,8 +50,9 @@ function copyOf({ def, key, object }: CacheRead, { change }: SyncRound): CopyVie
   return { kind: def.kind, name: nameOf(key), fields };
 }
 
-const API_PATH =
-  /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+(?=\/(?!status$|finalize$)))?(\/[^/]+)(?:\/[^/]+(\/.+)?)?$/;
+const GROUP = "(?:api/[^/]+|apis/[^/]+/[^/]+)";
+const NAMESPACE = "(?:/namespaces/[^/]+(?=/(?!status$|finalize$)))?";
+const API_PATH = new RegExp(`^/${GROUP}${NAMESPACE}(/[^/]+)(?:/[^/]+(/.+)?)?$`);
 
 /** Reads of the API and Events are no acts. */
 function actOf({ request, answer, answeredAt = Infinity }: Call, time: number): ActView | undefined {

@@ -68,6 +68,10 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   useEffect(() => {
     if (place.behind && round !== undefined) lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
+  // On a phone the stations are higher than the screen.
+  useEffect(() => {
+    document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
+  }, [current?.id, round]);
   const isAtEnd = following && !current && stop === trail.length - 1;
   const ending = isAtEnd ? endingOf(view) : undefined;
   const said =

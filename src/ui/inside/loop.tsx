@@ -1,4 +1,4 @@
-/** The loop that controllers, kubelet and kube-proxy share: the watch comes down at the left, the write goes up at the right. */
+/** The shape of a loop: the API server on top, the watch down at the left, the write up at the right. */
 import type { ReactNode } from "react";
 import { insideWords } from "../i18n/inside";
 import { useStation } from "./station";

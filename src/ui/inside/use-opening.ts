@@ -1,4 +1,4 @@
-/** What opening a component does to the page: the card grows into the view, the address names it, the story is silent. */
+/** While a component is open: its card has grown into the view, the address names it, and the story is silent. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
 import { pathOfPlace, type InsidePlace } from "../../shared/components";
 import { setAddress } from "../store/address";

@@ -17,6 +17,9 @@ export interface Walk {
   readonly stop: number;
 }
 
+/** A round that has waited so long may wait for ever: the next key leaves it (µs). */
+const PATIENCE = 60e6;
+
 /** Time stands for as long as this is so. */
 function useHold(isHeld: boolean): void {
   useEffect(() => {
@@ -43,6 +46,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   const current = steps[at];
   // The next station is yet to come, so time must pass.
   const waits = at === steps.length - 1 && current?.state === "waiting";
+  const isStuck = view.time - (view.round?.at ?? 0) > PATIENCE;
   const isCurrent = place === asked && !isLed;
   const next = trail[stop + 1];
   useHold(!isLed && current !== undefined && !waits);
@@ -69,7 +73,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
         if (station > 0 && !waits) moveInside({ told: { round, station } });
         return false;
       } else if (by > 0 && !current && !isUnsettled) leaveInside();
-      else if (by > 0 && (!current || waits)) nextBeat();
+      else if (by > 0 && (!current || (waits && !isStuck))) nextBeat();
       else {
         moveInside({ told: { round, station } });
         if (station === steps.length && !next) nextBeat();
