@@ -1,5 +1,6 @@
 /** What an API server refused to the workstation. It is read off the kept messages, so telling changes no run. */
 import { baseName } from "../shared/path";
+import { roundOfRefusal } from "../sim/apiserver/request-round";
 import { outcomeOf } from "../sim/cluster/calls";
 import type { Fact, Trace } from "../sim/kernel/trace";
 import { apiCallOf } from "./message-view";
@@ -42,6 +43,7 @@ export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
     const isExpected = status === NOT_FOUND && request.method !== "POST" && (!failed || tried.size > 0);
     tried.add(name);
     if (status < 400 || isExpected) continue;
+    server.kernel.rounds?.explain(id, roundOfRefusal(response?.body));
     const path = ["workstation/kubectl", `${server.host.name}/kube-apiserver`];
     return { ...told, key: "refused", values: { status, message }, path };
   }

@@ -5,6 +5,7 @@ import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { doSomething } from "../../sim/testing/swarm/deeds";
 import { World } from "../../sim/testing/world";
+import { refusalOf } from "../refusals";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 
@@ -31,7 +32,7 @@ it("shows each request at the gate where it has stopped", () => {
     { status: 422, stop: "validation" },
   ]);
   expect(samples[0]?.added).toEqual(expect.arrayContaining(["tolerations", "schedulerName"]));
-  expect(samples[0]?.watchers).toContain("kube-scheduler");
+  expect(samples[0]?.watchers.join()).toContain("kube-scheduler");
   const lines = {
     "run extra --image=nginx": { stop: "storage", hindrance: "exists" },
     "run a --image=nginx -n none": { stop: "mutation", plugin: "NamespaceLifecycle" },
@@ -58,10 +59,12 @@ it("shows each request at the gate where it has stopped", () => {
 
   world.do({ type: "http", id: "bad", request: { method: "POST", path, body: {} } });
   world.run(SECOND);
-  const { rounds, trace } = world.cluster.kernel;
-  const refusal = [...trace.factsAfter(rounds!.trail!.fact)].find(({ kind }) => kind === "answer")!;
-  const how = lookInside(world.cluster, { component: "etcd", behind: { fact: refusal.id, at: refusal.at } });
-  expect(how?.picture).toMatchObject({ request: { status: 422 } });
+  const { trace } = world.cluster.kernel;
+  const told = trace.factsAfter(0).flatMap((fact) => refusalOf(trace, fact) ?? []);
+  const how = told.map(
+    ({ id, at }) => lookInside(world.cluster, { component: "etcd", behind: { fact: id, at } })?.picture,
+  );
+  expect(how.slice(-2)).toMatchObject([{ request: { hindrance: "webhook" } }, { request: { status: 422 } }]);
 
   for (const host of ["master-1", "master-2", "master-3"])
     world.do({ type: "slow-disk", host, factor: 1000 });

@@ -22,7 +22,8 @@ const isDiscovery = ({ info }: RequestRound): boolean =>
 function matters(round: Round): boolean {
   if (!(round instanceof RequestRound)) return false;
   if (isOperators(round)) return !isDiscovery(round) || isDenied(round);
-  return !isChore(round) && (!isRead(round) || isDenied(round));
+  const changedNothing = round.answer !== undefined && round.answer.status < 400 && !round.stored;
+  return !isChore(round) && !changedNothing && (!isRead(round) || isDenied(round));
 }
 
 const isOperatorsWrite = (round: Round): boolean =>

@@ -50,6 +50,25 @@ it("shows an entry that a dead member lacks, its value, and one that gets no maj
   expect(inside(world).entry).toMatchObject({ name: "two", state: "late" });
 });
 
+it("shows only the cipher of what is encrypted at rest", () => {
+  const world = new World({ masters: 1 }, { rounds: true });
+  const providers = [{ aescbc: { keys: [{ name: "first", secret: btoa("0123456789abcdef") }] } }];
+  const resources = [{ resources: ["secrets"], providers }];
+  const config = { apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration", resources };
+  const file = "/etc/kubernetes/pki/encryption.yaml";
+  const flag = `/- kube-apiserver/a\\    - --encryption-provider-config=${file}`;
+  const line =
+    `echo '${JSON.stringify(config)}' | ssh master-1 tee ${file}; ` +
+    `ssh master-1 "sed -i '${flag}' /etc/kubernetes/manifests/kube-apiserver.yaml"`;
+  world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
+  world.run(60 * SECOND);
+  write(world, "one");
+  const { keys, entry } = inside(world);
+  expect(entry.copies).toEqual(["applied"]);
+  expect(keys?.value?.text).toMatch(/^k8s:enc:aescbc:v1:first:/);
+  expect(JSON.stringify(keys)).not.toContain("sesame");
+});
+
 it.each([1, 2])("in random run %i an entry counts only when a majority has it", (seed) => {
   const world = new World({ seed }, { rounds: true });
   const rng = new Rng(seed, "visits");

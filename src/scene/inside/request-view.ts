@@ -116,7 +116,7 @@ export function requestBrief(round: RequestRound, time: number): RequestBrief {
 }
 
 export function requestView(round: RequestRound, time: number): RequestView {
-  const { sender, user, proof, grant, sent, defaulted, mutated, watchers, watcherCount, calls, info } = round;
+  const { sender, user, proof, grant, sent, defaulted, mutated, watchers, calls, info } = round;
   const [, hindrance, plugin = ""] = stopOf(round, time) ?? [];
   const answer = answerAt(round, time);
   return {
@@ -133,7 +133,7 @@ export function requestView(round: RequestRound, time: number): RequestView {
     storage: storageOf(round),
     revision: Number(at(calls.at(-1)?.answer, "value.value.revision") ?? 0),
     items: info.verb === "list" ? answer?.items : undefined,
-    watchers: [...new Set(watchers.map(({ name }) => name))],
-    watcherCount,
+    watchers: [...watchers].map(([name, count]) => (count > 1 ? `${name} ×${count}` : name)),
+    watcherCount: [...watchers.values()].reduce((sum, count) => sum + count, 0),
   };
 }

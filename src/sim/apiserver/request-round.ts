@@ -27,7 +27,7 @@ interface Step {
   readonly at: Micros;
 }
 
-const MOST = { steps: 24, watchers: 12 };
+const MOST_STEPS = 24;
 
 /** By the body of the refusal. */
 const refusals = new WeakMap<object, Round>();
@@ -53,9 +53,8 @@ export class RequestRound extends Round {
   verdict: Status | undefined;
   /** What it has written or removed, once that was committed. */
   stored: ApiObject | undefined;
-  /** The first of those to whom any API server has sent the change, and how many they are. */
-  readonly watchers: Process[] = [];
-  watcherCount = 0;
+  /** By program: on how many watches any API server has sent the change. */
+  readonly watchers = new Map<string, number>();
   answer: { readonly status: number; readonly message: string; readonly items: number } | undefined;
 
   constructor(process: Process, { connection: { client }, call }: Exchange, info: RequestInfo) {
@@ -67,13 +66,13 @@ export class RequestRound extends Round {
   }
 
   enter(gate: Gate, plugin = "", verdict?: Status): void {
-    this.steps[Math.min(this.steps.length, MOST.steps)] = { gate, plugin, at: this.process.now };
+    this.steps[Math.min(this.steps.length, MOST_STEPS)] = { gate, plugin, at: this.process.now };
     this.verdict = verdict;
   }
 
-  told(watcher: Process, { metadata }: ApiObject): void {
-    if (metadata.uid === this.stored?.metadata.uid && this.watcherCount++ < MOST.watchers)
-      this.watchers.push(watcher);
+  told({ name }: Process, { metadata }: ApiObject): void {
+    if (metadata.uid === this.stored?.metadata.uid)
+      this.watchers.set(name, (this.watchers.get(name) ?? 0) + 1);
   }
 
   /** Without a response a stream has begun. */

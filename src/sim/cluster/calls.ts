@@ -1,7 +1,6 @@
 import type { Kernel } from "../kernel/kernel";
 import type { HttpRequestSpec } from "./commands";
 import type { Answer, StreamCall, StreamSink, Workstation } from "./workstation";
-import { roundOfRefusal } from "../apiserver/request-round";
 
 export interface Outcome {
   /** 0: no answer came. */
@@ -14,12 +13,6 @@ export interface Outcome {
 export function outcomeOf({ status, error, body }: Answer): Outcome {
   const { message } = (typeof body === "object" && body !== null ? body : {}) as { message?: unknown };
   return status >= 400 && typeof message === "string" ? { status, error, message } : { status, error };
-}
-
-/** Records what has arrived at the workstation. */
-export function noteAnswer(kernel: Kernel, id: string, answer: Answer): void {
-  const fact = kernel.fact("answer", id, outcomeOf(answer));
-  kernel.rounds?.explain(fact.id, roundOfRefusal(answer.body));
 }
 
 /**
@@ -57,7 +50,7 @@ export class Calls {
     const follower = this.#followers.get(id);
     const call: StreamCall = this.#workstation.stream(request, {
       onResponse: (answer, more) => {
-        noteAnswer(this.#kernel, id, answer);
+        this.#kernel.fact("answer", id, outcomeOf(answer));
         if (!more) this.#forget(id, call);
         follower?.onResponse(answer, more);
       },

@@ -7,7 +7,7 @@ import { Kernel, type OnFault } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import type { ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
-import { Calls, noteAnswer } from "./calls";
+import { Calls, outcomeOf } from "./calls";
 import { Checkpoints } from "./checkpoints";
 import { configError } from "./config";
 import { ENGINE, HISTORY_VERSION } from "./engine";
@@ -181,7 +181,7 @@ export class Cluster {
 
   /** Called when the answer to an http command has arrived at the workstation. */
   answered(id: string, answer: Answer): void {
-    noteAnswer(this.kernel, id, answer);
+    this.kernel.fact("answer", id, outcomeOf(answer));
     this.#waiting.get(id)?.(answer);
     this.#waiting.delete(id);
   }

@@ -5,7 +5,7 @@ import { Button } from "../../components/button";
 import { insideWords } from "../../i18n/inside";
 import { chooseDetail, useInside } from "../../store/inside";
 import { Few } from "../lists";
-import { Heading } from "../station";
+import { Heading, useStation } from "../station";
 
 /** The button of a folder goes when the folder opens: the focus stays in the list. */
 function open({ currentTarget }: MouseEvent, path: string): void {
@@ -70,13 +70,14 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
 export function Keys({ keys }: { readonly keys: KeysView | undefined }): ReactNode {
   const words = insideWords().etcd;
   const isBrowsed = useInside(({ place }) => (place?.detail ?? "") !== "");
+  const { isReached } = useStation("apply");
   return (
     <div className="box etcd-keys" data-browsed={isBrowsed}>
       <div className="flex justify-between">
         <Heading title={words.keeps} term={keys ? words.size(keys.total, keys.revision) : words.noKeys} />
         {isBrowsed && <Button onClick={() => chooseDetail("")}>{words.close}</Button>}
       </div>
-      {keys && <Folder {...keys} />}
+      {keys && <Folder {...keys} value={isBrowsed || isReached ? keys.value : undefined} />}
     </div>
   );
 }

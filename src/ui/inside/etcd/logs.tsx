@@ -16,7 +16,7 @@ function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
     if (!isCopied && members[at]?.host !== last.leader) return "missing";
     return copy === "applied" && !isApplied ? "stored" : copy;
   });
-  return entries.with(-1, { ...last, copies, state: isCounted ? last.state : "waiting" });
+  return [...entries.slice(0, -1), { ...last, copies, state: isCounted ? last.state : "waiting" }];
 }
 
 export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode {
@@ -27,7 +27,9 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
     <table className="raft-logs" data-dense={members.length > 4} aria-label={words.title(members.length)}>
       <thead>
         <tr>
-          <td />
+          <td>
+            <span className="sr-only">{words.entries}</span>
+          </td>
           {entries.map((entry) => (
             <th key={entry.id} scope="col" title={labelOf(entry)}>
               <small>{entry.kind}</small>
@@ -43,9 +45,10 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             <th scope="row">
               <b>{host}</b> <small>{role && words.roles[role]}</small>
             </th>
-            {entries.map(({ id, index, copies: { [at]: copy = "missing" } }) => (
-              <td key={id} data-copy={copy}>
-                {copy !== "missing" && <b>{index}</b>} <small>{words.copies[copy]}</small>
+            {entries.map(({ id, index, copies }) => (
+              <td key={id} data-copy={copies[at]}>
+                {copies[at] !== "missing" && <b>{index}</b>}{" "}
+                <small>{words.copies[copies[at] ?? "missing"]}</small>
               </td>
             ))}
           </tr>

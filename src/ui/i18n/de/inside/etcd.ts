@@ -25,7 +25,7 @@ export const etcd: InsideWords["etcd"] = {
   quorum: (needed) => `Quorum: ${needed}`,
   count: (have, all) => `${have} von ${all}`,
   states: { committed: "✓ gilt", waiting: "noch nicht", late: "keine Mehrheit", lost: "verworfen" },
-  keeps: "Was es speichert",
+  keeps: "Was es jetzt speichert",
   size: (keys, revision) => `${keys} Schlüssel, Revision ${revision}`,
   noKeys: "Schlüssel lassen sich nur in der Gegenwart lesen, bei einem Mitglied, das läuft.",
   up: "Einen Ordner höher",
@@ -77,7 +77,7 @@ export const etcd: InsideWords["etcd"] = {
     ),
     applied: (name, revision) =>
       spoken(
-        `Der Schlüssel von *${name}* ändert sich: Revision ${revision}.`,
+        `etcd wendet die Änderung von *${name}* an: Revision ${revision}.`,
         "Alle wenden dieselben Einträge in derselben Reihenfolge an. Jetzt erfahren es die API-Server.",
       ),
     inVain: spoken(

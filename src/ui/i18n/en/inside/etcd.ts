@@ -25,7 +25,7 @@ export const etcd = {
   quorum: (needed: number) => `quorum: ${needed}`,
   count: (have: number, all: number) => `${have} of ${all}`,
   states: { committed: "✓ counts", waiting: "not yet", late: "no majority", lost: "dropped" },
-  keeps: "What it keeps",
+  keeps: "What it keeps now",
   size: (keys: number, revision: number) => `${plural(keys, "key")}, revision ${revision}`,
   noKeys: "Keys can be read only in the present, on a member that runs.",
   up: "One folder up",
@@ -71,7 +71,7 @@ export const etcd = {
     lost: spoken("The entry was *dropped*.", "It never counted. A new leader has put another in its place."),
     applied: (name: string, revision: number) =>
       spoken(
-        `The key of *${name}* changes: revision ${revision}.`,
+        `etcd applies the change of *${name}*: revision ${revision}.`,
         "All members apply the same entries in the same order. Now the API servers hear of it.",
       ),
     inVain: spoken(
