@@ -15,6 +15,7 @@ import type { Reader, Visit } from "./reader";
 import { nameOf } from "./sync-view";
 
 const EARLIER = 3;
+const LISTED = 64;
 const CHORES = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
 
 const opOf = (round: Round | undefined): Op | undefined =>
@@ -103,7 +104,9 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
       role: isNow ? (live?.role ?? (powered ? "stopped" : "no-power")) : undefined,
     })),
     entries: round instanceof EntryRound ? upTo(round).map((one) => entryView(one, members, time)) : [],
-    rounds: listed.map((one) => briefOf(one, time)),
+    rounds: listed
+      .filter((one, place) => one === round || place >= listed.length - LISTED)
+      .map((one) => briefOf(one, time)),
     keys: open && keysView(open, detail || (opOf(round)?.key ?? "/registry/")),
   };
 }

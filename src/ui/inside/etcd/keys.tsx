@@ -28,7 +28,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
         title={words.up}
         onClick={() => chooseDetail(folder.replace(/[^/]+\/$/, ""))}
       >
-        ‹ {folder}
+        ‹&nbsp;{folder}
       </button>
       <div className="key-list" tabIndex={-1}>
         <Few most={children.length} total={childCount}>
