@@ -23,7 +23,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   // Scripts are told the same in every language.
   const health = await page.evaluate(() => window.kubarium.scene().health.sentence);
   await expect(page.locator("[data-health]")).toHaveText(health);
-  expect(health).toContain("nodes ready");
+  expect(health).toContain("changes are saved");
   const { branches } = await page.evaluate(() => window.kubarium.branches());
   expect(branches.map(({ label }) => label)).toEqual(["power off worker-2"]);
 
@@ -78,6 +78,6 @@ test("on an upright tablet, presenting, nothing covers what a dead worker says",
   const edges = (of: Locator) => of.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
   expect.soft(await words.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   const { right, bottom } = await edges(card);
-  expect.soft((await edges(card.locator(".aside svg"))).right).toBeLessThan(right - 4);
+  expect.soft((await edges(card.locator(".countdown svg"))).right).toBeLessThan(right - 4);
   expect.soft((await edges(page.locator(".side"))).top).toBeGreaterThan(bottom + 4);
 });

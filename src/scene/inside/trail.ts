@@ -28,7 +28,7 @@ export function roundsOfAction({ rounds: log, trace }: Kernel): readonly Round[]
   const caused = new Set([fact]);
   for (const { id, cause } of trace.factsAfter(fact)) if (caused.has(cause)) caused.add(id);
   const all = rounds.filter(matters);
-  const [first] = all.filter(({ cause }) => cause === fact);
+  const first = all.find(({ cause }) => cause === fact);
   const isRequest = first?.process.name === "kube-apiserver" && first.caller === undefined;
   return isRequest ? all.filter(({ cause }) => caused.has(cause)) : all;
 }

@@ -71,7 +71,7 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   // On a phone the stations are higher than the screen.
   useEffect(() => {
     document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
-  }, [current?.id, round]);
+  }, [current?.id]);
   const isAtEnd = following && !current && stop === trail.length - 1;
   const ending = isAtEnd ? endingOf(view) : undefined;
   const said =
