@@ -165,7 +165,7 @@ test("an audience reads why without scrolling, in each lesson", async ({ page })
   await panel(page).getByRole("button", { name: "That is my guess" }).click();
   await hurry(page);
   await panel(page).getByRole("button", { name: "Show me" }).click();
-  for (const seen of ["What happened: Two", "With one copy", "Next lesson"])
+  for (const seen of ["What happened: Two", "With one replica", "Next lesson"])
     await expect(panel(page).getByText(seen)).toBeInViewport({ ratio: 1 });
   // The words of all others in the place of these.
   const below = await panel(page).evaluate((lesson, all) => {

@@ -1,4 +1,5 @@
 /** What is done to a cluster, one a line: `$ kubectl …` at the terminal, `power off worker-2` on the stage. */
+import { UNNAMED } from "../../futures/experiment";
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";
@@ -20,6 +21,35 @@ type Maker = (first: string, second: string) => Command;
 const HOST = String.raw`([\w{}-]+)`;
 /** So many times as long as usual, as by the stage's menu. */
 const SLOW_DISK = 50;
+
+const scale: Maker = (name, replicas) => ({
+  type: "http",
+  id: UNNAMED,
+  request: {
+    method: "PATCH",
+    path: `/apis/apps/v1/namespaces/default/deployments/${name}/scale`,
+    headers: { "content-type": "application/merge-patch+json" },
+    body: { spec: { replicas: Number(replicas) } },
+  },
+});
+
+const bind: Maker = (name, node) => ({
+  type: "http",
+  id: UNNAMED,
+  request: {
+    method: "POST",
+    path: `/api/v1/namespaces/default/pods/${name}/binding`,
+    body: { apiVersion: "v1", kind: "Binding", metadata: { name }, target: { kind: "Node", name: node } },
+  },
+});
+
+const sendRequest: Maker = (service, host) => ({
+  type: "send-request",
+  namespace: "default",
+  service: service || "web",
+  host: host || "worker-1",
+});
+
 /** What can be done on the stage, in the words of its menus. */
 const DEEDS: readonly (readonly [string, Maker])[] = [
   [`power off ${HOST}`, (host) => ({ type: "power-off", host })],
@@ -35,6 +65,9 @@ const DEEDS: readonly (readonly [string, Maker])[] = [
   ["add worker", () => ({ type: "add-worker" })],
   [`remove ${HOST}`, (host) => ({ type: "remove-worker", host })],
   [String.raw`users (\d+)`, (count) => ({ type: "set-traffic", requestsPerSecond: Number(count) })],
+  [String.raw`scale ${HOST} to (\d+)`, scale],
+  [`bind ${HOST} to ${HOST}`, bind],
+  [`send one request(?: to ${HOST})?(?: on ${HOST})?`, sendRequest],
 ];
 const PATTERNS = DEEDS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
 

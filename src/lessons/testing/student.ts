@@ -152,7 +152,8 @@ export class Student {
       return verdicts.every(({ met }) => met) && hasWaited(step.wait, since, sight.scene.time);
     };
     let since: number | undefined = this.#cluster.kernel.now;
-    const idle = this.#until(look, little);
+    // As in the page, a task without checks is solved by acting.
+    const idle = this.#until(look, little) && (step.checks.length > 0 || step.moves.length === 0);
     since = this.#cluster.kernel.now;
     for (const move of step.moves) this.#move(move);
     this.#until(look, step.wait?.isMost ? step.wait.seconds * SECOND : PATIENCE);

@@ -17,12 +17,12 @@ import { useProgress } from "./progress";
 import {
   ALL,
   allLessons,
-  byCourse,
   courses as coursesNow,
   lessonsOf,
   matchesSearch,
   numberOf,
   partsOf,
+  placeOf,
   type Shelved,
 } from "./shelf";
 import { words } from "./words";
@@ -30,14 +30,20 @@ import { words } from "./words";
 function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
   const { id, lesson, lang } = shelved;
   const isDone = useProgress((state) => state.done.includes(id));
-  const { minutes, done, cures, untranslated } = words();
+  const course = usePlayer((state) => state.course);
+  const place = placeOf(id, course);
+  const { nth, minutes, done, cures, untranslated } = words();
   return (
     <li>
       <button type="button" onClick={() => attempt(lesson.title, openLesson(shelved))}>
         <strong lang={lang}>
           {numberOf(shelved)}. {lesson.title} <span className="lesson-subject">{lesson.subject}</span>
         </strong>
-        <small>{[minutes(lesson.minutes), lang && untranslated].filter(Boolean).join(" · ")}</small>
+        <small>
+          {[place && nth(place.at, place.all), minutes(lesson.minutes), lang && untranslated]
+            .filter(Boolean)
+            .join(" · ")}
+        </small>
         <span className="lesson-cures">
           {cures} <q lang={lang}>{lesson.cures}</q>
         </span>
@@ -98,7 +104,7 @@ export function LessonList(): ReactNode {
   const course = usePlayer((state) => state.course);
   const { intro, courses, all, courseNames, parts, search, noMatch, alsoAbove } = words();
   const [query, setQuery] = useState("");
-  const groups = (course === ALL ? byCourse() : partsOf(course))
+  const groups = partsOf(course)
     .map(({ name, of }) => ({
       name,
       of: of.filter((one) => matchesSearch(one, query)),

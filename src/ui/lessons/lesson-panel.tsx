@@ -11,20 +11,18 @@ import { LessonList } from "./lesson-list";
 import { Played, Steps } from "./played";
 import { chooseLessons, closeLessons } from "./player";
 import { usePlayer } from "./player-state";
-import { ALL, lessonsOf } from "./shelf";
+import { placeOf } from "./shelf";
 import "./tell-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
 import { words } from "./words";
 
-/** "45 minutes: 5 of 6", where a course was chosen. */
+/** "45 minutes: 5 of 6". */
 function placeInCourse(): string {
   const { course, playing } = usePlayer.getState();
-  const all = lessonsOf(course);
-  const at = all.findIndex(({ id }) => id === playing?.id);
-  return course === ALL || at < 0
-    ? ""
-    : words().inCourse(own(words().courseNames, course) ?? course, at + 1, all.length);
+  const place = playing && placeOf(playing.id, course);
+  if (!place) return "";
+  return words().inCourse(own(words().courseNames, place.course) ?? place.course, place.at, place.all);
 }
 
 /** What is new is read from its beginning, also by those who use the keyboard or hear the page. */

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { askedLesson, homeOf, noteInAddress } from "./address";
 import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
-import { ALL, allLessons, lessonsOf } from "./shelf";
+import { ALL, allLessons, lessonsOf, placeOf } from "./shelf";
 
 vi.mock("../store/session", () => ({ send: () => Promise.resolve(), startSession: () => Promise.resolve() }));
 
@@ -15,9 +15,16 @@ it.each([ALL, "a day"])("leads through the list that was chosen, one after the o
   expect(following).toEqual([...list.slice(1).map(({ id }) => id), undefined]);
 });
 
-it("begins with all lessons, in their order", () => {
-  usePlayer.setState({ ...usePlayer.getInitialState(), playing: allLessons()[4] ?? null });
-  expect(lessonAfter()?.id).toBe("06-undo-twice");
+it("begins with all lessons, group by group as the list shows them", () => {
+  usePlayer.setState({ ...usePlayer.getInitialState(), playing: allLessons()[2] ?? null });
+  expect(lessonAfter()?.id).toBe("05-a-rolling-update");
+  expect(lessonsOf(ALL)[0]?.id).toBe("42-masters-and-workers");
+});
+
+it("counts a lesson in its course, unless the list shows only a part of that", () => {
+  expect(placeOf("44-etcd", ALL)).toEqual({ course: "The parts of a cluster", at: 3, all: 9 });
+  expect(placeOf("04-switch-the-brain-off", ALL)).toBeUndefined();
+  expect(placeOf("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
 });
 
 it("stays in the course that a lesson belongs to, where the address names no other", () => {

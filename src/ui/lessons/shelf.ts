@@ -77,7 +77,7 @@ export function shelve(files: Files, spoken: Files): readonly Shelved[] {
 
 const shelves = new Map<string, readonly Shelved[]>();
 
-/** All lessons, in the order in which they build on each other. */
+/** All lessons, in the order of their numbers. */
 export function allLessons(): readonly Shelved[] {
   const { language } = useLanguage.getState();
   const found = shelves.get(language) ?? shelve(FILES, foreign?.lessonFiles ?? FILES);
@@ -86,7 +86,7 @@ export function allLessons(): readonly Shelved[] {
 }
 
 /** The courses that are listed first, in this order. */
-const FIRST_COURSES = ["45 minutes", "a day", "distributed systems"];
+const FIRST_COURSES = ["The parts of a cluster", "45 minutes", "a day", "distributed systems"];
 
 export const courses = (): readonly string[] => [
   ...new Set([
@@ -98,7 +98,7 @@ export const courses = (): readonly string[] => [
 /** Stands for the list of all lessons, in place of a course's name. */
 export const ALL = "all";
 
-/** Those of a course, or all. */
+/** Those of a course, or all, in the order of the list. */
 export const lessonsOf = (course: string): readonly Shelved[] => partsOf(course).flatMap(({ of }) => of);
 
 /** A part of a course with its lessons; the name is "" where a course has no parts. */
@@ -109,7 +109,7 @@ export interface CoursePart {
 
 /** The lessons of a course, part by part: first the parts that the page has words for, in their order. */
 export function partsOf(course: string): readonly CoursePart[] {
-  if (course === ALL) return [{ name: "", of: allLessons() }];
+  if (course === ALL) return byCourse();
   const parts = new Map<string, Shelved[]>(Object.keys(words().parts).map((name) => [name, []]));
   for (const shelved of allLessons())
     for (const { name, part } of shelved.lesson.courses)
@@ -126,6 +126,16 @@ export function byCourse(): readonly CoursePart[] {
       (one) => one.lesson.courses.some((course) => course.name === name) && left.delete(one),
     ),
   }));
+}
+
+/** Which of how many a lesson is, from 1. Among all lessons, only a course that is listed whole counts. */
+export function placeOf(id: string, chosen: string): { course: string; at: number; all: number } | undefined {
+  const groups = chosen === ALL ? byCourse() : [{ name: chosen, of: lessonsOf(chosen) }];
+  for (const { name, of } of groups) {
+    const at = of.findIndex((one) => one.id === id) + 1;
+    if (at > 0 && of.length === lessonsOf(name).length) return { course: name, at, all: of.length };
+  }
+  return undefined;
 }
 
 /** The same in each course, and in the lesson's address. */

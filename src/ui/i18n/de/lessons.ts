@@ -13,6 +13,7 @@ export const lessons: LessonWords = {
   all: "Alle Lektionen",
   plan: "Plan dieses Kurses drucken",
   courseNames: {
+    "The parts of a cluster": "Die Teile eines Clusters",
     "45 minutes": "45 Minuten",
     "a day": "Ein Tag",
     "distributed systems": "Verteilte Systeme",
@@ -27,6 +28,7 @@ export const lessons: LessonWords = {
   },
   minutes: (count) => `${count} min`,
   inAll: (lessons, time) => `${lessons} ${lessons === 1 ? "Lektion" : "Lektionen"}, ${time} h`,
+  nth: (at, all) => `${at} von ${all}`,
   inCourse: (course, at, all) => `${course}: ${at} von ${all}`,
   untranslated: "auf Englisch",
   cures: "Viele denken:",

@@ -36,6 +36,7 @@ export const lessons = {
   minutes: (count: number) => `${count} min`,
   /** Of a course on paper; `time` as 1:05. */
   inAll: (lessons: number, time: string) => `${plural(lessons, "lesson")}, ${time} h`,
+  nth: (at: number, all: number) => `${at} of ${all}`,
   inCourse: (course: string, at: number, all: number) => `${course}: ${at} of ${all}`,
   /** Stands at lessons that are there in English alone. */
   untranslated: "in English",
