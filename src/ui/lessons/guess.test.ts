@@ -60,7 +60,9 @@ function see(isAsWanted: boolean, { lesson }: Shelved): void {
   Object.assign(cluster, { isAsWanted, time: cluster.time + 1 });
   const lists = { hosts: {}, pods: {}, workloads: {}, services: {}, policies: {}, links: {}, volumes: {} };
   const scene = { time: cluster.time, ...lists, captions: [], health: {}, traffic: { okShare: 1 } };
-  const clock = { ...useCluster.getState().clock, time: cluster.time, done: 1, marks: [ACTION] };
+  // A step without checks is solved by an action after its beginning.
+  const marks = isAsWanted ? [ACTION, { ...ACTION, done: 1 }] : [ACTION];
+  const clock = { ...useCluster.getState().clock, time: cluster.time, done: 1, marks };
   onSnapshot({ scene, clock, branch: 1, config: lesson.cluster } as unknown as Parameters<
     typeof onSnapshot
   >[0]);
