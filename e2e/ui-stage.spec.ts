@@ -258,11 +258,11 @@ for (const [width, height, theme] of [
     const cluster = page.locator(".pocket .cluster");
     expect(await cluster.evaluate((e) => e.scrollWidth - e.clientWidth)).toBe(0);
     expect(await faults(page)).toEqual([]);
-    const time = page.getByRole("contentinfo").getByRole("button");
+    const time = page.getByRole("contentinfo").locator("button:not(.when *)");
     const middles = await time.evaluateAll((all) =>
       all.map((e) => e.getBoundingClientRect()).map(({ top, height }) => Math.round(top + height / 2)),
     );
-    // On one line.
+    // On one line, below the track.
     expect(new Set(middles.filter((middle) => middle > 0)).size).toBe(1);
     const bar = page.getByRole("region", { name: "What can be done" });
     for (const button of [
