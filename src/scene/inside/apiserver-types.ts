@@ -34,6 +34,7 @@ export type Hindrance =
   | "missing"
   | "exists"
   | "conflict"
+  | "owned"
   | "etcd"
   | "died"
   | "other";

@@ -52,6 +52,8 @@ export interface SyncView {
     | undefined;
   /** In seconds. */
   readonly silence: { readonly age: number; readonly limit: number } | undefined;
+  /** Requests beyond those that are kept. */
+  readonly unlisted: number;
   readonly acts: readonly ActView[];
   /** In microseconds. */
   readonly retryAfter: number | undefined;

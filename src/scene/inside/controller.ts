@@ -27,17 +27,19 @@ const ASIDE: ReadonlySet<string> = new Set([
   "cloud-node-lifecycle-controller",
 ]);
 
+const loops = (name: string): readonly string[] =>
+  name === CLOUD ? CLOUD_CONTROLLERS : CONTROLLERS.map((entry) => entry.name);
+
 function picture({ cluster, host, name, process, loop, time, round, rounds }: Visit): ControllerPicture {
   const log = cluster.kernel.rounds;
   const id = `${host}/${name}`;
   const busy = new Set<string>();
   for (const one of log?.trail?.rounds ?? [])
     if (one.process.id === id && !busy.has(one.loop) && matters(one)) busy.add(one.loop);
-  const known = name === CLOUD ? CLOUD_CONTROLLERS : CONTROLLERS.map((entry) => entry.name);
   const queues = (process && watchedIn(process))?.queues.filter((queue) => queue.loop === loop) ?? [];
   return {
     kind: "controller",
-    loops: [...new Set([...known, ...(log?.rings.get(id)?.keys() ?? [])])].map((one) => ({
+    loops: [...new Set([...loops(name), ...(log?.rings.get(id)?.keys() ?? [])])].map((one) => ({
       name: one,
       isBusy: busy.has(one),
     })),
@@ -66,5 +68,6 @@ export const controllerReader: Reader<ControllerPicture> = {
       round.addresses !== undefined &&
       round.addresses.want === round.addresses.have),
   firstLoop: (name) => (name === CLOUD ? "service-lb-controller" : "replicaset-controller"),
+  loops,
   picture,
 };

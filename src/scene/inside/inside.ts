@@ -3,7 +3,7 @@ import { COMPONENTS, isComponent, type Component } from "../../shared/components
 import { firstPart } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Round } from "../../sim/kernel/round";
-import type { Ring, RoundLog } from "../../sim/kernel/round-log";
+import { KEPT, type Ring, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../path";
 import { headOf } from "./reader";
 import { matters, readerOf, READERS } from "./readers";
@@ -45,6 +45,7 @@ const roundBehind = ({ behind, trail }: RoundLog, fact: number): Round | undefin
 
 function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   const isIt = (round: Round): boolean => round.id === id;
+  if (log.shown?.id === id) return log.shown;
   const near = roundsIn(log, scope, Infinity).find(isIt) ?? log.trail?.rounds.find(isIt);
   return near ?? [...log.behind.values()].map(originOf).find(isIt);
 }
@@ -84,36 +85,55 @@ function anyHost({ kernel }: Cluster, name: string): string {
 const stopAt = ({ process: { name, host }, loop, id }: Round): TrailStop[] =>
   isComponent(name) ? [{ component: name, host: host.name, loop, round: id }] : [];
 
+/** The query with the round behind its sentence, and without a loop that there is not. */
+function resolved(log: RoundLog, asked: InsideQuery): InsideQuery {
+  const told = asked.behind && roundBehind(log, asked.behind.fact);
+  const [origin] = told ? stopAt(originOf(told)) : [];
+  if (origin) return { ...asked, ...origin };
+  const { component: name, loop = "" } = asked;
+  const loops = READERS[COMPONENTS[name]].loops?.(name);
+  const isKnown = loops && (loops.includes(loop) || ringsIn(log, { name, host: undefined, loop }).length > 0);
+  return isKnown ? asked : { ...asked, loop: undefined };
+}
+
+/** No round was found: was there one? */
+function isForgotten(log: RoundLog, { round, behind }: InsideQuery, scope: Scope): boolean {
+  if (round !== undefined) return true;
+  if (!behind) return ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
+  const [oldest = 0] = log.behind.keys();
+  return log.behind.size >= KEPT.facts && behind.fact < oldest;
+}
+
 /** @returns null where no rounds are noted */
 export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = false): InsideView | null {
   const { kernel, recorded } = cluster;
   const log = kernel.rounds;
   if (!log) return null;
   recorded.refresh();
-  const told = asked.behind && roundBehind(log, asked.behind.fact);
-  const [origin] = told ? stopAt(originOf(told)) : [];
-  const query = { ...asked, ...origin };
+  const query = resolved(log, asked);
   const { component, detail = "" } = query;
   const reader = READERS[COMPONENTS[component]];
   const name = workerOf(component);
   log.watched = name;
   const time = Math.min(query.at ?? Infinity, kernel.now);
-  const until = query.behind?.at ?? time;
-  const leader = firstPart(leaderOf(cluster, name) ?? "");
+  const isPast = time < kernel.now;
+  const leader = isPast ? "" : firstPart(leaderOf(cluster, name) ?? "");
   const chosen = query.host ?? (leader === "" ? undefined : leader);
   const scope = { name, host: reader.isShared ? undefined : chosen, loop: query.loop };
   const ofAction = roundsOfAction(kernel);
   const firstLoop = reader.firstLoop?.(name);
-  const round =
-    query.round === undefined
-      ? usualRound(log, scope, until, ofAction, firstLoop)
-      : roundById(log, scope, query.round);
+  // No other round stands in for that of a sentence.
+  const usual = (): Round | undefined =>
+    query.behind ? undefined : usualRound(log, scope, time, ofAction.rounds, firstLoop);
+  const round = query.round === undefined ? usual() : roundById(log, scope, query.round);
+  log.shown = round;
   const host = chosen ?? round?.process.host.name ?? anyHost(cluster, name);
   const loop = round?.loop ?? query.loop ?? firstLoop ?? "";
   const shown = { name, host: reader.isShared ? undefined : host, loop };
-  const rounds = roundsIn(log, shown, time);
-  const isPast = time < kernel.now;
+  const kept = roundsIn(log, shown, time);
+  const rounds = round && !kept.includes(round) ? [round, ...kept] : kept;
   const process = isPast ? undefined : kernel.network.hosts.get(host)?.processes.get(name);
+  const trail = query.withTrail ? trailOf(kernel, ofAction, isUnsettled) : undefined;
   return {
     component,
     host,
@@ -121,24 +141,13 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
     time,
     isPast,
     leader,
-    isUnsettled,
     round: round && headOf(round),
-    isForgotten:
-      !round &&
-      (query.round !== undefined || ringsIn(log, shown).some(({ forgottenAt }) => forgottenAt >= 0)),
+    isForgotten: !round && isForgotten(log, query, shown),
+    isFrozen: process?.hangs === true,
     quietRounds: process?.quietRounds ?? 0,
     stale: process && staleCopyOf(cluster, process),
-    picture: reader.picture({
-      cluster,
-      host,
-      name,
-      process,
-      loop,
-      detail,
-      time,
-      round,
-      rounds: round && !rounds.includes(round) ? [round, ...rounds] : rounds,
-    }),
-    trail: query.withTrail ? trailOf(ofAction).flatMap(stopAt) : [],
+    picture: reader.picture({ cluster, host, name, process, loop, detail, time, round, rounds }),
+    trail: trail?.stops.flatMap(stopAt) ?? [],
+    trailState: trail?.state ?? "over",
   };
 }

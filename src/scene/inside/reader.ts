@@ -28,6 +28,8 @@ export interface Reader<Picture> {
   readonly isAside?: (round: Round) => boolean;
   /** The loop that is shown while no action has woken another. */
   readonly firstLoop?: (name: string) => string;
+  /** The loops that a process of this name has, if it has several. */
+  readonly loops?: (name: string) => readonly string[];
   /** All machines take part in each round. */
   readonly isShared?: boolean;
   readonly picture: (visit: Visit) => Picture;

@@ -42,6 +42,10 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   if (last && verdict?.code === status) return atPlugin(last.gate, last.plugin);
   // Nobody may give away or sign for what they lack: the registry asks the authorizer once more.
   if (status === 403) return ["authorization", "forbidden"];
+  // A container that has not started is answered with 400, too.
+  if (status === 400 && /^(?:log|exec|attach|portforward)$/.test(info.subresource))
+    return ["storage", "other"];
+  if (message.startsWith("Apply failed with")) return ["storage", "owned"];
   if (MALFORMED.has(status)) return ["validation", "invalid"];
   if (status === 429 && info.subresource === "eviction") return ["admission", "budget"];
   if (status === 404) return ["storage", "missing"];

@@ -124,6 +124,7 @@ export function syncView(round: SyncRound, time: number): SyncView {
     })),
     memberCount,
     acts: actsOf(round, time),
+    unlisted: round.callCount - round.calls.length,
     retryAfter,
   };
 }

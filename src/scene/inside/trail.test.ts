@@ -56,3 +56,25 @@ it("follows a dead worker from who notices it to the new pod", () => {
   );
   expect(how).toMatchObject({ "node-silent": "node-lifecycle", "pods-evicted": "taint-eviction" });
 });
+
+it("gives a line no credit for an earlier fault, and a fault's sentence no other round", () => {
+  const world = new World({}, { rounds: true });
+  world.do({ type: "power-off", host: "worker-2" });
+  const behind = { fact: world.cluster.kernel.trace.lastFact, at: world.now };
+  const follow = (line: string) => {
+    world.do({ type: "shell", id: line, session: "a", line, width: 80 });
+    world.run(70 * SECOND);
+    return lookInside(
+      world.cluster,
+      { component: "kubelet", host: "worker-2", behind, withTrail: true },
+      true,
+    );
+  };
+  expect(follow("ls")).toMatchObject({ trail: [], trailState: "over", round: undefined, isForgotten: false });
+  expect(follow("kubectl get pods")).toMatchObject({
+    trail: [{ component: "kube-apiserver" }],
+    trailState: "over",
+  });
+  for (const component of ["kubelet", "kube-controller-manager"] as const)
+    expect(lookInside(world.cluster, { component, loop: "nonsense" })?.round).toBeDefined();
+});

@@ -1,8 +1,10 @@
 /** The way of the user's last action through the components, in the order of causes. */
 import type { Kernel } from "../../sim/kernel/kernel";
 import type { Round } from "../../sim/kernel/round";
-import { SECOND } from "../../sim/kernel/time";
+import { KEPT } from "../../sim/kernel/round-log";
+import { MINUTE, SECOND } from "../../sim/kernel/time";
 import { matters, readerOf } from "./readers";
+import type { TrailState } from "./types";
 
 /** After such a pause a component that works again has something new to show. */
 const PAUSE = 20 * SECOND;
@@ -18,19 +20,30 @@ export function preferring(rounds: readonly Round[], isSo: (round: Round) => boo
 
 export const isPeoples = ({ subject }: Round): boolean => !subject.startsWith("kube-system/");
 
+export interface ActionRounds {
+  /** Those that matter and follow from the last action. */
+  readonly rounds: readonly Round[];
+  readonly isFault: boolean;
+}
+
 /**
- * The rounds that matter and follow from the last action. What a fault brings about, time alone seems to have done:
- * nobody is told that a machine is gone. So after a fault all rounds count.
+ * What a fault brings about, time alone seems to have done: nobody is told that a machine is gone. So after a fault
+ * all rounds count. A typed line is a fault if it asks no API server first, and yet changes something on a machine.
  */
-export function roundsOfAction({ rounds: log, trace }: Kernel): readonly Round[] {
-  if (!log?.trail) return [];
-  const { fact, rounds } = log.trail;
+export function roundsOfAction({ rounds: log, trace, network }: Kernel): ActionRounds {
+  if (!log?.trail) return { rounds: [], isFault: false };
+  const { fact, type, rounds } = log.trail;
   const caused = new Set([fact]);
-  for (const { id, cause } of trace.factsAfter(fact)) if (caused.has(cause)) caused.add(id);
+  let touchesMachine = false;
+  for (const { id, cause, host } of trace.factsAfter(fact)) {
+    if (!caused.has(cause)) continue;
+    caused.add(id);
+    touchesMachine ||= /master|worker/.test(network.hosts.get(host)?.kind ?? "");
+  }
   const all = rounds.filter(matters);
-  const first = all.find(({ cause }) => cause === fact);
-  const isRequest = first?.process.name === "kube-apiserver" && first.caller === undefined;
-  return isRequest ? all.filter(({ cause }) => caused.has(cause)) : all;
+  const asksApi = all.find(({ cause }) => cause === fact)?.process.name === "kube-apiserver";
+  const isFault = type === "shell" ? touchesMachine && !asksApi : type !== "http" && type !== "send-request";
+  return { rounds: isFault ? all : all.filter(({ cause }) => caused.has(cause)), isFault };
 }
 
 /** The first round of each loop, and after a long pause the next first ones. */
@@ -47,5 +60,20 @@ export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
   return stops;
 }
 
-export const trailOf = (rounds: readonly Round[]): readonly Round[] =>
-  stopsAmong(rounds.filter((round) => !readerOf(round)?.isAside?.(round))).slice(0, MOST_STOPS);
+/** So long after its last stop a way may still go on: a lone request, a write, and a fault with its tolerations. */
+const PATIENCE = { request: 2 * SECOND, write: MINUTE, fault: 6 * MINUTE };
+
+/** @param isUnsettled something is under way in the cluster, which may be something else */
+export function trailOf(
+  { rounds: log, now }: Kernel,
+  { rounds, isFault }: ActionRounds,
+  isUnsettled: boolean,
+): { readonly stops: readonly Round[]; readonly state: TrailState } {
+  const stops = stopsAmong(rounds.filter((round) => !readerOf(round)?.isAside?.(round)));
+  if (stops.length > MOST_STOPS || log?.trail?.rounds.length === KEPT.trail)
+    return { stops: stops.slice(0, MOST_STOPS), state: "cut" };
+  const last = stops.at(-1);
+  const patience = PATIENCE[isFault ? "fault" : stops.length === 1 && last?.endedAt ? "request" : "write"];
+  const isOpen = isUnsettled && now - (last?.endedAt ?? last?.at ?? log?.trail?.at ?? -Infinity) < patience;
+  return { stops, state: isOpen ? "open" : "over" };
+}

@@ -31,6 +31,9 @@ export interface TrailStop {
   readonly round: number;
 }
 
+/** `open`: more may come. `cut`: more came than is kept. */
+export type TrailState = "open" | "over" | "cut";
+
 export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly component: Component;
   readonly host: string;
@@ -44,11 +47,12 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly isForgotten: boolean;
   /** Heartbeats and the like, since the process began. */
   readonly quietRounds: number;
-  /** Of a standby: the machine whose process holds the lease; "" for none. */
+  /** The machine whose process holds the lease now; "" for none, and in the past. */
   readonly leader: string;
   readonly stale: StaleCopy | undefined;
   readonly picture: Picture;
   readonly trail: readonly TrailStop[];
-  /** Something is still under way in the cluster, or waited for. */
-  readonly isUnsettled: boolean;
+  readonly trailState: TrailState;
+  /** Its process is there, and does nothing. */
+  readonly isFrozen: boolean;
 }

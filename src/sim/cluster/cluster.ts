@@ -153,7 +153,8 @@ export class Cluster {
     this.#tellEntry?.(entry);
     kernel.external(() => {
       const { id } = kernel.fact("command", subjectOf(command), command);
-      if (kernel.rounds && canBeFollowed(command)) kernel.rounds.trail = { fact: id, rounds: [] };
+      if (kernel.rounds && canBeFollowed(command))
+        kernel.rounds.trail = { fact: id, type: command.type, at: kernel.now, rounds: [] };
       planned.value();
     });
     return ok(undefined);

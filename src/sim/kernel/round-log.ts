@@ -4,9 +4,9 @@
  */
 import type { Process } from "./process";
 import type { Call, Round } from "./round";
-import type { Micros } from "./time";
+import { MINUTE, type Micros } from "./time";
 
-const KEPT = { rounds: 64, quiet: 8, calls: 32, facts: 4000, trail: 2000 };
+export const KEPT = { rounds: 64, quiet: 8, calls: 32, facts: 4000, trail: 2000, ofDead: 60 * MINUTE };
 
 /** The newest rounds of one loop of one process, the oldest first. */
 export interface Ring {
@@ -14,6 +14,14 @@ export interface Ring {
   readonly quiet: Round[];
   /** When the newest one began that is forgotten; -1: none is. */
   forgottenAt: Micros;
+}
+
+/** The user's last action, and the first rounds since. */
+interface Trail {
+  readonly fact: number;
+  readonly type: string;
+  readonly at: Micros;
+  readonly rounds: Round[];
 }
 
 export class RoundLog {
@@ -25,10 +33,12 @@ export class RoundLog {
   readonly rings = new Map<string, Map<string, Ring>>();
   /** By the id of a fact: the round that brought it about. */
   readonly behind = new Map<number, Round>();
-  /** The fact of the user's last action, and the first rounds since. */
-  trail: { readonly fact: number; readonly rounds: Round[] } | undefined;
+  trail: Trail | undefined;
+  /** The round that somebody looks at stays, also when its ring has gone on. */
+  shown: Round | undefined;
   #lastId = 0;
   #lastQuietId = 0;
+  #sweepAt = 64;
 
   /** For hot paths: the log, if a round is worth making. A quiet one that nobody looks at is only counted. */
   wanted(process: Process, quiet: boolean): this | undefined {
@@ -46,7 +56,9 @@ export class RoundLog {
 
   /** Keeps a quiet round for a short while, whether somebody looks or not. */
   sample<R extends Round>(round: R): R {
-    round.id = --this.#lastQuietId;
+    // By its event, so that it has the same id for a whole class, whoever looked since when.
+    const first = -1024 * round.process.kernel.executed - 1;
+    round.id = this.#lastQuietId = Math.min(first, this.#lastQuietId - 1);
     const { quiet: ring } = this.#ringOf(round);
     if (ring.push(round) > KEPT.quiet) ring.shift();
     return round;
@@ -79,7 +91,7 @@ export class RoundLog {
     if (round === undefined || round.endedAt !== undefined) return undefined;
     if (!quiet) this.keep(round);
     const call: Call = { round, request, at: round.process.now, answer: undefined, answeredAt: undefined };
-    if (round.callCount++ < KEPT.calls) round.calls.push(call);
+    round.calls[Math.min(round.callCount++, KEPT.calls - 1)] = call;
     return call;
   }
 
@@ -91,7 +103,16 @@ export class RoundLog {
     for (const old of this.behind.keys()) if (this.behind.size > KEPT.facts) this.behind.delete(old);
   }
 
+  /** Machines and pods come and go: processes that ended long ago are forgotten. */
+  #sweep(): void {
+    const isOld = ({ process, at }: Round): boolean => !process.alive && process.now - at > KEPT.ofDead;
+    for (const [id, loops] of this.rings)
+      if ([...loops.values()].every(({ rounds }) => rounds.every(isOld))) this.rings.delete(id);
+    this.#sweepAt = 64 + 2 * this.rings.size;
+  }
+
   #ringOf({ process: { id }, loop }: Round): Ring {
+    if (this.rings.size >= this.#sweepAt) this.#sweep();
     let loops = this.rings.get(id);
     if (loops === undefined) this.rings.set(id, (loops = new Map()));
     let ring = loops.get(loop);

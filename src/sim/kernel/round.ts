@@ -31,7 +31,7 @@ export abstract class Round {
   id = 0;
   /** undefined while it goes on, and for ever if its process ended first. */
   endedAt: Micros | undefined;
-  /** The first calls that its thread made, and the threads that this started. */
+  /** The first calls and the newest, of its thread and of the threads that this started. */
   readonly calls: Call[] = [];
   /** Of all its calls. */
   callCount = 0;

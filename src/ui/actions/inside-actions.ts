@@ -33,10 +33,11 @@ export function openInside(place: InsidePlace): void {
 }
 
 /** Where to look for the round behind a sentence. The worker knows better, if that round is still kept. */
-export function placeBehind({ id, at, until, path = [], about }: CaptionView): InsidePlace {
+export function placeBehind({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
   const { hosts = {} } = currentScene() ?? {};
   const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);
-  const [place] = [...path, ...about, ...machines].flatMap((one) => placeOfPath(one) ?? []);
+  const rules = key.startsWith("users-") ? ["kube-proxy"] : [];
+  const [place] = [...rules, ...path, ...about, ...machines].flatMap((one) => placeOfPath(one) ?? []);
   return { component: "kube-apiserver", ...place, behind: { fact: id, at: until ?? at } };
 }
 

@@ -19,32 +19,34 @@ import { useAddress, useGrowing, useSilentStory } from "./use-opening";
 import { useView, type Answer } from "./use-view";
 import { useWalk } from "./use-walk";
 
-type Condition = "works" | "standby" | "stopped" | "no-power" | "absent";
+type Condition = "works" | "standby" | "frozen" | "stopped" | "no-power" | "absent";
 
-const useCondition = ({ host, component }: InsideView): Condition =>
+const useCondition = ({ host, component, isFrozen }: InsideView): Condition =>
   useCluster((state) => {
     const machine = sceneOf(state)?.hosts[host];
     const process = machine?.processes.find(({ name }) => name === component);
     if (!machine || !process) return "absent";
     if (!process.alive) return machine.powered ? "stopped" : "no-power";
+    if (isFrozen) return "frozen";
     return process.role === "standby" ? "standby" : "works";
   });
 
 /** What is wrong with the component as a whole. */
 function troubleOf(
-  { component, host, leader, stale, time }: InsideView,
+  { component, host, leader, stale, time, isPast }: InsideView,
   condition: Condition,
 ): Spoken | undefined {
   const { frame } = insideWords();
-  if (condition === "standby") return frame.standby(leader === host ? "" : leader);
+  if (condition === "standby")
+    return { ...frame.standby(leader === host ? "" : leader), ...(isPast && { more: "" }) };
   if (condition !== "works") return frame[condition](component, host);
   return stale && frame.stale(Math.round((time - stale.since) / 1e6), stale.missed);
 }
 
 /** What is said when all stops of an action have been told. */
-function endingOf({ isUnsettled, trail }: InsideView): Spoken {
+function endingOf({ trailState, trail }: InsideView): Spoken {
   const { frame } = insideWords();
-  if (isUnsettled) return frame.trailWaits;
+  if (trailState !== "over") return trailState === "cut" ? frame.trailIsCut : frame.trailWaits;
   return trail.length === 0 ? frame.noTrail : frame.trailEnds;
 }
 
@@ -77,7 +79,9 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   const said =
     current?.said ??
     ending ??
-    (isForgotten ? frame.forgotten : (trouble ?? warning ?? steps.at(-1)?.said ?? idle));
+    (isForgotten
+      ? frame.forgotten
+      : (trouble ?? warning ?? steps.at(-1)?.said ?? (place.behind ? frame.noRound : idle)));
   return (
     <div className="opened" data-inside={`${host}/${component}`} data-loop={loop} data-condition={condition}>
       <Header view={view} />
@@ -99,15 +103,15 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
         canGoOn={following || current !== undefined}
       >
         {stop >= 0 && (
-          <small data-stop={stop + 1} data-trail={isAtEnd && !view.isUnsettled ? "over" : "open"}>
-            {frame.stop(stop + 1, trail.length, view.isUnsettled)}
+          <small data-stop={stop + 1} data-trail={isAtEnd ? view.trailState : "open"}>
+            {frame.stop(stop + 1, trail.length, view.trailState === "open")}
           </small>
         )}
         {isForgotten && (view.isPast || place.behind) && (
           <Button onClick={() => goThere(place)}>{frame.goThere}</Button>
         )}
-        {!following && place.round !== undefined && (
-          <Button onClick={() => showRound(view)}>{frame.newest}</Button>
+        {!following && (place.round !== undefined || place.behind) && (
+          <Button onClick={() => showRound(view)}>{frame.release}</Button>
         )}
         {!current && condition !== "works" && leader !== "" && leader !== host && (
           <Button onClick={() => lookInside({ component, host: leader, loop })}>{frame.toLeader}</Button>
@@ -126,7 +130,12 @@ function useNewest(): void {
         const isSame = epoch === before.epoch && clock.marks.length === before.clock.marks.length;
         if (isSame || !place || clock.led) return;
         if (following) followAction();
-        else if (place.round !== undefined) moveInside({ place: { ...place, round: undefined } });
+        else {
+          // Another future numbers its rounds alike.
+          if (epoch !== before.epoch) moveInside({ told: null });
+          if (place.round !== undefined || place.behind)
+            moveInside({ place: { ...place, round: undefined, behind: undefined } });
+        }
       }),
     [],
   );

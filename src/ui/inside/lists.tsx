@@ -13,7 +13,7 @@ export function timeText(at: number): string {
   return since < 0 ? insideWords().frame.atStart : clockText(since);
 }
 
-/** Shows a round of the open component; without one, whichever is the newest. */
+/** Shows a round of the open component; without one, that of the last action. */
 export const showRound = ({ component, host, loop }: InsideView, round?: number): void =>
   lookInside({ component, host, loop, round, detail: useInside.getState().place?.detail });
 

@@ -36,7 +36,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   const plays = useCluster(({ clock, looking }) => clock.playing && looking === null);
   const isDirected = useCluster(({ clock }) => clock.pace.mode === "director");
-  const { trail, isUnsettled } = view;
+  const { trail, trailState } = view;
   const round = view.round?.id ?? 0;
   const stop = trail.findIndex((one) => one.round === asked.round);
   const steps = following && stop < 0 ? [] : stations.filter(({ said }) => said !== undefined);
@@ -72,7 +72,7 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
       else if (station < 0 || (!following && station >= steps.length)) {
         if (station > 0 && !waits) moveInside({ told: { round, station } });
         return false;
-      } else if (by > 0 && !current && !isUnsettled) leaveInside();
+      } else if (by > 0 && !current && trailState !== "open") leaveInside();
       else if (by > 0 && (!current || (waits && !isStuck))) nextBeat();
       else {
         moveInside({ told: { round, station } });

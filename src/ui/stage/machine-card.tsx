@@ -70,6 +70,7 @@ const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narro
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
   const host = useHost(id);
   const truth = useTruth();
+  const isTold = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
   const { form, parts, head, resources, runtime, system } = plan;
   const isWorker = host.kind === "worker";
@@ -84,6 +85,8 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       data-kind={host.kind}
       data-form={form}
       data-density={DENSITY[form]}
+      data-told-here={isTold}
+      data-beyond={false}
       data-open={!isAmong}
       data-pods={places.get(0)?.level}
       data-narrow={plan.w < 228 || undefined}

@@ -18,9 +18,9 @@ export const futures: FutureWords = {
     "lose worker": "jeweils ein Worker den Strom verliert",
     "lose zone": "jeweils eine Zone den Strom verliert",
     "lose master": "jeweils ein Master den Strom verliert",
-    "drain worker": "jeder Worker einmal geleert wird",
-    "lose-pod workload": "jeder Workload einen Pod verliert",
-    "restart workload": "jeder Workload neu ausgerollt wird",
+    "drain worker": "jeweils ein Worker geleert wird",
+    "lose-pod workload": "jeweils ein Workload einen Pod verliert",
+    "restart workload": "jeweils ein Workload neu ausgerollt wird",
   },
   knobs: {
     replicas: "eine andere Zahl von Replicas hätte",

@@ -23,9 +23,9 @@ export const futures = {
     "lose worker": "one worker at a time loses power",
     "lose zone": "one zone at a time loses power",
     "lose master": "one master at a time loses power",
-    "drain worker": "each worker is drained",
-    "lose-pod workload": "each workload loses a pod",
-    "restart workload": "each workload is rolled out anew",
+    "drain worker": "one worker at a time is drained",
+    "lose-pod workload": "one workload at a time loses a pod",
+    "restart workload": "one workload at a time is rolled out anew",
   } satisfies Record<Question, string>,
   knobs: {
     replicas: "had another number of replicas",

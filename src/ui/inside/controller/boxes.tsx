@@ -113,7 +113,7 @@ export function ToDo({
   );
 }
 
-export function Compare({ sync: { silence, counts, compared, acts } }: SyncProps): ReactNode {
+export function Compare({ sync: { silence, counts, compared, acts, unlisted } }: SyncProps): ReactNode {
   const words = insideWords().controller;
   if (!useStation("compare").isReached) return null;
   if (silence) {
@@ -174,7 +174,7 @@ export function Act({ sync: { compared, acts } }: SyncProps): ReactNode {
   return (
     <>
       {(compared ?? acts.length === 0) && <span>{phraseText(compared?.action ?? "nothing")}</span>}
-      <Few most={2}>
+      <Few most={2} total={acts.length + unlisted}>
         {acts.map((act) => (
           <small
             key={`${act.line} ${act.status}`}

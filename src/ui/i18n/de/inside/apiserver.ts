@@ -156,6 +156,10 @@ export const apiserver: InsideWords["apiserver"] = {
       "Abgelehnt: *Der Name ist vergeben*.",
       "etcd hat diesen Schlüssel schon. Das Objekt dort bleibt, wie es ist.",
     ),
+    owned: spoken(
+      "Abgelehnt: *Das Feld gehört einem anderen Manager*.",
+      "Lass das Feld weg, oder übernimm es mit --force-conflicts.",
+    ),
     conflict: spoken(
       "Abgelehnt: *Jemand hat es vorher geändert*.",
       "Der Absender muss das Objekt neu lesen und es noch einmal versuchen.",

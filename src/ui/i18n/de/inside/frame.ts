@@ -10,7 +10,7 @@ export const frame: InsideWords["frame"] = {
   stations: "Die Schritte dieser Runde",
   previous: "Schritt zurück",
   next: "Nächster Schritt",
-  newest: "Neueste",
+  release: "Letzte Aktion",
   toLeader: "Zum Leader",
   goThere: "Dorthin gehen",
   atStart: "beim Start",
@@ -27,6 +27,7 @@ export const frame: InsideWords["frame"] = {
   stopped: (component) => spoken(`${component} *läuft nicht*.`, "Das Bild zeigt, was hier zuletzt geschah."),
   "no-power": (_component, host) =>
     spoken(`${host} hat *keinen Strom*.`, "Das Bild zeigt, was hier zuletzt geschah."),
+  frozen: (component) => spoken(`${component} *hängt*.`, "Der Prozess ist da und tut nichts."),
   absent: (component, host) => spoken(`Auf ${host} gibt es *${component} nicht*.`),
   stale: (seconds, missed) =>
     spoken(
@@ -41,7 +42,15 @@ export const frame: InsideWords["frame"] = {
     "Jetzt *muss Zeit vergehen*.",
     "Die nächste Komponente öffnet sich, sobald sie handelt.",
   ),
-  trailEnds: spoken("Das war *der ganze Weg*.", "Keine Komponente hat dafür noch etwas zu tun."),
+  trailEnds: spoken("Das war *der ganze Weg*.", "Keine weitere Komponente hat darauf reagiert."),
+  trailIsCut: spoken(
+    "Das war *der Anfang des Wegs*.",
+    "Es folgte mehr. Jede Komponente zeigt ihre eigenen Runden.",
+  ),
+  noRound: spoken(
+    "Hinter dem Satz steht *keine einzelne Runde*.",
+    "Er sagt, was um die Schleifen herum geschah. Ihre Arbeit steht in der Liste.",
+  ),
   noTrail: spoken(
     "*Keine Komponente* hat darauf reagiert.",
     "Skaliere, tippe einen Befehl oder schalte eine Maschine aus. Folge dann dem.",

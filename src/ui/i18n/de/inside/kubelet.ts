@@ -64,7 +64,7 @@ export const kubelet: InsideWords["kubelet"] = {
     bound: (pod) =>
       spoken(
         `Sein Watch meldet: *${pod}* soll hier laufen.`,
-        "Niemand ruft das kubelet. Es sieht den Namen seiner Maschine im Pod.",
+        "Niemand befiehlt den Start. Das kubelet sieht den Namen seiner Maschine im Pod.",
       ),
     static: (pod) =>
       spoken(

@@ -147,6 +147,10 @@ export const apiserver = {
       "Refused: *the name is taken*.",
       "etcd has this key already. The object there stays as it is.",
     ),
+    owned: spoken(
+      "Refused: *another manager owns this field*.",
+      "Leave the field out, or take it over with --force-conflicts.",
+    ),
     conflict: spoken(
       "Refused: *somebody else changed it first*.",
       "The sender has to read the object again, and try once more.",

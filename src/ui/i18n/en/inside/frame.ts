@@ -10,7 +10,7 @@ export const frame = {
   stations: "The steps of this round",
   previous: "Previous step",
   next: "Next step",
-  newest: "Newest",
+  release: "Last action",
   toLeader: "Open the leader",
   goThere: "Go there",
   atStart: "at start",
@@ -28,6 +28,8 @@ export const frame = {
     spoken(`${component} *does not run*.`, "The picture shows what it did last."),
   "no-power": (_component: string, host: string) =>
     spoken(`${host} has *no power*.`, "The picture shows what happened here last."),
+  frozen: (component: string, _host: string) =>
+    spoken(`${component} *hangs*.`, "Its process is there, and does nothing."),
   absent: (component: string, host: string) => spoken(`There is *no ${component}* on ${host}.`),
   stale: (seconds: number, missed: number) =>
     spoken(
@@ -39,7 +41,15 @@ export const frame = {
     "Each loop keeps its newest 64 rounds. Go to that moment to see it again.",
   ),
   trailWaits: spoken("Now *time has to pass*.", "The next component opens as soon as it acts."),
-  trailEnds: spoken("That was *the whole way*.", "No component has anything left to do for it."),
+  trailEnds: spoken("That was *the whole way*.", "No other component has acted on it."),
+  trailIsCut: spoken(
+    "That was *the beginning of the way*.",
+    "More followed. Each component shows its own rounds.",
+  ),
+  noRound: spoken(
+    "*No single round* is behind that sentence.",
+    "It tells what happened around the loops. Their own work is in the list.",
+  ),
   noTrail: spoken(
     "*No component* has acted on it.",
     "Scale a workload, type a command or power off a machine. Then follow that.",

@@ -61,7 +61,7 @@ export const kubelet = {
     bound: (pod: string) =>
       spoken(
         `Its watch says: *${pod}* should run here.`,
-        "Nobody calls the kubelet. It sees its machine's name in the pod.",
+        "Nobody orders the start. The kubelet sees its machine's name in the pod.",
       ),
     static: (pod: string) =>
       spoken(`A file says: *${pod}* should run here.`, "A static pod needs no API server and no scheduler."),
