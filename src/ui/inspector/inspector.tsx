@@ -49,6 +49,7 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
   const { summary, loops = [], says = [], relations = [] } = found;
   const words = whyWords();
   const related = relations.map(([key, value]) => [words.relations[key], value || words.none] as const);
+  const plain = [...related, ...summary.filter(([key]) => !RAW.has(key)).map(rowText)];
   const raw = summary.filter(([key]) => RAW.has(key));
   return (
     <>
@@ -63,9 +64,9 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
         </ul>
       )}
       {loops.length > 0 && <ControlLoops loops={loops} now={found.why.time} />}
-      <Facts rows={[...related, ...summary.filter(([key]) => !RAW.has(key)).map(rowText)]} />
+      {plain.length > 0 && <Facts rows={plain} />}
       {raw.length > 0 && (
-        <details>
+        <details open={plain.length === 0}>
           <summary>{words.rawFields}</summary>
           <Facts rows={raw.map(rowText)} />
         </details>

@@ -113,7 +113,7 @@ export function ToDo({
   );
 }
 
-export function Compare({ sync: { silence, counts, compared, acts, unlisted } }: SyncProps): ReactNode {
+export function Compare({ sync: { silence, counts, compared, acts } }: SyncProps): ReactNode {
   const words = insideWords().controller;
   if (!useStation("compare").isReached) return null;
   if (silence) {
@@ -168,7 +168,7 @@ export function Compare({ sync: { silence, counts, compared, acts, unlisted } }:
   );
 }
 
-export function Act({ sync: { compared, acts } }: SyncProps): ReactNode {
+export function Act({ sync: { compared, acts, unlisted } }: SyncProps): ReactNode {
   const words = insideWords().controller;
   if (!useStation("act").isReached) return null;
   return (
