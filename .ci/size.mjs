@@ -21,7 +21,7 @@ const LARGE_STAGE = "stage";
 const WORKER_KIB = 366;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 326],
+  ["programs", 327],
   ["machines", 62],
   ["guards", 22],
   ["docker", 28],
@@ -40,7 +40,7 @@ const LATER_KIB = new Map([
   ["workshop", 64],
   ["helm", 33],
   ["twin", 10],
-  ["inside", 24],
+  ["inside", 13],
 ]);
 
 /** Texts that survive minification and that only one side may hold. */

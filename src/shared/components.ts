@@ -26,6 +26,8 @@ export interface InsidePlace {
   readonly round?: number | undefined;
   /** In the place of `round`: the one behind this sentence of the story. */
   readonly behind?: { readonly fact: number; readonly at: number } | undefined;
+  /** Only what an action brings about from this time on is shown unasked: a learner is to guess first. */
+  readonly since?: number | undefined;
   /** What is chosen in the picture, such as a key of etcd. */
   readonly detail?: string | undefined;
 }

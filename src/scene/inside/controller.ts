@@ -13,8 +13,9 @@ const CLOUD = "cloud-controller-manager";
 /** To write down how things stand decides nothing. A look at a node's heartbeat is that controller's main work. */
 function matters(round: Round): boolean {
   if (!(round instanceof SyncRound)) return false;
-  const { compared, silence } = round;
+  const { compared, silence, addresses, loop } = round;
   if (silence) return true;
+  if (loop === "endpoints-controller" && addresses?.want === addresses?.have) return false;
   const writes = actsOf(round, Infinity).filter(({ line }) => !line.startsWith("GET"));
   if (compared?.action === "nothing") return false;
   return writes.some(({ line }) => !line.endsWith("/status"));

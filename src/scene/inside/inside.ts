@@ -19,6 +19,7 @@ interface Scope {
   readonly name: string;
   readonly host: string | undefined;
   readonly loop: string | undefined;
+  readonly since?: number | undefined;
 }
 
 function ringsIn(log: RoundLog, { name, host, loop }: Scope): Ring[] {
@@ -58,16 +59,19 @@ function usualRound(
   ofAction: readonly Round[],
   firstLoop?: string,
 ): Round | undefined {
-  const { name, host, loop } = scope;
+  const { name, host, loop, since = 0 } = scope;
   const own = ofAction.filter(
     ({ process, at, loop: its }) =>
       at <= time &&
+      at >= since &&
       process.name === name &&
       (host ?? process.host.name) === process.host.name &&
       (loop ?? its) === its,
   );
   const stops = stopsAmong(preferring(own, (round) => !readerOf(round)?.isAside?.(round)));
   const known = roundsIn(log, { ...scope, loop: loop ?? firstLoop }, time);
+  // What the system does meanwhile is not what a learner waits for.
+  if (since > 0 && stops.length === 0) return undefined;
   return (
     preferring(stops, (round) => round.loop === firstLoop).at(-1) ??
     preferring(preferring(known, matters), isPeoples).at(-1)
@@ -97,9 +101,9 @@ function resolved(log: RoundLog, asked: InsideQuery): InsideQuery {
 }
 
 /** No round was found: was there one? */
-function isForgotten(log: RoundLog, { round, behind }: InsideQuery, scope: Scope): boolean {
+function isForgotten(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
   if (round !== undefined) return true;
-  if (!behind) return ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
+  if (!behind) return !since && ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
   const [oldest = 0] = log.behind.keys();
   return log.behind.size >= KEPT.facts && behind.fact < oldest;
 }
@@ -124,7 +128,9 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const firstLoop = reader.firstLoop?.(name);
   // No other round stands in for that of a sentence.
   const usual = (): Round | undefined =>
-    query.behind ? undefined : usualRound(log, scope, time, ofAction.rounds, firstLoop);
+    query.behind
+      ? undefined
+      : usualRound(log, { ...scope, since: query.since }, time, ofAction.rounds, firstLoop);
   const round = query.round === undefined ? usual() : roundById(log, scope, query.round);
   log.shown = round;
   const host = chosen ?? round?.process.host.name ?? anyHost(cluster, name);

@@ -26,6 +26,7 @@ export type Saying =
   | "one that waits for us"
   | "an empty namespace"
   | "a block of addresses"
+  | "its zone and addresses"
   | "no Endpoints"
   | "the cluster's certificate"
   | "no pod without a node"
@@ -63,6 +64,7 @@ type Counted = [count: number, of: Noun];
 export interface Phrases {
   /** Names and figures that are the same in every language. */
   data: [text: string];
+  balancer: [nodes: number];
   have: Counted;
   create: Counted;
   delete: Counted;

@@ -46,7 +46,7 @@ export class NodeController {
   *#initialize(name: string): Task<boolean> {
     const node = this.#tools.nodes.get(name);
     if (node === undefined || !isUninitialized(node)) return true;
-    syncRound(this.#tools.process)?.compare(["data", "providerID, zone, IP"], "none", "write them");
+    syncRound(this.#tools.process)?.compare("its zone and addresses", "none", "write them");
     const found = yield* this.#tools.cloud.machine(name);
     if (!found.ok || found.value === undefined) return false;
     const machine = found.value;

@@ -189,7 +189,7 @@ export class ServiceController {
   }
 }
 
-const balancerTo = ({ length }: readonly string[]): Phrase => ["data", `LoadBalancer → ${length} × Node`];
+const balancerTo = ({ length }: readonly string[]): Phrase => ["balancer", length];
 
 /** Whether a node belongs behind load balancers. */
 function isEligible(node: Node): boolean {

@@ -213,6 +213,7 @@ const DEED: Values<Deeds> = {
 
 const PHRASES: Readonly<Phrases> = {
   data: ["ServiceAccount default"],
+  balancer: [3],
   have: [1, "address"],
   create: [2, "pod"],
   delete: [1, "pod"],

@@ -81,7 +81,10 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
     ending ??
     (isForgotten
       ? frame.forgotten
-      : (trouble ?? warning ?? steps.at(-1)?.said ?? (place.behind ? frame.noRound : idle)));
+      : (trouble ??
+        warning ??
+        steps.at(-1)?.said ??
+        (place.behind ? frame.noRound : place.since ? frame.awaits(component) : idle)));
   return (
     <div className="opened" data-inside={`${host}/${component}`} data-loop={loop} data-condition={condition}>
       <Header view={view} />

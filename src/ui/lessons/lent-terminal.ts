@@ -6,12 +6,15 @@ import { useUi } from "../store/ui-store";
 /** A block of code, or a command in a sentence. */
 const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
 
-/** An audience sees each command. One reader keeps the whole stage where the step asks for no typing. */
-export function openTerminalFor({ moves, see, task, hint }: Step): void {
+/**
+ * An audience sees each command, unless a component needs the height. One reader keeps the whole stage where the step
+ * asks for no typing.
+ */
+export function openTerminalFor({ moves, see, task, hint, inside }: Step): void {
   if (!moves.some(({ kind }) => kind === "typed")) return;
   demonstrate({ t: "begin" });
   const { present, dock } = useUi.getState();
-  if (dock !== "kubectl" && (present || [see, task, hint].some((text) => COMMAND.test(text))))
+  if (dock !== "kubectl" && (present ? !inside : [see, task, hint].some((text) => COMMAND.test(text))))
     useUi.setState({ dock: "kubectl", demonstrating: true });
 }
 

@@ -7,7 +7,7 @@ import { attempt } from "../actions/requests";
 import { takeLessonDeeds } from "../store/board";
 import { useCluster } from "../store/cluster-store";
 import type { LiveScene } from "../store/fold";
-import { leaveInside, lookInside, useInside } from "../store/inside";
+import { leaveInside, lookInside } from "../store/inside";
 import { recorded, witness } from "../store/picture";
 import { send } from "../store/session";
 import { switchTo } from "../store/time-travel";
@@ -87,7 +87,7 @@ export async function reopenLesson(shelved: Shelved, step: number): Promise<void
   }
   if (turn !== mine) return;
   set({ mishaps: way.mishaps, ready: true });
-  showInside();
+  showInside(phase === "predict");
   rememberPlace();
   look(sceneNow());
   if (left.plays) await send({ t: "play" });
@@ -111,7 +111,7 @@ export async function changeLesson(shelved: Shelved): Promise<void> {
     answer: at < 0 ? null : at,
     verdicts: [],
   });
-  showInside();
+  showInside(phase === "predict");
   rememberPlace();
   look(sceneNow());
 }
@@ -153,17 +153,15 @@ export async function toStep(at: number): Promise<void> {
   await arriving;
   if (turn !== mine) return;
   set({ names: way.names, mishaps: way.mishaps, ready: true });
-  showInside();
+  showInside(true);
   if (get().phase === "work") await beginWork();
 }
 
-/** Opens the component that the step is about. */
-function showInside(): void {
-  const place = stepNow(get())?.inside;
-  if (!place) return;
-  const wanted = { ...place, host: place.host && withNames(place.host, get().names) };
-  // What has been told there is not told again.
-  if (JSON.stringify(wanted) !== JSON.stringify(useInside.getState().place)) lookInside(wanted);
+/** Opens the component that the step is about. Where something is yet to be done, no earlier round gives it away. */
+function showInside(isAtBeginning: boolean): void {
+  const { inside, moves = [] } = stepNow(get()) ?? {};
+  const since = isAtBeginning && moves.length > 0 ? sceneNow().time : undefined;
+  if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
 }
 
 /** Time goes on, unless something is to be seen first. */
@@ -207,7 +205,7 @@ export async function showMe(): Promise<void> {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
       set({ names: way.names, aside: isAside ? own : null });
-      showInside();
+      showInside(true);
       openTerminalFor(step);
       await send({ t: "play" });
     };

@@ -42,4 +42,6 @@ export function takeSteps(taken: Stepper): () => void {
 }
 
 /** To the next station, or to the one before. @returns false where there is none: the key is then for others */
-export const stepInside: Stepper = (by) => stepper?.(by) ?? false;
+export const stepInside: Stepper = (by) =>
+  // A view that is still on its way lets no key pass.
+  stepper?.(by) ?? useInside.getState().place !== null;

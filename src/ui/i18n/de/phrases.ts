@@ -1,6 +1,7 @@
 /** What controllers compare and do, in German. */
 import type { Noun } from "../../../scene/phrases";
 import type { Words } from "../text";
+import { plural } from "./plural";
 
 const NOUNS: Readonly<Record<Noun, readonly [one: string, many: string]>> = {
   pod: ["Pod", "Pods"],
@@ -32,6 +33,7 @@ export const phrases: Words["phrases"] = {
     "one that waits for us": "einer, der darauf wartet",
     "an empty namespace": "ein leerer Namespace",
     "a block of addresses": "ein Block von Adressen",
+    "its zone and addresses": "Zone und Adressen",
     "no Endpoints": "keine Endpoints",
     "the cluster's certificate": "das Zertifikat des Clusters",
     "no pod without a node": "kein Pod ohne Node",
@@ -65,6 +67,7 @@ export const phrases: Words["phrases"] = {
   },
   phrases: {
     data: (text) => text,
+    balancer: (nodes) => `Load Balancer für ${plural(nodes, "Node", "Nodes")}`,
     have: counted,
     create: (count, noun) => `${counted(count, noun)} erstellen`,
     delete: (count, noun) => `${counted(count, noun)} löschen`,

@@ -1,5 +1,6 @@
 /** What controllers compare and do, in English. */
 import type { Noun, Phrases, Saying } from "../../../scene/phrases";
+import { plural } from "./plural";
 
 export interface PhraseWords {
   /** Short ones are their own key in English. */
@@ -18,6 +19,7 @@ export const phrases: PhraseWords = {
   sayings: null,
   phrases: {
     data: (text) => text,
+    balancer: (nodes) => `a load balancer for ${plural(nodes, "node")}`,
     have: counted,
     create: (count, noun) => `create ${counted(count, noun)}`,
     delete: (count, noun) => `delete ${counted(count, noun)}`,

@@ -46,6 +46,8 @@ function actOf(sync: SyncView, isOpen: boolean): Pick<Station, "state" | "said">
       : { state: "failed", said: said.broken };
   if (silence && main.line === "PUT /nodes/status") return { state: "done", said: said.marks(name) };
   if (main.line.endsWith("/status")) return { state: "done", said: said.reports };
+  if (sync.counts?.of === "addresses" && /^P(?:UT|ATCH)/.test(main.line))
+    return { state: "done", said: said.acts(insideWords().controller.rewrite, false) };
   return { state: "done", said: said.acts(compared ? deedOf(compared) : main.line, main.isCloud) };
 }
 

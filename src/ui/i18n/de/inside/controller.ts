@@ -36,6 +36,7 @@ export const controller: InsideWords["controller"] = {
   gap: (missing) =>
     missing === 0 ? "keine Lücke" : missing > 0 ? `${missing} zu wenig` : `${-missing} zu viel`,
   provide: (what) => `${what} einrichten`,
+  rewrite: "die Liste neu schreiben",
   outOfDate: "veraltet",
   silentFor: (seconds) => `letzter Heartbeat vor ${seconds} s gesehen`,
   limit: (seconds) => `Grenze: ${seconds} s`,

@@ -47,6 +47,11 @@ export const frame: InsideWords["frame"] = {
     "Das war *der Anfang des Wegs*.",
     "Es folgte mehr. Jede Komponente zeigt ihre eigenen Runden.",
   ),
+  awaits: (component) =>
+    spoken(
+      `Das ist *${component}* von innen.`,
+      "Die Schritte füllen sich, sobald deine Aktion hier ankommt.",
+    ),
   noRound: spoken(
     "Hinter dem Satz steht *keine einzelne Runde*.",
     "Er sagt, was um die Schleifen herum geschah. Ihre Arbeit steht in der Liste.",

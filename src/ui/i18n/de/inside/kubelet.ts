@@ -48,8 +48,8 @@ export const kubelet: InsideWords["kubelet"] = {
   alive: "„Ich lebe“",
   ago: (seconds) => `vor ${seconds} s`,
   idle: spoken(
-    "Das kubelet hat *keinen Pod* zu bearbeiten.",
-    "Es wartet auf einen Pod, der an seine Maschine gebunden ist.",
+    "Das kubelet *wartet* auf Arbeit.",
+    "Es handelt, wenn ein Pod seiner Maschine kommt, geht oder ausfällt.",
   ),
   runtimeDown: spoken(
     "*containerd* läuft nicht. Seine Container laufen weiter.",

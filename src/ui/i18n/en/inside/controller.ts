@@ -39,6 +39,7 @@ export const controller = {
   gap: (missing: number) =>
     missing === 0 ? "no gap" : missing > 0 ? `${missing} missing` : `${-missing} too many`,
   provide: (what: string) => `set up ${what}`,
+  rewrite: "write the list again",
   outOfDate: "out of date",
   silentFor: (seconds: number) => `last heartbeat seen ${seconds} s ago`,
   limit: (seconds: number) => `limit: ${seconds} s`,

@@ -46,6 +46,8 @@ export const frame = {
     "That was *the beginning of the way*.",
     "More followed. Each component shows its own rounds.",
   ),
+  awaits: (component: string) =>
+    spoken(`This is *${component}* from the inside.`, "Its steps fill in as soon as your action reaches it."),
   noRound: spoken(
     "*No single round* is behind that sentence.",
     "It tells what happened around the loops. Their own work is in the list.",

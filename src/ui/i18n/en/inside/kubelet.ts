@@ -47,7 +47,7 @@ export const kubelet = {
   unsent: "does not get through",
   alive: "“I am alive”",
   ago: (seconds: number) => `${seconds} s ago`,
-  idle: spoken("The kubelet has *no pod* to work on.", "It waits for a pod that is bound to its machine."),
+  idle: spoken("The kubelet *waits* for work.", "It acts when a pod of its machine comes, goes or fails."),
   runtimeDown: spoken(
     "*containerd* does not run. Its containers go on.",
     "The kubelet can start and stop nothing until it is back.",
