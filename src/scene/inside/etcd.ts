@@ -96,6 +96,7 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
     const before = listed.filter((one) => one.at <= last.at && indexOf(one) < indexOf(last));
     return [...before.slice(-EARLIER).toSorted((a, b) => indexOf(a) - indexOf(b)), last];
   };
+  const newest = round instanceof EntryRound ? round : listed.at(-1);
   const open = process && memberOf(process.host);
   return {
     kind: "etcd",
@@ -103,7 +104,7 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
       host: name,
       role: isNow ? (live?.role ?? (powered ? "stopped" : "no-power")) : undefined,
     })),
-    entries: round instanceof EntryRound ? upTo(round).map((one) => entryView(one, members, time)) : [],
+    entries: newest ? upTo(newest).map((one) => entryView(one, members, time)) : [],
     rounds: listed
       .filter((one, place) => one === round || place >= listed.length - LISTED)
       .map((one) => briefOf(one, time)),

@@ -128,6 +128,8 @@ const choicesOf = (table: RuleTable | undefined): string[] =>
         .flatMap((key) => table.portsOf(key).map(({ port }, index) => (index === 0 ? key : `${key}:${port}`)))
     : [];
 
+const isPeoples = (key: string): boolean => key !== "default/kubernetes" && !key.startsWith("kube-system/");
+
 function subjectOf(round: Round | undefined): string | undefined {
   return round instanceof RequestRound ? `${round.subject}:${round.port?.port}` : round?.subject;
 }
@@ -141,7 +143,7 @@ function picture(visit: Visit): ProxyPicture {
   const host = kernel.network.hosts.get(visit.host);
   const table = host && !isPast ? RuleTable.of(host) : undefined;
   const services = choicesOf(table);
-  const asked = visit.detail || (subjectOf(visit.round) ?? services[0] ?? "");
+  const asked = visit.detail || (subjectOf(visit.round) ?? services.find(isPeoples) ?? services[0] ?? "");
   const [key = "", number] = asked.split(":");
   const [namespace = "", service = ""] = key.split("/");
   const pick: PickPort = (ports) => ports.find(({ port }) => port === Number(number ?? port));
@@ -149,7 +151,11 @@ function picture(visit: Visit): ProxyPicture {
   const own = visit.rounds
     .filter((one) => one.subject === key && (one === visit.round || matters(one)))
     .filter((one) => !(one instanceof RequestRound) || !live || one.port?.port === live.port);
-  const [round, port, isLit] = read(own.find((one) => one === visit.round) ?? own.at(-1), pick, visit);
+  const [round, port, isLit] = read(
+    own.find((one) => one === visit.round) ?? (visit.round && own.at(-1)),
+    pick,
+    visit,
+  );
   const now = host && live && rulesOf(live, host, time, () => false);
   return {
     kind: "proxy",

@@ -5,6 +5,7 @@ import { own } from "../../shared/own";
 import { Button } from "../components/button";
 import { isTyping, useFocusBack } from "../hooks/focus";
 import { toTop } from "../hooks/into-view";
+import { useUi } from "../store/ui-store";
 import { takeArrivals } from "./arrivals";
 import { Author, Faults } from "./author";
 import { LessonList } from "./lesson-list";
@@ -52,6 +53,7 @@ export function LessonPanel(): ReactNode {
   const state = usePlayer();
   const beginning = useBeginning();
   const { playing } = state;
+  const present = useUi((ui) => ui.present);
   const { title, close, back, minutes, untranslated } = words();
   return (
     <aside
@@ -69,7 +71,7 @@ export function LessonPanel(): ReactNode {
         )}
         <small>
           {playing &&
-            [placeInCourse(), minutes(playing.lesson.minutes), playing.lang && untranslated]
+            [placeInCourse(), !present && minutes(playing.lesson.minutes), playing.lang && untranslated]
               .filter(Boolean)
               .join(" · ")}
         </small>

@@ -13,7 +13,7 @@ import { labelOf, stationsOf } from "./stations";
 export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
   const { members, rounds, keys, entries } = view.picture;
   const words = insideWords().etcd;
-  const stations = stationsOf(view.picture);
+  const stations = stationsOf({ ...view.picture, entries: view.round ? entries : [] });
   const isLeaderless = !view.isPast && members.every(({ role }) => role !== "leader");
   const picture = (
     <>

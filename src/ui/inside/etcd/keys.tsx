@@ -28,7 +28,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
         title={words.up}
         onClick={() => chooseDetail(folder.replace(/[^/]+\/$/, ""))}
       >
-        ‹&nbsp;{folder}
+        ‹&nbsp;{folder.replaceAll(/(?<=.)\//g, "/\u200b")}
       </button>
       <div className="key-list" tabIndex={-1}>
         <Few most={children.length} total={childCount}>

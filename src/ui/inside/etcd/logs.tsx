@@ -7,11 +7,12 @@ import { isOnDisk, labelOf, majorityOf } from "./stations";
 
 /** The last entry is shown only as far as it has been told. */
 function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
+  const isTold = useStation("append").isReached;
   const isCopied = useStation("replicate").isReached;
   const isCounted = useStation("commit").isReached;
   const isApplied = useStation("apply").isReached;
   const last = entries.at(-1);
-  if (!last) return entries;
+  if (!last || !isTold) return entries;
   const copies = last.copies.map((copy, at) => {
     if (!isCopied && members[at]?.host !== last.leader) return "missing";
     return copy === "applied" && !isApplied ? "stored" : copy;
