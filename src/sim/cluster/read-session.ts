@@ -4,6 +4,7 @@ import { err, ok, type Result } from "../../shared/result";
 import { shown } from "../../shared/shown";
 import { SECOND } from "../kernel/time";
 import type { HistoryEntry } from "./commands";
+import { ENGINE } from "./engine";
 import {
   isEngine,
   MAX_ENTRIES,
@@ -56,7 +57,7 @@ function beginTwin(input: unknown): Result<SavedSession, string> {
   if (!hash.ok) return hash;
   const config = parseConfig(twinConfig(twinNamed(hash.value)!, hash.value));
   if (!config.ok) return config;
-  const line = { name: "", time: 0, engine: "", entries: [], checkpoints: [] };
+  const line = { name: "", time: 0, engine: ENGINE, entries: [], checkpoints: [] };
   return ok({ config: config.value, current: 0, lines: [line] });
 }
 

@@ -53,6 +53,20 @@ export const lookInsideAction: Action = {
   },
 };
 
+/** For machines that are drawn too small to click their parts. */
+export const lookInsidePartsAction: Action = {
+  id: "look-inside-parts",
+  group: "selected",
+  label: () => text.menu.lookInside,
+  shown: ({ scene, entity }) => entity?.kind === "host" && Boolean(scene?.hosts[entity.id]?.node),
+  perform: ({ entity }) => openInside({ component: "kubelet", host: entity?.id }),
+  children: ({ scene, entity }) =>
+    (scene?.hosts[entity?.id ?? ""]?.processes ?? []).flatMap(({ id, name }): Action | [] => {
+      const place = placeOfPath(id);
+      return place ? { id, group: "selected", label: () => name, perform: () => openInside(place) } : [];
+    }),
+};
+
 export const followItAction: Action = {
   id: "follow-it",
   group: "view",

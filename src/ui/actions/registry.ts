@@ -4,6 +4,7 @@ import type { Entity } from "../store/entity-mark";
 import { useUi } from "../store/ui-store";
 import { globalActions, terminalAction } from "./global-actions";
 import { addWorkerAction, hostActions } from "./host-actions";
+import { lookInsidePartsAction } from "./inside-actions";
 import { installIngressAction } from "./installing";
 import { nameOf } from "./names";
 import { podActions } from "./pod-actions";
@@ -13,6 +14,7 @@ import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 const entityActions: readonly Action[] = [
   ...podActions,
   ...hostActions,
+  lookInsidePartsAction,
   whatIfOfAction,
   whatIfRestartAction,
   installIngressAction,

@@ -30,7 +30,9 @@ function DensityMenu(): ReactNode {
   const trigger = (
     <Button className="max-[1100px]:hidden" label={`${text.top.density}: ${text.top.densities[density]}`}>
       <Mail size={15} aria-hidden />
-      <span className="max-[1700px]:hidden">{text.top.densities[density]}</span>
+      <span className="max-[1700px]:hidden [header:has([data-twin])_&]:hidden">
+        {text.top.densities[density]}
+      </span>
       <ChevronDown size={13} aria-hidden />
     </Button>
   );

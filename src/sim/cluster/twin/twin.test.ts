@@ -7,7 +7,7 @@ import { Cluster } from "../cluster";
 import { configError } from "../config";
 import { memberOf } from "../member-of";
 import { readSession } from "../read-session";
-import { writeSession } from "../saved";
+import { historyOf, isUncomparable, writeSession } from "../saved";
 import { twinConfig } from "./twin-config";
 import { forgetTwinsBut, keepTwin, twinNamed } from "./twins";
 
@@ -142,6 +142,7 @@ describe("a session of a twin", () => {
   it("carries it once, and goes on anywhere", () => {
     const twin = { name: "shop", machines, objects, deeds: [], guesses: [] };
     const begun = readSession(JSON.stringify(twin));
+    expect(begun.ok && isUncomparable(historyOf(begun.value))).toBe(false);
     if (!begun.ok) throw new Error(begun.error);
     const hash = begun.value.config.twin;
     expect(begun.value.config).toMatchObject({ masters: 1, workers: 2, workload: "none" });
