@@ -41,7 +41,7 @@ it("says why an Ingress leads nowhere, and users come through it once it leads t
 
 it("shows a Gateway whose definition asks for nothing", () => {
   const gateways = new Map([["a/b", { metadata: { namespace: "a", name: "b" } }]]);
-  const views = wayViews({ ingresses: new Map(), gateways } as unknown as Recorded);
+  const views = wayViews({ ingresses: new Map(), httpRoutes: new Map(), gateways } as unknown as Recorded);
   expect(views).toMatchObject([{ id: "Gateway/a/b", selector: "", ports: "" }]);
 });
 

@@ -9,6 +9,7 @@ import type { Spoken } from "../i18n/tell";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { followAction, leaveInside, lookInside, moveInside, useInside } from "../store/inside";
 import { lookAtTime, settleHere } from "../store/time-travel";
+import type { Station } from "./drawing";
 import "./inside.css";
 import { Band } from "./band";
 import { draw } from "./draw";
@@ -50,6 +51,16 @@ function endingOf({ trailState, trail }: InsideView): Spoken {
   return trail.length === 0 ? frame.noTrail : frame.trailEnds;
 }
 
+/** It stays when a round has been told. While the story goes on elsewhere, its second line says so. */
+function useLastSentence({ round }: InsideView, steps: readonly Station[]): Spoken | undefined {
+  const goesOn = useCluster(
+    ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
+  );
+  const { said, state } = steps.at(-1) ?? {};
+  const isDone = state === "done" && (round?.id ?? 0) > 0;
+  return said && goesOn && isDone ? { ...said, more: insideWords().frame.meanwhile } : said;
+}
+
 /** Lives the history again up to there. What came after it stays as another future. */
 function goThere({ behind }: InsidePlace): void {
   if (behind) lookAtTime(behind.at);
@@ -74,6 +85,7 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   useEffect(() => {
     document.querySelector(`.opened [data-station="${current?.id}"]`)?.scrollIntoView({ block: "nearest" });
   }, [current?.id]);
+  const last = useLastSentence(view, steps);
   const isAtEnd = following && !current && stop === trail.length - 1;
   const ending = isAtEnd ? endingOf(view) : undefined;
   const said =
@@ -83,7 +95,7 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
       ? frame.forgotten
       : (trouble ??
         warning ??
-        steps.at(-1)?.said ??
+        last ??
         (place.behind ? frame.noRound : place.since ? frame.awaits(component) : idle)));
   return (
     <div className="opened" data-inside={`${host}/${component}`} data-loop={loop} data-condition={condition}>

@@ -183,7 +183,7 @@ export const glossary: Glossary = {
   kubelet: {
     name: "Kubelet",
     as: "Kubelet|kubelet",
-    says: "Der Agent auf jedem Node. Es hält die Container seiner Pods am Laufen und meldet, wie es ihnen geht.",
+    says: "Der Agent auf jedem Node. Er hält die Container seiner Pods am Laufen und meldet, wie es ihnen geht.",
   },
   kubeProxy: {
     name: "kube-proxy",

@@ -220,8 +220,8 @@ const tellings: Story["tellings"] = {
       ? `Das Kubelet von ${all(nodes)} findet ${pods.length === 1 ? "seinen Pod" : "seine Pods"}.`
       : `Die Kubelets von ${all(nodes)} finden ihre Pods.`,
     new Set(nodes).size === 1
-      ? "Niemand hat es ihm gesagt: Es fragt ständig den API-Server. Jetzt startet es die Container."
-      : "Niemand hat es ihnen gesagt: Sie fragen ständig den API-Server. Jetzt starten sie die Container.",
+      ? "Niemand hat es ihm gesagt: Es beobachtet den API-Server. Jetzt startet es die Container."
+      : "Niemand hat es ihnen gesagt: Sie beobachten den API-Server. Jetzt starten sie die Container.",
   ],
   "pods-unplaced": ({ pods, message }) => [
     `${these(pods)} ${by(pods, "passt", "passen")} nirgendwohin.`,

@@ -204,8 +204,8 @@ const tellings: Story["tellings"] = {
       ? `The kubelet of ${all(nodes)} finds ${pods.length === 1 ? "its pod" : "its pods"}.`
       : `The kubelets of ${all(nodes)} find their pods.`,
     new Set(nodes).size === 1
-      ? "Nobody told it: it asks the API server all the time. Now it starts the containers."
-      : "Nobody told them: they ask the API server all the time. Now they start the containers.",
+      ? "Nobody told it: it watches the API server. Now it starts the containers."
+      : "Nobody told them: they watch the API server. Now they start the containers.",
   ],
   "pods-unplaced": ({ pods, message }) => [
     `${these(pods)} ${it(pods, "fits", "fit")} nowhere.`,

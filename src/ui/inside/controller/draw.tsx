@@ -17,7 +17,7 @@ function labelOf({ name, counts, silence, compared, hasFailed }: SyncBrief): str
   const words = insideWords().controller;
   const counted = counts && `${words.want} ${counts.want}, ${words.have} ${counts.have}`;
   const did = silence ? `${silence.age} s` : compared && phraseText(compared.action);
-  return `${hasFailed ? "✕ " : ""}${counted ?? (did ? `${name}: ${did}` : name)}`;
+  return `${hasFailed ? "✕ " : ""}${counted ? `${counted}: ${name}` : did ? `${name}: ${did}` : name}`;
 }
 
 function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture> }): ReactNode {

@@ -72,7 +72,7 @@ export const controller: InsideWords["controller"] = {
       ),
     queue: (name) =>
       spoken(
-        `Er setzt den Namen *${name}* auf seine Liste.`,
+        `Er setzt den Namen *${name}* in seine Warteschlange.`,
         "Ein Name steht dort nur einmal, wie oft sich das Objekt auch ändert.",
       ),
     pods: (who, want, have) => {

@@ -32,7 +32,7 @@ export const frame: InsideWords["frame"] = {
   stale: (seconds, missed) =>
     spoken(
       `Die eigene Kopie ist *seit ${seconds} s veraltet*.`,
-      `Verpasst: ${plural(missed, "Änderung", "Änderungen")}. Es gilt, was zuletzt ankam.`,
+      `Vom Watch verpasst: ${plural(missed, "Änderung", "Änderungen")}. Es gilt, was zuletzt ankam.`,
     ),
   forgotten: spoken(
     "Diese Runde ist *nicht mehr gespeichert*.",
@@ -52,6 +52,7 @@ export const frame: InsideWords["frame"] = {
       `Das ist *${component}* von innen.`,
       "Die Schritte füllen sich, sobald deine Aktion hier ankommt.",
     ),
+  meanwhile: "Hier ist die Arbeit getan. Jetzt sind die anderen Komponenten dran…",
   noRound: spoken(
     "Hinter dem Satz steht *keine einzelne Runde*.",
     "Er sagt, was um die Schleifen herum geschah. Ihre Arbeit steht in der Liste.",

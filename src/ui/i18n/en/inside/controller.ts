@@ -69,7 +69,7 @@ export const controller = {
       ),
     queue: (name: string) =>
       spoken(
-        `It puts the name *${name}* on its list.`,
+        `It puts the name *${name}* into its queue.`,
         "A name stands there once, however often the object changes.",
       ),
     pods: (who: string, want: number, have: number) => {

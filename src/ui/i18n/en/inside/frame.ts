@@ -33,8 +33,8 @@ export const frame = {
   absent: (component: string, host: string) => spoken(`There is *no ${component}* on ${host}.`),
   stale: (seconds: number, missed: number) =>
     spoken(
-      `Its own copy is *${seconds} s out of date*.`,
-      `It has missed ${plural(missed, "change")}. It goes on with what it heard last.`,
+      `Its own copy of the cluster is *${seconds} s out of date*.`,
+      `Its watch has missed ${plural(missed, "change")} since then. It goes on with what it heard last.`,
     ),
   forgotten: spoken(
     "This round is *not kept* any more.",
@@ -48,6 +48,7 @@ export const frame = {
   ),
   awaits: (component: string) =>
     spoken(`This is *${component}* from the inside.`, "Its steps fill in as soon as your action reaches it."),
+  meanwhile: "Its work is done. Now the other components do theirs…",
   noRound: spoken(
     "*No single round* is behind that sentence.",
     "It tells what happened around the loops. Their own work is in the list.",
