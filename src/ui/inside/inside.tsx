@@ -79,7 +79,8 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
   const shown = useMemo(() => ({ stations, current }), [stations, current]);
   const round = view.round?.id;
   useEffect(() => {
-    if (place.behind && round !== undefined) lookInside({ component, host, loop, round });
+    if (place.behind && round !== undefined && place === useInside.getState().place)
+      lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
   // On a phone the stations are higher than the screen.
   useEffect(() => {

@@ -59,7 +59,9 @@ export function useWalk({ view, place: asked }: Answer, stations: readonly Stati
   }, [ms, round, at]);
 
   useEffect(() => {
-    if (isCurrent && following && !current && next) moveInside({ place: next });
+    // Somebody may have left since this was drawn.
+    if (isCurrent && following && !current && next && useInside.getState().following)
+      moveInside({ place: next });
   }, [isCurrent, following, current, next]);
 
   useEffect(() =>
