@@ -77,7 +77,7 @@ async function follow(page: Page, atEach: (where: string) => Promise<void>): Pro
   const now = (): Promise<string> =>
     page.locator(".opened").evaluate((view) => {
       const station = view.querySelector("[data-station][aria-current]")?.getAttribute("data-station");
-      const component = view.getAttribute("data-inside")?.split("/")[1];
+      const component = view.getAttribute("data-component")?.split("/")[1];
       return view.querySelector("[data-trail=over]") ? "over" : station ? `${component} ${station}` : "";
     });
   await page.keyboard.press("g");
@@ -143,7 +143,7 @@ test("a refused pod stops at its gate, and a dead worker is noticed by the node 
 test("a part opens by its button, Enter, How? and the address; Esc and Back lead out", async ({ page }) => {
   await open(page, "?inside=worker-2/kubelet");
   const view = page.locator(".opened");
-  await expect(view).toHaveAttribute("data-inside", "worker-2/kubelet");
+  await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await page.keyboard.press("Escape");
   const standby = page.locator("[data-process$=kube-scheduler][data-role=standby]").first();
   await standby.click();
@@ -162,7 +162,7 @@ test("a part opens by its button, Enter, How? and the address; Esc and Back lead
   await pass(page, 2);
   await page.getByRole("button", { name: "Story" }).click();
   await page.locator("li", { hasText: "refuses huge" }).getByRole("button", { name: "How?" }).click();
-  await expect(view).toHaveAttribute("data-inside", "worker-2/kubelet");
+  await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await expect(view).toContainText("OutOfcpu");
 });
 

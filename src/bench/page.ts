@@ -236,7 +236,7 @@ export const insideCase = (): Promise<Measurement[]> =>
     await page.evaluate((span) => kubarium.runUntil(kubarium.scene().time + span), 15 * SECOND);
     await openingMs(page);
     await page.keyboard.press("Escape");
-    await page.locator("[data-inside]").waitFor({ state: "detached" });
+    await page.locator("[data-component]").waitFor({ state: "detached" });
     await wait(3000);
     let opening = 0;
     const longest = await longestTaskMs(page, async () => {

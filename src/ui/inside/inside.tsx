@@ -99,7 +99,12 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
         last ??
         (place.behind ? frame.noRound : place.since ? frame.awaits(component) : idle)));
   return (
-    <div className="opened" data-inside={`${host}/${component}`} data-loop={loop} data-condition={condition}>
+    <div
+      className="opened"
+      data-component={`${host}/${component}`}
+      data-loop={loop}
+      data-condition={condition}
+    >
       <Header view={view} />
       <StationContext value={shown}>
         <div className="picture" role="group" aria-label={component} tabIndex={0}>

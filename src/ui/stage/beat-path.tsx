@@ -22,6 +22,7 @@ function Comparison({ layout, beat }: { readonly layout: Picture; readonly beat:
   return (
     <p
       className="compared"
+      data-inside={false}
       style={{ left: end, top: bottom(card) - 3, maxWidth: end - layout.rows.masters.x }}
       aria-hidden
     >

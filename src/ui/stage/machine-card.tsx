@@ -87,6 +87,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       data-density={DENSITY[form]}
       data-told-here={isTold}
       data-beyond={false}
+      data-small={!isWorker && form === "signs" ? "" : undefined}
       data-open={!isAmong}
       data-pods={places.get(0)?.level}
       data-narrow={plan.w < 228 || undefined}
@@ -129,7 +130,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       <div className="tray">
         {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
         {!hasWord && <NodeWord host={host} quiet />}
-        <span className="done">
+        <span className="done" data-alone={host.powered ? undefined : !isWorker}>
           <HostSigns host={host} />
           {truth && !host.powered && plan.w >= 140 && (
             <button type="button" aria-label={text.menu.powerOn} title={text.menu.powerOn} onClick={powerOn}>
