@@ -2,7 +2,6 @@
  * The rounds of all processes, for who looks inside them. They are no facts: they enter no hash, schedule nothing,
  * and no process reads them. They outlive their process.
  */
-import type { Process } from "./process";
 import type { Call, Round } from "./round";
 import { MINUTE, type Micros } from "./time";
 
@@ -39,13 +38,6 @@ export class RoundLog {
   #lastId = 0;
   #lastQuietId = 0;
   #sweepAt = 64;
-
-  /** For hot paths: the log, if a round is worth making. A quiet one that nobody looks at is only counted. */
-  wanted(process: Process, quiet: boolean): this | undefined {
-    if (!quiet || this.watched === process.name) return this;
-    process.quietRounds++;
-    return undefined;
-  }
 
   /** Notes a round that no single thread works on. */
   add<R extends Round>(round: R, quiet: boolean): R {
