@@ -418,7 +418,7 @@ export interface MessageView {
   readonly dropped: boolean;
   /** A firewall stopped it because of these NetworkPolicies, at its sender's node or at its receiver's. */
   readonly stopped?: { readonly by: readonly string[]; readonly at: "sender" | "receiver" };
-  /** Heartbeats, renewals, unchanged status and what follows from them: hidden unless "Everything". */
+  /** Heartbeats, renewals, unchanged status and what follows from them: hidden unless "All messages". */
   readonly quiet: boolean;
   /** "PATCH pods/web-2 status · rev 418". */
   readonly label: string;
