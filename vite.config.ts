@@ -21,7 +21,17 @@ const OTHERS = [
 ];
 
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
-const SIMULATION = testsIn("sim", "scene", "futures", "shared", "exercises", "worker", "server", "twin");
+const SIMULATION = testsIn(
+  "sim",
+  "world",
+  "scene",
+  "futures",
+  "shared",
+  "exercises",
+  "worker",
+  "server",
+  "twin",
+);
 /** They run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("server/clients");
 /** What the page teaches: each lesson is played. */

@@ -6,6 +6,8 @@
  * A zone is a folder (or a file); a file belongs to the zone with the longest matching path, and `*` stands for
  * one segment (so that each folder under src/ui is a zone of its own). A zone imports itself, what `may` lists,
  * what `types` lists by `import type` only, and its `packages`. Type-only circles are harmless and allowed.
+ * With `needsIn` it also imports the folders beside it that this file of its own lists as `needs`.
+ * What `never` forbids, neither a zone nor a test may do.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
@@ -14,8 +16,10 @@ import { fileURLToPath } from "node:url";
 import { parseSync } from "vite";
 
 /**
- * @typedef {{ path: string, may: string[], types?: string[], packages?: string[] }} Zone
- * @typedef {{ zones: Zone[], tests: { may: string[], packages: string[] }, onlyTestsImport: string[] }} Table
+ * @typedef {{ path: string, may: string[], types?: string[], packages?: string[], needsIn?: string }} Zone
+ * @typedef {{ why: string, from: string[], to: string[] }} Never
+ * @typedef {{ may: string[], packages: string[] }} Tests
+ * @typedef {{ zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
  * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
  */
 
@@ -68,6 +72,13 @@ export function zoneOf(table, file) {
   return best;
 }
 
+/** @param {Zone} zone @param {string} root @returns {string[]} the folders that it says it needs */
+function needsOf({ needsIn }, root) {
+  if (needsIn === undefined || !existsSync(`${root}/${needsIn}`)) return [];
+  const list = /^ +needs: \[([^\]]*)\]/m.exec(readFileSync(`${root}/${needsIn}`, "utf8"))?.[1] ?? "";
+  return (list.match(/[\w-]+/g) ?? []).map((name) => path.posix.join(root, "..", name));
+}
+
 /**
  * Why this import is forbidden; undefined when it is allowed.
  * @param {Table} table @param {Import} edge
@@ -86,6 +97,10 @@ export function violation(table, edge, target) {
       return undefined;
     return `${edge.from}: package "${name}" is not for ${root}`;
   }
+  const rule = table.never?.find(
+    ({ from, to }) => from.some((p) => isUnder(edge.from, p)) && to.some((p) => isUnder(target, p)),
+  );
+  if (rule) return `${edge.from} must not import ${target}: ${rule.why}`;
   const inHarness = isTest || table.onlyTestsImport.some((p) => isUnder(edge.from, p));
   if (!inHarness && table.onlyTestsImport.some((p) => isUnder(target, p))) {
     return `${edge.from}: ${target} is for tests only`;
@@ -93,7 +108,7 @@ export function violation(table, edge, target) {
   const other = zoneOf(table, target);
   if (!other) return isUnder(target, ".ci") && zone.may.includes(".ci") ? undefined : `${target}: no zone`;
   if (other.root === root) return undefined;
-  const allowed = [...zone.may, ...(edge.typeOnly ? (zone.types ?? []) : [])];
+  const allowed = [...zone.may, ...needsOf(zone, root), ...(edge.typeOnly ? (zone.types ?? []) : [])];
   if (isTest) allowed.push(...table.tests.may);
   if (allowed.some((p) => isUnder(other.root, p) || isUnder(target, p))) return undefined;
   return `${edge.from}: ${root} must not import ${target}${edge.typeOnly ? " (not even its types)" : ""}`;

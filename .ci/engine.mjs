@@ -9,7 +9,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const FOLDERS = ["src/sim", "src/shared", "src/late"];
+const FOLDERS = ["src/sim", "src/world", "src/shared", "src/late"];
 /** The types of the API are made of these. */
 const FILES = [".ci/schema-facts.txt", ".ci/schema-kinds.mjs", ".ci/schemas.mjs"];
 /** These files read it. */
@@ -19,7 +19,7 @@ const DIGITS = 12;
 
 /** @param {string} file as from the root, with slashes @returns {boolean} */
 export function isOfEngine(file) {
-  if (FILES.includes(file) || file.startsWith("src/sim/sites/texts/")) return true;
+  if (FILES.includes(file) || /^src\/world\/[^/]+\/sites\//.test(file)) return true;
   if (!FOLDERS.some((folder) => file.startsWith(`${folder}/`))) return false;
   return /(?<!\.test|\.d)\.ts$/.test(file) && !file.startsWith("src/sim/testing/");
 }

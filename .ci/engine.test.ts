@@ -6,13 +6,14 @@ it("counts what decides how a run goes, and nothing else", () => {
     "src/sim/kernel/rng.ts",
     "src/shared/own.ts",
     ".ci/schema-facts.txt",
-    "src/sim/sites/texts/kubernetes.io/examples/pods/simple-pod.yaml",
+    "src/world/istio/images.ts",
+    "src/world/kubernetes-docs/sites/kubernetes.io/examples/pods/simple-pod.yaml",
     "src/sim/kernel/rng.test.ts",
     "src/sim/kernel/README.md",
     "src/sim/testing/world.ts",
     "src/ui/app/app.ts",
   ];
-  expect(files.filter(isOfEngine)).toEqual(files.slice(0, 4));
+  expect(files.filter(isOfEngine)).toEqual(files.slice(0, 5));
 });
 
 it("gives equal sources the same id, however their lines end", () => {

@@ -8,7 +8,7 @@ import path from "node:path";
 /** The longest first. */
 export const LONG = [
   "src/sim/testing/swarm/swarm.test.ts",
-  "src/exercises/exercises.test.ts",
+  ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/exercises/${name}/exercises.test.ts`),
   "src/lessons/testing/play.test.ts",
 ];
 

@@ -25,7 +25,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url))
   .replaceAll("\\", "/")
   .replace(/\/$/, "");
 /** No test puts another module in the place of one of these. */
-const FOLDERS = ["shared", "sim", "late", "scene", "worker/host", "worker/pace", "worker/protocol"];
+const FOLDERS = ["shared", "sim", "world", "late", "scene", "worker/host", "worker/pace", "worker/protocol"];
 /** Inside node_modules, so that vitest leaves them to Node. */
 const BUILDS = `${ROOT}/node_modules/.cache/ready`;
 /** Another run of tests may still need an older one for so long. */

@@ -1,28 +1,29 @@
 // @ts-check
 /**
- * `virtual:sites`: the texts of the world outside (`src/sim/sites/texts`), by their addresses without `https://`.
- * A Vite plugin, as the simulation reads no files.
+ * `virtual:sites`: the texts of the world outside (`sites` of each product), by their addresses without
+ * `https://`. A Vite plugin, as the simulation reads no files.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 
-const FOLDER = fileURLToPath(new URL("../src/sim/sites/texts", import.meta.url));
+const FOLDER = fileURLToPath(new URL("../src/world", import.meta.url));
 const ID = "virtual:sites";
 
-/** @returns {Record<string, string>} */
-export function siteTexts() {
-  const files = readdirSync(FOLDER, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(FOLDER, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"))
-    .sort((a, b) => (a < b ? -1 : 1));
-  return Object.fromEntries(
+/** @returns {[address: string, file: string][]} */
+function siteFiles() {
+  /** @type {Map<string, string>} */
+  const files = new Map();
+  for (const entry of readdirSync(FOLDER, { recursive: true, withFileTypes: true })) {
+    const file = path.join(entry.parentPath, entry.name);
+    const [, room, ...rest] = path.relative(FOLDER, file).split(path.sep);
+    if (room !== "sites" || !entry.isFile()) continue;
     // Code of the world outside ends with `.txt`, or our tools would take it for ours.
-    files.map((file) => [
-      file.replace(/(?<=\.js|\.json)\.txt$/, ""),
-      readFileSync(path.join(FOLDER, file), "utf8").replaceAll("\r\n", "\n"),
-    ]),
-  );
+    const address = rest.join("/").replace(/(?<=\.js|\.json)\.txt$/, "");
+    if (files.has(address)) throw new Error(`two products have a text at ${address}`);
+    files.set(address, file);
+  }
+  return [...files].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** @returns {import("vite").Plugin} */
@@ -32,8 +33,11 @@ export function sites() {
     resolveId: (id) => (id === ID ? `\0${ID}` : undefined),
     load(id) {
       if (id !== `\0${ID}`) return undefined;
-      const texts = siteTexts();
-      for (const file of Object.keys(texts)) this.addWatchFile(path.join(FOLDER, file));
+      const files = siteFiles();
+      for (const [, file] of files) this.addWatchFile(file);
+      const texts = Object.fromEntries(
+        files.map(([address, file]) => [address, readFileSync(file, "utf8").replaceAll("\r\n", "\n")]),
+      );
       return `export default JSON.parse(${JSON.stringify(JSON.stringify(texts))});`;
     },
   };

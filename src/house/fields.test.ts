@@ -106,7 +106,7 @@ v1.WindowsSecurityContextOptions gmsaCredentialSpec gmsaCredentialSpecName runAs
 `;
 
 /** The parts of the simulation that act on objects; those that only know the schema, or print all of it, do not. */
-const ACTING = /^src\/sim\/(?!kubectl\/|sites\/|testing\/|etcdctl|api\/(?:schema|types))/;
+const ACTING = /^src\/(?:sim|world)\/(?!kubectl\/|sites\/|testing\/|etcdctl|api\/(?:schema|types))/;
 
 /** `core/v1.Container stdin`: a field of a type, by the path that leads to it first. */
 interface Field {

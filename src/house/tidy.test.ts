@@ -12,7 +12,7 @@ const UNWRAPPED = /^(?:\||!\[| {4}|\$ )/;
 const MAX_LINES = 500;
 const MAX_TEST_LINES = 800;
 /** The fuzzer runs simulated worlds from outside. */
-const IN_SIMULATION = /^src\/(sim|scene)\/(?!testing\/fuzz\/)/;
+const IN_SIMULATION = /^src\/(sim|world|scene)\/(?!testing\/fuzz\/)/;
 
 /** Powers of big integers are exact everywhere; those of floating-point numbers are not. */
 function isBigInt(node: unknown): boolean {

@@ -64,9 +64,9 @@ const excused = new Set(Object.values(NOTHING_TO_DO).flatMap((names) => names.sp
 
 /** Every word of the code that can make a field matter. */
 const words = new Set(
-  FILES.filter((file) => file.startsWith("src/sim/") && isProduct(file) && !IDLE_ROOMS.test(file)).flatMap(
-    (file) => textOf(file).match(/[$\w-]+/g) ?? [],
-  ),
+  FILES.filter(
+    (file) => /^src\/(?:sim|world)\//.test(file) && isProduct(file) && !IDLE_ROOMS.test(file),
+  ).flatMap((file) => textOf(file).match(/[$\w-]+/g) ?? []),
 );
 
 /** The type of what is in a field; "": it has no fields. */

@@ -38,7 +38,7 @@ describe("the version of Kubernetes", () => {
 
   it("is what comments, pages and the product's Help say", () => {
     const said = FILES.filter(
-      (file) => !file.includes("/sites/texts/") && !file.startsWith("src/exercises/"),
+      (file) => !/^src\/(?:exercises|world\/[^/]+\/(?:sites|exercises))\//.test(file),
     );
     expect(["README.md", ...said].flatMap((file) => outdated(file, textOf(file)))).toEqual([]);
   });

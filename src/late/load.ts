@@ -1,4 +1,6 @@
 /** The same parts as `whole.ts` has, one by one as they come: for the page's worker, which opens the stage first. */
+import "./units";
+
 const PARTS = import.meta.glob("./parts/*.ts");
 
 /** Fetches all parts. @returns the names of those that cannot be had */

@@ -6,6 +6,7 @@ import { SECOND } from "../sim/kernel/time";
 import { mayNeedParts } from "../worker/host/late";
 import { Session } from "../worker/host/session";
 import type { HistoryEntry, PageRequest, Stand } from "../worker/protocol/protocol";
+import "./units";
 
 type Asked = Parameters<Session["handle"]>[0];
 type Examples = { readonly [T in Asked["t"]]: readonly Extract<PageRequest, { t: T }>[] };

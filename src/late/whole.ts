@@ -2,6 +2,8 @@
  * The whole simulation at once, for everybody but the page's worker: whoever imports this has every part there is.
  * Tests begin each file with it.
  */
+import "./units";
+
 export { Cluster } from "../sim/cluster/cluster";
 
 import.meta.glob("./parts/*.ts", { eager: true });

@@ -1,8 +1,7 @@
-/** The images of the world: what people's own pods run. */
-import { worldImages } from "../../sim/node/runtime/image-catalog";
-import { clients } from "../../sim/node/runtime/images/database-clients";
-import { registries } from "../../sim/node/runtime/images/registries";
-import { databaseClients } from "../../sim/userland/programs";
+/** The images of all products: what people's own pods run. */
+import { world } from "../../sim/world";
+import { registriesOf, type ImagesModule } from "../../world/base/registries";
 
-worldImages.provide(registries);
-databaseClients.provide(clients);
+const products = import.meta.glob<ImagesModule>("../../world/*/images.ts", { eager: true });
+
+world.images.provide(registriesOf(Object.values(products)));

@@ -21,11 +21,7 @@ import { withLiveFiles } from "../../sim/cluster/live-files";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
 import { liveFiles, machineFile } from "../../sim/terminal/files";
 import { textOfMachineFile } from "../../sim/terminal/programs/machine-files";
-import { argocd } from "../../sim/terminal/programs/argocd";
-import { minikube } from "../../sim/terminal/programs/minikube";
-import { stern } from "../../sim/terminal/programs/stern";
 import { systemctl } from "../../sim/terminal/programs/systemctl";
-import { yq } from "../../sim/terminal/programs/yq";
 import { machinePrograms } from "../../sim/userland/programs";
 import { fetchManifest } from "../../sim/cluster/manifest-url";
 import { manifestAt } from "../../sim/node/kubelet/pods/static-pods";
@@ -55,10 +51,6 @@ machinePrograms.provide(
     ["journalctl", journalctl],
     ["kubeadm", kubeadmWith({ init, join, reset, "config validate": validate })],
     ["lsmod", lsmod],
-    ["argocd", argocd],
-    ["minikube", minikube],
-    ["stern", stern],
-    ["yq", yq],
     ["modprobe", modprobe],
     ["service", service],
     ["swapoff", swapoff],

@@ -4,7 +4,7 @@ import { kubectl } from "../../sim/kubectl/kubectl";
 import { toYaml } from "../../sim/kubectl/print/yaml";
 import { readYaml } from "../../sim/api/text/yaml";
 import { builtins } from "../../sim/userland/builtins";
-import { helmProgram, programs } from "../../sim/userland/programs";
+import { programs } from "../../sim/userland/programs";
 import { Interpreter } from "../../sim/userland/interpreter";
 import type { ShellProgram } from "../../sim/userland/shell-io";
 import { archiveTools } from "../../sim/userland/tools/archive-tools";
@@ -24,11 +24,6 @@ import { leavingTools, remoteTools } from "../../sim/terminal/programs/ssh";
 import { sshServer } from "../../sim/terminal/sshd";
 import { serveSsh } from "../../sim/terminal/programs/ssh-server";
 import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
-
-/** Programs that are parts of their own. */
-const foreign: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
-  ["helm", (io) => helmProgram.get()(io)],
-]);
 
 /** What any system can have. */
 const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
@@ -51,7 +46,7 @@ const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram
 programs.provide({
   Interpreter,
   builtins,
-  tools: new Map<string, ShellProgram>([...anywhere, ...foreign]),
+  tools: anywhere,
   yaml: { read: readYaml, write: toYaml },
   programs: new Map<string, ShellProgram>([
     ...anywhere,
@@ -61,7 +56,6 @@ programs.provide({
     ["edit", editor],
     ["sudo", sudo],
     ["visudo", visudo],
-    ...foreign,
   ]),
 });
 lines.provide({ ...completion, ...reading });

@@ -1,6 +1,14 @@
 /** What programs find on the internet. */
-import { KUBERNETES_VERSION } from "../../sim/api/version";
-import { worldOf } from "../../sim/sites/outside";
-import { sites } from "../../sim/sites/sites";
+import texts from "virtual:sites";
+import { world } from "../../sim/world";
+import { internetOf } from "../../world/base/internet";
+import type { Mirror } from "../../world/kit/releases";
+import { products } from "./tools";
 
-sites.provide(worldOf(KUBERNETES_VERSION));
+const mirrors = import.meta.glob<readonly Mirror[]>("../../world/*/mirrors.ts", {
+  eager: true,
+  import: "MIRRORS",
+});
+const releases = products.flatMap(({ RELEASES = [] }) => RELEASES);
+
+world.sites.provide(internetOf({ texts, releases, mirrors: Object.values(mirrors).flat() }));

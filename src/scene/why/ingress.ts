@@ -2,13 +2,13 @@
 import { INGRESS_CLASS_ANNOTATION } from "../../sim/api/kinds/ingress";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ApiObject, Ingress, IngressClass, Service } from "../../sim/api/types";
-import type { Gateway } from "../../sim/node/runtime/images/gateway/kinds";
+import type { Gateway } from "../../sim/api/gateway-api";
 import {
   classProblem,
   CONTROLLER_NAMES,
   startedControllers,
   type ClassOptions,
-} from "../../sim/node/runtime/images/ingress-nginx/classes";
+} from "../../sim/client/ingress-classes";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";

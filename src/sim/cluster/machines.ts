@@ -23,10 +23,10 @@ import { loadBalancerProgram } from "./load-balancer";
 import { MANIFEST_DIRECTORY, masterManifests, type Manifests } from "./manifests";
 import type { Recorded } from "./recorded";
 import {
-  ADDRESSES,
-  ONLY_ZONE,
   addMachine,
   addOutside,
+  ADDRESSES,
+  ONLY_ZONE,
   usualNetwork,
   zoneOf,
   type ClusterNetwork,
@@ -35,7 +35,6 @@ import type { Restored } from "./twin/restored";
 import { restoring } from "./twin/restoring";
 import { diskFiles } from "../userland/disk-files";
 import type { Folders } from "../userland/files";
-import { falcoProgram } from "../terminal/files";
 import { programs } from "../userland/programs";
 import { sshdProgram } from "../terminal/sshd";
 import { Terminals } from "../terminal/terminal";
@@ -43,6 +42,7 @@ import { Users } from "./users";
 import { Workstation } from "./workstation";
 import { furnishNode } from "./node-disk";
 import { furnish, introduce } from "./workstation-disk";
+import { world } from "../world";
 
 /** systemd starts a service again after this long (kubelet.service: RestartSec=10). */
 const KUBELET_RESTART = 10 * SECOND;
@@ -233,13 +233,11 @@ export class Machines {
       this.#installPart(host, "kube-proxy", kubeProxyProgram({ apiServer, clusterCidr: this.#network.pods }));
     const machine = furnishNode(host, this.masters, this.#network.api);
     host.addUnit({ name: "sshd", program: sshdProgram(machine), restartDelay: SSHD_RESTART });
-    // Nobody watches what containers do before somebody wants it.
-    host.addUnit({
-      name: "falco",
-      program: (process) => falcoProgram.get()(process),
-      restartDelay: OTHER_RESTART,
-    });
-    host.disabledUnits.add("falco");
+    for (const { name, program, files } of world.units.get()) {
+      host.addUnit({ name, program, restartDelay: OTHER_RESTART });
+      host.disabledUnits.add(name);
+      for (const [path, asText] of Object.entries(files)) host.disk.provision(path, { asText });
+    }
     introduce(this.#workstation, host);
     this.cloud?.addMachine(host, zone);
     if (this.restored?.isOff(host.name) !== true) host.powerOn();

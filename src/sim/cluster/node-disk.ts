@@ -10,16 +10,16 @@ import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
 import { ADDRESSES } from "./topology";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "./certificates";
+import { lacksTool } from "../world";
 
 const PLUGINS = CNI_PLUGINS.map(
   (name) => [`/opt/cni/bin/${name}`, new ReleasedFile(() => programText(name, "v1.8.0"))] as const,
 );
 
-/** What a workstation has to make clusters and images no other machine has before somebody installs it. */
-const isElsewhere = ({ disk, kind }: Host, name: string): boolean =>
-  (["minikube", "kind", "docker", "podman", "argocd", "stern"].includes(name) ||
-    (kind !== "master" && FOR_MASTERS.has(name))) &&
-  disk.read(`/usr/local/bin/${name}`) === undefined;
+/** Some programs are on other machines alone, until somebody installs them here. */
+const isElsewhere = (host: Host, name: string): boolean =>
+  (lacksTool(host, name) || (host.kind !== "master" && FOR_MASTERS.has(name))) &&
+  host.disk.read(`/usr/local/bin/${name}`) === undefined;
 export const machineOf = (host: Host): Machine => ({
   host,
   variables: {},
@@ -28,7 +28,7 @@ export const machineOf = (host: Host): Machine => ({
 const FOLDERS =
   "/etc/systemd/system /home /mnt /root /srv /tmp /usr/local/bin /usr/local/sbin /var/tmp".split(" ");
 /** Only masters have these: in labs people work there. */
-const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl", "helm"]);
+const FOR_MASTERS: ReadonlySet<string> = new Set(["etcdctl", "etcdutl"]);
 
 /** What the kubelet of a node is known by: made when somebody looks. */
 export function kubeletPair(name: string): string {

@@ -26,7 +26,7 @@ import type {
 import { decode, StoredValue } from "../apiserver/storage/stored-value";
 import type { Host } from "../kernel/host";
 import type { Network } from "../kernel/network";
-import type { Gateway, HttpRoute } from "../node/runtime/images/gateway/kinds";
+import type { Gateway, HttpRoute } from "../api/gateway-api";
 import type { KeyValue } from "../etcd/records";
 import type { EtcdView } from "../etcd/view";
 import { memberOf } from "./member-of";

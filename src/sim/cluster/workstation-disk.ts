@@ -8,10 +8,10 @@ import { kubeconfig, writeEtcdClient } from "./certificates";
 import { ETCD_PKI } from "./manifests";
 import { SAMPLES } from "./samples";
 import { masterIp } from "./topology";
+import { lacksTool } from "../world";
 
 const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "containerd",
-  "falco",
   "kubelet",
   "poweroff",
   "reboot",
@@ -49,7 +49,7 @@ export function furnish(host: Host, masters: number): Machine {
   return {
     host,
     variables: { KUBECONFIG: "/root/.kube/config", XDG_RUNTIME_DIR: "/run/user/0" },
-    has: (name) => !ONLY_ON_NODES.has(name),
+    has: (name) => !ONLY_ON_NODES.has(name) && !lacksTool(host, name),
   };
 }
 

@@ -1,6 +1,6 @@
-/** The world outside, as far as names and requests go there. What lies at its addresses (`outside`) comes late. */
+/** The world outside, as far as names and requests go there. What lies at its addresses comes late. */
 import { ipNumber, ipText } from "../../shared/ipv4";
-import { Late } from "../../shared/late";
+import { world } from "../world";
 
 /** Of no network (RFC 5737; the cloud has others of these): who asks for a name and who asks for a text agree by it. */
 const NETWORK = "198.51.100.";
@@ -20,8 +20,6 @@ export interface Sites {
   readonly visit: (host: string, path: string, login?: string) => SiteAnswer;
 }
 
-export const sites = new Late<Sites>("the world outside");
-
 /** The address (IPv4) behind a name of the world outside; undefined: it has no such name. */
 export function outsideAddress(name: string): string | undefined {
   // Two services answer with the address that a name has in it: `shop.10.0.1.1.nip.io`.
@@ -29,7 +27,7 @@ export function outsideAddress(name: string): string | undefined {
     .exec(name)?.[1]
     ?.replaceAll("-", ".");
   if (own !== undefined && ipText(ipNumber(own)) === own) return own;
-  const at = sites.get().hosts.indexOf(name);
+  const at = world.sites.get().hosts.indexOf(name);
   return at < 0 ? undefined : `${NETWORK}${at + 1}`;
 }
 

@@ -1,6 +1,5 @@
 /** What lies on every machine of a cluster for who looks after it: nothing here reads what they say. */
 import type { Host } from "../kernel/host";
-import type { Program } from "../kernel/process";
 import { ProgramFile, type Folders } from "../userland/files";
 import { Late } from "../../shared/late";
 
@@ -18,9 +17,6 @@ export const gzipped = new Late<{
   readonly unpack: (bytes: Uint8Array) => Uint8Array | string;
 }>("what packs files");
 
-/** Falco, which watches a machine's containers once somebody starts it. */
-export const falcoProgram = new Late<Program>("Falco");
-
 /** Puts there what every machine has in `/usr`, the workstation too. */
 export function furnishUsr({ disk }: Host): void {
   for (const shell of ["bash", "sh"]) disk.provision(`/usr/bin/${shell}`, new ProgramFile());
@@ -34,9 +30,6 @@ export const MACHINE_FILES = [
   "/etc/apt/sources.list.d/kubernetes.list",
   KERNEL_CONFIG,
   "/etc/default/kubelet",
-  "/etc/falco/falco.yaml",
-  "/etc/falco/falco_rules.local.yaml",
-  "/etc/falco/falco_rules.yaml",
   "/etc/fstab",
   "/etc/hostname",
   "/etc/hosts",

@@ -4,18 +4,13 @@ import type { Host } from "../kernel/host";
 import type { Process, Program } from "../kernel/process";
 import { GNU } from "../userland/dialect";
 import type { ShellProgram } from "../userland/shell-io";
-import {
-  databaseClients,
-  dockerPrograms,
-  machinePrograms,
-  programs,
-  workshopPrograms,
-} from "../userland/programs";
+import { machinePrograms, programs, workshopPrograms } from "../userland/programs";
 import { Child } from "../userland/signals";
 import type { System } from "../userland/system";
 import { diskFiles } from "../userland/disk-files";
 import { liveFiles } from "./files";
 import { namesOfMachine } from "../userland/resolver";
+import { world } from "../world";
 
 /** Scripts ask whether there is one, and do without it: so there is none that could do less than they expect. */
 const NO_LANGUAGES =
@@ -35,10 +30,13 @@ export interface Machine {
 const everywhere = (): readonly ReadonlyMap<string, ShellProgram>[] => [
   programs.get().programs,
   machinePrograms.get(),
-  dockerPrograms.get(),
   workshopPrograms.get(),
-  databaseClients.get(),
 ];
+
+const programNamed = (name: string): ShellProgram | undefined =>
+  everywhere()
+    .find((some) => some.has(name))
+    ?.get(name) ?? world.tools.get().get(name)?.run;
 
 /** Those of a twin have names of their own. */
 const masterOf = ({ kernel }: Host): string =>
@@ -74,18 +72,10 @@ export function machineSystem({ host, has }: Machine): System {
       ["k", "kubectl"],
       ["ll", "ls -l"],
     ]),
-    find: (name) =>
-      has(name)
-        ? everywhere()
-            .find((some) => some.has(name))
-            ?.get(name)
-        : undefined,
-    known: () =>
-      everywhere()
-        .flatMap((some) => [...some.keys()])
-        .filter(has),
+    find: (name) => (has(name) ? programNamed(name) : undefined),
+    known: () => [...everywhere(), world.tools.get()].flatMap((some) => [...some.keys()]).filter(has),
     elsewhere: (name) =>
-      everywhere().some((some) => some.has(name))
+      programNamed(name) !== undefined
         ? host.kind === "workstation"
           ? `The machines of the cluster have it: ssh ${masterOf(host)}`
           : "The workstation has it: exit"

@@ -15,10 +15,10 @@ import { STREAM_END, type Connection, type Exchange, type TransportError } from 
 import type { Process } from "../kernel/process";
 import { TIMED_OUT, within, type Task } from "../kernel/task";
 import type { Micros } from "../kernel/time";
-import { sites } from "../sites/sites";
 import { reachOutside } from "../sites/far";
 import { resolve, type NameFailure, type Names } from "./resolver";
 import { CONNECT_TIMEOUT } from "./dial";
+import { world } from "../world";
 
 /** `USER:PASSWORD` as it goes over the wire, and into files that keep logins. */
 export const credentials = (login: string): string => encodeBase64(login);
@@ -123,7 +123,7 @@ export function nextUrl(url: Url, answer: HttpOutcome & { ok: true }): string | 
 export function hintFor({ host }: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
   const isMissing = outcome.ok ? outcome.status === 404 : outcome.failure === "no-dns";
   const isOutside = dns.servers.length === 0 && /[a-z]\.[a-z]+$/i.test(host);
-  return isMissing && isOutside ? sites.get().hint : undefined;
+  return isMissing && isOutside ? world.sites.get().hint : undefined;
 }
 
 /** Sends one request over a connection of its own. */
@@ -145,7 +145,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
     const login = decodeBase64(request.headers?.["authorization"]?.replace(/^Basic /, "") ?? "");
     // Many sites share an address, and go by the header.
     const site = request.headers?.["host"]?.replace(/:\d+$/, "") ?? url.host;
-    return { ok: true, ...sites.get().visit(site.toLowerCase(), url.path, login) };
+    return { ok: true, ...world.sites.get().visit(site.toLowerCase(), url.path, login) };
   }
   const connection = process.connect(address, url.port, {
     dialTimeout: Math.max(1, connectEnd - process.now),

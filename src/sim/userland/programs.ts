@@ -22,20 +22,8 @@ export interface Programs {
 
 export const programs = new Late<Programs>("the shell and its programs");
 
-/** A part of its own: few terminals see it. */
-export const helmProgram = new Late<ShellProgram>("Helm");
-
-/** It comes with the policy engines, whose language it speaks. */
-export const opaProgram = new Late<ShellProgram>("opa");
-
-/** What builds and runs images on a workstation. */
-export const dockerPrograms = new Late<ReadonlyMap<string, ShellProgram>>("docker and its like");
-
 /** What only machines of a cluster have: those who look after them want it. */
 export const machinePrograms = new Late<ReadonlyMap<string, ShellProgram>>("the programs of machines");
-
-/** What asks databases, also from a workstation. */
-export const databaseClients = new Late<ReadonlyMap<string, ShellProgram>>("the clients of databases");
 
 /** What exercises call now and then on any machine. */
 export const workshopPrograms = new Late<ReadonlyMap<string, ShellProgram>>("gzip, git and their like");

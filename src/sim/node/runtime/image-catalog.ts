@@ -1,6 +1,6 @@
 /**
  * The images that the simulated registries hold, as data. Here are those that a cluster needs to live, and the
- * teaching images; all others (`images/`) come late. Sizes are those of the compressed layers of the real images,
+ * teaching images; all others (`src/world`) come late. Sizes are those of the compressed layers of the real images,
  * rounded; a layer that two images share is pulled and stored once.
  */
 import { MS, SECOND } from "../../kernel/time";
@@ -11,6 +11,7 @@ import { parseImageReference, type ImageReference } from "../../../shared/image-
 import type { Behaviour, Serving } from "./programs/behaviour";
 import type { Executable } from "./programs/call";
 import { PLAIN } from "./programs/log-lines";
+import { world } from "../../world";
 
 const KIB = 1024;
 export const MIB = 1024 * KIB;
@@ -192,8 +193,6 @@ export type Absent = "no host" | "nobody there" | "no repository" | "no tag";
 /** All other images of the world. */
 export type Registries = (reference: ImageReference) => Image | Absent;
 
-export const worldImages = new Late<Registries>("the images of the world");
-
 export const namesOfCluster = Object.keys(IMAGES);
 
 /** The image of a repository that a cluster or a lesson needs to live. */
@@ -227,7 +226,7 @@ export function askRegistry(reference: ImageReference): Image | Absent {
   const image = own(IMAGES, repository);
   if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";
   if (repository.startsWith(TEACHING)) return "no repository";
-  return worldImages.get()(reference);
+  return world.images.get()(reference);
 }
 
 /** The image behind a reference; undefined: the registry has no such repository or tag. */

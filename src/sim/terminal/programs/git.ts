@@ -40,7 +40,7 @@ function* clone(io: ShellIo, args: readonly string[]): Task<number> {
   if (listed?.status !== "200 OK")
     return io.complain(
       `fatal: repository '${address}' not found\n` +
-        "Of GitHub Kubarium has a few repositories, such as https://github.com/argoproj/argocd-example-apps.\n" +
+        "Of GitHub Kubarium has a few repositories, such as https://github.com/octocat/Spoon-Knife.\n" +
         "Bring this one along: clone it on your own computer, or download and unpack its ZIP, and drop the folder\n" +
         "on this page. It then lies in your home folder here, and you go on with `cd`.",
       128,

@@ -9,6 +9,7 @@ import { readPattern } from "../../userland/pattern";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
+import { installedUnit } from "../../world";
 
 const LONG = {
   unit: "u",
@@ -34,12 +35,11 @@ const LONG = {
 
 const PRIORITIES = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 
-/** Falco's package has a service for each of its drivers: here they are one. Debian calls sshd's `ssh`. */
-export const unitNamed = (name: string): string =>
-  name
-    .replace(/\.(?:service|socket)$/, "")
-    .replace(/^falco-(?:modern-bpf|bpf|kmod)$/, "falco")
-    .replace(/^ssh$/, "sshd");
+/** The service behind one of its names. Debian calls sshd's `ssh`. */
+export function unitNamed(typed: string): string {
+  const name = typed.replace(/\.(?:service|socket)$/, "");
+  return name === "ssh" ? "sshd" : (installedUnit(name)?.name ?? name);
+}
 
 /** What services print is `info`, whatever it says. That one has ended systemd tells as a `notice`. */
 const priorityOf = ({ pid, text }: JournalEntry): number =>

@@ -7,7 +7,6 @@ import { KUBERNETES_VERSION } from "../../api/version";
 import type { Host } from "../../kernel/host";
 import { unixTime } from "../../userland/dates";
 import { KERNEL_CONFIG, type MACHINE_FILES } from "../files";
-import { FALCO } from "./falco/files";
 import { lineOf } from "./journalctl";
 
 const KUBELET_UNIT = `[Unit]
@@ -135,9 +134,6 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
       .map((name) => `CONFIG_${name}=y\n`)
       .join(""),
   "/etc/default/kubelet": () => "KUBELET_EXTRA_ARGS=\n",
-  "/etc/falco/falco.yaml": () => FALCO.configuration,
-  "/etc/falco/falco_rules.local.yaml": () => FALCO.own,
-  "/etc/falco/falco_rules.yaml": () => FALCO.rules,
   "/etc/fstab": () => "/dev/vda1 / ext4 defaults 0 1\n",
   "/etc/hostname": (name) => `${name}\n`,
   "/etc/hosts": (name) =>

@@ -5,14 +5,12 @@ import { isRemoved, UNITS } from "../../userland/tools/servers";
 import type { Host } from "../../kernel/host";
 import { SECOND, type Micros } from "../../kernel/time";
 import { lineOf } from "./journalctl";
+import { installedUnit } from "../../world";
 
 /** Where administrators put what they have to say of services. */
 export const OWN_UNITS = "/etc/systemd/system";
 
-const ABOUT: ReadonlyMap<string, string> = new Map([
-  ["falco", "Falco: Container Native Runtime Security"],
-  ["sshd", "OpenBSD Secure Shell server"],
-]);
+const ABOUT: ReadonlyMap<string, string> = new Map([["sshd", "OpenBSD Secure Shell server"]]);
 
 /** By the names that systemd has for them. */
 export interface Unit {
@@ -93,7 +91,7 @@ export function unitOf(io: ShellIo, name: string): Unit {
   const idle = hasFailed ? "failed" : hasEnded ? "auto-restart" : "dead";
   return {
     Id: `${name}.service`,
-    Description: said("Description").at(-1) ?? ABOUT.get(name) ?? name,
+    Description: said("Description").at(-1) ?? ABOUT.get(name) ?? installedUnit(name)?.description ?? name,
     LoadState: isKnown ? (isMasked ? "masked" : "loaded") : "not-found",
     ActiveState: isRunning ? "active" : hasFailed ? "failed" : hasEnded ? "activating" : "inactive",
     SubState: isRunning ? (code === undefined ? "running" : "exited") : idle,

@@ -10,14 +10,14 @@ import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
-import { apk, install, PACKAGES, refresh, toolsIn, uninstall } from "./packages";
+import { apk, install, isPackage, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
+import { world } from "../../world";
 
 const LIST = "/var/lib/apt/lists/packages";
 /** Packages that `apt-mark` holds, and those that somebody has installed: a line each. */
 const [HELD, ADDED] = ["/var/lib/dpkg/held", "/var/lib/dpkg/added"];
-/** Packages that Debian has not, by the lines that name their makers' repositories; and those that `update` found. */
-const OF_MAKERS = { trivy: /^deb .*(?:aquasecurity\.github\.io\/trivy-repo|get\.trivy\.dev)\/deb\b/m };
+/** Lists the packages that `update` has found in their makers' own repositories. */
 const FOUND = "/var/lib/apt/lists/makers";
 const READING = "Reading package lists... Done\nBuilding dependency tree... Done\n";
 const FAILED = 100;
@@ -84,7 +84,7 @@ function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
     const all = offered(io, name);
     const found = all.find((one) => matches(packageVersion(one), asked) || one === `v${asked}`);
     // Images come without lists, machines have them from the start.
-    const isKnown = Object.hasOwn(PACKAGES, name)
+    const isKnown = isPackage(name)
       ? isMachine(io) || io.files.isFile(LIST)
       : (Object.hasOwn(SERVERS, name) || namesIn(io, FOUND).includes(name)) && isMachine(io);
     if (found !== undefined) versions.set(name, found);
@@ -142,7 +142,8 @@ function* upgrade(io: ShellIo): Task<number> {
 function* update(io: ShellIo): Task<number> {
   yield 2 * SECOND;
   refresh(io, LIST);
-  for (const [name, line] of Object.entries(OF_MAKERS)) keep(io, FOUND, [name], line.test(sourcesOf(io)));
+  for (const [name, { aptSource }] of world.tools.get())
+    if (aptSource !== undefined) keep(io, FOUND, [name], aptSource.test(sourcesOf(io)));
   const isWhole = !isMachine(io) || fetchLists(io);
   io.out("Reading package lists... Done\n");
   return isWhole ? 0 : FAILED;

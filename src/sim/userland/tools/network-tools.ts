@@ -6,7 +6,6 @@ import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { sites } from "../../sites/sites";
 import { CONNECT_TIMEOUT, dialled, ECHO_PORT } from "../dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../http";
 import { statusLine } from "../../api/requests/status-line";
@@ -18,6 +17,7 @@ import { curl, limitOf } from "./curl";
 import { requestIn, requestText, responseIn, responseText } from "./http-text";
 import { misused } from "./inputs";
 import { options } from "./options";
+import { world } from "../../world";
 
 /** Redirections that wget follows. */
 const REDIRECTS = 20;
@@ -226,7 +226,7 @@ function siteSays(name: string, text: string): string {
   const request = requestIn(text);
   if (request?.method !== "GET") return responseText(400, {}, "");
   const host = (request.headers["host"] ?? name).replace(/:\d+$/, "");
-  const { status, headers, body } = sites.get().visit(host.toLowerCase(), request.path);
+  const { status, headers, body } = world.sites.get().visit(host.toLowerCase(), request.path);
   return responseText(status, headers, body);
 }
 

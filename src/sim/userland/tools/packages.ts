@@ -5,6 +5,7 @@ import { SECOND } from "../../kernel/time";
 import { INSTALLED } from "../files";
 import type { ShellIo } from "../shell-io";
 import { misused } from "./inputs";
+import { installedUnit } from "../../world";
 
 /** What is in packages, by the names of Debian's and Alpine's. */
 export const PACKAGES: Readonly<Record<string, string>> = {
@@ -18,7 +19,6 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   "bind9-dnsutils": "nslookup dig host",
   colordiff: "colordiff",
   curl: "curl",
-  falco: "",
   dnsutils: "nslookup dig host",
   figlet: "figlet",
   file: "file",
@@ -96,6 +96,9 @@ export const PACKAGES: Readonly<Record<string, string>> = {
   ),
 };
 
+export const isPackage = (name: string): boolean =>
+  Object.hasOwn(PACKAGES, name) || installedUnit(name)?.name === name;
+
 export const toolsIn = (name: string): readonly string[] => own(PACKAGES, name)?.match(/\S+/g) ?? [];
 
 /** Writes the list of what there is; images come without one. */
@@ -120,8 +123,7 @@ export function uninstall({ files }: ShellIo, tool: string): void {
   if (files.content(`/usr/bin/${tool}`) === INSTALLED) files.remove(`/usr/bin/${tool}`);
 }
 
-const unknown = (names: readonly string[]): readonly string[] =>
-  names.filter((name) => !Object.hasOwn(PACKAGES, name));
+const unknown = (names: readonly string[]): readonly string[] => names.filter((name) => !isPackage(name));
 
 /** `apk add --no-cache curl` */
 export function* apk(io: ShellIo): Task<number> {

@@ -5,6 +5,7 @@ import { Future } from "../../kernel/future";
 import type { Program } from "../../kernel/process";
 import { SECOND } from "../../kernel/time";
 import type { ShellIo } from "../shell-io";
+import { installedUnit } from "../../world";
 
 export const UNITS = "/usr/lib/systemd/system";
 
@@ -90,8 +91,7 @@ const programOf = ({ program, port, portsFile, title }: Server): Program =>
 /** As Debian does: what is installed is started, and starts with the machine. */
 export function addService({ process: { host }, files }: ShellIo, name: string): void {
   const server = own(SERVERS, name);
-  // Falco is there from the start, and waits for who wants it.
-  if (name === "falco" && host.disabledUnits.delete(name)) host.startUnit(name);
+  if (installedUnit(name) !== undefined && host.disabledUnits.delete(name)) host.startUnit(name);
   if (server === undefined) return;
   const { unit, about, program, port, portsFile } = server;
   if (portsFile !== undefined && !files.isFile(portsFile))

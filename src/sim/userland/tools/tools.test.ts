@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { BEYOND } from "../../sites/outside";
+import { world } from "../../world";
 import { TestTerminal } from "../../terminal/test-terminal";
 
 const PODS = `NAME      READY   STATUS    RESTARTS   AGE
@@ -126,7 +126,11 @@ describe("text tools", () => {
     ],
     ["head -n x conf", "head: invalid number of lines: 'x'\n", 1],
     ["sleep x", "sleep: invalid time interval 'x'\n", 1],
-    ["curl http://nosuch.example", `curl: (6) Could not resolve host: nosuch.example\n${BEYOND}\n`, 6],
+    [
+      "curl http://nosuch.example",
+      `curl: (6) Could not resolve host: nosuch.example\n${world.sites.get().hint}\n`,
+      6,
+    ],
     ["echo x | base64 -d", "base64: invalid input\n", 1],
   ])("%s complains", (line, err, code) => {
     const t = terminal();

@@ -17,6 +17,7 @@ import { borrowedIn, hasTool, programOf } from "./commands";
 import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
+import { world } from "../../../../world";
 
 const CGROUP = "/sys/fs/cgroup";
 /** Tools that listen for Ctrl+C: it ends them also as the first process. */
@@ -138,6 +139,11 @@ function addJob({ all }: Processes, child: Child, of: Process): void {
   child.done.addWaiter({ settled: () => void all.delete(child.pid) });
 }
 
+function toolOfWorld(name: string): ShellProgram | undefined {
+  const tool = world.tools.get().get(name);
+  return tool?.needsMachine === true ? undefined : tool?.run;
+}
+
 /** The program of this name, or the one that lies at a path. */
 function programIn(
   context: ContainerContext,
@@ -146,13 +152,18 @@ function programIn(
 ): ShellProgram | undefined {
   const { tools } = programs.get();
   const released = releasedAt(context.files, path);
-  if (released !== undefined) return tools.get(released);
+  if (released !== undefined) return tools.get(released) ?? toolOfWorld(released);
   const program = portableAt(context.files, path) ?? programOf(context, name) ?? borrowedIn(context, name);
   if (program !== undefined)
     return ({ env: variables, args, ...io }) =>
       program({ ...io, context, variables, words: [name, ...args] });
   if (!hasTool(context, name)) return undefined;
-  return tools.get(name) ?? workshopPrograms.get().get(name) ?? machinePrograms.get().get(name);
+  return (
+    tools.get(name) ??
+    workshopPrograms.get().get(name) ??
+    machinePrograms.get().get(name) ??
+    toolOfWorld(name)
+  );
 }
 
 /** A container as shells see it. In its main program's eyes the first program that is started is that. */

@@ -1,0 +1,3 @@
+import { describeExercises } from "../describe-exercises";
+
+describeExercises(import.meta.dirname);

@@ -1,0 +1,14 @@
+/** The tools of all products: what people type beside kubectl. */
+import { world, type Tool } from "../../sim/world";
+import type { Release } from "../../world/kit/releases";
+
+interface ToolsModule {
+  readonly TOOLS?: Readonly<Record<string, Tool>>;
+  readonly RELEASES?: readonly Release[];
+}
+
+export const products = Object.values(
+  import.meta.glob<ToolsModule>("../../world/*/tools.ts", { eager: true }),
+);
+
+world.tools.provide(new Map(products.flatMap(({ TOOLS = {} }) => Object.entries(TOOLS))));

@@ -1,0 +1,45 @@
+/** All that the core sees of other products. `src/late` fills it from the folders of `src/world`. */
+import { Late } from "../shared/late";
+import type { Host } from "./kernel/host";
+import type { Program } from "./kernel/process";
+import type { Registries } from "./node/runtime/image-catalog";
+import type { Sites } from "./sites/sites";
+import type { ShellProgram } from "./userland/shell-io";
+
+/** A program that people type. */
+export interface Tool {
+  readonly run: ShellProgram;
+  /** The machines that have it before somebody installs it; default: all. */
+  readonly on?: readonly Host["kind"][];
+  /** It cannot run in a container. */
+  readonly needsMachine?: boolean;
+  /** Its line in the terminal's `help`. */
+  readonly help?: readonly [args: string, does: string];
+  /** apt has a package of its name once the sources have such a line. */
+  readonly aptSource?: RegExp;
+}
+
+/** A service that every node has, switched off. Installing the package of its name starts it. */
+export interface InstalledUnit {
+  readonly name: string;
+  readonly aliases: readonly string[];
+  readonly description: string;
+  readonly program: Program;
+  /** Their texts by their paths, written when somebody looks. */
+  readonly files: Readonly<Record<string, () => string>>;
+}
+
+export const world = {
+  /** These alone are there before a cluster boots. */
+  units: new Late<readonly InstalledUnit[]>("the services of other products"),
+  images: new Late<Registries>("the images of the world"),
+  tools: new Late<ReadonlyMap<string, Tool>>("the tools of other products"),
+  sites: new Late<Sites>("the world outside"),
+} as const;
+
+export const installedUnit = (name: string): InstalledUnit | undefined =>
+  world.units.get().find((unit) => unit.name === name || unit.aliases.includes(name));
+
+/** Is it a tool that a machine lacks until somebody installs it? */
+export const lacksTool = ({ kind }: Host, name: string): boolean =>
+  world.tools.get().get(name)?.on?.includes(kind) === false;

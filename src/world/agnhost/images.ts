@@ -1,0 +1,217 @@
+/** agnhost, the many programs in one that Kubernetes' own tests and tutorials use. */
+import { own } from "../../shared/own";
+import { plain } from "../kit/answers";
+import { formatTime, klogLine, parseGoDuration } from "../kit/api";
+import { alpine, ordinary, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { Future, MS, SECOND, type Task } from "../kit/kernel";
+import { isOpen } from "../kit/probes";
+import {
+  behave,
+  MIB,
+  type Answer,
+  type Asked,
+  type Behaviour,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
+import { convertKinds } from "./crd-converter";
+import { sampleApiServer } from "./sample-apiserver/server";
+
+const portFlag = (words: readonly string[], name: string, usual: number): number =>
+  Number(flagOf(words, name) ?? usual) || usual;
+
+const hostname = ({ context }: Call): string => context.sandbox.name;
+
+function serves(
+  call: Call,
+  ports: readonly number[],
+  answer: (asked: Asked) => Answer,
+  more: Partial<Behaviour> = {},
+): Task<number> {
+  const serving = { ports, latency: [300, 2 * MS], cpuPerRequest: 300, answer } as const;
+  return behave(ordinary({ startup: 50 * MS, memoryBytes: 10 * MIB, serving, ...more }), call);
+}
+
+/** A server for all that a test may want to know. */
+function* netexec(call: Call): Task<number> {
+  const port = portFlag(call.words, "http-port", 8080);
+  const udp = portFlag(call.words, "udp-port", 8081);
+  const { process } = call;
+  const voice = {
+    start: () => [
+      klogLine(process.now, "I", "log.go:195", `Started HTTP server on port ${port}`),
+      klogLine(process.now, "I", "log.go:195", `Started UDP server on port  ${udp}`),
+    ],
+    access: ({ method, path }: Asked) => {
+      const at = process.now;
+      return () => klogLine(at, "I", "log.go:195", `${method} ${path}`);
+    },
+  };
+  const answer = (asked: Asked): Answer => {
+    const { path, query } = asked;
+    switch (path) {
+      case "/":
+        return plain(`NOW: ${formatTime(process.now).slice(0, 19).replace("T", " ")} +0000 UTC`);
+      case "/hostname":
+      case "/hostName":
+        return plain(hostname(call));
+      case "/echo":
+        return plain(query.msg ?? "");
+      case "/clientip":
+        return plain(`${asked.ip}:${40_000 + (process.now % 20_000)}`);
+      case "/header":
+        return plain(asked.headers[(query.key ?? "").toLowerCase()] ?? "");
+      case "/redirect":
+        return { status: Number(query.code) || 302, headers: { location: query.location ?? "/" }, body: "" };
+      case "/healthz":
+        return plain("");
+      case "/exit":
+        // It answers nobody any more.
+        return process.exit(Number(query.code) || 0, Number(query.code) > 0 ? "Error" : "Completed");
+      default:
+        return plain("404 page not found\n", 404);
+    }
+  };
+  return yield* serves(call, [port], answer, { voice });
+}
+
+/** It is well for ten seconds, and ill from then on. */
+export function* liveness(call: Call): Task<number> {
+  const begun = call.process.now;
+  return yield* serves(call, [8080], ({ path }) => {
+    if (path !== "/healthz") return plain("404 page not found\n", 404);
+    const seconds = (call.process.now - begun) / SECOND;
+    return seconds > 10 ? plain(`error: ${seconds}`, 500) : plain("ok");
+  });
+}
+
+export function* serveHostname(call: Call): Task<number> {
+  const port = portFlag(call.words, "port", 9376);
+  return yield* serves(call, [port], () => plain(hostname(call)));
+}
+
+/** Each `SERVE_PORT_N` is a port, and its value what that says. */
+function* porter(call: Call): Task<number> {
+  const texts = new Map<number, string>();
+  for (const [name, value] of call.variables) {
+    const port = Number(/^SERVE_(?:TLS_)?PORT_(\d+)$/.exec(name)?.[1]);
+    if (port > 0) texts.set(port, value);
+  }
+  return yield* serves(call, [...texts.keys()], ({ port }) => plain(texts.get(port) ?? ""));
+}
+
+/** A web server for its files. */
+export function* testWebserver(call: Call): Task<number> {
+  const port = portFlag(call.words, "port", 80);
+  return yield* serves(call, [port], ({ path }) => {
+    const text = path === "/" ? undefined : call.files.read(path);
+    if (text !== undefined) return plain(text);
+    const names = call.files.list(path);
+    if (names === undefined) return plain("404 page not found\n", 404);
+    const links = names.map((name) => `<a href="${name}">${name}</a>\n`).join("");
+    return {
+      status: 200,
+      headers: { "content-type": "text/html; charset=utf-8" },
+      body: `<pre>\n${links}</pre>\n`,
+    };
+  });
+}
+
+/** Waits until it is asked to end. */
+export function* pause(call: Call): Task<number> {
+  call.out("Paused\n");
+  return yield* behave(ordinary({ memoryBytes: MIB, cpuMilli: 0 }), call);
+}
+
+/** Answers with whatever it was called with. */
+function* entrypointTester(call: Call): Task<number> {
+  call.out(`[${["/agnhost", ...call.words].join(" ")}]\n`);
+  return 0;
+}
+
+function* connect(call: Call): Task<number> {
+  const [target = ""] = call.words.slice(1);
+  const [host = "", port = "80"] = target.split(":");
+  if (yield* isOpen(call, host, Number(port))) return 0;
+  call.err("TIMEOUT\n");
+  return 1;
+}
+
+/** Prints a line a moment, as many as it is asked for, and then waits. */
+function* logsGenerator(call: Call): Task<number> {
+  const total = Number(flagOf(call.words, "log-lines-total") ?? 1);
+  const duration = Math.max(0, parseGoDuration(flagOf(call.words, "run-duration") ?? "") ?? SECOND);
+  for (let line = 0; line < total; line++) {
+    const at = call.process.now;
+    const number = line;
+    call.context.log(() =>
+      klogLine(
+        at,
+        "I",
+        "logs_generator.go:76",
+        `${number} GET /api/v1/namespaces/default/pods/p${number} 200`,
+      ),
+    );
+    yield Math.max(1 * MS, Math.round(duration / total));
+  }
+  yield* new Future<void>(call.process.kernel);
+  return 0;
+}
+
+const COMMANDS: Readonly<Record<string, Executable>> = {
+  netexec,
+  liveness,
+  porter,
+  pause,
+  connect,
+  "crd-conversion-webhook": (call) => convertKinds(call, (name) => flagOf(call.words, name)),
+  "serve-hostname": serveHostname,
+  "test-webserver": testWebserver,
+  "entrypoint-tester": entrypointTester,
+  "logs-generator": logsGenerator,
+};
+
+const agnhost: Executable = function* (call) {
+  const [, name = "", ...rest] = call.words;
+  const command = own(COMMANDS, name);
+  if (command !== undefined) return yield* command({ ...call, words: [name, ...rest] });
+  call.err(`Error: unknown command "${name}" for "app"\nRun 'app --help' for usage.\n`);
+  return 1;
+};
+
+/** Images that have one of its programs alone. */
+const single = (names: string, tags: string, program: Executable): Entry => ({
+  names,
+  tags,
+  base: [],
+  size: 2 * MIB,
+  tools: "none",
+  entrypoint: ["/server"],
+  programs: { server: program },
+});
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "registry.k8s.io/e2e-test-images/agnhost gcr.io/k8s-staging-e2e-test-images/agnhost",
+    tags: "2.1-70",
+    base: [alpine],
+    size: 49 * MIB,
+    tools: "teaching",
+    entrypoint: ["/agnhost"],
+    cmd: ["pause"],
+    files: {
+      "/etc/passwd": "root:x:0:0:root:/root:/bin/sh\nuser-defined-in-image:x:1000:1000::/home:/bin/sh\n",
+      "/etc/group":
+        "root:x:0:\nuser-defined-in-image:x:1000:\ngroup-defined-in-image:x:50000:user-defined-in-image\n",
+    },
+    programs: { agnhost },
+  },
+  single("registry.k8s.io/e2e-test-images/sample-apiserver", "*", (call) =>
+    sampleApiServer(call, (name) => flagOf(call.words, name)),
+  ),
+  single("registry.k8s.io/liveness registry.k8s.io/e2e-test-images/liveness", "*", liveness),
+  single("registry.k8s.io/serve_hostname registry.k8s.io/e2e-test-images/serve-hostname", "*", serveHostname),
+  single("registry.k8s.io/test-webserver registry.k8s.io/e2e-test-images/test-webserver", "*", testWebserver),
+  single("kubernetes/pause gke.gcr.io/pause rancher/mirrored-pause rancher/pause", "*", pause),
+];

@@ -1,0 +1,22 @@
+/** The password of Argo CD's admin, as its Secret keeps it. There is no bcrypt here: the hash is Apache's. */
+import { at, textIn } from "../../shared/record";
+import { apr1, decodeBase64, encodeBase64 } from "../kit/api";
+
+export const SECRET = "argocd-secret";
+const KEY = "admin.password";
+const hashOf = (password: string): string => apr1(password, "argocd");
+
+export const hashIn = (secret: unknown): string => decodeBase64(textIn(at(secret, "data"), KEY)) ?? "";
+
+/** What is merged into the Secret. */
+export const withPassword = (password: string): object => ({
+  data: { [KEY]: encodeBase64(hashOf(password)) },
+});
+
+/** Why somebody is not let in; undefined: they are. */
+export function refusal(secret: unknown, user: string, password: string): string | undefined {
+  const hash = hashIn(secret);
+  if (hash.startsWith("$2"))
+    return `Kubarium has no bcrypt: remove ${KEY} from ${SECRET}, and restart the server`;
+  return user === "admin" && hash === hashOf(password) ? undefined : "Invalid username or password";
+}

@@ -1,0 +1,52 @@
+/** argo: submits workflows, and shows how they fare and what they have written. */
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import type { Task } from "../kit/kernel";
+import { misused, type ShellIo, type Tool } from "../kit/shell";
+
+const SIGNS: Readonly<Record<string, string>> = { Succeeded: "✔", Failed: "✖", Running: "●" };
+
+const FINISHED = "--for=jsonpath='{.status.finishedAt}'";
+
+function* show(io: ShellIo, name: string, where: string): Task<number> {
+  const found = readJson(yield* io.output(`kubectl get workflow ${name}${where} -o json`));
+  if (found === undefined) return 1;
+  const pods = readJson(
+    yield* io.output(`kubectl get pods -l workflows.argoproj.io/workflow=${name}${where} -o json`),
+  );
+  const phase = textIn(at(found, "status"), "phase") || "Pending";
+  const rows = { Name: name, Namespace: textIn(at(found, "metadata"), "namespace"), Status: phase };
+  for (const [key, value] of Object.entries(rows)) io.out(`${`${key}:`.padEnd(21)}${value}\n`);
+  io.out(`\nSTEP  PODNAME\n ${SIGNS[phase] ?? "◷"} ${name}\n`);
+  for (const pod of recordsIn(at(pods, "items")))
+    io.out(` ├─${SIGNS[textIn(pod["status"], "phase")] ?? "◷"} ${textIn(pod["metadata"], "name")}\n`);
+  return 0;
+}
+
+export function* argo(io: ShellIo): Task<number> {
+  const space = /(?:^| )(?:-n|--namespace)[= ]([\w-]+)/.exec(io.args.join(" "))?.[1];
+  const where = space === undefined ? "" : ` -n ${space}`;
+  const words = io.args.filter(
+    (arg, i) => !arg.startsWith("-") && !/^(?:-n|--namespace|-p)$/.test(io.args[i - 1] ?? ""),
+  );
+  const [verb = "", given = ""] = words;
+  const newest = `kubectl get workflows${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;
+  const name = given === "@latest" ? (yield* io.output(newest)).trim() : given.replaceAll(/[^\w.:/-]/g, "");
+  if (verb === "version") io.out("argo: v3.7.4\n");
+  else if (verb === "list") return yield* io.runLine(`kubectl get workflows${where}`);
+  else if (verb === "get") return yield* show(io, name, where);
+  else if (verb === "delete") return yield* io.runLine(`kubectl delete workflow ${name}${where}`);
+  else if (verb === "logs") {
+    const all = `kubectl logs -l workflows.argoproj.io/workflow=${name}${where} --tail=-1 --prefix`;
+    return yield* io.runLine(`${all} | sed -E 's#^\\[pod/([^/]*)/main\\]#\\1:#'`);
+  } else if (verb === "submit") {
+    const made = (yield* io.output(`kubectl create -f ${name}${where} -o name`)).trim().replace(/^.*\//, "");
+    if (made === "") return 1;
+    if (io.args.some((arg) => /^--?(?:watch|wait|log|w)$/.test(arg)))
+      yield* io.runLine(`kubectl wait ${FINISHED} workflow/${made}${where} --timeout=300s > /dev/null`);
+    return yield* show(io, made, where);
+  } else return misused(io, "Here: argo submit, list, get, logs, delete, version");
+  return 0;
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { argo: { run: argo } };

@@ -1,0 +1,119 @@
+/** The applications of Azure's quickstarts: votes that lie in redis, and a shop whose orders go to RabbitMQ. */
+import { escapedMarkup } from "../../shared/markup";
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import { bodyOf, html, json, later, plain } from "../kit/answers";
+import { ordinary, runs, type Entry } from "../kit/entry";
+import { button, fieldsOf, form, sheet } from "../kit/forms";
+import { MS, type Process, type Task } from "../kit/kernel";
+import { behave, MIB, type Answer, type Asked, type Call, type Passed } from "../kit/runtime";
+import { front } from "../kit/web-app";
+import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
+import { askRedis } from "../redis/images";
+
+const FAILED = html("<h1>Internal Server Error</h1>\n", 500);
+
+/** It makes its counters once: when redis has lost them, it fails until it starts anew. */
+const counting = new WeakSet<Process>();
+
+function* vote(asked: Asked, call: Call): Task<Answer> {
+  if (asked.path !== "/") return html("<h1>Not Found</h1>\n", 404);
+  const set = (name: string, usual = ""): string => call.variables.get(name) || usual;
+  const ask = (...words: string[]) =>
+    askRedis(call, set("REDIS"), words, { port: 6379, password: set("REDIS_PWD") });
+  const options = [set("VOTE1VALUE", "Cats"), set("VOTE2VALUE", "Dogs")];
+  const chosen = textIn(fieldsOf(asked), "vote");
+  if (asked.method === "POST" && chosen === "") return html("<h1>Bad Request</h1>\n", 400);
+  const counts: string[] = [];
+  for (const name of options) {
+    const isNew = !counting.has(call.process) && (yield* ask("GET", name)) === null;
+    if (isNew || chosen === "reset") yield* ask("SET", name, "0");
+    if (chosen === name) yield* ask("INCR", name);
+    const count = yield* ask("GET", name);
+    if (typeof count !== "string") return FAILED;
+    counts.push(escapedMarkup(`${name} - ${count}`));
+  }
+  counting.add(call.process);
+  const buttons = [...options.map((name) => button("vote", name)), button("vote", "reset", "Reset")];
+  const results = `<div id="results"> ${counts.join(" | ")} </div>`;
+  return sheet(set("TITLE", "Azure Voting App"), `${form("/", buttons.join(" "))}\n${results}`);
+}
+
+/** The first of the ten that the real shop has. */
+const PRODUCTS = Object.entries({
+  "Contoso Catnip's Friend": 9.99,
+  "Salty Sailor's Squeaky Squid": 6.99,
+  "Mermaid's Mice Trio": 12.99,
+}).map(([name, price], i) => ({ id: i + 1, name, price }));
+
+const passing = (passes: Passed, failed: Answer): Answer => ({ ...failed, passes, otherwise: () => failed });
+
+function products({ path }: Asked): Answer {
+  const found = path === "/" ? PRODUCTS : PRODUCTS.find(({ id }) => path === `/${id}`);
+  return found === undefined ? plain("", 404) : json(found);
+}
+
+function orders(asked: Asked, { variables }: Call): Answer {
+  if (asked.method !== "POST" || asked.path !== "/") return json({ error: "Not Found" }, 404);
+  const set = (name: string): string => variables.get(`ORDER_QUEUE_${name}`) ?? "";
+  const tell = (words: readonly string[], then: Answer): Answer =>
+    passing(
+      {
+        url: `http://${set("HOSTNAME")}:${set("PORT") || AMQP_PORT}/`,
+        method: AMQP,
+        headers: { authorization: `${set("USERNAME")}:${set("PASSWORD")}` },
+        body: JSON.stringify(words),
+        read: (reply) => (at(readJson(reply), "error") === undefined ? then : FAILED),
+      },
+      FAILED,
+    );
+  return tell(["declare", set("NAME")], tell(["publish", set("NAME"), bodyOf(asked)], plain("", 201)));
+}
+
+/** The real page is a script with a cart; here a button orders one piece. */
+function store(asked: Asked): Answer {
+  const [catalogue, desk] = ["http://product-service:3002/", "http://order-service:3000/"];
+  const gone = html("<h1>502 Bad Gateway</h1>\n", 502);
+  if (/^\/(?:api\/)?products$/.test(asked.path)) return passing({ url: catalogue }, gone);
+  if (/^\/(?:api\/orders|order)$/.test(asked.path)) return passing({ url: desk }, gone);
+  if (asked.path !== "/") return html("<h1>404 Not Found</h1>\n", 404);
+  const page = (text: string): Answer => sheet("Contoso Pet Store", text);
+  if (asked.method === "POST") {
+    const body = JSON.stringify({ items: [{ productId: Number(fieldsOf(asked)["id"]), quantity: 1 }] });
+    const told = (isTaken: boolean): Answer =>
+      page(`<p>The order ${isTaken ? "is placed" : "could not be placed"}. <a href="/">Products</a></p>`);
+    return passing({ url: desk, body, read: (_, { status }) => told(status === 201) }, told(false));
+  }
+  const row = ({ id, name, price }: Record<string, unknown>): string =>
+    form(
+      "/",
+      `<p>${escapedMarkup(`${String(name)}, ${String(price)}`)} ${button("id", String(id), "Order")}</p>`,
+    );
+  const read = (reply: string): Answer => page(recordsIn(readJson(reply)).map(row).join("\n"));
+  return passing({ url: catalogue, read }, page("<p>The products could not be fetched.</p>"));
+}
+
+/** Their manifests give them very little: one has a millicore, and 7 MiB. */
+function part(name: string, port: number, memory: number, own: (asked: Asked, call: Call) => Answer): Entry {
+  const answer = (asked: Asked, call: Call): Answer =>
+    asked.path === "/health" ? json({ status: "ok" }) : own(asked, call);
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 100,
+    answer,
+  } as const;
+  const behaviour = ordinary({ startup: 200 * MS, memoryBytes: memory * MIB, cpuMilli: 0, serving });
+  return runs(`ghcr.io/azure-samples/aks-store-demo/${name}`, "*", name, (call) => behave(behaviour, call));
+}
+
+export const IMAGES: readonly Entry[] = [
+  front("mcr.microsoft.com/azuredocs/azure-vote-front", {
+    port: 80,
+    answer: (asked, call) => later(() => vote(asked, call)),
+  }),
+  part("product-service", 3002, 3, products),
+  part("order-service", 3000, 45, orders),
+  part("store-front", 8080, 5, store),
+];

@@ -1,0 +1,91 @@
+/** What lies at addresses of the internet that learners are told to fetch. */
+import { compareText } from "../../shared/compare";
+import { own } from "../../shared/own";
+import { firstPart } from "../../shared/path";
+import { released, type Mirror, type Release } from "../kit/releases";
+import type { SiteAnswer, Sites } from "../kit/shell";
+import { served, SERVICE_HOSTS } from "./services";
+
+/** Names that send to others. */
+const REDIRECTS: readonly (readonly [string, string])[] = [
+  ["k8s.io/", "kubernetes.io/"],
+  ["www.kubernetes.io/", "kubernetes.io/"],
+  ["google.com/", "www.google.com/"],
+  ...["google.de/", "www.google.de/"].map((name) => [name, "www.google.com/"] as const),
+  ["www.example.com/", "example.com/"],
+];
+/** Branches and versions are left out of GitHub's addresses, and one text stands for all of them. */
+const MIRRORS: readonly Mirror[] = [
+  [/^(raw\.githubusercontent\.com\/[^/]+\/[^/]+\/)(?:refs\/(?:heads|tags)\/)?[^/]+\//, "$1"],
+  [/^(github\.com\/[^/]+\/[^/]+\/releases\/)(?:latest\/download|download\/[^/]+)\//, "$1"],
+  [/^github\.com\/([^/]+\/[^/]+\/)raw\/[^/]+\//, "raw.githubusercontent.com/$1"],
+  [/^pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\//, "pkgs.k8s.io/"],
+  [/^raw\.githubusercontent\.com\/kubernetes\/website\/content\/en\//, "kubernetes.io/"],
+];
+
+/** What learners read when an address leads nowhere. */
+export const BEYOND = [
+  "Of the internet Kubarium has the examples of kubernetes.io (list them: curl -L k8s.io/examples/), and little else.",
+  "Bring a file of your own: drop it on the page, or paste it into `vi NAME`.",
+].join("\n");
+
+/** By their addresses, without `https://`. */
+type Texts = Readonly<Record<string, string>>;
+
+/** What the products have put onto the internet. */
+interface Published {
+  readonly texts: Texts;
+  readonly releases: readonly Release[];
+  readonly mirrors: readonly Mirror[];
+}
+
+function visit({ texts, releases, mirrors }: Published, host: string, path: string, login = ""): SiteAnswer {
+  const answer = served(host, path, login);
+  if (answer !== undefined) return answer;
+  const address = `${host}${path.replace(/\?.*$/, "")}`;
+  for (const [from, to] of REDIRECTS)
+    if (address.startsWith(from)) {
+      const location = `https://${to}${address.slice(from.length)}`;
+      return { status: 302, headers: { "content-type": "text/html", location }, body: "" };
+    }
+  const found =
+    released(releases, address) ??
+    textAt(
+      texts,
+      [...mirrors, ...MIRRORS].reduce((a, [from, to]) => a.replace(from, to), address),
+    );
+  const headers = { "content-type": "text/plain; charset=utf-8" };
+  return found === undefined
+    ? { status: 404, headers, body: "404: Not Found\n" }
+    : { status: 200, headers, body: found };
+}
+
+/** Some have others in them, as projects publish them. */
+const whole = (texts: Texts, text: string): string =>
+  text.replaceAll(/^#include (\S+)\n/gm, (_, other: string) => whole(texts, own(texts, other) ?? ""));
+
+/** A text, or what lies in a folder. */
+function textAt(texts: Texts, address: string): string | undefined {
+  // GitHub shows files as they are, and a folder has no page there.
+  const index = address.startsWith("raw.") ? "" : `${address.replace(/\/$/, "")}/index.html`;
+  const found = own(texts, address) ?? own(texts, index);
+  const text = found === undefined ? undefined : whole(texts, found);
+  if (text !== undefined || !address.endsWith("/")) return text;
+  const inside = Object.keys(texts).filter((name) => name.startsWith(address));
+  return inside.length === 0 ? undefined : inside.map((name) => `https://${name}\n`).join("");
+}
+
+export function internetOf(published: Published): Sites {
+  const hosts = new Set([
+    "github.com",
+    ...SERVICE_HOSTS,
+    ...REDIRECTS.map(([from]) => firstPart(from)),
+    ...Object.keys(published.texts).map(firstPart),
+    ...published.releases.flatMap(({ host }) => host ?? []),
+  ]);
+  return {
+    hosts: [...hosts].sort(compareText),
+    hint: BEYOND,
+    visit: (host, path, login) => visit(published, host, path, login),
+  };
+}

@@ -1,0 +1,81 @@
+/** `proxy_cache`: answers are kept in files, so they last as long as the folder that they lie in. */
+import { md5 } from "../../../shared/md5";
+import { own } from "../../../shared/own";
+import { resolvePath } from "../../../shared/path";
+import { jsonOrText } from "../../../shared/read-json";
+import { isRecord } from "../../../shared/record";
+import { utf8 } from "../../kit/api";
+import { SECOND, type Micros } from "../../kit/kernel";
+import type { Answer, Call } from "../../kit/runtime";
+import { FileError } from "../../kit/shell";
+import type { Directive } from "./conf";
+
+const SECONDS = { m: 60, h: 3600, d: 86_400, w: 604_800, M: 2_592_000, y: 31_536_000 };
+const USUAL_CODES = ["200", "301", "302"];
+
+/** The place of one request in a cache. */
+export interface Slot {
+  /** `$upstream_cache_status`. */
+  readonly status: "HIT" | "MISS" | "EXPIRED";
+  readonly kept: Answer | undefined;
+  /** Keeps an answer as long as one of the `proxy_cache_valid` says. */
+  readonly keep: (answer: Answer, valid: readonly Directive[]) => void;
+}
+
+/** undefined: there is no such zone. */
+export function slotOf(call: Call, http: readonly Directive[], zone: string, key: string): Slot | undefined {
+  const { files, process } = call;
+  const cache = http.find(
+    ({ name, args }) =>
+      name === "proxy_cache_path" && args.some((arg) => arg.startsWith(`keys_zone=${zone}:`)),
+  );
+  if (cache === undefined) return undefined;
+  const path = pathOf(cache, md5(utf8(key)));
+  const [until, , text = ""] = files.read(path)?.split("\n") ?? [];
+  const kept = Number(until) > process.now ? answerIn(text) : undefined;
+  const keep: Slot["keep"] = ({ status, headers = {}, body }, valid) => {
+    const life = lifeOf(status, valid);
+    const isPersonal =
+      "set-cookie" in headers || /private|no-cache|no-store/.test(headers["cache-control"] ?? "");
+    if (life === 0 || isPersonal) return;
+    try {
+      files.write(path, `${process.now + life}\nKEY: ${key}\n${JSON.stringify({ status, headers, body })}\n`);
+    } catch (e) {
+      // The answer goes out all the same.
+      if (!(e instanceof FileError)) throw e;
+    }
+  };
+  return { status: kept ? "HIT" : until === undefined ? "MISS" : "EXPIRED", kept, keep };
+}
+
+/** `levels=1:2` makes folders of the last digit of the sum, and of the two before it. */
+function pathOf({ args }: Directive, sum: string): string {
+  const levels = args.find((arg) => arg.startsWith("levels="))?.match(/\d/g) ?? [];
+  let end = sum.length;
+  const folders = levels.map((width) => {
+    end -= Number(width);
+    return sum.slice(end, end + Number(width));
+  });
+  return resolvePath("/etc/nginx", [args[0], ...folders, sum].join("/"));
+}
+
+function lifeOf(status: number, valid: readonly Directive[]): Micros {
+  const rule = valid.find(({ args }) =>
+    (args.length === 1 ? USUAL_CODES : args.slice(0, -1)).some(
+      (code) => code === "any" || Number(code) === status,
+    ),
+  );
+  const parts = [...(rule?.args.at(-1) ?? "").matchAll(/(\d+)(\D?)/g)];
+  return parts.reduce(
+    (sum, [, count, unit = ""]) => sum + Number(count) * (own(SECONDS, unit) ?? 1) * SECOND,
+    0,
+  );
+}
+
+/** Anybody may have written into the file. */
+function answerIn(text: string): Answer | undefined {
+  const read = jsonOrText(text);
+  if (!isRecord(read) || typeof read["status"] !== "number" || !isRecord(read["headers"])) return undefined;
+  const headers = Object.entries(read["headers"]).map(([name, value]) => [name, String(value)] as const);
+  return { status: read["status"], headers: Object.fromEntries(headers), body: read["body"] };
+}

@@ -1,0 +1,58 @@
+import { own } from "../../../shared/own";
+import { debian, type Entry } from "../../kit/entry";
+import { SECOND } from "../../kit/kernel";
+import { MIB, NEWEST, type Executable } from "../../kit/runtime";
+import { nginxFiles } from "./files";
+import { dockerEntrypoint, nginx } from "./program";
+
+/** `service nginx reload`, as probes and hooks have it. */
+const service: Executable = function* (call) {
+  const [, name, verb = ""] = call.words;
+  if (name !== "nginx") return (call.err(`${name ?? ""}: unrecognized service\n`), 1);
+  const runs = call.files.isFile("/var/run/nginx.pid");
+  // Where nginx is the container's first process, the container ends with it.
+  if (verb === "restart" && runs) {
+    yield* call.run(["nginx", ...VERBS.stop]);
+    yield SECOND;
+  }
+  if (verb !== "status") return yield* call.run(["nginx", ...(own(VERBS, verb) ?? ["-t"])]);
+  call.out(runs ? "nginx is running.\n" : "nginx is not running ... failed!\n");
+  return runs ? 0 : 3;
+};
+
+const VERBS = { start: [], reload: ["-s", "reload"], stop: ["-s", "stop"], restart: [] };
+
+const image = {
+  base: [debian],
+  size: 43 * MIB,
+  tools: "debian with curl",
+  entrypoint: ["/docker-entrypoint.sh"],
+  cmd: ["nginx", "-g", "daemon off;"],
+  programs: { "docker-entrypoint.sh": dockerEntrypoint, nginx, "nginx-debug": nginx, service },
+  more: ["envsubst"],
+  files: nginxFiles(),
+  version: { variable: "NGINX_VERSION", newest: NEWEST.nginx },
+  title: "nginx: master process nginx -g daemon off;",
+  worker: { title: "nginx: worker process", user: "101" },
+} as const;
+
+/** nginx with files of somebody's own, as most images of courses are. */
+export const nginxWith = (names: string, tags: string, files: Readonly<Record<string, string>>): Entry => ({
+  ...image,
+  names,
+  tags,
+  files: { ...image.files, ...files },
+});
+
+export const NGINXES: readonly Entry[] = [
+  { ...image, names: "nginx public.ecr.aws/nginx/nginx", tags: "1.7-31/15" },
+  { ...image, names: "bprashanth/nginxhttps ymqytw/nginxhttps", tags: "*", entrypoint: [] },
+  { ...image, names: "registry.k8s.io/nginx-slim", tags: "0.1-27", entrypoint: [] },
+  {
+    ...image,
+    names: "nginxinc/nginx-unprivileged ghcr.io/nginx/nginx-unprivileged bitnami/nginx",
+    tags: "1.7-31/15",
+    files: nginxFiles(true),
+    user: "101",
+  },
+];

@@ -1,0 +1,31 @@
+/** Where nginx writes its logs. In its image they are links to the container's output; a volume there has files. */
+import { isMounted, type Call } from "../../kit/runtime";
+import { FileError } from "../../kit/shell";
+
+export const ACCESS_LOG = "/var/log/nginx/access.log";
+export const ERROR_LOG = "/var/log/nginx/error.log";
+
+const isLink = (call: Call, path: string): boolean =>
+  path.startsWith("/dev/std") ||
+  ((path === ACCESS_LOG || path === ERROR_LOG) && !isMounted(call.context.container, path));
+
+/** Makes a log that is a file, as nginx does before it serves anything. May throw a `FileError`. */
+export function openLog(call: Call, path: string): void {
+  if (path !== "off" && !isLink(call, path) && !call.files.isFile(path)) call.files.write(path, "");
+}
+
+/** Writes a line into a log, or what makes one when somebody reads it. */
+export function writeLog(call: Call, path: string, line: string | (() => string)): void {
+  if (path === "off" || path === "/dev/null") return;
+  if (isLink(call, path)) {
+    if (typeof line === "string") call.out(`${line}\n`);
+    else call.context.log(line);
+    return;
+  }
+  try {
+    call.files.write(path, `${call.files.read(path) ?? ""}${typeof line === "string" ? line : line()}\n`);
+  } catch (e) {
+    // It serves on when its disk is full.
+    if (!(e instanceof FileError)) throw e;
+  }
+}

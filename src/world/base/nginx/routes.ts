@@ -1,0 +1,342 @@
+/** What nginx answers by its configuration: which server, which location, and what that says. */
+import { compileExpression, ExpressionError } from "../../../shared/expression";
+import { baseName } from "../../../shared/path";
+import { HTML, reasonOf, served } from "../../kit/answers";
+import type { Answer, Asked, Call } from "../../kit/runtime";
+import { findPage, SCRIPT_HEADER } from "../../kit/site";
+import { slotOf } from "./cache";
+import type { Directive } from "./conf";
+import { ACCESS_LOG } from "./logs";
+
+/** A configuration that is in force. */
+export interface Site {
+  readonly servers: readonly Directive[];
+  readonly http: readonly Directive[];
+  /** Addresses of those that are passed to, by name: found once, at the start. */
+  readonly upstreams: ReadonlyMap<string, readonly string[]>;
+  readonly version: string;
+  readonly errorLog: string;
+  readonly pidFile: string;
+  /** Does it stay in the foreground? */
+  readonly stays: boolean;
+  /** Has it neither `stream` nor QUIC, which may take UDP? */
+  readonly onlyTcp: boolean;
+  /** Counts what is passed on, to take turns. */
+  turn: number;
+}
+
+/** Blocks from the innermost outward: what a block does not say, the one round it does. */
+type Chain = readonly (readonly Directive[])[];
+
+const named = (block: readonly Directive[], name: string): readonly Directive[] =>
+  block.filter((directive) => directive.name === name);
+
+/** The innermost word on something. */
+const argsOf = (chain: Chain, name: string): readonly string[] | undefined => allOf(chain, name)[0]?.args;
+
+/** All words on something, of the innermost block that has any. */
+const allOf = (chain: Chain, name: string): readonly Directive[] =>
+  chain.map((block) => named(block, name)).find((found) => found.length > 0) ?? [];
+
+/** The port of `80`, `*:80`, `[::]:80` or `127.0.0.1:80`. */
+export const portOf = (listen: string): number => Number(/(?:^|:)(\d+)$/.exec(listen)?.[1] ?? 80);
+
+export const portsOf = (server: Directive): readonly number[] => {
+  const ports = named(server.block ?? [], "listen").map(({ args }) => portOf(args[0] ?? ""));
+  return ports.length === 0 ? [80] : ports;
+};
+
+/** What a directive says for the server that speaks TLS on a port; undefined: nothing, or there is none. */
+function tlsSetting({ http, servers }: Site, port: number, name: string): readonly string[] | undefined {
+  const server = servers.find(({ block = [] }) =>
+    named(block, "listen").some(({ args }) => portOf(args[0] ?? "") === port && args.includes("ssl")),
+  );
+  return server && [...named(server.block ?? [], name), ...named(http, name)][0]?.args;
+}
+
+/** The file with the certificate that a port shows; undefined: it speaks no TLS. */
+export const certificateFile = (site: Site, port: number): string | undefined =>
+  tlsSetting(site, port, "ssl_certificate")?.[0];
+
+export const refusesOldTls = (site: Site, port: number): boolean =>
+  tlsSetting(site, port, "ssl_protocols")?.includes("TLSv1.2") === false;
+
+/** nginx's own page for what went wrong. */
+export function errorPage(status: number, version: string): Answer {
+  const title = `${status} ${reasonOf(status)}`;
+  const lines = [
+    "<html>",
+    `<head><title>${title}</title></head>`,
+    "<body>",
+    `<center><h1>${title}</h1></center>`,
+    `<hr><center>${version}</center>`,
+    "</body>",
+    "</html>",
+  ];
+  return { status, headers: HTML, body: lines.map((line) => `${line}\r\n`).join("") };
+}
+
+export function answerOf(site: Site, asked: Asked, call: Call): Answer {
+  const answer = route(site, asked, call);
+  return answer.passes === undefined ? served(site.version, answer) : answer;
+}
+
+function route(site: Site, asked: Asked, call: Call): Answer {
+  const server = serverOf(site, asked);
+  if (server === undefined) return errorPage(404, site.version);
+  const own = server.block ?? [];
+  const early = named(own, "return")[0];
+  if (early !== undefined) return returned(site, early, { asked, call, server });
+  const location = locationOf(own, asked.path);
+  return within(
+    site,
+    { asked, call, server },
+    [...(location ? [location.block ?? []] : []), own, site.http],
+    location,
+  );
+}
+
+/** The log that a request goes into. */
+export function accessLogOf(site: Site, asked: Asked): string {
+  const own = serverOf(site, asked)?.block ?? [];
+  const location = locationOf(own, asked.path)?.block ?? [];
+  return argsOf([location, own, site.http], "access_log")?.[0] ?? ACCESS_LOG;
+}
+
+/** A request, and the server that it came to. */
+interface Request {
+  readonly asked: Asked;
+  readonly call: Call;
+  readonly server: Directive;
+  readonly cacheStatus?: string;
+}
+
+const hostOf = ({ headers }: Asked): string => (headers.host ?? "").replace(/:\d+$/, "").toLowerCase();
+
+function serverOf({ servers }: Site, asked: Asked): Directive | undefined {
+  const here = servers.filter((server) => portsOf(server).includes(asked.port));
+  const host = hostOf(asked);
+  const names = (server: Directive): readonly string[] =>
+    named(server.block ?? [], "server_name").flatMap(({ args }) => args);
+  const isDefault = (server: Directive): boolean =>
+    named(server.block ?? [], "listen").some(
+      ({ args }) => portOf(args[0] ?? "") === asked.port && args.includes("default_server"),
+    );
+  return (
+    here.find((server) => names(server).includes(host)) ??
+    here.find((server) =>
+      names(server).some((name) => name.startsWith("*.") && host.endsWith(name.slice(1))),
+    ) ??
+    here.find((server) =>
+      names(server).some((name) => name.endsWith(".*") && host.startsWith(name.slice(0, -1))),
+    ) ??
+    here.find((server) =>
+      names(server).some((name) => name.startsWith("~") && matches(name.slice(1), host)),
+    ) ??
+    here.find(isDefault) ??
+    here[0]
+  );
+}
+
+function matches(pattern: string, text: string, ignoreCase = false): boolean {
+  try {
+    return compileExpression(pattern, ignoreCase).test(text);
+  } catch (e) {
+    if (!(e instanceof ExpressionError)) throw e;
+    return false;
+  }
+}
+
+/** An exact location, else the longest beginning, unless an expression fits and that beginning does not forbid it. */
+function locationOf(block: readonly Directive[], path: string): Directive | undefined {
+  const all = named(block, "location");
+  let longest: Directive | undefined;
+  for (const location of all) {
+    const [kind = "", target = kind] = location.args;
+    if (kind === "=" && target === path) return location;
+    const begins = (location.args.length === 1 || kind === "^~") && path.startsWith(target);
+    if (begins && target.length > (longest?.args.at(-1) ?? "").length) longest = location;
+  }
+  const fitting = all.find(
+    ({ args: [kind = "", target = ""] }) =>
+      (kind === "~" || kind === "~*") && matches(target, path, kind === "~*"),
+  );
+  const found = longest?.args[0] === "^~" ? longest : (fitting ?? longest);
+  return (found?.block && locationOf(found.block, path)) ?? found;
+}
+
+function within(site: Site, request: Request, chain: Chain, location: Directive | undefined): Answer {
+  const { asked, call } = request;
+  const block = chain[0] ?? [];
+  const early = named(block, "return")[0];
+  if (early !== undefined) return returned(site, early, request);
+  if (argsOf(chain, "deny")?.[0] === "all" && argsOf(chain, "allow") === undefined)
+    return errorPage(403, site.version);
+  if (named(block, "stub_status").length > 0) return { status: 200, body: "Active connections: 1 \n" };
+  const pass = named(block, "proxy_pass")[0] ?? named(block, "fastcgi_pass")[0];
+  if (location !== undefined && pass !== undefined) return passed(site, pass, request, location, chain);
+  const headers = addedHeaders(chain, request);
+  const folder = named(block, "alias")[0]?.args[0];
+  const root = expand(folder ?? argsOf(chain, "root")?.[0] ?? "/etc/nginx/html", request);
+  const cut = folder === undefined ? 0 : (location?.args.at(-1) ?? "").length;
+  const index = argsOf(chain, "index") ?? ["index.html"];
+  const look = (path: string): Answer | undefined => {
+    const found = findPage(call.files, root, path.slice(cut) || "/", index);
+    switch (found.kind) {
+      case "page": {
+        const program = scripted(site, request, path.endsWith("/") ? path + baseName(found.path) : path);
+        if (program !== undefined) return program;
+        const type = found.type ?? argsOf(chain, "default_type")?.[0] ?? "text/plain";
+        // Texts are never packed here, and a real browser would believe it: only who asks for no body is told.
+        const isPacked =
+          asked.method === "HEAD" &&
+          argsOf(chain, "gzip")?.[0] === "on" &&
+          asked.headers["accept-encoding"]?.includes("gzip") === true &&
+          ["text/html", ...(argsOf(chain, "gzip_types") ?? [])].includes(type);
+        const form = isPacked ? { "content-encoding": "gzip" } : { "accept-ranges": "bytes" };
+        return {
+          status: 200,
+          headers: { "content-type": type, ...form, ...headers },
+          body: found.text,
+        };
+      }
+      case "slash": {
+        const moved = errorPage(301, site.version);
+        // It names the port at which it listens, not the one that was asked for.
+        const location = `http://${hostOf(asked)}${asked.port === 80 ? "" : `:${asked.port}`}${path}/`;
+        return { ...moved, headers: { ...moved.headers, location } };
+      }
+      case "folder":
+      case "forbidden":
+        return errorPage(403, site.version);
+      case "nothing":
+        return undefined;
+    }
+  };
+  const attempts = named(block, "try_files")[0]?.args ?? [asked.path];
+  for (const attempt of attempts) {
+    if (/^=\d+$/.test(attempt)) return errorPage(Number(attempt.slice(1)), site.version);
+    const [path = ""] = expand(attempt, request).split("?");
+    const answer = (attempt === attempts.at(-1) ? scripted(site, request, path) : undefined) ?? look(path);
+    if (answer !== undefined && (answer.status === 200 || path === asked.path)) return answer;
+  }
+  return errorPage(404, site.version);
+}
+
+/** Where an index or the last of `try_files` leads to a location of FastCGI, that one answers. */
+function scripted(site: Site, request: Request, path: string): Answer | undefined {
+  const own = request.server.block ?? [];
+  const location = locationOf(own, path);
+  const [pass] = named(location?.block ?? [], "fastcgi_pass");
+  if (location === undefined || pass === undefined) return undefined;
+  const asked = { ...request.asked, path };
+  return passed(site, pass, { ...request, asked }, location, [location.block ?? [], own, site.http]);
+}
+
+function scriptOf(request: Request, chain: Chain): string {
+  const given =
+    allOf(chain, "fastcgi_param").findLast(({ args }) => args[0] === "SCRIPT_FILENAME")?.args[1] ?? "";
+  return expand(
+    given.replaceAll(/\$(?:document|realpath)_root/g, () => argsOf(chain, "root")?.[0] ?? ""),
+    request,
+  );
+}
+
+/** A header without a value is left out. */
+const addedHeaders = (chain: Chain, request: Request): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    allOf(chain, "add_header")
+      .map(({ args: [name = "", value = ""] }) => [name.toLowerCase(), expand(value, request)] as const)
+      .filter(([, value]) => value !== ""),
+  );
+
+function returned(site: Site, { args }: Directive, request: Request): Answer {
+  const [first = "", second] = args;
+  const isCode = /^\d{3}$/.test(first);
+  const status = isCode ? Number(first) : 302;
+  const text = expand((isCode ? second : first) ?? "", request);
+  if (text === "") return status < 300 ? { status, body: "" } : errorPage(status, site.version);
+  if (status < 300 || status > 308) return { status, headers: { "content-type": "text/plain" }, body: text };
+  const page = errorPage(status, site.version);
+  return { ...page, headers: { ...page.headers, location: text } };
+}
+
+function passed(site: Site, pass: Directive, request: Request, location: Directive, chain: Chain): Answer {
+  const { asked, call } = request;
+  const target = expand(pass.args[0] ?? "", request);
+  const [, scheme = "http", host = "", path = ""] = /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(target) ?? [];
+  const backends = site.upstreams.get(host) ?? [host];
+  const backend = backends[site.turn++ % backends.length] ?? host;
+  const begin = location.args.at(-1) ?? "";
+  const address = path === "" ? asked.path : path + asked.path.slice(begin.length);
+  const query = asked.text.includes("?") ? asked.text.slice(asked.text.indexOf("?")) : "";
+  const set = named(location.block ?? [], "proxy_set_header").map(
+    ({ args: [name = "", value = ""] }) => [name.toLowerCase(), expand(value, request)] as const,
+  );
+  const key = argsOf(chain, "proxy_cache_key")?.[0] ?? `${scheme}://${host}$request_uri`;
+  const zone = /^(?:GET|HEAD)$/.test(asked.method) ? argsOf(chain, "proxy_cache")?.[0] : undefined;
+  const slot = zone === undefined ? undefined : slotOf(call, site.http, zone, expand(key, request));
+  const added = addedHeaders(chain, { ...request, cacheStatus: slot?.status ?? "" });
+  const sent = (answer: Answer): Answer =>
+    answer.status < 400 ? { ...answer, headers: { ...answer.headers, ...added } } : answer;
+  const isFastCgi = pass.name === "fastcgi_pass";
+  if (slot?.kept !== undefined) return sent(slot.kept);
+  return {
+    status: 200,
+    body: "",
+    passes: {
+      read(_, answer) {
+        if (asked.method === "GET") slot?.keep(answer, allOf(chain, "proxy_cache_valid"));
+        return sent(isFastCgi ? served(site.version, answer) : answer);
+      },
+      url: `${scheme}://${backend}${isFastCgi ? asked.text : address + query}`,
+      headers: isFastCgi
+        ? { ...asked.headers, [SCRIPT_HEADER]: scriptOf(request, chain) }
+        : { ...asked.headers, host, ...Object.fromEntries(set) },
+    },
+    otherwise: (status) => errorPage(status, site.version),
+  };
+}
+
+/** Puts the values of `$name` and `${name}` into a text. */
+function expand(text: string, { asked, call, server, cacheStatus = "" }: Request): string {
+  return text.replaceAll(/\$(?:\{(\w+)\}|(\w+))/g, (all, a?: string, b?: string) => {
+    const name = a ?? b ?? "";
+    if (name.startsWith("http_")) return asked.headers[name.slice(5).replaceAll("_", "-")] ?? "";
+    if (name.startsWith("arg_")) return asked.query[name.slice(4)] ?? "";
+    switch (name) {
+      case "uri":
+      case "document_uri":
+      case "fastcgi_script_name":
+        return asked.path;
+      case "request_uri":
+        return asked.text;
+      case "args":
+      case "query_string":
+        return asked.text.split("?")[1] ?? "";
+      case "is_args":
+        return asked.text.includes("?") ? "?" : "";
+      case "host":
+        return hostOf(asked);
+      case "hostname":
+        return call.context.sandbox.name;
+      case "scheme":
+        return "http";
+      case "remote_addr":
+      case "proxy_add_x_forwarded_for":
+        return asked.ip;
+      case "server_addr":
+        return call.process.ip;
+      case "server_port":
+        return String(asked.port);
+      case "server_name":
+        return named(server.block ?? [], "server_name")[0]?.args[0] ?? "";
+      case "request_method":
+        return asked.method;
+      case "upstream_cache_status":
+        return cacheStatus;
+      default:
+        return all;
+    }
+  });
+}

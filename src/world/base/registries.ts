@@ -1,0 +1,156 @@
+/**
+ * The registries of the world. A name without a slash is one of Docker's official images or does not exist; a name
+ * that is not in the catalogue runs as a stand-in, unless it is a slip of the pen for one that is.
+ */
+import { originOf, type ImageReference } from "../../shared/image-reference";
+import { firstPart } from "../../shared/path";
+import { alpine, debian, type Entry, type InUnknownImages } from "../kit/entry";
+import { isNotPublic, isSlipOfHost } from "../kit/hosts";
+import {
+  imageOfCluster,
+  MIB,
+  namesOfCluster,
+  type Absent,
+  type Image,
+  type Registries,
+} from "../kit/runtime";
+import { toolsIn } from "../kit/shell";
+import { UNKNOWN } from "../kit/stand-in";
+import { isSlip } from "../kit/typos";
+import { hasTag } from "../kit/versions";
+import { OFFICIAL } from "./official";
+
+const LIBRARY = "docker.io/library/";
+
+const withRegistry = (name: string): string => {
+  const slash = name.indexOf("/");
+  if (slash < 0) return LIBRARY + name;
+  return name.slice(0, slash).includes(".") ? name : `docker.io/${name}`;
+};
+
+/** Names that call themselves private, and registries that let nobody in without one. */
+const IS_PRIVATE =
+  /\bprivate\b|privateregistry|^[\w-]+\.azurecr\.io\/|^\d+\.dkr\.ecr\.[\w-]+\.amazonaws\.com\//;
+const HOSTS = (
+  "docker.io registry.k8s.io k8s.gcr.io gcr.io quay.io ghcr.io public.ecr.aws mcr.microsoft.com " +
+  "us-docker.pkg.dev"
+).split(" ");
+
+/** Names that say that there is nothing behind them, and those that documents use for a registry of one's own. */
+const NOTHINGS =
+  "does-?not-?exist|doesnt-?exist|not-?existing|non-?exist(?:ent|ing|ant)|no-?such|not-?found|invalid|wrong|bad|nope";
+const IS_NOTHING = new RegExp(`\\b(?:${NOTHINGS})(?:-?(?:image|repo|tag|app|name))?(?=[/:]|$)`);
+const IS_ANYBODY =
+  /^docker\.io\/(?:my|your|some)-?(?:docker-?(?:hub)?-?)?(?:account|company|id|name|org|repo|user(?:-?name)?)\//;
+/** Accounts of Docker Hub without images: Microsoft took its own away in 2021, and no name has a hyphen. */
+const IS_EMPTY = /^docker\.io\/(?:microsoft|[^/-]*-[^/]*)\//;
+
+/** A product's `images.ts`. */
+export interface ImagesModule {
+  readonly IMAGES: readonly Entry[];
+  readonly IN_UNKNOWN_IMAGES?: InUnknownImages;
+}
+
+interface Catalogue {
+  /** Several entries of one product share a name where old versions are another thing. */
+  readonly byName: ReadonlyMap<string, readonly Entry[]>;
+  /** What is behind a name without a model. */
+  readonly unknown: Image;
+}
+
+function catalogueOf(products: readonly ImagesModule[]): Catalogue {
+  const added: InUnknownImages[] = [
+    UNKNOWN,
+    ...products.flatMap((product) => product.IN_UNKNOWN_IMAGES ?? []),
+  ];
+  const unknown: Image = {
+    ...UNKNOWN,
+    base: [debian],
+    size: 50 * MIB,
+    anything: added.findLast(({ anything }) => anything !== undefined)?.anything ?? UNKNOWN.anything,
+    programs: Object.fromEntries(added.flatMap(({ programs = {} }) => Object.entries(programs))),
+  };
+  const byName = new Map<string, readonly Entry[]>();
+  for (const { IMAGES } of products) {
+    for (const entry of IMAGES)
+      for (const name of entry.names.split(" ").map(withRegistry)) {
+        const known = byName.get(name) ?? [];
+        if (known.some((other) => !IMAGES.includes(other)))
+          throw new Error(`two products have the image ${name}`);
+        byName.set(name, [...known, entry]);
+      }
+  }
+  for (const [names = "", ...ports] of OFFICIAL.split(" ").map((text) => text.split(":")))
+    if (!byName.has(LIBRARY + names))
+      byName.set(LIBRARY + names, [{ ...unknown, names, tags: "*", exposes: ports.map(Number) }]);
+  return { byName, unknown };
+}
+
+const MOST_ANSWERS = 2000;
+
+export function registriesOf(products: readonly ImagesModule[]): Registries {
+  const catalogue = catalogueOf(products);
+  // Finding slips takes a while, and names are asked for again and again.
+  const answers = new Map<string, Image | Absent>();
+  return (reference) => {
+    let answer = answers.get(reference.full);
+    if (answer === undefined) {
+      if (answers.size >= MOST_ANSWERS) answers.clear();
+      answers.set(reference.full, (answer = lookUp(catalogue, reference)));
+    }
+    return answer;
+  };
+}
+
+/** Many images have a version that is made of Alpine Linux: its tags say so. */
+function variant(image: Image, tag: string): Image {
+  const isAlpine = tag.includes("alpine") && image.tools.startsWith("debian");
+  if (!isAlpine) return image;
+  return { ...image, base: [alpine], tools: image.tools === "debian" ? "alpine" : "alpine with curl" };
+}
+
+/** Tags that people expect, and the official images that have none such. */
+const LACKING: readonly (readonly [tag: RegExp, names: string])[] = [
+  [/\balpine/, "busybox cassandra centos debian mariadb mongo mysql ubuntu"],
+  // Their tags name the release: `bookworm`.
+  [/\b(?:debian|ubuntu)\b/, "golang httpd memcached mongo nginx node php postgres python redis ruby"],
+  [/^latest$/, "consul elasticsearch jenkins kibana logstash vault"],
+];
+
+const lacks = (name: string, tag: string): boolean =>
+  LACKING.some(([kind, names]) => kind.test(tag) && names.split(" ").some((one) => LIBRARY + one === name));
+
+const NIXERY = "nixery.dev/";
+
+/** Nixery makes an image of the packages in its name: `nixery.dev/shell/curl/kubectl`. */
+const nixery = (packages: readonly string[]): Image => ({
+  base: [],
+  size: 20 * MIB * packages.length,
+  tools: packages.includes("shell") ? "debian" : "none",
+  more: packages.flatMap((name) => [name.replace(/^kubernetes-/, ""), ...toolsIn(name)]),
+  ...(packages.includes("shell") && { cmd: ["bash"] }),
+});
+
+function lookUp({ byName, unknown }: Catalogue, { repository, tag, full }: ImageReference): Image | Absent {
+  const name = originOf(repository);
+  const entries = byName.get(name);
+  if (entries !== undefined) {
+    const found = entries.find((e) => full.includes("@") || (hasTag(e.tags, tag) && !lacks(name, tag)));
+    return found === undefined ? "no tag" : variant(found, tag);
+  }
+  const own = imageOfCluster(name);
+  if (own !== undefined) return hasTag("*", tag) ? own : "no tag";
+  if (name.startsWith(NIXERY)) return nixery(name.slice(NIXERY.length).split("/"));
+  if (name.startsWith(LIBRARY)) return "no repository";
+  const host = firstPart(name);
+  if (/^(?:localhost|127\.0\.0\.1)(?::|$)/.test(host)) return "nobody there";
+  if (IS_PRIVATE.test(name)) return { ...unknown, isPrivate: true };
+  if (isNotPublic(host.replace(/:\d+$/, ""))) return "no host";
+  if ([IS_NOTHING, IS_ANYBODY, IS_EMPTY].some((kind) => kind.test(name))) return "no repository";
+  if (IS_NOTHING.test(tag)) return "no tag";
+  if (!HOSTS.includes(host) && HOSTS.some((other) => isSlipOfHost(other, host))) return "no host";
+  const known = [...byName.keys(), ...namesOfCluster];
+  if (known.some((other) => isSlip(other, name))) return "no repository";
+  // Whoever calls an image so has put that program into it.
+  return (name.endsWith("/kubectl") ? byName.get(withRegistry("alpine/kubectl"))?.[0] : undefined) ?? unknown;
+}

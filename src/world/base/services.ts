@@ -1,0 +1,59 @@
+/** Sites that answer what is asked: httpbin.org, and those that tell who asks his own address. */
+import { own } from "../../shared/own";
+import type { SiteAnswer } from "../kit/shell";
+
+/** The address that the whole cluster has outside (RFC 5737). */
+const WE = "192.0.2.1";
+
+const MIRRORS_OF_US = ["api.ipify.org", "checkip.amazonaws.com", "icanhazip.com", "ifconfig.me", "ipinfo.io"];
+
+export const SERVICE_HOSTS: readonly string[] = ["httpbin.org", ...MIRRORS_OF_US];
+
+const answer = (status: number, type: string, body: string): SiteAnswer => ({
+  status,
+  headers: { "content-type": type },
+  body,
+});
+
+const json = (value: unknown): SiteAnswer =>
+  answer(200, "application/json", `${JSON.stringify(value, null, 2)}\n`);
+
+const asked = (host: string, path: string): Readonly<Record<string, unknown>> => ({
+  args: Object.fromEntries(
+    [...path.matchAll(/[?&]([^=&#]+)=?([^&#]*)/g)].map(([, name, value]) => [name, value]),
+  ),
+  headers: { Host: host },
+  origin: WE,
+  url: `https://${host}${path}`,
+});
+
+/** Pages of httpbin.org that always say the same. */
+const PAGES: Readonly<Record<string, SiteAnswer>> = {
+  "/": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<title>httpbin.org</title>\n"),
+  "/html": answer(200, "text/html; charset=utf-8", "<!DOCTYPE html>\n<h1>Herman Melville - Moby-Dick</h1>\n"),
+  "/ip": json({ origin: WE }),
+  "/robots.txt": answer(200, "text/plain", "User-agent: *\nDisallow: /deny\n"),
+};
+
+/** A file that an application reads. Among the texts it would make a repository that has nothing else. */
+const NUMBER = "raw.githubusercontent.com/sixeyed/kiamol/master/ch03/numbers/rng";
+
+/** undefined: it is none of these. */
+export function served(host: string, path: string, login: string): SiteAnswer | undefined {
+  if (host + path === NUMBER) return answer(200, "text/plain; charset=utf-8", "42\n");
+  if (MIRRORS_OF_US.includes(host))
+    return host === "ipinfo.io" && !path.startsWith("/ip")
+      ? json({ ip: WE })
+      : answer(200, "text/plain", `${WE}\n`);
+  if (host !== "httpbin.org") return undefined;
+  const page = path.replace(/[?#].*$/, "");
+  const status = /^\/status\/([1-5]\d\d)$/.exec(page)?.[1];
+  if (status !== undefined) return answer(Number(status), "text/html; charset=utf-8", "");
+  const [, user, password] = /^\/basic-auth\/([^/]+)\/(.+)$/.exec(page) ?? [];
+  if (user !== undefined)
+    return login === `${user}:${password}`
+      ? json({ authenticated: true, user })
+      : answer(401, "text/plain", "");
+  if (/^\/(?:get|headers|anything(?:\/.*)?|delay\/\d+)$/.test(page)) return json(asked(host, path));
+  return own(PAGES, page) ?? answer(404, "text/html; charset=utf-8", "<title>404 Not Found</title>\n");
+}

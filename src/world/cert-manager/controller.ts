@@ -1,0 +1,307 @@
+/** cert-manager's controller: makes the certificates that are asked for, where an Issuer can sign here. */
+import { own } from "../../shared/own";
+import {
+  copyWith,
+  decodeBase64,
+  defineResource,
+  encodeBase64,
+  EPOCH_SECONDS,
+  findCondition,
+  formatTime,
+  keyText,
+  newKey,
+  parseGoDuration,
+  parseTime,
+  readCertificate,
+  secrets,
+  serialOf,
+  setCondition,
+  writeCertificate,
+  type ApiObject,
+  type ConditionLike,
+  type KeyKind,
+  type StoredMeta,
+  type Subject,
+} from "../kit/api";
+import { EventRecorder, type RestClient } from "../kit/client";
+import { SECOND, type Kernel, type Task } from "../kit/kernel";
+import { keepForIngresses } from "./ingresses";
+
+/** How often it looks for what has changed. */
+const INTERVAL = 2 * SECOND;
+const HOUR = 3600;
+const QUARTER = 90 * 24 * HOUR;
+
+type Condition = ConditionLike & { readonly observedGeneration?: number | undefined };
+type Issuer = ApiObject & {
+  metadata: StoredMeta;
+  spec?: { readonly selfSigned?: object; readonly ca?: { readonly secretName: string } };
+  status?: { readonly conditions?: readonly Condition[] };
+};
+interface Spec {
+  readonly secretName: string;
+  readonly issuerRef: { readonly name: string; readonly kind?: string };
+  readonly commonName?: string;
+  readonly subject?: Readonly<Record<string, readonly string[] | string>>;
+  readonly dnsNames?: readonly string[];
+  readonly ipAddresses?: readonly string[];
+  readonly emailAddresses?: readonly string[];
+  readonly uris?: readonly string[];
+  readonly duration?: string;
+  readonly renewBefore?: string;
+  readonly renewBeforePercentage?: number;
+  readonly isCA?: boolean;
+  readonly usages?: readonly string[];
+  readonly privateKey?: { readonly algorithm?: string; readonly size?: number };
+  readonly secretTemplate?: {
+    readonly labels?: Record<string, string>;
+    annotations?: Record<string, string>;
+  };
+}
+type Asked = ApiObject & {
+  metadata: StoredMeta;
+  spec?: Spec;
+  status?: {
+    readonly conditions?: readonly Condition[];
+    readonly renewalTime?: string;
+    readonly revision?: number;
+  };
+};
+type Wanted = Asked & { spec: Spec };
+
+/** Who has installed the kind says whether it needs a `spec`. */
+const isComplete = (asked: Asked): asked is Wanted => asked.spec !== undefined;
+
+const CUSTOM = { group: "cert-manager.io", version: "v1" } as const;
+const CERTIFICATES = defineResource<Asked>({
+  ...CUSTOM,
+  namespaced: true,
+  kind: "Certificate",
+  resource: "certificates",
+});
+const ISSUERS = [
+  defineResource<Issuer>({ ...CUSTOM, namespaced: true, kind: "Issuer", resource: "issuers" }),
+  defineResource<Issuer>({ ...CUSTOM, namespaced: false, kind: "ClusterIssuer", resource: "clusterissuers" }),
+] as const;
+
+/** The parts of a subject by their names here. */
+const PARTS: readonly (readonly [field: string, type: string])[] = [
+  ["countries", "C"],
+  ["organizations", "O"],
+  ["organizationalUnits", "OU"],
+  ["localities", "L"],
+  ["provinces", "ST"],
+  ["streetAddresses", "street"],
+  ["serialNumber", "serialNumber"],
+];
+/** Keys by the number of their bits; each size is of one algorithm. */
+const KEYS: Readonly<Record<string, KeyKind>> = {
+  256: "ec:prime256v1",
+  384: "ec:secp384r1",
+  521: "ec:secp521r1",
+  2048: "rsa:2048",
+  4096: "rsa:4096",
+  8192: "rsa:8192",
+};
+
+/** `2160h` or `1h30m` in seconds. */
+function secondsIn(duration: string): number {
+  return Math.floor((parseGoDuration(duration) ?? 0) / SECOND);
+}
+
+/** Seconds until a certificate is renewed: two thirds of its time, unless it says what can be done. */
+function renewedAfter({ renewBefore, renewBeforePercentage = 0 }: Spec, lasts: number): number {
+  const before = renewBefore === undefined ? (lasts * renewBeforePercentage) / 100 : secondsIn(renewBefore);
+  return Math.floor(before > 0 && before < lasts ? lasts - before : (lasts * 2) / 3);
+}
+
+function subjectOf({ subject = {}, commonName }: Wanted["spec"]): Subject {
+  const parts = PARTS.flatMap(([field, type]) =>
+    [own(subject, field) ?? []].flat().map((value) => [type, value] as const),
+  );
+  return commonName === undefined ? parts : [...parts, ["CN", commonName]];
+}
+
+/** Who signs: an authority's certificate, or nobody else. Undefined: it cannot sign here. */
+type Signer = { readonly authority: string | undefined } | undefined;
+
+export class CertManager {
+  readonly #client: RestClient;
+  readonly #kernel: Kernel;
+  readonly #namespace: string;
+  readonly #recorder: EventRecorder;
+
+  constructor(client: RestClient, kernel: Kernel, namespace: string) {
+    this.#client = client;
+    this.#kernel = kernel;
+    this.#namespace = namespace;
+    this.#recorder = new EventRecorder(client, "cert-manager");
+  }
+
+  *run(): Task {
+    for (;;) {
+      const signers = new Map<string, Signer>();
+      for (const def of ISSUERS) {
+        const found = yield* this.#client.list(def, undefined);
+        for (const issuer of found.ok ? found.value.items : []) {
+          const { namespace = "", name } = issuer.metadata;
+          signers.set(`${def.kind}/${namespace}/${name}`, yield* this.#verify(def, issuer));
+        }
+      }
+      const found = yield* this.#client.list(CERTIFICATES, undefined);
+      if (found.ok) yield* keepForIngresses(this.#client, CERTIFICATES, found.value.items);
+      for (const wanted of found.ok ? found.value.items.filter(isComplete) : []) {
+        const { name, kind = "Issuer" } = wanted.spec.issuerRef;
+        const from = kind === "Issuer" ? (wanted.metadata.namespace ?? "") : "";
+        yield* this.#keep(wanted, signers.get(`${kind}/${from}/${name}`));
+      }
+      yield INTERVAL;
+    }
+  }
+
+  /** Says of an Issuer whether it can sign. */
+  *#verify(def: (typeof ISSUERS)[number], issuer: Issuer): Task<Signer> {
+    const { spec = {}, metadata, status } = issuer;
+    let signer: Signer;
+    let says: readonly [reason: string, message?: string];
+    if (spec.selfSigned !== undefined) {
+      signer = { authority: undefined };
+      says = ["IsReady"];
+    } else if (spec.ca === undefined) {
+      says = ["NotSimulated", "here only selfSigned and ca can sign"];
+    } else {
+      const secret = yield* this.#client.get(
+        secrets,
+        metadata.namespace ?? this.#namespace,
+        spec.ca.secretName,
+      );
+      const authority = (secret.ok ? decodeBase64(secret.value.data?.["tls.crt"] ?? "") : undefined) ?? "";
+      if (readCertificate(authority)?.isAuthority === true) {
+        signer = { authority };
+        says = ["KeyPairVerified", "Signing CA verified"];
+      } else if (secret.ok)
+        says = ["ErrInvalidKeyPair", "Error getting keypair for CA issuer: certificate is not a CA"];
+      else says = ["ErrGetKeyPair", `Error getting keypair for CA issuer: ${secret.error.message}`];
+    }
+    const conditions = setCondition(status?.conditions, this.#ready(issuer, signer !== undefined, ...says));
+    if (conditions !== status?.conditions)
+      yield* this.#client.update(def, copyWith(issuer, { status: { ...status, conditions } }), {
+        subresource: "status",
+      });
+    return signer;
+  }
+
+  #ready({ metadata }: Issuer | Wanted, isReady: boolean, reason: string, message?: string): Condition {
+    const lastTransitionTime = formatTime(this.#kernel.now);
+    const status = isReady ? "True" : "False";
+    const said = {
+      type: "Ready",
+      status,
+      reason,
+      lastTransitionTime,
+      observedGeneration: metadata.generation,
+    };
+    return message === undefined ? said : { ...said, message };
+  }
+
+  /** Sees to it that there is a certificate, of what is asked for now, and with time left. */
+  *#keep(wanted: Wanted, signer: Signer): Task {
+    const { metadata, spec, status = {} } = wanted;
+    const known = yield* this.#client.get(secrets, metadata.namespace, spec.secretName);
+    const ready = findCondition(status.conditions, "Ready");
+    const isNew = ready?.status === "True" && ready.observedGeneration === metadata.generation;
+    if (known.ok && isNew && this.#kernel.now < parseTime(status.renewalTime ?? "")) return;
+    const update = (changes: object): Task<unknown> =>
+      this.#client.update(CERTIFICATES, copyWith(wanted, { status: { ...status, ...changes } }), {
+        subresource: "status",
+      });
+    if (signer === undefined) {
+      const why = "Issuing certificate as Secret does not exist";
+      const conditions = setCondition(status.conditions, this.#ready(wanted, false, "DoesNotExist", why));
+      if (conditions !== status.conditions) yield* update({ conditions });
+      return;
+    }
+    const revision = (status.revision ?? 0) + 1;
+    const from = EPOCH_SECONDS + Math.floor(this.#kernel.now / SECOND);
+    const lasts = spec.duration === undefined ? QUARTER : Math.max(HOUR, secondsIn(spec.duration));
+    const data = made(wanted, signer, `${metadata.uid} ${revision}`, from, from + lasts);
+    const { labels, annotations } = spec.secretTemplate ?? {};
+    const about = {
+      "cert-manager.io/certificate-name": metadata.name,
+      "cert-manager.io/common-name": spec.commonName ?? "",
+      "cert-manager.io/alt-names": (spec.dnsNames ?? []).join(","),
+      "cert-manager.io/ip-sans": (spec.ipAddresses ?? []).join(","),
+      "cert-manager.io/issuer-name": spec.issuerRef.name,
+      "cert-manager.io/issuer-kind": spec.issuerRef.kind ?? "Issuer",
+      "cert-manager.io/issuer-group": CUSTOM.group,
+    };
+    const secret = {
+      apiVersion: "v1",
+      kind: "Secret",
+      metadata: {
+        name: spec.secretName,
+        namespace: metadata.namespace ?? "",
+        labels: { ...labels, "controller.cert-manager.io/fao": "true" },
+        annotations: { ...annotations, ...about },
+      },
+      type: "kubernetes.io/tls",
+      data,
+    };
+    const written = known.ok
+      ? yield* this.#client.patch(secrets, metadata.namespace, spec.secretName, {
+          type: "merge",
+          body: secret,
+        })
+      : yield* this.#client.create(secrets, metadata.namespace, secret);
+    if (!written.ok) return;
+    const message = "Certificate is up to date and has not expired";
+    const at = (seconds: number): string => formatTime((seconds - EPOCH_SECONDS) * SECOND);
+    yield* update({
+      conditions: setCondition(status.conditions, this.#ready(wanted, true, "Ready", message)),
+      notBefore: at(from),
+      notAfter: at(from + lasts),
+      renewalTime: at(from + renewedAfter(spec, lasts)),
+      revision,
+    });
+    this.#recorder.event(wanted, "Normal", "Issuing", "The certificate has been successfully issued");
+  }
+}
+
+/** What the Secret holds. */
+function made(
+  { spec }: Wanted,
+  { authority }: NonNullable<Signer>,
+  seed: string,
+  notBefore: number,
+  notAfter: number,
+): Record<string, string> {
+  const { algorithm, size = algorithm === "ECDSA" ? 256 : 2048 } = spec.privateKey ?? {};
+  const key = newKey(own(KEYS, String(size)) ?? "rsa:2048", seed);
+  const by = authority === undefined ? undefined : readCertificate(authority);
+  const subject = subjectOf(spec);
+  const usages = spec.usages ?? ["digital signature", "key encipherment"];
+  const certificate = writeCertificate(
+    {
+      serial: serialOf(key.publicKey),
+      issuer: by?.subject ?? subject,
+      subject,
+      notBefore,
+      notAfter,
+      publicKey: key.publicKey,
+      isAuthority: spec.isCA === true,
+      usages: spec.isCA === true ? [...usages, "cert sign"] : usages,
+      names: {
+        dns: spec.dnsNames ?? [],
+        ips: spec.ipAddresses ?? [],
+        emails: spec.emailAddresses ?? [],
+        uris: spec.uris ?? [],
+      },
+    },
+    by?.publicKey ?? key.publicKey,
+  );
+  return {
+    "ca.crt": encodeBase64(authority ?? certificate),
+    "tls.crt": encodeBase64(certificate),
+    "tls.key": encodeBase64(keyText(key)),
+  };
+}

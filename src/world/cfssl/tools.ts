@@ -1,0 +1,278 @@
+/** `cfssl` and `cfssljson`: an authority for certificates whose papers are JSON. */
+import { resolvePath } from "../../shared/path";
+import { parseJson } from "../../shared/read-json";
+import { isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
+import {
+  EPOCH_SECONDS,
+  isIp,
+  keyText,
+  newKey,
+  NO_NAMES,
+  parseGoDuration,
+  readCertificate,
+  readKey,
+  readRequest,
+  requestText,
+  writeCertificate,
+  type AltNames,
+  type KeyKind,
+  type PrivateKey,
+  type Subject,
+} from "../kit/api";
+import { SECOND, type Task } from "../kit/kernel";
+import { GITHUB, type Release } from "../kit/releases";
+import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const HOUR = 3600;
+const YEAR = 365 * 24 * HOUR;
+const CURVES: Readonly<Record<number, KeyKind>> = {
+  256: "ec:prime256v1",
+  384: "ec:secp384r1",
+  521: "ec:secp521r1",
+};
+
+/** Ends a command: what it says of why. */
+class Refusal extends Error {}
+
+class Paper {
+  readonly io: ShellIo;
+  readonly flags = new Map<string, string>();
+  readonly rest: string[] = [];
+
+  constructor(io: ShellIo) {
+    this.io = io;
+    for (let i = 1; i < io.args.length; i++) {
+      const arg = io.args[i] ?? "";
+      const [, name = "", value] = /^--?([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
+      if (name === "") this.rest.push(arg);
+      else this.flags.set(name, value ?? (name === "initca" ? "true" : (io.args[++i] ?? "")));
+    }
+  }
+
+  note(text: string): void {
+    this.io.err(`[INFO] ${text}\n`);
+  }
+
+  /** A file by its name, or what is piped in for `-`. */
+  *read(name: string | undefined): Task<string> {
+    if (name === undefined || name === "-") return yield* this.io.input.rest();
+    const text = this.io.files.read(resolvePath(this.io.cwd, name));
+    if (text === undefined) throw new Refusal(`open ${name}: no such file or directory`);
+    return text;
+  }
+
+  *json(name: string | undefined): Task<Fields> {
+    try {
+      const value: unknown = parseJson(yield* this.read(name));
+      if (isRecord(value)) return value;
+    } catch (e) {
+      if (e instanceof Refusal) throw e;
+    }
+    throw new Refusal(`failed to parse ${name ?? "-"}: it is no JSON object`);
+  }
+
+  get now(): number {
+    return EPOCH_SECONDS + Math.floor(this.io.process.now / SECOND);
+  }
+
+  answer(parts: Readonly<Record<string, string>>): number {
+    this.io.out(`${JSON.stringify(parts)}\n`);
+    return 0;
+  }
+}
+
+function subjectOf(asked: Fields): Subject {
+  const all = [...recordsIn(asked["names"]), { CN: textIn(asked, "CN") }];
+  return ["C", "ST", "L", "O", "OU", "CN"].flatMap((type) =>
+    all.flatMap((one) => {
+      const text = textIn(one, type);
+      return text === "" ? [] : [[type, text] as const];
+    }),
+  );
+}
+
+const namesOf = (hosts: readonly string[]): AltNames => ({
+  ...NO_NAMES,
+  dns: hosts.filter((host) => !isIp(host) && !host.includes("@")),
+  ips: hosts.filter(isIp),
+  emails: hosts.filter((host) => host.includes("@")),
+});
+
+function makeKey(paper: Paper, asked: Fields): PrivateKey {
+  const { size = 256 } = isRecord(asked["key"]) ? asked["key"] : {};
+  const algo = textIn(asked["key"], "algo") || "ecdsa";
+  paper.note("received CSR");
+  paper.note(`generating key: ${algo}-${Number(size)}`);
+  const kind = algo === "rsa" ? (`rsa:${Number(size)}` as const) : CURVES[Number(size)];
+  if (kind === undefined) throw new Refusal("invalid curve");
+  const { kernel } = paper.io.process;
+  return newKey(kind, `cfssl ${kernel.rng("cfssl").below(1 << 30)}`);
+}
+
+interface Profile {
+  readonly usages: readonly string[];
+  readonly seconds: number;
+  readonly isAuthority: boolean;
+}
+
+/** What a configuration says of how to sign. */
+function* profileOf(paper: Paper): Task<Profile> {
+  const file = paper.flags.get("config");
+  const { signing } = file === undefined ? {} : yield* paper.json(file);
+  const { default: usual, profiles } = isRecord(signing) ? signing : {};
+  const name = paper.flags.get("profile");
+  const own = name === undefined || !isRecord(profiles) ? undefined : profiles[name];
+  if (name !== undefined && file !== undefined && !isRecord(own))
+    throw new Refusal(`{"code":5200,"message":"Invalid or unknown policy"}`);
+  const said = { ...(isRecord(usual) && usual), ...(isRecord(own) && own) };
+  const { usages, ca_constraint: ca } = said;
+  return {
+    usages: usages === undefined ? ["digital signature", "key encipherment", "server auth"] : textsIn(usages),
+    seconds: Math.round((parseGoDuration(textIn(said, "expiry") || "8760h") ?? YEAR * SECOND) / SECOND),
+    isAuthority: isRecord(ca) && ca["is_ca"] === true,
+  };
+}
+
+/** Signs a request with the authority that the flags name. */
+function* signed(paper: Paper, csr: string): Task<string> {
+  const request = readRequest(csr);
+  if (request === undefined) throw new Refusal("failed to decode the certificate request");
+  const authority = readCertificate(yield* paper.read(paper.flags.get("ca") ?? "ca.pem"));
+  const key = readKey(yield* paper.read(paper.flags.get("ca-key") ?? "ca-key.pem"));
+  if (authority === undefined || key === undefined)
+    throw new Refusal("failed to load the authority's certificate or key");
+  const { usages, seconds, isAuthority } = yield* profileOf(paper);
+  const hosts = paper.flags.get("hostname")?.split(",");
+  return write(paper, { ...request, names: hosts === undefined ? request.names : namesOf(hosts) }, key, {
+    issuer: authority.subject,
+    usages: usages.map((usage) => (usage === "signing" ? "digital signature" : usage)),
+    seconds,
+    isAuthority,
+  });
+}
+
+function write(
+  paper: Paper,
+  { subject, publicKey, names }: NonNullable<ReturnType<typeof readRequest>>,
+  signer: PrivateKey,
+  { issuer, usages, seconds, isAuthority }: Profile & { readonly issuer: Subject },
+): string {
+  const bytes = Array.from({ length: 20 }, (_, i) =>
+    i === 0
+      ? 1 + paper.io.process.kernel.rng("cfssl").below(127)
+      : paper.io.process.kernel.rng("cfssl").below(256),
+  );
+  const serial = bytes.map((byte) => byte.toString(16).padStart(2, "0")).join("");
+  paper.note(`signed certificate with serial number ${BigInt(`0x${serial}`)}`);
+  const { now } = paper;
+  const rest = { serial, issuer, subject, publicKey, isAuthority, usages, names };
+  return writeCertificate({ ...rest, notBefore: now, notAfter: now + seconds }, signer.publicKey);
+}
+
+function* genkey(paper: Paper): Task<number> {
+  const asked = yield* paper.json(paper.rest[0]);
+  paper.note("generate received request");
+  const key = makeKey(paper, asked);
+  const csr = requestText({ subject: subjectOf(asked), names: namesOf(textsIn(asked["hosts"])) }, key);
+  paper.note("encoded CSR");
+  return paper.answer({ csr, key: keyText(key) });
+}
+
+function* gencert(paper: Paper): Task<number> {
+  const asked = yield* paper.json(paper.rest[0]);
+  const isFirst = paper.flags.has("initca");
+  if (isFirst) paper.note("generating a new CA key and certificate from CSR");
+  paper.note("generate received request");
+  const key = makeKey(paper, asked);
+  const subject = subjectOf(asked);
+  const names = namesOf(textsIn(asked["hosts"]));
+  const csr = requestText({ subject, names }, key);
+  paper.note("encoded CSR");
+  const expiry = textIn(asked["ca"], "expiry") || "43800h";
+  const seconds = Math.round((parseGoDuration(expiry) ?? 5 * YEAR * SECOND) / SECOND);
+  const own = { issuer: subject, usages: ["cert sign", "crl sign"], seconds, isAuthority: true };
+  const cert = isFirst
+    ? write(paper, { subject, publicKey: key.publicKey, names }, key, own)
+    : yield* signed(paper, csr);
+  return paper.answer({ cert, csr, key: keyText(key) });
+}
+
+function* sign(paper: Paper): Task<number> {
+  const csr = yield* paper.read(paper.rest[0]);
+  return paper.answer({ cert: yield* signed(paper, csr), csr });
+}
+
+const SIGNING = {
+  signing: {
+    default: { expiry: "168h" },
+    profiles: {
+      www: { expiry: "8760h", usages: ["signing", "key encipherment", "server auth"] },
+      client: { expiry: "8760h", usages: ["signing", "key encipherment", "client auth"] },
+    },
+  },
+};
+const REQUEST = {
+  CN: "example.net",
+  hosts: ["example.net", "www.example.net"],
+  key: { algo: "ecdsa", size: 256 },
+  names: [{ C: "US", ST: "CA", L: "San Francisco" }],
+};
+
+const COMMANDS: Readonly<Record<string, (paper: Paper) => Task<number>>> = {
+  genkey,
+  gencert,
+  sign,
+  *"print-defaults"(paper) {
+    yield* [];
+    const shown = { config: SIGNING, csr: REQUEST }[paper.rest[0] ?? ""];
+    paper.io.out(
+      shown === undefined ? "Default configurations: config, csr\n" : `${JSON.stringify(shown, null, 4)}\n`,
+    );
+    return shown === undefined ? 1 : 0;
+  },
+  *version(paper) {
+    yield* [];
+    paper.io.out("Version: 1.6.5\nRuntime: go1.22.0\n");
+    return 0;
+  },
+};
+
+export const cfssl: ShellProgram = function* cfssl(io) {
+  const [command = ""] = io.args;
+  const run = Object.hasOwn(COMMANDS, command) ? COMMANDS[command] : undefined;
+  if (run === undefined) {
+    io.err(`Usage:\nAvailable commands:\n${Object.keys(COMMANDS).join("\n")}\n`);
+    return 1;
+  }
+  try {
+    return yield* run(new Paper(io));
+  } catch (e) {
+    if (!(e instanceof Refusal)) throw e;
+    io.err(`${e.message}\n`);
+    return 1;
+  }
+};
+
+/** `cfssljson -bare server`: what is piped in becomes files. */
+export const cfssljson: ShellProgram = function* cfssljson(io) {
+  const name = io.args.findLast((arg) => !arg.startsWith("-")) ?? "cert";
+  const text = yield* io.input.rest();
+  let parts: unknown;
+  try {
+    parts = parseJson(text);
+  } catch {
+    // Nothing came, or no JSON.
+  }
+  if (!isRecord(parts)) return io.complain("Failed to parse input: unexpected end of JSON input");
+  for (const [part, end] of Object.entries({ cert: ".pem", key: "-key.pem", csr: ".csr" }))
+    if (typeof parts[part] === "string") io.files.write(resolvePath(io.cwd, name + end), parts[part]);
+  return 0;
+};
+
+export const TOOLS: Readonly<Record<string, Tool>> = { cfssl: { run: cfssl }, cfssljson: { run: cfssljson } };
+
+export const RELEASES: readonly Release[] = [
+  { address: new RegExp(`${GITHUB}(?<name>cfssl(?:json)?)_[\\d.]+_linux_(?:amd|arm)64$`) },
+];

@@ -1,0 +1,84 @@
+/** cilium: installs the chart, as the real one does, and says how its pods fare. */
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import { MINUTE, SECOND, type Task } from "../kit/kernel";
+import { archiveAtGitHub, type Release } from "../kit/releases";
+import { misused, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
+
+const CLI = "v0.18.9";
+const PARTS = [
+  ["Cilium", "DaemonSet", "cilium"],
+  ["Operator", "Deployment", "cilium-operator"],
+  ["Envoy DaemonSet", "DaemonSet", "cilium-envoy"],
+] as const;
+
+interface Part {
+  readonly wanted: number;
+  readonly ready: number;
+  readonly image: string;
+}
+
+function* partOf(io: ShellIo, kind: string, name: string): Task<Part | undefined> {
+  const found = readJson(yield* io.output(`kubectl get ${kind} ${name} -n kube-system -o json 2>/dev/null`));
+  if (found === undefined) return undefined;
+  const count = (...paths: readonly string[]): number =>
+    Number(paths.map((path) => at(found, path)).find(Boolean) ?? 0);
+  return {
+    wanted: count("spec.replicas", "status.desiredNumberScheduled"),
+    ready: count("status.readyReplicas", "status.numberReady"),
+    image: textIn(recordsIn(at(found, "spec.template.spec.containers"))[0], "image"),
+  };
+}
+
+const isWell = (part: Part | undefined): boolean =>
+  part !== undefined && part.wanted > 0 && part.ready >= part.wanted;
+
+function* status(io: ShellIo): Task<number> {
+  const end = io.process.now + (io.args.includes("--wait") ? 5 * MINUTE : 0);
+  const parts: (Part | undefined)[] = [];
+  for (; ; yield 2 * SECOND) {
+    for (const [i, [, kind, name]] of PARTS.entries()) parts[i] = yield* partOf(io, kind, name);
+    if (parts.every(isWell) || io.process.now >= end) break;
+  }
+  for (const [i, [title]] of PARTS.entries())
+    io.out(`${`${title}:`.padEnd(20)}${isWell(parts[i]) ? "OK" : "1 errors"}\n`);
+  io.out("Hubble Relay:       disabled\nClusterMesh:        disabled\n\n");
+  for (const [i, [, kind, name]] of PARTS.entries()) {
+    const { wanted, ready } = parts[i] ?? {};
+    const counts = `Desired: ${wanted}, Ready: ${ready}/${wanted}, Available: ${ready}/${wanted}`;
+    io.out(`${kind.padEnd(23)}${name.padEnd(25)}${wanted === undefined ? "not found" : counts}\n`);
+  }
+  return parts.every(isWell) ? 0 : 1;
+}
+
+export function* cilium(io: ShellIo): Task<number> {
+  const [verb, ...rest] = io.args;
+  if (verb === "status") return yield* status(io);
+  if (verb === "uninstall") return yield* io.runLine("helm uninstall cilium -n kube-system >/dev/null");
+  if (verb !== "install" && verb !== "version")
+    return misused(io, "Here: cilium install, status, uninstall, version");
+  if (verb === "install") {
+    const words = [
+      "install",
+      "cilium",
+      "cilium",
+      "--repo",
+      "https://helm.cilium.io",
+      "-n",
+      "kube-system",
+      ...rest,
+    ];
+    if ((yield* io.runLine(`helm ${words.map(quotedForShell).join(" ")} >/dev/null`)) !== 0) return 1;
+  }
+  const running = (yield* partOf(io, "DaemonSet", "cilium"))?.image.replace(/^.*:v/, "");
+  if (verb === "install") io.out(`ℹ️  Using Cilium version ${running}\n`);
+  else
+    io.out(
+      `cilium-cli: ${CLI}\n${rest.includes("--client") ? "" : `cilium image (running): ${running ?? "unknown"}\n`}`,
+    );
+  return 0;
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { cilium: { run: cilium } };
+
+export const RELEASES: readonly Release[] = [archiveAtGitHub("cilium")];

@@ -1,0 +1,95 @@
+/** cluster-proportional-autoscaler: keeps as many replicas of the DNS, say, as the cluster's size asks for. */
+import { isRecord, listIn } from "../../shared/record";
+import { configMaps, deployments, milliValue, nodes as NODES, replicaSets, statefulSets } from "../kit/api";
+import { isNotFound, resourcePath, type RestClient } from "../kit/client";
+import { controllerImage } from "../kit/controller-image";
+import type { Entry } from "../kit/entry";
+import { SECOND, type Task } from "../kit/kernel";
+import { numberAt } from "../kit/operands";
+import type { Call } from "../kit/runtime";
+
+export const PROPORTIONAL = "cluster-proportional-autoscaler";
+
+const KINDS = [deployments, replicaSets, statefulSets];
+
+/** How often it looks at the cluster and at what it is told. */
+const INTERVAL = 10 * SECOND;
+
+function parsed(text: string | undefined): unknown {
+  try {
+    return JSON.parse(text ?? "");
+  } catch {
+    return undefined;
+  }
+}
+
+/** So many for each step that the cluster is up: `[[1, 1], [64, 3]]`. */
+function step(steps: unknown, size: number): number {
+  return listIn(steps).reduce<number>((most, one) => {
+    const [from, replicas] = listIn(one).map(Number);
+    return from !== undefined && from <= size ? Math.max(most, replicas ?? 0) : most;
+  }, 0);
+}
+
+/** How many there are to be; undefined: nobody says so in words that it knows. */
+function wanted(data: Readonly<Record<string, string>>, nodes: number, cores: number): number | undefined {
+  const linear = parsed(data["linear"]);
+  if (isRecord(linear)) {
+    const per = (key: string, size: number): number => Math.ceil(size / numberAt(linear, key, Infinity));
+    const safe = linear["preventSinglePointFailure"] === true && nodes > 1 ? 2 : 1;
+    const least = Math.max(numberAt(linear, "min", 1), safe);
+    const replicas = Math.max(per("coresPerReplica", cores), per("nodesPerReplica", nodes), least);
+    return Math.min(replicas, numberAt(linear, "max", Infinity));
+  }
+  const ladder = parsed(data["ladder"]);
+  if (!isRecord(ladder)) return undefined;
+  return Math.max(step(ladder["coresToReplicas"], cores), step(ladder["nodesToReplicas"], nodes));
+}
+
+/** Reads a scale, or writes it; undefined: it may not, or there is none. */
+function* ask(client: RestClient, path: string, body?: object): Task<unknown> {
+  const method = body === undefined ? "GET" : "PUT";
+  const headers = { accept: "application/json", "content-type": "application/json" };
+  const answer = yield* client.raw({ method, path, query: {}, headers, body }, { quiet: body === undefined });
+  return answer.ok && answer.value.status < 300 ? answer.value.body : undefined;
+}
+
+export function* proportional(client: RestClient, { words, context, err }: Call): Task {
+  const flag = (name: string, usual = ""): string =>
+    words.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? usual;
+  const namespace = flag("namespace", context.sandbox.namespace);
+  const name = flag("configmap", PROPORTIONAL);
+  const [kind = "", target = ""] = flag("target").split("/");
+  const def = KINDS.find((one) => one.kind.toLowerCase() === kind.toLowerCase()) ?? deployments;
+  const path = resourcePath(def, namespace, target, "scale");
+  for (;;) {
+    const told = yield* client.get(configMaps, namespace, name, { quiet: true });
+    if (!told.ok && isNotFound(told.error)) {
+      const usual = parsed(flag("default-params"));
+      const data = Object.fromEntries(
+        Object.entries(isRecord(usual) ? usual : {}).map(([key, value]) => [key, JSON.stringify(value)]),
+      );
+      const made = { apiVersion: "v1", kind: "ConfigMap", metadata: { name, namespace }, data };
+      const created = yield* client.create(configMaps, namespace, made);
+      if (created.ok) continue;
+      err(`configmap "${name}": ${created.error.message}\n`);
+    }
+    const listed = yield* client.list(NODES, undefined, { quiet: true });
+    if (told.ok && listed.ok) {
+      const data = told.value.data ?? {};
+      const all = parsed(data["linear"]);
+      const even = isRecord(all) && all["includeUnschedulableNodes"] === true;
+      const nodes = listed.value.items.filter(({ spec }) => even || spec.unschedulable !== true);
+      const cores = nodes.reduce((sum, { status }) => sum + milliValue(status.capacity?.["cpu"] ?? "0"), 0);
+      const replicas = wanted(data, nodes.length, cores / 1000);
+      const scale = yield* ask(client, path);
+      if (replicas !== undefined && isRecord(scale) && numberAt(scale, "spec.replicas", 0) !== replicas)
+        yield* ask(client, path, { ...scale, spec: { replicas } });
+    }
+    yield INTERVAL;
+  }
+}
+
+export const IMAGES: readonly Entry[] = [
+  controllerImage(`registry.k8s.io/cpa/${PROPORTIONAL}`, proportional),
+];

@@ -1,0 +1,195 @@
+/** The applications of well-known video courses: pages that rest on a database, or on each other. */
+import { own } from "../../shared/own";
+import { baseName } from "../../shared/path";
+import { nginxWith } from "../base/nginx/images";
+import { html, JSON_TYPE, later, NO_HTTP, plain } from "../kit/answers";
+import { alpine, debian, ordinary, type Entry } from "../kit/entry";
+import { MS, SECOND, type Task } from "../kit/kernel";
+import { isOpen } from "../kit/probes";
+import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { dateText, unixTime } from "../kit/shell";
+import { hello } from "../kit/web-app";
+import { profile } from "../mongodb/applications";
+import { MONGO } from "../mongodb/server";
+import { MYSQL } from "../sql-databases/mysql";
+import { POSTGRES } from "../sql-databases/psql";
+import { ask } from "../sql-databases/talk";
+import { FIBONACCI } from "./fibonacci";
+
+/** A program of Express with one page. */
+function express(call: Call, page: () => Answer): Task<number> {
+  const answer = ({ path }: Asked): Answer => (path === "/" ? page() : html(`Cannot GET ${path}\n`, 404));
+  const serving = { ports: [3000], latency: [300, 2000], cpuPerRequest: 500, answer } as const;
+  const voice = { start: () => ["Example app listening at http://:::3000"] };
+  return behave(ordinary({ startup: SECOND / 5, memoryBytes: 30 * MIB, serving, voice }), call);
+}
+
+/** Counts its visitors in MySQL. It connects once: if nobody is there then, the first visitor is its end. */
+function* visitors(call: Call): Task<number> {
+  const [host = "localhost", user = "", password, database = ""] = [
+    "HOST",
+    "USER",
+    "PASSWORD",
+    "DATABASE",
+  ].map((name) => call.variables.get(`MYSQL_${name}`));
+  const login = { host, port: MYSQL, user, password, database };
+  const columns = "id INT NOT NULL PRIMARY KEY AUTO_INCREMENT, ts BIGINT";
+  const first = yield* ask(call, login, `CREATE TABLE IF NOT EXISTS visits (${columns})`);
+  const why =
+    typeof first === "string" ? `${first === "unknown" ? "ENOTFOUND" : "ECONNREFUSED"} ${host}` : first.error;
+  call.out(why === undefined ? "Connection to db established\n" : `Error connecting to db:  Error: ${why}\n`);
+  function* visit(): Task<Answer> {
+    if (why === undefined) {
+      yield* ask(call, login, `INSERT INTO visits (ts) VALUES (${Math.floor(call.process.now / 1000)})`);
+      const last = yield* ask(call, login, "SELECT MAX(id) FROM visits");
+      const id = typeof last === "string" ? undefined : last.rows?.[0]?.[0];
+      if (id !== undefined) return html(`Hello World! You are visitor number ${id}`);
+    }
+    call.err("Error: Can't add new command when connection is in closed state\n");
+    call.process.exit(1, "Error");
+    return NO_HTTP;
+  }
+  return yield* express(call, () => later(visit));
+}
+
+const demo: Executable = (call) => {
+  if (baseName(call.words[1] ?? "") === "index-db.js") return visitors(call);
+  return express(call, () => html(versionOf(call.context, "1") === "2" ? "Hello World v2!" : "Hello World!"));
+};
+
+/** Says its text, and after it that of the next one. */
+function chained(_: Asked, { variables }: Call): Answer {
+  const [text = "", next = "", latency] = ["TEXT", "NEXT", "LATENCY"].map((name) => variables.get(name));
+  const wait = (Number(latency) || 0) * SECOND;
+  if (text === "" || next === "") return { ...plain(text || "set env TEXT to display something"), wait };
+  const url = `http://${next}/`;
+  const passes = {
+    url,
+    headers: {},
+    timeout: 30 * SECOND,
+    read: (body: string) => plain(`${text} ${body}\n`),
+  };
+  return { ...plain(""), wait, passes, otherwise: () => plain(`Couldn't connect to ${url}`) };
+}
+
+const WORDS: Readonly<Record<string, readonly string[]>> = {
+  noun: ["cloud", "whale", "pod", "harbour"],
+  verb: ["sails", "watches", "drains", "lifts"],
+  adjective: ["a calm", "the blue", "a ready", "the old"],
+};
+
+/** Wordsmith: a page, which asks for words, which come from PostgreSQL. */
+function word({ path }: Asked, call: Call): Answer {
+  const some = own(WORDS, path.slice(1));
+  if (some === undefined) return plain("Not Found", 404);
+  return later(function* pick() {
+    if (!(yield* isOpen(call, "db", POSTGRES))) return plain("The connection attempt failed.\n", 500);
+    const body = JSON.stringify({ word: some[call.process.kernel.rng("programs").below(some.length)] });
+    return { status: 200, headers: JSON_TYPE, body };
+  });
+}
+
+const sentence = ({ path }: Asked): Answer =>
+  path.startsWith("/words/")
+    ? { ...plain(""), passes: { url: `http://words:8080${path.slice("/words".length)}` } }
+    : html("<html>\n<head><title>Wordsmith</title></head>\n</html>\n");
+
+/** Begins only when it reaches its MongoDB. */
+const goDemo: Executable = function* (call) {
+  const hosts = (call.variables.get("DB") ?? "localhost").split(",");
+  const end = call.process.now + 10 * SECOND;
+  for (
+    let at = 0;
+    !(yield* isOpen(call, hosts[at % hosts.length]?.replace(/:\d+$/, "") ?? "", MONGO));
+    at++
+  ) {
+    if (call.process.now > end) {
+      call.err("panic: no reachable servers\n");
+      return 2;
+    }
+    yield SECOND / 2;
+  }
+  return yield* call.run(["server"]);
+};
+
+const greeting = ({ path, query }: Asked): Answer =>
+  /^\/demo\/(?:hello|person|random-error)$|^\/metrics$/.test(path)
+    ? { ...plain("hello, world!\n"), wait: (Number(query["delay"]) || 0) * MS }
+    : plain("404 page not found\n", 404);
+
+const MOSQUITTO_CONF = "/mosquitto/config/mosquitto.conf";
+
+/** A broker that is there, and reads where it listens: it passes no messages. */
+const mosquitto: Executable = function* (call) {
+  const path = call.words.find((_, i) => call.words[i - 1] === "-c");
+  const settings = path === undefined ? "" : call.files.read(path);
+  if (settings === undefined) {
+    call.err(`Error: Unable to open config file ${path}.\n`);
+    return 3;
+  }
+  const named = [...settings.matchAll(/^\s*(?:listener|port)\s+(\d+)/gm)].map(([, port]) => Number(port));
+  const ports = named.length === 0 ? [1883] : named;
+  const said = [
+    `mosquitto version ${versionOf(call.context, "2.0.22")} starting`,
+    path === undefined ? "Using default config." : `Config loaded from ${path}.`,
+    ...ports.map((port) => `Opening ipv4 listen socket on port ${port}.`),
+  ];
+  const serving = { ports, latency: [200, 500], cpuPerRequest: 100, answer: () => NO_HTTP } as const;
+  return yield* behave(ordinary({ memoryBytes: 2 * MIB, serving, voice: { start: () => said } }), call);
+};
+
+export const VIDEO_COURSES: readonly Entry[] = [
+  ...FIBONACCI,
+  {
+    names: "wardviaene/k8s-demo",
+    tags: "*",
+    base: [debian],
+    size: 250 * MIB,
+    tools: "debian with curl",
+    more: ["ps"],
+    folder: "/app",
+    files: Object.fromEntries(
+      ["index.js", "index-db.js", "package.json"].map((name) => [`/app/${name}`, ""]),
+    ),
+    cmd: ["npm", "start"],
+    programs: { npm: demo, node: demo },
+  },
+  hello("vfarcic/go-demo-2 vfarcic/go-demo-3 vfarcic/go-demo-5", "*", {
+    port: 8080,
+    answer: greeting,
+    image: { entrypoint: [], cmd: ["go-demo"], programs: { "go-demo": goDemo } },
+  }),
+  hello("jpetazzo/wordsmith-web dockersamples/k8s-wordsmith-web", "*", { port: 80, answer: sentence }),
+  hello("jpetazzo/wordsmith-words dockersamples/k8s-wordsmith-api", "*", { port: 8080, answer: word }),
+  hello("wdenniss/timeserver", "*", {
+    port: 80,
+    size: 350,
+    tools: "debian with curl",
+    answer: (_, { process }) => plain(dateText(unixTime(process.now), "The time is %-I:%M %p, UTC.\n")),
+  }),
+  ...["cheddar", "stilton", "wensleydale"].map((cheese) =>
+    nginxWith("bretfisher/cheese errm/cheese", `=${cheese}`, {
+      "/usr/share/nginx/html/index.html": `<html>\n<body>\n<h1>${cheese}</h1>\n</body>\n</html>\n`,
+    }),
+  ),
+  hello("wardviaene/http-echo", "*", { port: 8080, answer: chained }),
+  hello("nanajanashia/k8s-demo-app", "*", {
+    port: 3000,
+    size: 50,
+    more: { voice: { start: () => ["app listening on port 3000!"] } },
+    answer: profile,
+  }),
+  {
+    names: "eclipse-mosquitto",
+    tags: "*",
+    base: [alpine],
+    size: 2 * MIB,
+    tools: "alpine",
+    exposes: [1883],
+    files: {
+      [MOSQUITTO_CONF]: "# Config file for mosquitto\n#\n# All that is not said here has its default.\n",
+    },
+    cmd: ["/usr/sbin/mosquitto", "-c", MOSQUITTO_CONF],
+    programs: { mosquitto },
+  },
+];

@@ -1,0 +1,74 @@
+/** The image `registry`: keeps the manifests that are pushed to it, and says which it has. It may want a login. */
+import { compareText } from "../../shared/compare";
+import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
+import { isLetIn } from "../kit/api";
+import { alpine, ordinary, type Entry } from "../kit/entry";
+import { MS, type Task } from "../kit/kernel";
+import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { FileError } from "../kit/shell";
+
+/** A file for each image, called `REPOSITORY:TAG`. */
+const FOLDER = "/var/lib/registry/manifests";
+
+const json = (value: object, status = 200): Answer => ({
+  status,
+  headers: JSON_TYPE,
+  body: `${JSON.stringify(value)}\n`,
+});
+
+function answer(asked: Asked, { files, variables }: Call): Answer {
+  const { path, method, headers } = asked;
+  const set = (name: string): string | undefined => variables.get(`REGISTRY_AUTH_HTPASSWD_${name}`);
+  const logins = set("PATH");
+  if (logins !== undefined && path !== "/" && !isLetIn(files.read(logins) ?? "", headers["authorization"]))
+    return {
+      ...json({ errors: [{ code: "UNAUTHORIZED", message: "authentication required" }] }, 401),
+      headers: { ...JSON_TYPE, "www-authenticate": `Basic realm="${set("REALM") ?? ""}"` },
+    };
+  const kept = (files.list(FOLDER) ?? []).map((file) => file.replaceAll("+", "/").split(":"));
+  if (path === "/") return plain("");
+  if (/^\/v2\/?$/.test(path)) return json({});
+  if (path === "/v2/_catalog")
+    return json({ repositories: [...new Set(kept.map(([name = ""]) => name))].sort(compareText) });
+  const [, name, tag] = /^\/v2\/([\w./-]+)\/(?:tags\/list|manifests\/([\w.-]+))$/.exec(path) ?? [];
+  if (name === undefined) return plain("404 page not found\n", 404);
+  const tags = kept.filter(([one]) => one === name).map(([, one]) => one);
+  if (tag === undefined)
+    return tags.length > 0 ? json({ name, tags }) : json({ errors: [{ code: "NAME_UNKNOWN" }] }, 404);
+  const file = `${FOLDER}/${name.replaceAll("/", "+")}:${tag}`;
+  if (method !== "PUT") {
+    const body = files.read(file);
+    return body === undefined ? json({ errors: [{ code: "MANIFEST_UNKNOWN" }] }, 404) : { ...json({}), body };
+  }
+  try {
+    files.write(file, bodyOf(asked));
+    return plain("", 201);
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+    return json({ errors: [{ code: "UNKNOWN", detail: e.message }] }, 500);
+  }
+}
+
+function registry(call: Call): Task<number> {
+  const port = Number(/:(\d+)$/.exec(call.variables.get("REGISTRY_HTTP_ADDR") ?? "")?.[1] ?? 5000);
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer,
+  } as const;
+  return behave(ordinary({ memoryBytes: 14 * MIB, serving }), call);
+}
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "registry",
+    tags: "*",
+    base: [alpine],
+    size: 7 * MIB,
+    tools: "alpine",
+    entrypoint: ["/entrypoint.sh"],
+    programs: { registry, "entrypoint.sh": registry },
+  },
+];

@@ -1,0 +1,94 @@
+/** Docker's voting app: a page puts votes into redis, a worker takes them to PostgreSQL, another page counts them. */
+import { escapedMarkup } from "../../shared/markup";
+import { readJson } from "../../shared/read-json";
+import { textIn } from "../../shared/record";
+import { bodyOf, html, later, newId } from "../kit/answers";
+import { runs, type Entry } from "../kit/entry";
+import { button } from "../kit/forms";
+import { SECOND, type Task } from "../kit/kernel";
+import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import { front, page } from "../kit/web-app";
+import { askRedis, command } from "../redis/images";
+import type { Reply } from "../sql-databases/place";
+import { POSTGRES } from "../sql-databases/psql";
+import { ask } from "../sql-databases/talk";
+
+const QUEUE = "votes";
+const TABLE =
+  "CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)";
+
+const namesOf = (part: string): string =>
+  ["dockersamples", "kodekloud"].map((owner) => `${owner}/examplevotingapp_${part}`).join(" ");
+
+/** undefined: no database lets it in. Its name and password are the same everywhere. */
+function* sql(call: Call, statement: string): Task<Reply | undefined> {
+  const login = { host: "db", port: POSTGRES, user: "postgres", password: "postgres", database: "postgres" };
+  const reply = yield* ask(call, login, statement);
+  return typeof reply === "string" || reply.refused === true ? undefined : reply;
+}
+
+function vote(asked: Asked, { context, process, variables }: Call): Answer {
+  const voter =
+    /\bvoter_id=(\w+)/.exec(asked.headers["cookie"] ?? "")?.[1] ?? newId(process, "voters").slice(-12);
+  const [a, b] = [variables.get("OPTION_A") ?? "Cats", variables.get("OPTION_B") ?? "Dogs"];
+  const title = escapedMarkup(`${a} vs ${b}!`);
+  const form = `<form method="POST">${button("vote", "a", a)} ${button("vote", "b", b)}</form>`;
+  const shown = page(title, `${form}\nProcessed by container ID ${context.sandbox.name}`);
+  const answer = { ...shown, headers: { ...shown.headers, "set-cookie": `voter_id=${voter}; Path=/` } };
+  if (asked.method !== "POST") return answer;
+  const chosen = /(?:^|&)vote=(\w+)/.exec(bodyOf(asked))?.[1];
+  if (chosen === undefined) return html("<h1>Bad Request</h1>\n", 400);
+  const words = ["RPUSH", QUEUE, JSON.stringify({ voter_id: voter, vote: chosen })];
+  // redis answers with the length of its list.
+  const read = (reply: string): Answer =>
+    typeof readJson(reply) === "number" ? answer : html("<h1>Internal Server Error</h1>\n", 500);
+  return { ...answer, passes: { ...command("redis", words), read } };
+}
+
+/** The page has at once what its script would be sent. */
+function* result(call: Call): Task<Answer> {
+  const votes = ((yield* sql(call, "SELECT vote FROM votes"))?.rows ?? []).flat();
+  const share = (option: string): string =>
+    `${((100 * votes.filter((one) => one === option).length) / votes.length).toFixed(1)}%`;
+  const count = `${votes.length} ${votes.length === 1 ? "vote" : "votes"}`;
+  const said = votes.length === 0 ? "No votes yet" : `Cats ${share("a")}, Dogs ${share("b")}, ${count}`;
+  return page("Cats vs Dogs -- Result", said);
+}
+
+const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
+
+const worker: Executable = function* (call) {
+  for (;;) {
+    for (; (yield* sql(call, TABLE)) === undefined; yield SECOND) call.err("Waiting for db\n");
+    call.err("Connected to db\n");
+    for (; (yield* askRedis(call, "redis", ["PING"])) === undefined; yield SECOND)
+      call.err("Waiting for redis\n");
+    call.err("Connecting to redis\n");
+    yield* work(call);
+  }
+};
+
+/** Until one of the two does not answer. Who votes again changes their vote. */
+function* work(call: Call): Task {
+  for (;;) {
+    const taken = yield* askRedis(call, "redis", ["LPOP", QUEUE]);
+    if (taken === undefined) return;
+    if (typeof taken !== "string") {
+      yield SECOND;
+      continue;
+    }
+    const [voter = "", chosen = ""] = ["voter_id", "vote"].map((name) =>
+      quoted(textIn(readJson(taken), name)),
+    );
+    call.out(`Processing vote for ${chosen} by ${voter}\n`);
+    yield* sql(call, `DELETE FROM votes WHERE id = ${voter}`);
+    const reply = yield* sql(call, `INSERT INTO votes (id, vote) VALUES (${voter}, ${chosen})`);
+    if (reply === undefined || reply.error !== undefined) return;
+  }
+}
+
+export const IMAGES: readonly Entry[] = [
+  front(namesOf("vote"), { port: 80, answer: vote }),
+  front(namesOf("result"), { port: 80, answer: (_, call) => later(() => result(call)) }),
+  runs(namesOf("worker"), "*", "worker", worker),
+];

@@ -1,0 +1,244 @@
+/** `docker build`: an image from a Dockerfile and a folder. */
+import { parseImageReference } from "../../shared/image-reference";
+import { resolvePath } from "../../shared/path";
+import { loadImage } from "../kit/containerd";
+import type { Task } from "../kit/kernel";
+import { findImage, imageOf, layersOf, PATH, type Image, type ImageRecord } from "../kit/runtime";
+import { goOptions, type ShellIo } from "../kit/shell";
+import {
+  argumentsIn,
+  commandIn,
+  filledIn,
+  listIn,
+  pairsIn,
+  readDockerfile,
+  wordsIn,
+  type Instruction,
+} from "./dockerfile";
+import { runtimeOf } from "./engine";
+import { imageNamed, loadOnNodes, saveImages, UNNAMED } from "./image-commands";
+import { filesOfContext, filesOfStage, nothing, type Source } from "./sources";
+import { Stage } from "./stage";
+import { copyStep, runStep } from "./steps";
+
+const LONG = {
+  tag: "t",
+  file: "f",
+  "build-arg": "b",
+  target: "T",
+  output: "o",
+  platform: "p",
+  progress: "p",
+  label: "p",
+  "log-level": "p",
+  format: "p",
+  network: "p",
+  "no-cache": "0",
+  pull: "0",
+  quiet: "q",
+  load: "0",
+  push: "P",
+  rm: "0",
+};
+
+export function* build(io: ShellIo, args: readonly string[]): Task<number> {
+  const given = goOptions(args, { flags: "qP0", values: "tfbTop", long: LONG });
+  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  const [place] = given.rest;
+  if (place === undefined) {
+    io.err(`ERROR: ${io.name}: 'docker buildx build' requires 1 argument\n`.replaceAll("docker", io.name));
+    return 1;
+  }
+  const context = place === "-" ? "/" : resolvePath(io.cwd, place);
+  const fail = (why: string): number => {
+    io.err(io.name === "podman" ? `Error: ${why}\n` : `ERROR: failed to build: failed to solve: ${why}\n`);
+    return 1;
+  };
+  const named = place === "-" ? "-" : given.value("f");
+  const file = [
+    named === undefined ? [] : resolvePath(io.cwd, named),
+    `${context}/Dockerfile`,
+    `${context}/Containerfile`,
+  ]
+    .flat()
+    .find((path, i) => io.files.isFile(path) || (i === 0 && named !== undefined));
+  const text = named === "-" ? yield* io.input.rest() : file === undefined ? undefined : io.files.read(file);
+  if (text === undefined)
+    return fail(`failed to read dockerfile: open ${named ?? "Dockerfile"}: no such file or directory`);
+  const instructions = readDockerfile(text);
+  if (typeof instructions === "string")
+    return fail(`dockerfile parse error: unknown instruction: ${instructions.split(/\s/)[0]}`);
+  const said = given.all("b").map((pair) => {
+    const [name = "", ...value] = pair.split("=");
+    return [name, value.length > 0 ? value.join("=") : (io.env.get(name) ?? "")] as const;
+  });
+  const told = given.has("q") ? { ...io, err: () => undefined } : io;
+  const files = place === "-" ? nothing() : filesOfContext(io.files, context);
+  const made = yield* follow(told, instructions, { files, folder: context }, new Map(said), given.value("T"));
+  if (typeof made === "string") return fail(made);
+  const names = given.all("t");
+  const local = io.name === "podman" ? "localhost/" : "";
+  const records: ImageRecord[] = [];
+  for (const name of names.length > 0 ? names : [`${local || "docker.io/library/"}${UNNAMED}`]) {
+    const whole = local !== "" && !/^[^/]*[.:][^/]*\/|^localhost\//.test(name) ? local + name : name;
+    if (parseImageReference(whole) === undefined)
+      return fail(`invalid tag "${name}": invalid reference format`);
+    const record = made.record(whole);
+    records.push(record);
+    loadImage(io.process.host, record);
+    // After `eval $(minikube docker-env)` it is built where pods run.
+    if (io.env.has("MINIKUBE_ACTIVE_DOCKERD")) loadOnNodes(io, [record.reference]);
+    told.err(
+      io.name === "podman"
+        ? `Successfully tagged ${record.reference}\n`
+        : ` => => naming to ${record.reference}\n`,
+    );
+  }
+  const destination = /dest=([^,]+)/.exec(given.value("o") ?? "")?.[1];
+  if (destination !== undefined) saveImages(io, destination, records);
+  const id = records[0]?.id.replace(/^.*sha256:/, "") ?? "";
+  if (io.name === "podman") io.out(`${id}\n`);
+  else if (given.has("q")) io.out(`sha256:${id}\n`);
+  if (made.isStrange)
+    io.err(
+      "Some steps call programs that are not modelled here: they were taken as done, and stand-ins run for them.\n",
+    );
+  return 0;
+}
+
+/** The folder that a build is about. */
+interface Context {
+  readonly files: Source;
+  readonly folder: string;
+}
+
+/** @returns the last stage, or what goes wrong */
+function* follow(
+  io: ShellIo,
+  instructions: readonly Instruction[],
+  context: Context,
+  said: ReadonlyMap<string, string>,
+  target: string | undefined,
+): Task<Stage | string> {
+  const cri = yield* runtimeOf(io);
+  const stages = new Map<string, Stage>();
+  let stage: Stage | undefined;
+  let count = 0;
+  /** Variables from before the first stage. */
+  const globals = new Map<string, string>();
+  const steps = instructions.length;
+  for (const [i, { name, flags, text }] of instructions.entries()) {
+    const values =
+      name === "FROM" || stage === undefined
+        ? globals
+        : new Map([["PATH", PATH], ...stage.args, ...stage.env]);
+    io.err(
+      io.name === "podman"
+        ? `STEP ${i + 1}/${steps}: ${name} ${text}\n`
+        : ` => [${i + 1}/${steps}] ${name} ${text}\n`,
+    );
+    if (name === "FROM") {
+      const [from = "", , as = ""] = wordsIn(text, values);
+      if (target !== undefined && stage !== undefined && stages.get(target) === stage) return stage;
+      const found = stages.get(from.toLowerCase())?.next() ?? begun(io, from);
+      if (typeof found === "string") return found;
+      stages.set(String(count++), (stage = found));
+      if (as !== "") stages.set(as.toLowerCase(), found);
+      continue;
+    }
+    if (name === "ARG") {
+      const found = argumentsIn(text, values).flatMap(([arg, value = globals.get(arg)]) => {
+        const own = said.get(arg) ?? value;
+        return own === undefined ? [] : [[arg, own] as const];
+      });
+      if (stage !== undefined) stage.args = new Map([...stage.args, ...found]);
+      else for (const [arg, value] of found) globals.set(arg, value);
+      continue;
+    }
+    if (stage === undefined) return "no build stage in current context";
+    if (name === "RUN") {
+      const code = yield* runStep(io, cri, stage, scriptOf(text));
+      if (code !== 0) return `process "/bin/sh -c ${text}" did not complete successfully: exit code: ${code}`;
+    } else if (name === "COPY" || name === "ADD") {
+      const words = listIn(text)?.map((word) => filledIn(word, values)) ?? wordsIn(text, values);
+      const from = flags.get("from");
+      const other = from === undefined ? undefined : (stages.get(from.toLowerCase()) ?? begun(io, from));
+      if (typeof other === "string") return other;
+      const isForeign = words.some((word) => /^https?:|\.(?:jar|tgz|tar\.gz)$/.test(word));
+      // What unknown programs have made in another stage, or lies elsewhere, nobody here knows.
+      if (isForeign || other?.isStrange === true) stage.isStrange = true;
+      if (/^https?:/.test(words[0] ?? "")) continue;
+      const { files, folder } = other === undefined ? context : { files: filesOfStage(other), folder: "/" };
+      const missing = copyStep(files, stage, folder, words, flags.get("chmod"));
+      if (missing === undefined || other?.isStrange === true) continue;
+      // Of programs an image has no texts.
+      if (other === undefined || !PROGRAMS.test(missing))
+        return (
+          "failed to compute cache key: failed to calculate checksum of ref: " +
+          `"${resolvePath("/", missing)}": not found`
+        );
+      stage.isStrange = true;
+    } else settle(stage, name, text, values);
+  }
+  if (target !== undefined && stages.get(target) !== stage)
+    return `target stage "${target}" could not be found`;
+  return stage ?? "file with no instructions";
+}
+
+/** Where programs and their libraries lie. */
+const PROGRAMS = /^\/?(?:usr\/(?:local\/)?)?(?:s?bin|lib\w*)(?:\/|$)/;
+
+/** What `RUN` has a shell do: of a list each word is one, and a shell's own script is that script. */
+function scriptOf(text: string): string {
+  const words = listIn(text);
+  if (words === undefined) return text;
+  const [program = "", flag, script, ...others] = words;
+  if (
+    /^(?:\/bin\/)?(?:ba|a)?sh$/.test(program) &&
+    flag === "-c" &&
+    script !== undefined &&
+    others.length === 0
+  )
+    return script;
+  return words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(" ");
+}
+
+function settle(stage: Stage, name: string, text: string, values: ReadonlyMap<string, string>): void {
+  switch (name) {
+    case "ENV":
+      stage.env = new Map([...stage.env, ...pairsIn(text, values)]);
+      return;
+    case "LABEL":
+      stage.labels = { ...stage.labels, ...Object.fromEntries(pairsIn(text, values)) };
+      return;
+    case "WORKDIR":
+      stage.folder = resolvePath(stage.folder, wordsIn(text, values).join(" "));
+      return;
+    case "USER":
+      stage.user = wordsIn(text, values)[0];
+      return;
+    case "EXPOSE":
+      stage.exposes = [...stage.exposes, ...wordsIn(text, values).map((word) => Number.parseInt(word, 10))];
+      return;
+    case "CMD":
+      stage.cmd = commandIn(text);
+      stage.hasOwnCmd = true;
+      return;
+    case "ENTRYPOINT":
+      stage.entrypoint = commandIn(text);
+      if (!stage.hasOwnCmd) stage.cmd = undefined;
+  }
+}
+
+/** The first stage from an image: one on this machine, or of a registry. */
+function begun(io: ShellIo, from: string): Stage | string {
+  if (from === "scratch") return new Stage(from);
+  const reference = parseImageReference(from);
+  if (reference === undefined) return `failed to parse stage name "${from}": invalid reference format`;
+  const runs = imageNamed(io.process.host, from)?.runs;
+  const image: Image | undefined = runs === undefined ? findImage(reference) : imageOf({ image: runs });
+  if (image === undefined)
+    return `${from}: failed to resolve source metadata for ${reference.full}: ${reference.full}: not found`;
+  const size = runs === undefined ? (layersOf(image, reference).at(-1)?.size ?? 0) : image.size;
+  return new Stage(runs ?? reference.full, { ...image, size });
+}

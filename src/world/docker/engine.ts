@@ -1,0 +1,177 @@
+/** The engine behind docker and podman: a container runtime on the workstation, and what it was told of containers. */
+import { longHash } from "../../shared/hash";
+import { isRecord } from "../../shared/record";
+import { containerdProgram, CriClient } from "../kit/containerd";
+import { MS, SECOND, type Host, type Task } from "../kit/kernel";
+import { shimsOf, type ContainerConfig, type ContainerStatus } from "../kit/runtime";
+import type { ShellIo } from "../kit/shell";
+import { dnsFor } from "./bridges";
+import { keepKnown, knownOn, type Known, type Port } from "./known";
+
+const RUNTIME = "containerd";
+/** For the steps of builds; `bridges` has the addresses of other containers. */
+const NETWORK = "172.17.1.0/24";
+const NODE_PORTS = "docker/nodes";
+const NAMESPACE = "docker";
+
+/** The client of the runtime, which begins to run when somebody first asks for it. */
+export function* runtimeOf(io: ShellIo): Task<CriClient> {
+  const { host } = io.process;
+  if (!host.units.includes(RUNTIME))
+    host.addUnit({
+      name: RUNTIME,
+      program: containerdProgram({ preloadedImages: [] }),
+      restartDelay: SECOND,
+    });
+  const cri = new CriClient(io.process);
+  if (!host.processes.has(RUNTIME)) {
+    host.startUnit(RUNTIME);
+    yield 50 * MS;
+    yield* cri.call("UpdateRuntimeConfig", { podCidr: NETWORK });
+  }
+  return cri;
+}
+
+/** What the runtime was told of a container. */
+export const configOf = (host: Host, known: Known): ContainerConfig | undefined =>
+  shimsOf(host).containers.get(known.id)?.config ?? known.config;
+
+export const VOLUMES = "/var/lib/docker/volumes";
+
+export const pathOfVolume = (name: string): string => `${VOLUMES}/${name}/_data`;
+
+/** The name of the volume that a folder is. */
+export const volumeAt = (path: string): string | undefined =>
+  path.startsWith(`${VOLUMES}/`) ? /\/([^/]+)\/_data$/.exec(path)?.[1] : undefined;
+
+/** A port of this machine that leads to one of a node: kind's nodes are containers to it. */
+export interface NodePort extends Port {
+  readonly node: string;
+}
+
+const isNodePort = (one: unknown): one is NodePort => isRecord(one) && typeof one["node"] === "string";
+
+function nodePortsOf({ disk }: Host): readonly NodePort[] {
+  const known = disk.read(NODE_PORTS);
+  return Array.isArray(known) ? known.filter(isNodePort) : [];
+}
+
+export const keepNodePorts = ({ disk }: Host, ports: readonly NodePort[]): void =>
+  disk.write(NODE_PORTS, ports);
+
+/** Requests for a port of the machine go to the container that has it. */
+export function openPorts(host: Host, statuses: ReadonlyMap<string, string>): void {
+  host.forwards.clear();
+  for (const { sandboxId, ports } of knownOn(host)) {
+    const ip = statuses.get(sandboxId);
+    if (ip !== undefined)
+      for (const port of ports) host.forwards.set(port.host, { ip, port: port.container });
+  }
+  for (const { host: port, container, node } of nodePortsOf(host))
+    host.forwards.set(port, { ip: node, port: container });
+}
+
+/** Opens what those containers have of ports that run. */
+export function* refreshPorts(io: ShellIo, cri: CriClient): Task {
+  const listed = yield* cri.call("ListPodSandbox", { podUids: undefined });
+  const running = (listed.ok ? listed.value : []).flatMap(({ sandboxes, containers }) =>
+    sandboxes
+      .filter(({ id }) => containers.some((one) => one.sandboxId === id && one.state === "RUNNING"))
+      .map(({ id, ip }) => [id, ip] as const),
+  );
+  openPorts(io.process.host, new Map(running));
+}
+
+/** Why ports of the machine cannot be had: a container that runs has one of them. */
+export function* portProblem(cri: CriClient, host: Host, ports: readonly Port[]): Task<string | undefined> {
+  for (const known of knownOn(host)) {
+    const taken = ports.find((port) => known.ports.some((other) => other.host === port.host));
+    if (taken !== undefined && (yield* statusOf(cri, known))?.state === "RUNNING")
+      return `failed to set up container networking: Bind for 0.0.0.0:${taken.host} failed: port is already allocated`;
+  }
+  return undefined;
+}
+
+/** Forgets those that were to go with their end, and have ended. */
+export function* swept(io: ShellIo, cri: CriClient): Task {
+  for (const known of knownOn(io.process.host))
+    if (known.passing && (yield* statusOf(cri, known))?.state === "EXITED") yield* removed(io, cri, known);
+}
+
+/** Makes a container, and starts it unless told not to. @returns its record, or why not */
+export function* started(
+  cri: CriClient,
+  host: Host,
+  config: ContainerConfig,
+  {
+    hostname,
+    ...given
+  }: Pick<Known, "ports" | "links" | "labels" | "command" | "passing"> & {
+    readonly hostname?: string | undefined;
+  },
+  starts = true,
+): Task<Known | string> {
+  const shown = longHash(`${host.name} ${host.kernel.now} ${config.name}`, 8);
+  const podUid = shown.slice(0, 32);
+  const address = given.links[0]?.ip;
+  const sandbox = yield* cri.call("RunPodSandbox", {
+    config: {
+      podUid,
+      namespace: NAMESPACE,
+      name: config.name,
+      attempt: 0,
+      hostNetwork: address === "",
+      ...(address !== undefined && { address }),
+      dns: dnsFor(given.links),
+      hostname: hostname ?? shown.slice(0, 12),
+    },
+  });
+  if (!sandbox.ok) return sandbox.error.message;
+  const made = yield* cri.call("CreateContainer", { sandboxId: sandbox.value, config });
+  if (!made.ok) return made.error.message;
+  const known = {
+    id: made.value,
+    shown,
+    name: config.name,
+    sandboxId: sandbox.value,
+    ...(!starts && { config }),
+    ...given,
+  };
+  keepKnown(host, [...knownOn(host), known]);
+  if (!starts) return known;
+  const begun = yield* cri.call("StartContainer", { containerId: made.value });
+  return begun.ok ? known : begun.error.message;
+}
+
+export function* statusOf(cri: CriClient, { id }: Pick<Known, "id">): Task<ContainerStatus | undefined> {
+  const found = yield* cri.call("ContainerStatus", { containerId: id });
+  return found.ok ? found.value : undefined;
+}
+
+/** Forgets a container, and all that it had. */
+export function* removed(io: ShellIo, cri: CriClient, known: Known): Task {
+  yield* cri.call("RemoveContainer", { containerId: known.id });
+  yield* cri.call("StopPodSandbox", { sandboxId: known.sandboxId });
+  yield* cri.call("RemovePodSandbox", { sandboxId: known.sandboxId });
+  const { host } = io.process;
+  for (const { ip } of known.links) host.removeAddress(ip);
+  keepKnown(
+    host,
+    knownOn(host).filter(({ id }) => id !== known.id),
+  );
+  yield* refreshPorts(io, cri);
+}
+
+/** What a container has when nobody says anything. */
+export const PLAIN: Omit<ContainerConfig, "name" | "image"> = {
+  attempt: 0,
+  command: [],
+  args: [],
+  env: [],
+  resources: { cpuRequest: 0, cpuLimit: 0, memoryRequest: 0, memoryLimit: 0 },
+  mounts: [],
+  hash: "",
+  stdin: false,
+  tty: false,
+  gracePeriod: 10,
+};

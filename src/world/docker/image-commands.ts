@@ -1,0 +1,346 @@
+/** Images of the workstation: listed, named, saved, pulled, and pushed to where clusters pull them from. */
+import { longHash } from "../../shared/hash";
+import { parseImageReference } from "../../shared/image-reference";
+import { resolvePath } from "../../shared/path";
+import { writeTar } from "../../shared/tar";
+import { fits, wildcards } from "../../shared/wildcards";
+import {
+  imagesIn,
+  imagesOn,
+  isImage,
+  loadImage,
+  MANIFEST,
+  pushImage,
+  type CriClient,
+} from "../kit/containerd";
+import { SECOND, type Host, type Task } from "../kit/kernel";
+import { imageOf, PATH, type ContainerConfig, type Image, type ImageRecord } from "../kit/runtime";
+import { credentials, goOptions, type ShellIo } from "../kit/shell";
+import { statusOf } from "./engine";
+import { filterOf } from "./filters";
+import { knownOn, type Known } from "./known";
+import { askLocal, isLocal, isLoopback, refusalAt } from "./local-registry";
+import { keepLogin, loginAt } from "./logins";
+import { printTable } from "./table";
+
+/** What an image is called that was built without a name. */
+export const UNNAMED = "untagged";
+export const isDangling = ({ reference }: ImageRecord): boolean => reference.endsWith(`/${UNNAMED}:latest`);
+
+/** As docker shows a name: without what goes without saying. */
+export const shortName = (reference: string): string => reference.replace(/^docker\.io\/(?:library\/)?/, "");
+export const shortId = ({ id }: Pick<ImageRecord, "id">): string => id.replace(/^.*sha256:/, "").slice(0, 12);
+
+/** The image that a name or an id stands for; podman knows its own without `localhost/`, too. */
+export function imageNamed(host: Host, name: string): ImageRecord | undefined {
+  const images = imagesOn(host);
+  const names = new Set([name, `localhost/${name}`].map((one) => parseImageReference(one)?.full));
+  return (
+    images.find(({ reference }) => names.has(reference)) ??
+    images.find((image) => name.length >= 4 && shortId(image).startsWith(name.slice(0, 12)))
+  );
+}
+
+/** Is an image that one, or made from it? */
+export function isMadeOf(host: Host, name: string, other: string): boolean {
+  const [image, origin] = [imageNamed(host, name), imageNamed(host, other)];
+  return (
+    origin !== undefined && image !== undefined && origin.layers.every((id) => image.layers.includes(id))
+  );
+}
+
+/** An archive of images; what is in their layers stays here. */
+export function saveImages(
+  io: Pick<ShellIo, "files" | "cwd" | "out">,
+  path: string | undefined,
+  images: readonly ImageRecord[],
+): void {
+  const listed = images.map((image) => ({ ...image, RepoTags: [shortName(image.reference)] }));
+  const texts = {
+    [MANIFEST]: JSON.stringify(listed),
+    "index.json": JSON.stringify({ schemaVersion: 2, manifests: listed.map(({ id }) => ({ digest: id })) }),
+    ...Object.fromEntries(
+      listed.map((image) => [
+        `blobs/sha256/${image.id.replace(/^.*sha256:/, "")}`,
+        JSON.stringify(inspected(image)),
+      ]),
+    ),
+    "oci-layout": '{"imageLayoutVersion":"1.0.0"}',
+  };
+  const plain = { kind: "file", mode: 0o644, uid: 0, gid: 0, time: 0 } as const;
+  const entries = Object.entries(texts).map(([name, text]) => ({ ...plain, name, text }));
+  if (path === undefined) io.out(writeTar(entries));
+  else io.files.write(resolvePath(io.cwd, path), writeTar(entries));
+}
+
+const unknown = (io: ShellIo, name: string): number => {
+  io.err(`Error response from daemon: No such image: ${name.includes(":") ? name : `${name}:latest`}\n`);
+  return 1;
+};
+
+export function list(io: ShellIo, args: readonly string[]): number {
+  const given = goOptions(args, {
+    flags: "aq",
+    values: "fF",
+    long: { all: "a", quiet: "q", filter: "f", format: "F" },
+  });
+  const { host } = io.process;
+  const [wanted] = given.rest;
+  const nameOf = ({ reference }: ImageRecord): string => shortName(reference).replace(/^localhost\//, "");
+  const isShown = filterOf<ImageRecord>(given.all("f"), {
+    dangling: (image, value) => String(isDangling(image)) === value,
+    reference: (image, value) =>
+      [nameOf(image), nameOf(image).replace(/:[^:]*$/, "")].some((name) =>
+        fits(name, wildcards(value, "*?")),
+      ),
+  });
+  if (typeof isShown === "string") {
+    io.err(`Error response from daemon: ${isShown}\n`);
+    return 1;
+  }
+  const shown = imagesOn(host).filter(
+    (image) => (wanted === undefined || nameOf(image).startsWith(wanted)) && isShown(image),
+  );
+  if (given.has("q")) {
+    for (const image of shown) io.out(`${shortId(image)}\n`);
+    return 0;
+  }
+  const rows = shown.toReversed().map((image) => {
+    const name = shortName(image.reference);
+    const colon = name.lastIndexOf(":");
+    return [name.slice(0, colon), name.slice(colon + 1), shortId(image), "just now", sizeText(image.size)];
+  });
+  printTable(io, ["Repository", "Tag", "ID", "CreatedSince", "Size"], rows, given.value("F"));
+  return 0;
+}
+
+export const sizeText = (bytes: number): string =>
+  bytes >= 1e9 ? `${(bytes / 1e9).toPrecision(3)}GB` : `${Number((bytes / 1e6).toPrecision(3))}MB`;
+
+/** `podman image tree`: its layers, the lowest first. */
+export function tree(io: ShellIo, [name = ""]: readonly string[]): number {
+  const image = imageNamed(io.process.host, name);
+  if (image === undefined) return unknown(io, name);
+  io.out(
+    `Image ID: ${shortId(image)}\nTags:     [${image.reference}]\nSize:     ${sizeText(image.size)}\nImage Layers\n`,
+  );
+  for (const [i, layer] of image.layers.entries()) {
+    const top = imagesOn(io.process.host).filter(({ layers }) => layers.at(-1) === layer);
+    const of = top.length === 0 ? "" : ` Top Layer of: [${top.map(({ reference }) => reference).join(" ")}]`;
+    io.out(`${i === image.layers.length - 1 ? "└" : "├"}── ID: ${longHash(layer, 2).slice(0, 12)}${of}\n`);
+  }
+  return 0;
+}
+
+export function tag(io: ShellIo, [name = "", other = ""]: readonly string[]): number {
+  const { host } = io.process;
+  const image = imageNamed(host, name);
+  const reference = parseImageReference(other)?.full;
+  if (image === undefined) return unknown(io, name);
+  if (reference === undefined) {
+    io.err(`Error parsing reference: "${other}" is not a valid repository/tag: invalid reference format\n`);
+    return 1;
+  }
+  loadImage(host, { ...image, reference, runs: image.runs ?? image.reference });
+  return 0;
+}
+
+/** A container that needs an image under this name; `running`: only those count that run. */
+export function* userOf(
+  host: Host,
+  cri: CriClient,
+  image: ImageRecord,
+  running: boolean,
+): Task<Known | undefined> {
+  for (const known of knownOn(host)) {
+    const status = yield* statusOf(cri, known);
+    if (status?.image === image.reference && (!running || status.state === "RUNNING")) return known;
+  }
+  return undefined;
+}
+
+export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
+  const isForced = args.includes("-f") || args.includes("--force");
+  let code = 0;
+  const isAll = args.some((arg) => /^(?:--all|-f?af?)$/.test(arg));
+  const names = isAll ? imagesOn(io.process.host).map(({ reference }) => reference) : args;
+  for (const name of names.filter((arg) => !arg.startsWith("-"))) {
+    const image = imageNamed(io.process.host, name);
+    if (image === undefined) {
+      code = unknown(io, name);
+      continue;
+    }
+    const user = yield* userOf(io.process.host, cri, image, isForced);
+    if (user !== undefined) {
+      io.err(
+        `Error response from daemon: conflict: unable to delete ${name} ` +
+          `(${isForced ? "cannot" : "must"} be forced) - ` +
+          `container ${user.shown.slice(0, 12)} is using its referenced image ${shortId(image)}\n`,
+      );
+      code = 1;
+      continue;
+    }
+    yield* cri.call("RemoveImage", { image: image.reference });
+    io.out(`Untagged: ${shortName(image.reference)}\n`);
+  }
+  return code;
+}
+
+/** @returns the image, or why there is none */
+export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRecord | string> {
+  if (isLocal(io, name)) {
+    const found = yield* askLocal(io, name);
+    if (typeof found === "string") return found;
+    if (!isImage(found.manifest)) return "manifest invalid";
+    loadImage(io.process.host, found.manifest);
+    return found.manifest;
+  }
+  const image = yield* cri.call("PullImage", { image: name, podUid: "" });
+  return image.ok ? image.value : image.error.message.replace(/^.*?: (?=failed to resolve|pull access)/, "");
+}
+
+export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
+  const name = args.find((arg) => !arg.startsWith("-")) ?? "";
+  const image = yield* pulled(io, cri, name);
+  if (typeof image === "string") {
+    io.err(`Error response from daemon: ${image}\n`);
+    return 1;
+  }
+  io.out(`Status: Downloaded newer image for ${shortName(image.reference)}\n${image.reference}\n`);
+  return 0;
+}
+
+/** Who is logged in may push; a registry on the machine itself says whether it wants a login. */
+export function* push(io: ShellIo, args: readonly string[]): Task<number> {
+  const name = args.find((arg) => !arg.startsWith("-")) ?? "";
+  const { host } = io.process;
+  const image = imageNamed(host, name);
+  if (image === undefined) return unknown(io, name);
+  const repository = image.reference.replace(/:[^/:]*$/, "");
+  const registry = repository.slice(0, repository.indexOf("/"));
+  io.out(`The push refers to repository [${repository}]\n`);
+  yield 2 * SECOND;
+  const isOwn = isLocal(io, image.reference);
+  const answer = isOwn ? yield* askLocal(io, image.reference, image) : undefined;
+  if (typeof answer === "string") {
+    io.err(`${answer}\n`);
+    return 1;
+  }
+  // Registries with a port of their own are those of labs, which ask for no login.
+  const isOpen = isOwn || registry === "ttl.sh" || /:\d+$/.test(registry);
+  if (!isOpen && (repository.startsWith("docker.io/library/") || loginAt(io, registry) === undefined)) {
+    io.err("denied: requested access to the resource is denied\n");
+    return 1;
+  }
+  // By such a name a node would ask itself.
+  if (!isLoopback(image.reference)) pushImage(host, image);
+  io.out(
+    `${image.reference.slice(repository.length + 1)}: digest: ${image.id.replace(/^.*@/, "")} size: 1234\n`,
+  );
+  return 0;
+}
+
+export function* login(io: ShellIo, args: readonly string[]): Task<number> {
+  const given = goOptions(args, {
+    flags: "s",
+    values: "up",
+    long: { username: "u", password: "p", "password-stdin": "s" },
+  });
+  const registry = given.rest[0] ?? "docker.io";
+  let user = given.value("u");
+  if (user === undefined) {
+    io.out("Username: ");
+    user = (yield* io.input.line()) ?? "";
+  }
+  let password = given.value("p");
+  if (password === undefined) {
+    if (!given.has("s")) io.out("Password: ");
+    password = (yield* io.input.line()) ?? "";
+  }
+  if (user === "") {
+    io.err("Error: Non-null Username required\n");
+    return 1;
+  }
+  const auth = credentials(`${user}:${password}`);
+  const why = isLocal(io, `${registry}/-`) ? yield* refusalAt(io, registry, auth) : undefined;
+  if (why !== undefined) {
+    io.err(`Error response from daemon: ${why}\n`);
+    return 1;
+  }
+  keepLogin(io, registry, auth);
+  io.out("Login Succeeded\n");
+  return 0;
+}
+
+export function save(io: ShellIo, args: readonly string[]): number {
+  const given = goOptions(args, { flags: "q", values: "of", long: { output: "o", format: "f", quiet: "q" } });
+  const images = given.rest.map((name) => imageNamed(io.process.host, name));
+  const missing = images.indexOf(undefined);
+  if (missing >= 0) return unknown(io, given.rest[missing] ?? "");
+  const path = given.value("o");
+  if (path === undefined && io.isTerminal) {
+    io.err("cowardly refusing to save to a terminal. Use the -o flag or redirect\n");
+    return 1;
+  }
+  saveImages(io, path, images.filter(isImage));
+  return 0;
+}
+
+export function load(io: ShellIo, args: readonly string[]): number {
+  const given = goOptions(args, { flags: "q", values: "i", long: { input: "i", quiet: "q" } });
+  const path = given.value("i") ?? "";
+  const archive = io.files.read(resolvePath(io.cwd, path));
+  const images = imagesIn(archive ?? "");
+  if (images.length === 0) {
+    io.err(archive === undefined ? `open ${path}: no such file or directory\n` : "invalid tar header\n");
+    return 1;
+  }
+  for (const image of images) {
+    loadImage(io.process.host, image);
+    io.out(`Loaded image: ${shortName(image.reference)}\n`);
+  }
+  return 0;
+}
+
+/** `kind load docker-image`, `minikube image load`: onto each machine of the cluster, without a registry. */
+export function loadOnNodes(io: ShellIo, names: readonly string[]): number {
+  const { host, kernel } = io.process;
+  for (const name of names) {
+    const image = imageNamed(host, name);
+    if (image === undefined) {
+      io.err(`ERROR: image: "${name}" not present locally\n`);
+      return 1;
+    }
+    for (const node of kernel.network.hosts.values())
+      if (node !== host && node.powered && node.units.includes("containerd")) loadImage(node, image);
+  }
+  return 0;
+}
+
+/** What an image says of how it is run, and what a container of it was told instead. */
+export function settingsOf(image: Image | undefined, told?: ContainerConfig): object {
+  const given = (told?.env ?? []).map(({ name, value }) => [name, value] as const);
+  const variables = new Map([["PATH", PATH], ...Object.entries(image?.env ?? {}), ...given]);
+  const [hasOwn, hasArguments] = [told?.command, told?.args].map(
+    (words) => words !== undefined && words.length > 0,
+  );
+  return {
+    User: String(told?.user?.uid ?? image?.user ?? ""),
+    ExposedPorts: Object.fromEntries((image?.exposes ?? []).map((port) => [`${port}/tcp`, {}])),
+    Env: Array.from(variables, (pair) => pair.join("=")),
+    Entrypoint: (hasOwn === true ? told?.command : image?.entrypoint) ?? null,
+    Cmd: (hasOwn === true || hasArguments === true ? told?.args : image?.cmd) ?? null,
+    Labels: image?.labels ?? {},
+    WorkingDir: told?.workingDir ?? image?.folder ?? "",
+  };
+}
+
+export const inspected = (image: ImageRecord): object => ({
+  Id: `sha256:${image.id.replace(/^.*sha256:/, "")}`,
+  RepoTags: [shortName(image.reference)],
+  Config: settingsOf(imageOf({ ...image, image: image.reference })),
+  Size: image.size,
+  Architecture: "amd64",
+  Os: "linux",
+  RootFS: { Type: "layers", Layers: image.layers },
+});

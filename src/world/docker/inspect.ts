@@ -1,0 +1,94 @@
+/** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
+import type { CriClient } from "../kit/containerd";
+import type { Task } from "../kit/kernel";
+import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError, type Fn } from "../kit/kubectl";
+import { imageOf } from "../kit/runtime";
+import { goOptions, type ShellIo } from "../kit/shell";
+import { stateOf } from "./containers";
+import { configOf, statusOf, volumeAt } from "./engine";
+import { imageNamed, inspected, settingsOf, shortName } from "./image-commands";
+import { knownOn, type Known } from "./known";
+
+/** What docker's templates have beside Go's own. */
+const DOCKERS: Readonly<Record<string, Fn>> = {
+  ...FUNCTIONS,
+  json: ([value]) => JSON.stringify(value ?? null),
+  join: ([list, between]) => (Array.isArray(list) ? list.join(String(between)) : ""),
+  lower: ([text]) => String(text).toLowerCase(),
+  upper: ([text]) => String(text).toUpperCase(),
+};
+
+/** Writes what was found: all as one list of JSON, or a line for each as a template says. */
+export function printFound(io: ShellIo, found: readonly object[], template: string | undefined): number {
+  if (template === undefined || template === "json") {
+    io.out(`${JSON.stringify(found, null, template === undefined ? 4 : 0)}\n`);
+    return 0;
+  }
+  try {
+    const parsed = parseTemplates(template, new Set(Object.keys(DOCKERS)));
+    const templates = new Map(parsed.map((one) => [one.name, one]));
+    const spent = nothingSpent();
+    for (const one of found)
+      io.out(`${runTemplate("output", one, { functions: DOCKERS, templates, missing: "default", spent })}\n`);
+    return 0;
+  } catch (e) {
+    if (!(e instanceof TemplateError)) throw e;
+    return io.complain(`template parsing error: ${e.message}`, 64);
+  }
+}
+
+function* container(io: ShellIo, cri: CriClient, known: Known): Task<object> {
+  const { host } = io.process;
+  const status = yield* statusOf(cri, known);
+  const config = configOf(host, known);
+  const networks = Object.fromEntries(
+    known.links.map(({ network, ip, aliases }) => [
+      network,
+      { IPAddress: network === "none" ? "" : ip, Aliases: aliases },
+    ]),
+  );
+  const ports = (address: string): object =>
+    Object.fromEntries(
+      known.ports.map((one) => [`${one.container}/tcp`, [{ HostIp: address, HostPort: `${one.host}` }]]),
+    );
+  return {
+    Id: known.shown,
+    Name: `/${known.name}`,
+    State: { Status: stateOf(status), Running: status?.state === "RUNNING", ExitCode: status?.exitCode ?? 0 },
+    HostConfig: {
+      PortBindings: ports(""),
+      Memory: config?.resources.memoryLimit ?? 0,
+      ReadonlyRootfs: config?.readOnlyRoot === true,
+    },
+    Mounts: config?.mounts.map(({ hostPath, containerPath, readOnly }) => ({
+      Type: volumeAt(hostPath) === undefined ? "bind" : "volume",
+      Name: volumeAt(hostPath),
+      Source: hostPath,
+      Destination: containerPath,
+      RW: readOnly !== true,
+    })),
+    Config: {
+      ...settingsOf(config && imageOf(config), config),
+      Image: shortName(status?.image ?? "").replace(/:latest$/, ""),
+    },
+    NetworkSettings: {
+      IPAddress: networks["bridge"]?.IPAddress ?? "",
+      Ports: ports("0.0.0.0"),
+      Networks: networks,
+    },
+  };
+}
+
+export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
+  const found: object[] = [];
+  const given = goOptions(args, { flags: "", values: "ft", long: { format: "f", type: "t" } });
+  const { host } = io.process;
+  for (const name of given.rest) {
+    const known = knownOn(host).find((one) => one.name === name || one.shown.startsWith(name));
+    const image = imageNamed(host, name);
+    if (known !== undefined) found.push(yield* container(io, cri, known));
+    else if (image !== undefined) found.push(inspected(image));
+    else return io.complain(`error: no such object: ${name}`);
+  }
+  return printFound(io, found, given.value("f"));
+}

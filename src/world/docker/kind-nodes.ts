@@ -1,0 +1,68 @@
+/** kind's nodes are containers to docker. Here their names stand for machines, and ssh does what docker is asked. */
+import { longHash } from "../../shared/hash";
+import { baseName, resolvePath } from "../../shared/path";
+import { isRecord } from "../../shared/record";
+import type { Host, Task } from "../kit/kernel";
+import { goOptions, quotedForShell, type ShellIo } from "../kit/shell";
+
+const KEPT = "docker/kind";
+export const NODE_IMAGE = "kindest/node";
+
+export interface KindNode {
+  /** `kind-control-plane`, `kind-worker2` */
+  readonly name: string;
+  readonly cluster: string;
+  /** What the cluster calls it. */
+  readonly machine: string;
+  readonly since: number;
+}
+
+const isKindNode = (one: unknown): one is KindNode => isRecord(one) && typeof one["machine"] === "string";
+
+export function kindNodesOf({ disk }: Host): readonly KindNode[] {
+  const known = disk.read(KEPT);
+  return Array.isArray(known) ? known.filter(isKindNode) : [];
+}
+
+export const keepKindNodes = ({ disk }: Host, nodes: readonly KindNode[]): void => disk.write(KEPT, nodes);
+
+export const idOf = ({ name }: KindNode): string => longHash(name, 2).slice(0, 12);
+
+/** People also use the name that `kubectl get nodes` shows. */
+const machineOf = ({ process }: ShellIo, wanted: string): string | undefined =>
+  kindNodesOf(process.host).find(
+    (node) =>
+      [node.name, node.machine].includes(wanted) || (wanted.length > 2 && idOf(node).startsWith(wanted)),
+  )?.machine;
+
+/** Copies a file, or a folder with all that is in it, to a path on a machine. */
+export function* copyTo(io: ShellIo, from: string, machine: string, to: string): Task<number> {
+  const inside = io.files.list(resolvePath(io.cwd, from));
+  const folder = inside === undefined ? to.slice(0, -baseName(to).length || undefined) : to;
+  let code = yield* io.run(["ssh", machine, `mkdir -p ${quotedForShell(folder || ".")}`]);
+  if (inside === undefined) return yield* io.run(["scp", "-q", from, `${machine}:${to}`]);
+  for (const name of inside.map((one) => one.replace(/\/$/, "")))
+    code ||= yield* copyTo(io, `${from}/${name}`, machine, `${to}/${name}`);
+  return code;
+}
+
+/** `docker exec` and `docker cp` for a node; undefined: none is meant. */
+export function* atNode(io: ShellIo, verb: string, args: readonly string[]): Task<number | undefined> {
+  const long = { interactive: "i", tty: "t", privileged: "i" };
+  const [first = "", ...rest] = goOptions(args, { flags: "it", long, strict: true }).rest;
+  if (verb === "exec") {
+    const machine = machineOf(io, first);
+    const isShell = rest.length === 1 && /^(?:\/bin\/)?(?:ba)?sh$/.test(rest[0] ?? "");
+    return machine === undefined
+      ? undefined
+      : yield* io.run(["ssh", machine, ...(isShell ? [] : rest.map(quotedForShell))]);
+  }
+  if (verb !== "cp") return undefined;
+  const [from, to] = [first, rest[0] ?? ""].map((place) => {
+    const [name = "", path] = place.split(":");
+    return { machine: path === undefined ? undefined : machineOf(io, name), path: path ?? name };
+  });
+  if (to?.machine !== undefined) return yield* copyTo(io, first, to.machine, to.path);
+  if (from?.machine === undefined) return undefined;
+  return yield* io.run(["scp", "-q", `${from.machine}:${from.path}`, to?.path ?? "."]);
+}

@@ -1,0 +1,49 @@
+/** What the engine keeps of its containers. */
+import { isRecord } from "../../shared/record";
+import type { Host } from "../kit/kernel";
+import type { ContainerConfig } from "../kit/runtime";
+
+const CONTAINERS = "docker/containers";
+
+/** A container's place in a network. */
+export interface Link {
+  readonly network: string;
+  readonly ip: string;
+  /** What it is found by there, beside its name. */
+  readonly aliases: readonly string[];
+}
+
+export interface Port {
+  readonly host: number;
+  readonly container: number;
+}
+
+/** What people said of a container beside what the runtime is told. */
+export interface Known {
+  /** The runtime's: another after each start. */
+  readonly id: string;
+  /** The one that people see. It stays. */
+  readonly shown: string;
+  readonly name: string;
+  readonly sandboxId: string;
+  readonly ports: readonly Port[];
+  readonly links: readonly Link[];
+  readonly labels: Readonly<Record<string, string>>;
+  readonly command: string;
+  /** Nobody waits for its end, and then it is to go. */
+  readonly passing: boolean;
+  /** Of one that was made without being started. */
+  readonly config?: ContainerConfig;
+}
+
+const isKnown = (one: unknown): one is Known => isRecord(one) && typeof one["sandboxId"] === "string";
+
+export function knownOn({ disk }: Host): readonly Known[] {
+  const known = disk.read(CONTAINERS);
+  return Array.isArray(known) ? known.filter(isKnown) : [];
+}
+
+/** Keeps what is known of containers. */
+export function keepKnown(host: Host, known: readonly Known[]): void {
+  host.disk.write(CONTAINERS, known);
+}

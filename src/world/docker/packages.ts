@@ -1,0 +1,52 @@
+/** Packages whose programs are modelled with an image: what they bring into one that is built. */
+import { imageOf, LENDERS, textsOf } from "../kit/runtime";
+import { toolsIn } from "../kit/shell";
+
+type Texts = Readonly<Record<string, string>>;
+
+const SITE = "/etc/nginx/conf.d/default.conf";
+const AVAILABLE = "/etc/nginx/sites-available/default";
+const ENABLED = "/etc/nginx/sites-enabled/default";
+const PAGES = "/usr/share/nginx/html";
+
+/** Debian serves /var/www/html; Alpine answers 404 until somebody says what to serve. */
+function nginxFiles({ [SITE]: site = "", ...texts }: Texts, isAlpine: boolean): Texts {
+  const sites = `/etc/nginx/${isAlpine ? "http.d" : "sites-enabled"}`;
+  const main = (texts["/etc/nginx/nginx.conf"] ?? "").replace(
+    /( +include ).*conf\.d.*\n/,
+    `$&$1${sites}/*;\n`,
+  );
+  const served = site.replaceAll(PAGES, "/var/www/html").replace("index.htm;", "index.nginx-debian.html;");
+  return {
+    ...Object.fromEntries(Object.entries(texts).filter(([path]) => path.includes("/nginx/"))),
+    "/etc/nginx/nginx.conf": main,
+    ...(isAlpine
+      ? {
+          [`${sites}/default.conf`]:
+            "server {\n  listen 80 default_server;\n  location / {\n    return 404;\n  }\n}\n",
+        }
+      : {
+          [AVAILABLE]: served,
+          [ENABLED]: served,
+          "/var/www/html/index.nginx-debian.html": texts[`${PAGES}/index.html`] ?? "",
+        }),
+  };
+}
+
+/** The programs of a package: its tools, or the one of its own name that an image lends. */
+export function programsIn(name: string): readonly string[] {
+  if (name === "nginx") return [name, "service"];
+  return toolsIn(name).length === 0 && Object.hasOwn(LENDERS, name) ? [name] : toolsIn(name);
+}
+
+export function filesIn(name: string, isAlpine: boolean): Texts {
+  return name === "nginx" ? nginxFiles(textsOf(imageOf({ image: name })), isAlpine) : {};
+}
+
+/** Debian's enabled site is a link, which images do not keep: unless it was changed, it says what the other does. */
+export function withLinkedSite(files: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const [enabled, available] = [files[ENABLED], files[AVAILABLE]];
+  const isLinked =
+    available !== undefined && enabled !== undefined && enabled === filesIn("nginx", false)[ENABLED];
+  return isLinked ? { ...files, [ENABLED]: available } : files;
+}

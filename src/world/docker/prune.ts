@@ -1,0 +1,74 @@
+/** `docker system prune`, and that of each kind: what nobody uses goes. */
+import { own } from "../../shared/own";
+import { imagesOn, type CriClient } from "../kit/containerd";
+import type { Task } from "../kit/kernel";
+import { goOptions, type ShellIo } from "../kit/shell";
+import { bridgesOn } from "./bridges";
+import { removed, statusOf } from "./engine";
+import { isDangling, shortName, sizeText, userOf } from "./image-commands";
+import { knownOn } from "./known";
+import { removeBridge } from "./networks";
+
+/** What each takes, as its warning says; nothing here has nameless volumes or a cache of builds. */
+const TAKEN: Readonly<Record<string, (all: boolean) => readonly string[]>> = {
+  container: () => ["all stopped containers"],
+  image: (all) => [
+    all ? "all images without at least one container associated to them" : "all dangling images",
+  ],
+  network: () => ["all custom networks not used by at least one container"],
+  volume: () => ["anonymous local volumes not used by at least one container"],
+  builder: () => ["all dangling build cache"],
+  system: (all) => ["container", "network", "image", "builder"].flatMap((one) => TAKEN[one]?.(all) ?? []),
+};
+
+export const canPrune = (what: string): boolean => Object.hasOwn(TAKEN, what);
+
+function* containers(io: ShellIo, cri: CriClient): Task {
+  const gone: string[] = [];
+  for (const known of knownOn(io.process.host)) {
+    if ((yield* statusOf(cri, known))?.state === "RUNNING") continue;
+    yield* removed(io, cri, known);
+    gone.push(`${known.shown}\n`);
+  }
+  if (gone.length > 0) io.out(`Deleted Containers:\n${gone.join("")}\n`);
+}
+
+/** @returns the bytes that are free now */
+function* images(io: ShellIo, cri: CriClient, all: boolean): Task<number> {
+  const { host } = io.process;
+  let [said, freed] = ["", 0];
+  for (const image of imagesOn(host)) {
+    if (!(all || isDangling(image)) || (yield* userOf(host, cri, image, false)) !== undefined) continue;
+    yield* cri.call("RemoveImage", { image: image.reference });
+    if (!isDangling(image)) said += `untagged: ${shortName(image.reference)}\n`;
+    // It may have a second name.
+    if (imagesOn(host).some(({ id }) => id === image.id)) continue;
+    said += `deleted: ${image.id.replace(/^.*(?=sha256:)/, "")}\n`;
+    freed += image.size;
+  }
+  if (said !== "") io.out(`Deleted Images:\n${said}\n`);
+  return freed;
+}
+
+export function* prune(io: ShellIo, cri: CriClient, what: string, args: readonly string[]): Task<number> {
+  const given = goOptions(args, { flags: "afV", long: { all: "a", force: "f", volumes: "V" } });
+  if (given.problem !== undefined)
+    return io.complain(`${io.name}: ${given.problem}. Here: --all, --force, --volumes`, 125);
+  if (!given.has("f")) {
+    const taken = own(TAKEN, what)?.(given.has("a")) ?? [];
+    const list =
+      taken.length === 1 ? ` ${taken.join("")}.` : `:${taken.map((one) => `\n  - ${one}`).join("")}\n`;
+    io.out(`WARNING! This will remove${list}\nAre you sure you want to continue? [y/N] `);
+    if (!/^y(?:es)?$/i.test((yield* io.input.line())?.trim() ?? "")) return 0;
+  }
+  if (what === "system" || what === "container") yield* containers(io, cri);
+  if (what === "system" || what === "network") {
+    const { host } = io.process;
+    const gone = bridgesOn(host).filter((one) => removeBridge(host, one) === undefined);
+    if (gone.length > 0) io.out(`Deleted Networks:\n${gone.map(({ name }) => `${name}\n`).join("")}\n`);
+    if (what === "network") return 0;
+  }
+  const freed = what === "system" || what === "image" ? yield* images(io, cri, given.has("a")) : 0;
+  io.out(`Total reclaimed space: ${freed === 0 ? "0B" : sizeText(freed)}\n`);
+  return 0;
+}

@@ -1,0 +1,232 @@
+/** `docker run`: a container from an image, as its flags say. */
+import { resolvePath } from "../../shared/path";
+import { err, ok, type Result } from "../../shared/result";
+import type { CriClient } from "../kit/containerd";
+import type { Host, Task } from "../kit/kernel";
+import { conversed } from "../kit/kubectl";
+import { argvOf, imageOf, type ContainerConfig } from "../kit/runtime";
+import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import { isBuiltIn, linkTo } from "./bridges";
+import { pairsOf } from "./compose-file";
+import { shown } from "./containers";
+import { pathOfVolume, PLAIN, portProblem, refreshPorts, removed, started, statusOf } from "./engine";
+import { imageNamed, pulled } from "./image-commands";
+import { knownOn, type Link, type Port } from "./known";
+import { bridgeNamed } from "./networks";
+
+const RUN = {
+  flags: "dPitRrI",
+  values: "peEvnuwmxHNMWAl",
+  strict: true,
+  long: {
+    detach: "d",
+    "publish-all": "P",
+    interactive: "i",
+    tty: "t",
+    rm: "R",
+    "read-only": "r",
+    publish: "p",
+    env: "e",
+    "env-file": "E",
+    volume: "v",
+    mount: "M",
+    name: "n",
+    user: "u",
+    workdir: "w",
+    memory: "m",
+    entrypoint: "x",
+    hostname: "H",
+    restart: "N",
+    network: "W",
+    net: "W",
+    "network-alias": "A",
+    "net-alias": "A",
+    label: "l",
+    pull: "N",
+    cpus: "N",
+    platform: "N",
+    "cap-add": "N",
+    device: "N",
+    dns: "N",
+    expose: "N",
+    gpus: "N",
+    init: "I",
+    ipc: "N",
+    "log-driver": "N",
+    pid: "N",
+    privileged: "I",
+    "shm-size": "N",
+    ulimit: "N",
+    "cap-drop": "N",
+    "security-opt": "N",
+  },
+} as const;
+
+const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 * 1024, g: 1024 * 1024 * 1024 };
+const NAMES =
+  "brave_turing calm_hopper eager_curie keen_noether quiet_lovelace swift_euler warm_gauss wise_bohr".split(
+    " ",
+  );
+
+/** @param starts false: `docker create` */
+export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
+  const given = goOptions(args, RUN);
+  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  const [image = "", ...words] = given.rest;
+  const { host } = io.process;
+  const refuse = (why: string): number => {
+    io.err(
+      `${io.name}: Error response from daemon: ${why}\n\nRun '${io.name} run --help' for more information\n`,
+    );
+    return 125;
+  };
+  const all = knownOn(host);
+  const name = given.value("n") ?? freeName(new Set(all.map((one) => one.name)));
+  if (all.some((one) => one.name === name))
+    return refuse(
+      `Conflict. The container name "/${name}" is already in use. You have to remove (or rename) that container.`,
+    );
+  const ports: Port[] = [];
+  for (const text of given.all("p")) ports.push(portIn(text, [...all.flatMap((one) => one.ports), ...ports]));
+  const problem = yield* portProblem(cri, host, ports);
+  if (problem !== undefined) return refuse(problem);
+  let record = imageNamed(host, image);
+  if (record === undefined) {
+    io.err(`Unable to find image '${image.includes(":") ? image : `${image}:latest`}' locally\n`);
+    const found = yield* pulled(io, cri, image);
+    if (typeof found === "string") return refuse(found);
+    record = found;
+  }
+  const config = configOf(io, given, name, record.reference, words);
+  if (typeof config === "string") return refuse(config);
+  const links = linksOf(host, given);
+  if (typeof links === "string") return refuse(links);
+  const known = yield* started(
+    cri,
+    host,
+    config,
+    {
+      ports: links[0]?.ip === "" ? [] : ports,
+      links,
+      hostname: given.value("H"),
+      labels: Object.fromEntries(pairsOf(given.all("l")).map(([key, value = ""]) => [key, value])),
+      command: argvOf(config, imageOf({ ...record, image: record.reference })).join(" "),
+      passing: given.has("R") && given.has("d"),
+    },
+    starts,
+  );
+  yield* refreshPorts(io, cri);
+  if (typeof known === "string") return refuse(known) + 2;
+  if (given.has("d") || !starts) {
+    io.out(`${known.shown}\n`);
+    return 0;
+  }
+  const isRead = given.has("i") && (given.has("t") || io.input.piped);
+  const isTalk = isRead && (yield* statusOf(cri, known))?.state === "RUNNING";
+  const code = isTalk
+    ? yield* conversed(io, cri.session({ method: "Attach", containerId: known.id }), {
+        stdin: true,
+        tty: given.has("t"),
+      })
+    : yield* shown(io, cri, known);
+  const ended = yield* statusOf(cri, known);
+  if (given.has("R")) yield* removed(io, cri, known);
+  return ended?.state === "EXITED" ? ended.exitCode : code;
+}
+
+/** The first name that no container has. */
+function freeName(taken: ReadonlySet<string>): string {
+  for (let round = 0; ; round++) {
+    const found = NAMES.map((name) => name + (round || "")).find((name) => !taken.has(name));
+    if (found !== undefined) return found;
+  }
+}
+
+/** `--network NAME`, or `--network name=NAME,alias=OTHER`. @returns a text: why it cannot be in them */
+function linksOf(host: Host, given: Options): readonly Link[] | string {
+  const wanted = [];
+  for (const text of given.has("W") ? given.all("W") : ["bridge"]) {
+    const name = /(?:^|,)name=([^,]*)/.exec(text)?.[1] ?? text;
+    if (name.includes(":")) return "Kubarium puts no container into the network of another one";
+    const bridge = bridgeNamed(host, name === "default" ? "bridge" : name);
+    if (bridge === undefined) return `failed to set up container networking: network ${name} not found`;
+    const aliases = [...given.all("A"), ...(text.match(/(?<=\balias=)[^,]+/g) ?? [])];
+    if (aliases.length > 0 && isBuiltIn(bridge.name))
+      return "network-scoped aliases are only supported for user-defined networks";
+    wanted.push({ bridge, aliases });
+  }
+  const links = wanted.flatMap(({ bridge, aliases }) => linkTo(host, bridge, aliases) ?? []);
+  return links.length === wanted.length ? links : "no available IPv4 addresses on this network";
+}
+
+/** `8080:80`, `127.0.0.1:8080:80/tcp`; for `80` alone the machine takes a free one. */
+function portIn(text: string, taken: readonly Port[]): Port {
+  const [container = "", host = ""] = text
+    .replace(/\/\w+$/, "")
+    .split(":")
+    .toReversed();
+  const free = Math.max(32_767, ...taken.map((one) => one.host).filter((one) => one < 40_000)) + 1;
+  return { host: Number(host) || free, container: Number(container) };
+}
+
+/** `type=bind,src=a,target=/b,readonly` as `-v` says it; none where it lasts no longer than its container. */
+function asVolumes(io: ShellIo, text: string): Result<readonly string[], string> {
+  const valueOf = (names: string): string => new RegExp(`(?:^|,)(?:${names})=([^,]*)`).exec(text)?.[1] ?? "";
+  const [from, to] = [valueOf("src|source"), valueOf("target|dst|destination")];
+  if (to === "") return err(`invalid argument "${text}" for "--mount" flag: target is required`);
+  const path = valueOf("type") === "bind" ? resolvePath(io.cwd, from) : undefined;
+  if (path !== undefined && io.files.stat(path) === undefined)
+    return err(`invalid mount config for type "bind": bind source path does not exist: ${path}`);
+  const mode = /(?:^|,)(?:ro|readonly)(?:=true)?(?:,|$)/.test(text) ? "ro" : "rw";
+  return ok(from === "" ? [] : [`${path ?? from}:${to}:${mode}`]);
+}
+
+function configOf(
+  io: ShellIo,
+  given: Options,
+  name: string,
+  image: string,
+  words: readonly string[],
+): ContainerConfig | string {
+  const lines = given
+    .all("E")
+    .flatMap((path) => (io.files.read(resolvePath(io.cwd, path)) ?? "").split("\n"));
+  const env = [...lines.filter((line) => /^\w/.test(line)), ...given.all("e")].map((pair) =>
+    pair.includes("=") ? pair : `${pair}=${io.env.get(pair) ?? ""}`,
+  );
+  const volumes = [...given.all("v")];
+  for (const text of given.all("M")) {
+    const found = asVolumes(io, text);
+    if (!found.ok) return found.error;
+    volumes.push(...found.value);
+  }
+  const mounts = volumes.map((text) => {
+    const [from = "", to = from, mode] = text.split(":");
+    const hostPath = /^[./~]/.test(from) ? resolvePath(io.cwd, from) : pathOfVolume(from);
+    if (!io.files.isFile(hostPath) && !io.files.isFolder(hostPath)) io.files.mkdir(hostPath);
+    return { containerPath: to, hostPath, readOnly: mode === "ro" };
+  });
+  const entrypoint = given.value("x");
+  const user = given.value("u");
+  const workingDir = given.value("w");
+  const memory = /^(\d+)([kmg]?)b?$/i.exec(given.value("m") ?? "0");
+  if (memory === null) return `invalid size: '${given.value("m")}'`;
+  const [, amount = "0", unit = ""] = memory;
+  const memoryLimit = Number(amount) * (UNITS[unit.toLowerCase()] ?? 1);
+  return {
+    ...PLAIN,
+    name,
+    image,
+    command: entrypoint === undefined ? [] : [entrypoint],
+    args: words,
+    env: env.map((pair) => ({ name: pair.replace(/=.*/s, ""), value: pair.slice(pair.indexOf("=") + 1) })),
+    mounts,
+    resources: { ...PLAIN.resources, memoryLimit },
+    stdin: given.has("i"),
+    stdinOnce: given.has("i"),
+    tty: given.has("t"),
+    ...(user !== undefined && /^\d/.test(user) && { user: { uid: Number.parseInt(user, 10) } }),
+    ...(workingDir !== undefined && { workingDir }),
+    ...(given.has("r") && { readOnlyRoot: true }),
+  };
+}

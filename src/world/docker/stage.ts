@@ -1,0 +1,156 @@
+/** An image while it is built. */
+import { longHash } from "../../shared/hash";
+import { parseImageReference } from "../../shared/image-reference";
+import { imageOf, keepBuilt, textsOf, type Image, type ImageRecord } from "../kit/runtime";
+import { filesIn, programsIn, withLinkedSite } from "./packages";
+
+/** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
+const STRANGE = "docker.io/somebody/something:latest";
+const MIB = 1024 * 1024;
+
+const ROOT = "root:x:0:0:root:/root:/bin/sh\n";
+const FIRST_USER = 1000;
+
+const EMPTY: Image = { base: [], size: 0, tools: "none" };
+
+/** Options of `useradd` and its like that take a value. */
+const VALUED = /^(?:-[cdgGhsu]|--(?:comment|gecos|gid|groups|home|home-dir|ingroup|shell|uid))$/;
+
+/** The name that such a command is about, and the number that an option gives it. */
+function accountIn(args: readonly string[], option: RegExp): readonly [string, string | undefined] {
+  const name = args.find((arg, i) => !arg.startsWith("-") && !VALUED.test(args[i - 1] ?? ""));
+  return [name ?? "", args.find((arg, i) => /^\d+$/.test(arg) && option.test(args[i - 1] ?? ""))];
+}
+
+export class Stage {
+  /** As it stands behind FROM. */
+  readonly from: string;
+  readonly #base: Image;
+  /** Its texts: its own, and those of what it was made from. */
+  files: Readonly<Record<string, string>>;
+  /** Those of them that can be run. */
+  scripts: ReadonlySet<string>;
+  folder: string;
+  env: ReadonlyMap<string, string>;
+  /** Variables of the build alone. */
+  args: ReadonlyMap<string, string> = new Map();
+  entrypoint: readonly string[] | undefined;
+  cmd: readonly string[] | undefined;
+  /** This stage has said it itself. */
+  hasOwnCmd = false;
+  user: string | undefined;
+  exposes: readonly number[];
+  labels: Readonly<Record<string, string>>;
+  /** It holds programs of which nobody here knows what they do. */
+  isStrange = false;
+  /** Programs that have been installed beside those of its base. */
+  installed: readonly string[] = [];
+
+  constructor(from: string, base: Image = EMPTY) {
+    this.from = from;
+    this.#base = base;
+    this.files = textsOf(base);
+    this.scripts = new Set(base.scripts);
+    this.folder = base.folder ?? "/";
+    this.env = new Map(Object.entries(base.env ?? {}));
+    this.entrypoint = base.entrypoint;
+    this.cmd = base.cmd;
+    this.user = base.user;
+    this.exposes = base.exposes ?? [];
+    this.labels = base.labels ?? {};
+  }
+
+  /** A stage that goes on from this one. */
+  next(): Stage {
+    const stage = new Stage(this.from, this.#image());
+    stage.isStrange = this.isStrange;
+    stage.installed = this.installed;
+    stage.args = this.args;
+    return stage;
+  }
+
+  /** Brings the programs of a package. */
+  install(name: string): void {
+    this.installed = [...this.installed, ...programsIn(name)];
+    this.files = { ...filesIn(name, this.#isAlpine), ...this.files };
+  }
+
+  /** Whom its programs can run as, by the arguments of `useradd` or `adduser`. */
+  addUser(args: readonly string[]): void {
+    const [name, wanted] = accountIn(args, /^(?:-u|--uid)$/);
+    const group = args.find((_, i) => /^(?:-g|-G|--gid|--ingroup)$/.test(args[i - 1] ?? ""));
+    const gid = /^\d+$/.test(group ?? "") ? group : this.#add("/etc/group", group || name, undefined);
+    this.#add("/etc/passwd", name, wanted, `${gid}::/home/${name}:/bin/sh`);
+  }
+
+  /** By the arguments of `groupadd` or `addgroup`. */
+  addGroup(args: readonly string[]): void {
+    this.#add("/etc/group", ...accountIn(args, /^(?:-g|--gid)$/));
+  }
+
+  /** Writes a line for a name that has none. @returns its number */
+  #add(path: string, name: string, wanted: string | undefined, rest = ""): string {
+    const text = this.files[path] ?? (path === "/etc/passwd" ? ROOT : "root:x:0:\n");
+    const lines = text.split("\n").map((line) => line.split(":"));
+    const known = lines.find(([one]) => one === name)?.[2];
+    const taken = lines.map((line) => Number(line[2] ?? 0)).filter((n) => n < 60_000);
+    const id = known ?? wanted ?? String(1 + Math.max(FIRST_USER - 1, ...taken));
+    if (known === undefined) this.files = { ...this.files, [path]: `${text}${name}:x:${id}:${rest}\n` };
+    return id;
+  }
+
+  get #isAlpine(): boolean {
+    return this.#base.tools.startsWith("alpine");
+  }
+
+  hasFolder(path: string): boolean {
+    return path === this.folder || Object.keys(this.files).some((name) => name.startsWith(`${path}/`));
+  }
+
+  #image(): Image {
+    const { entrypoint, cmd, user, exposes, labels, folder, files, env } = this;
+    const size =
+      Object.values(files).reduce((sum, text) => sum + text.length, 0) + (this.isStrange ? 20 * MIB : 0);
+    const {
+      version: _,
+      cmd: _inherited,
+      anything = this.isStrange ? imageOf({ image: STRANGE })?.anything : undefined,
+      ...base
+    } = this.#base;
+    return {
+      ...base,
+      more: [...(base.more ?? []), ...this.installed],
+      base: [...base.base, { id: this.from, size: base.size }],
+      size,
+      files: withLinkedSite(files),
+      scripts: [...this.scripts],
+      folder,
+      exposes,
+      labels,
+      env: Object.fromEntries(env),
+      ...(entrypoint !== undefined && { entrypoint }),
+      ...(cmd !== undefined && { cmd }),
+      ...(user !== undefined && { user }),
+      ...(anything !== undefined && { anything }),
+    };
+  }
+
+  /** The image under a name. */
+  record(name: string): ImageRecord {
+    const reference = parseImageReference(name)?.full ?? name;
+    const image = this.#image();
+    const made = JSON.stringify([this.from, this.isStrange, { ...image, programs: undefined }]);
+    const version = /:([\w.-]+)$/.exec(this.from)?.[1] ?? "latest";
+    const id = longHash(made, 8);
+    const layers = [...image.base, { id, size: image.size }];
+    return {
+      reference,
+      id: `${reference.replace(/:[^/:]*$/, "")}@sha256:${id}`,
+      size: layers.reduce((sum, layer) => sum + layer.size, 0),
+      layers: layers.map((layer) => layer.id),
+      runs: keepBuilt(image, made, version),
+      ...(image.user !== undefined && { user: image.user }),
+      ...(image.anything !== undefined && { standsIn: true }),
+    };
+  }
+}

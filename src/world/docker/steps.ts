@@ -1,0 +1,171 @@
+/** `RUN` and `COPY` of a Dockerfile: what becomes of an image's files. */
+import { resolvePath } from "../../shared/path";
+import { fits, wildcards } from "../../shared/wildcards";
+import { loadImage, type CriClient } from "../kit/containerd";
+import { MS, type Task } from "../kit/kernel";
+import { shimsOf } from "../kit/runtime";
+import { below, commandsOf, parseScript, type Folders, type ShellIo, type Word } from "../kit/shell";
+import { PLAIN, removed, started, statusOf } from "./engine";
+import { goBuild } from "./go-build";
+import { programsIn } from "./packages";
+import type { Source } from "./sources";
+import type { Stage } from "./stage";
+
+/** What these do to texts is all that they do. */
+const SIMPLE: ReadonlySet<string> = new Set(
+  (
+    ": [ cat cd chmod cp echo exit export false grep ln ls mkdir mv printf rm sed set sleep sort test touch tr " +
+    "true"
+  ).split(" "),
+);
+/** They are about people, of whom only the names matter. */
+const PEOPLE: readonly string[] = ["addgroup", "adduser", "chgrp", "chown", "groupadd", "useradd"];
+/** They install what others have made. */
+const INSTALLERS: readonly string[] = ["apk", "apt", "apt-get"];
+/** Does an image have the programs of a package from then on? */
+const isBringing = (name: string): boolean => programsIn(name).length > 0;
+/** Words of an installer, and packages without which an image does the same here. */
+const IDLE = /^(?:-.*|add|install|update|upgrade|clean|ca-certificates|tzdata)$/;
+/** Images of systems alone, and what these lack before somebody installs it. */
+const SYSTEM = /^(?:docker\.io\/)?(?:library\/)?(?:alpine|busybox|debian|ubuntu)(?:[:@]|$)/;
+const LACKING: ReadonlySet<string> = new Set(
+  "cargo cmake gcc git go gradle java make mvn node npm php pip pip3 python python3 ruby yarn".split(" "),
+);
+/** What a container has of these is its own machine's. */
+const NOT_OF_IMAGE = /^\/(?:proc|sys|dev|etc\/(?:hosts|hostname|resolv\.conf)$)/;
+
+/** The words of each command that a step runs; undefined: it is no script. */
+function callsIn(text: string): readonly (readonly string[])[] | undefined {
+  const script = parseScript(text);
+  if (!script.ok) return undefined;
+  const literal = (word: Word): string =>
+    word.map((part) => (part.kind === "text" ? part.text : "$")).join("");
+  return [...commandsOf(script.value)].flatMap((command) =>
+    command.kind === "simple" && command.words.length > 0 ? [command.words.map(literal)] : [],
+  );
+}
+
+/** @returns the exit code of what a step runs */
+export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string): Task<number> {
+  const calls = callsIn(text) ?? [["this script"]];
+  const unknown: string[] = [];
+  for (const [name = "", ...args] of calls) {
+    if (name === "adduser" || name === "useradd") stage.addUser(args);
+    else if (name === "addgroup" || name === "groupadd") stage.addGroup(args);
+    else if (INSTALLERS.includes(name)) {
+      const wanted = args.filter((arg) => !IDLE.test(arg)).map((arg) => arg.replace(/[=~].*/, ""));
+      const isAdding = args.includes("add") || args.includes("install");
+      for (const one of isAdding ? wanted.filter(isBringing) : []) stage.install(one);
+      if (!wanted.every(isBringing)) unknown.push([name, ...args].join(" "));
+    } else if (!SIMPLE.has(name) && !PEOPLE.includes(name)) unknown.push(name);
+  }
+  // Whether Python came with pip, or under its other name too, is not known.
+  const hasPython = stage.installed.some((one) => one.startsWith("python"));
+  const isLacking = (name: string): boolean =>
+    LACKING.has(name) && !stage.installed.includes(name) && !(hasPython && /^(?:pip|python)/.test(name));
+  const isBare = SYSTEM.test(stage.from) && !stage.isStrange;
+  // Of what is not there the shell says so itself.
+  if (unknown.length > 0 && !(isBare && unknown.every(isLacking))) {
+    stage.isStrange = true;
+    for (const [name, ...args] of calls) if (name === "go") goBuild(stage, args);
+    io.err(`Not modelled here, and taken as done: ${[...new Set(unknown)].join(", ")}\n`);
+    return 0;
+  }
+  const { host } = io.process;
+  const image = stage.record(`localhost/step-${host.kernel.now}:latest`);
+  loadImage(host, image);
+  const done = [...PEOPLE, ...INSTALLERS].map((name) => `${name}() { :; }\n`).join("");
+  const command = ["/bin/sh", "-c", done + text];
+  const env = [...stage.args].flatMap(([name, value]) => (stage.env.has(name) ? [] : [{ name, value }]));
+  const user = { uid: 0 };
+  const config = { ...PLAIN, name: `step-${host.kernel.now}`, image: image.reference, command, env, user };
+  const made = yield* started(cri, host, config, {
+    ports: [],
+    links: [],
+    labels: {},
+    command: "",
+    passing: false,
+  });
+  if (typeof made === "string") {
+    io.err(`${made}\n`);
+    return 127;
+  }
+  let status = yield* statusOf(cri, made);
+  for (; status?.state === "RUNNING"; status = yield* statusOf(cri, made)) yield 50 * MS;
+  const { files, logFile } = shimsOf(host).containers.get(made.id) ?? {};
+  io.err(logFile?.tail(20, 4000) ?? "");
+  if (files !== undefined) {
+    stage.files = changedFiles(io, stage, files);
+    stage.scripts = new Set(Object.keys(stage.files).filter((path) => canRun(files, path)));
+  }
+  yield* removed(io, cri, made);
+  yield* cri.call("RemoveImage", { image: image.reference });
+  return status?.exitCode ?? 1;
+}
+
+const canRun = (files: Pick<Source, "stat">, path: string): boolean =>
+  ((files.stat(path)?.mode ?? 0) & 0o111) !== 0;
+
+/** The texts that an image has after a step. */
+function changedFiles(io: ShellIo, stage: Stage, files: Folders): Readonly<Record<string, string>> {
+  const found = Object.fromEntries(Object.entries(stage.files).filter(([path]) => NOT_OF_IMAGE.test(path)));
+  for (const path of below({ ...io, files }, "/")) {
+    if (NOT_OF_IMAGE.test(path) || !files.isFile(path)) continue;
+    const text = files.content(path);
+    if (typeof text === "string") found[path] = text;
+  }
+  return found;
+}
+
+/** Copies from a folder of the build, or of another image. @returns the name that is not there */
+export function copyStep(
+  files: Source,
+  stage: Stage,
+  context: string,
+  words: readonly string[],
+  mode?: string,
+): string | undefined {
+  const target = words.at(-1) ?? "";
+  const sources = words.slice(0, -1);
+  const isFolder = target.endsWith("/") || target === "." || sources.length > 1;
+  const to = resolvePath(stage.folder, target);
+  const copied: Record<string, string> = {};
+  const scripts = new Set(stage.scripts);
+  const copy = (from: string, at: string): void => {
+    const text = files.read(from);
+    if (text !== undefined && !files.isFolder(from)) {
+      copied[at] = text;
+      const isScript = mode === undefined ? canRun(files, from) : /[1357]|x/.test(mode);
+      if (isScript) scripts.add(at);
+      else scripts.delete(at);
+      return;
+    }
+    for (const name of files.list(from) ?? [])
+      copy(`${from}/${name.replace(/\/$/, "")}`, `${at}/${name.replace(/\/$/, "")}`);
+  };
+  for (const source of sources) {
+    const from = resolvePath(context, source.replace(/^\/+/, "./"));
+    // A pattern may fit nothing: `COPY package-lock.json* ./` is for those who have one.
+    const matching = /[*?]/.test(source) ? namesLike(files, context, source) : [from];
+    if (matching.some((path) => !files.isFile(path) && !files.isFolder(path))) return source;
+    for (const path of matching) {
+      const name = path.slice(path.lastIndexOf("/") + 1);
+      const inside = files.isFile(path) && (isFolder || matching.length > 1 || stage.hasFolder(to));
+      copy(path, inside ? `${to === "/" ? "" : to}/${name}` : to === "/" ? "" : to);
+    }
+  }
+  stage.files = { ...stage.files, ...copied };
+  stage.scripts = scripts;
+  return undefined;
+}
+
+function namesLike(files: Source, context: string, pattern: string): readonly string[] {
+  const slash = pattern.lastIndexOf("/");
+  const folder = resolvePath(context, pattern.slice(0, slash + 1) || ".");
+  const wanted = wildcards(pattern.slice(slash + 1), "*?");
+  return (files.list(folder) ?? [])
+    .map((name) => name.replace(/\/$/, ""))
+    .filter((name) => fits(name, wanted))
+    .map((name) => resolvePath(folder, name))
+    .filter((path) => files.isFile(path) || files.isFolder(path));
+}

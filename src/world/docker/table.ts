@@ -1,0 +1,33 @@
+import { inColumns, type ShellIo } from "../kit/shell";
+
+/** What docker's templates call otherwise than its columns. */
+const TITLES: Readonly<Record<string, string>> = {
+  ID: "IMAGE ID",
+  ContainerID: "CONTAINER ID",
+  NetworkID: "NETWORK ID",
+  CreatedSince: "CREATED",
+  RunningFor: "CREATED",
+  VolumeName: "VOLUME NAME",
+};
+
+/** A table under its titles, all or those that a template names (`table {{.Names}}`); else each row as that says. */
+export function printTable(
+  io: Pick<ShellIo, "out">,
+  names: readonly string[],
+  rows: readonly (readonly string[])[],
+  template?: string,
+): void {
+  const text = template?.replace(/^table\s+/, "").replaceAll("\\t", "\t");
+  const filled = (row: readonly string[]): string =>
+    (text ?? "").replaceAll(
+      /\{\{\s*\.(\w+)\s*\}\}/g,
+      (_, name: string) => row[names.findIndex((one) => one.endsWith(name))] ?? "",
+    );
+  if (text !== undefined && template?.startsWith("table") !== true) {
+    for (const row of rows) io.out(`${filled(row)}\n`);
+    return;
+  }
+  const whole = [names.map((name) => TITLES[name] ?? name.toUpperCase()), ...rows];
+  const all = text === undefined ? whole : whole.map((row) => filled(row).split("\t"));
+  io.out(inColumns(all, 3));
+}

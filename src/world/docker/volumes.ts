@@ -1,0 +1,75 @@
+/** `docker volume`: folders with names, which outlive containers. */
+import { longHash } from "../../shared/hash";
+import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import { configOf, pathOfVolume, VOLUMES } from "./engine";
+import { printFound } from "./inspect";
+import { knownOn, type Known } from "./known";
+import { printTable } from "./table";
+
+const NAME = /^[a-zA-Z0-9][\w.-]+$/;
+
+const refuse = (io: ShellIo, why: string): number => io.complain(`Error response from daemon: ${why}`);
+const namesOn = ({ files }: ShellIo): readonly string[] =>
+  (files.list(VOLUMES) ?? []).map((one) => one.slice(0, -1));
+
+const usersOf = ({ process: { host } }: ShellIo, name: string): readonly Known[] =>
+  knownOn(host).filter((one) =>
+    configOf(host, one)?.mounts.some(({ hostPath }) => hostPath === pathOfVolume(name)),
+  );
+
+function list(io: ShellIo, given: Options): number {
+  let names = namesOn(io);
+  for (const filter of given.all("f")) {
+    const [key, value = ""] = filter.split("=");
+    if (key === "name") names = names.filter((name) => name.includes(value));
+    else if (key === "dangling")
+      names = names.filter((name) => (usersOf(io, name).length === 0) === /^(?:true|1)$/.test(value));
+    else return refuse(io, `invalid filter '${key}'`);
+  }
+  const rows = names.map((name) => ["local", name]);
+  printTable(io, ["Driver", "VolumeName"], rows, given.has("q") ? "{{.Name}}" : given.value("F"));
+  return 0;
+}
+
+function remove(io: ShellIo, name: string): number {
+  const users = usersOf(io, name);
+  if (users.length > 0)
+    return refuse(io, `remove ${name}: volume is in use - [${users.map(({ shown }) => shown).join(", ")}]`);
+  io.files.rmdir(`${VOLUMES}/${name}`);
+  io.out(`${name}\n`);
+  return 0;
+}
+
+export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
+  // `-f` is a filter, a format or force.
+  const given = goOptions(args, {
+    flags: verb === "rm" ? "f" : "q",
+    values: verb === "rm" ? "" : "fFdl",
+    long: { quiet: "q", format: "F", filter: "f", force: "f", driver: "d", label: "l" },
+  });
+  if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
+  const names = namesOn(io);
+  if (verb === "create") {
+    const [name = longHash(`volume ${io.process.now}`, 8)] = given.rest;
+    if (!NAME.test(name))
+      return refuse(io, `create ${name}: "${name}" includes invalid characters for a local volume name`);
+    io.files.mkdir(pathOfVolume(name));
+    io.out(`${name}\n`);
+    return 0;
+  }
+  if (verb === "ls" || verb === "list") return list(io, given);
+  if (verb !== "inspect" && verb !== "rm")
+    return io.complain(`Here: ${io.name} volume create, inspect, ls, rm`);
+  const missing = given.rest.find((name) => !names.includes(name));
+  if (missing !== undefined && !(verb === "rm" && given.has("f")))
+    return refuse(io, `get ${missing}: no such volume`);
+  if (verb === "rm")
+    return Math.max(0, ...given.rest.filter((name) => names.includes(name)).map((name) => remove(io, name)));
+  const found = given.rest.map((Name) => ({
+    Driver: "local",
+    Mountpoint: pathOfVolume(Name),
+    Name,
+    Scope: "local",
+  }));
+  return printFound(io, found, given.value("f") ?? given.value("F"));
+}

@@ -1,0 +1,212 @@
+/** The program behind a GatewayClass: makes a proxy for each Gateway of its classes, and tells it what to do. */
+import { compareText } from "../../shared/compare";
+import { plain } from "../kit/answers";
+import {
+  endpointSlices,
+  gatewayClasses,
+  gateways,
+  grpcRoutes,
+  httpRoutes,
+  klog,
+  namespaces,
+  referenceGrants,
+  secrets,
+  services,
+  type Gateway,
+  type Service,
+} from "../kit/api";
+import { InformerFactory, type RestClient } from "../kit/client";
+import { backendsFrom, endpointsOf } from "../kit/endpoints";
+import { ordinary } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { MS, SECOND, Signal, type Exchange, type Process, type Task } from "../kit/kernel";
+import { podClient } from "../kit/pod-client";
+import { behave, type Executable } from "../kit/runtime";
+import { asHttpRoute } from "./grpc";
+import { provide, remove, XDS_PORT } from "./infrastructure";
+import type { Maker } from "./makers";
+import { tellClass, tellGateway, tellRoute } from "./status";
+import type { PortTable } from "./table";
+import { translate, type RouteResult, type Translation } from "./translate";
+
+/** Changes that come together are taken in together. */
+const PAUSE = 200 * MS;
+const AGAIN = 5 * SECOND;
+
+/** Makes the main program of such a controller. */
+export const gatewayMaker = (maker: Maker): Executable =>
+  function* (call) {
+    const { process, variables, context } = call;
+    const client = podClient(call, maker.service);
+    if (client === undefined) {
+      call.err("failed to get Kubernetes config: unable to load in-cluster configuration\n");
+      return 1;
+    }
+    const namespace = variables.get("ENVOY_GATEWAY_NAMESPACE") ?? context.sandbox.namespace;
+    const front = call.words.includes("static-mode") ? (flagOf(call.words, "service") ?? "") : undefined;
+    const controller = new GatewayController(client, maker, namespace, front);
+    klog(process, "I", "server.go:55", `starting ${maker.title}`);
+    process.spawn("controller", controller.run());
+    const serving = {
+      ports: [8081],
+      latency: [200, 1 * MS],
+      cpuPerRequest: 100,
+      answer: () => plain("ok"),
+    } as const;
+    return yield* behave(ordinary({ serving, startup: 300 * MS, memoryBytes: 60 * 1024 * 1024 }), call);
+  };
+
+export class GatewayController {
+  readonly #client: RestClient;
+  readonly #maker: Maker;
+  readonly #process: Process;
+  readonly #namespace: string;
+  /** The Service of a proxy in its own pod: NGINX's first version has that one alone, for the oldest Gateway. */
+  readonly #front: string | undefined;
+  readonly #informers: InformerFactory;
+  readonly #changed: Signal;
+  /** Proxies that listen to what they are told, by their Gateway. */
+  readonly #proxies = new Map<string, Set<Exchange>>();
+  #tables: Translation["tables"] = new Map();
+  #told = new Map<string, string>();
+
+  /** Of a mesh: is told what has been found, and tells the proxies itself. */
+  readonly #mesh: ((found: Translation) => void) | undefined;
+
+  constructor(
+    client: RestClient,
+    maker: Maker,
+    namespace: string,
+    front: string | undefined,
+    mesh?: (found: Translation) => void,
+  ) {
+    this.#mesh = mesh;
+    this.#front = front;
+    this.#client = client;
+    this.#maker = maker;
+    this.#process = client.process;
+    this.#namespace = namespace;
+    this.#informers = new InformerFactory(client);
+    this.#changed = new Signal(client.process.kernel);
+  }
+
+  *run(): Task {
+    const process = this.#process;
+    const all = this.#informers;
+    const touch = (): void => this.#changed.notify();
+    const handler = { onAdd: touch, onUpdate: touch, onDelete: touch };
+    for (const def of [gatewayClasses, gateways, grpcRoutes, httpRoutes, referenceGrants] as const)
+      all.informer(def as typeof gateways).addHandler(handler);
+    for (const def of [services, endpointSlices, namespaces, secrets] as const)
+      all.informer(def as typeof services).addHandler(handler);
+    all.start(process);
+    if (this.#mesh === undefined) process.listen(XDS_PORT, (exchange) => this.#subscribe(exchange));
+    yield* all.waitForSync();
+    for (;;) {
+      const next = this.#changed.wait();
+      // What could not be written is tried again, whether something changes or not.
+      const isDone = yield* this.#reconcile();
+      yield isDone ? PAUSE : AGAIN;
+      if (isDone) yield* next;
+    }
+  }
+
+  /** A proxy asks for the tables of its Gateway, and is told of each change from then on. */
+  #subscribe(exchange: Exchange): void {
+    const { gateway } = exchange.request as { readonly gateway: string };
+    const known = this.#proxies.get(gateway) ?? new Set();
+    this.#proxies.set(gateway, known.add(exchange));
+    exchange.begin({ status: 200, headers: {}, body: undefined });
+    const table = this.#tables.get(gateway);
+    if (table !== undefined) exchange.push(table);
+  }
+
+  /** @returns whether all could be written */
+  *#reconcile(): Task<boolean> {
+    let isDone = true;
+    const client = this.#client;
+    const maker = this.#maker;
+    const { controllerName } = maker;
+    const all = this.#informers;
+    const classes = all.informer(gatewayClasses).list();
+    const ours = new Set<string>();
+    for (const one of classes) {
+      if (one.spec.controllerName !== controllerName) continue;
+      ours.add(one.metadata.name);
+      isDone = (yield* tellClass(client, maker, one)) && isDone;
+    }
+    const wanted = all
+      .informer(gateways)
+      .list()
+      .filter(({ spec }) => ours.has(spec.gatewayClassName));
+    const front = this.#front;
+    const age = ({ metadata }: Gateway): string => metadata.creationTimestamp ?? "";
+    const mine =
+      front === undefined ? wanted : wanted.toSorted((a, b) => compareText(age(a), age(b))).slice(0, 1);
+    const routes = all.informer(httpRoutes).list();
+    const calls = all.informer(grpcRoutes).list();
+    const backends = backendsFrom(all.informer(services), all.informer(endpointSlices));
+    const found = translate({
+      ...backends,
+      gateways: mine,
+      isMesh: this.#mesh !== undefined,
+      routes: [...routes, ...calls.map(asHttpRoute)],
+      grants: all.informer(referenceGrants).list(),
+      namespace: (name) => all.informer(namespaces).get(name),
+      secret: (key) => all.informer(secrets).get(key),
+    });
+    this.#mesh?.(found);
+    this.#tell(front === undefined ? found.tables : new Map([["", [...found.tables.values()].flat()]]));
+    const proxies = new Map<string, Service>();
+    for (const service of all.informer(services).list()) {
+      const owner = maker.ownerOf(service);
+      if (owner !== undefined) proxies.set(owner, service);
+    }
+    for (const gateway of mine) {
+      const key = `${gateway.metadata.namespace}/${gateway.metadata.name}`;
+      const service =
+        front === undefined ? proxies.get(key) : all.informer(services).get(`${this.#namespace}/${front}`);
+      proxies.delete(key);
+      if (front === undefined)
+        isDone = (yield* provide(client, maker, gateway, this.#namespace, service)) && isDone;
+      const ready = service === undefined ? 0 : this.#ready(service);
+      const listeners = found.listeners.get(key) ?? [];
+      isDone = (yield* tellGateway(client, maker, gateway, listeners, service, ready)) && isDone;
+    }
+    for (const left of proxies.values()) isDone = (yield* remove(client, maker, left)) && isDone;
+    const resultsOf = ({ metadata }: { readonly metadata: object }): readonly RouteResult[] =>
+      found.routes.filter(({ route }) => route.metadata === metadata);
+    for (const route of routes)
+      isDone = (yield* tellRoute(client, httpRoutes, maker, route, resultsOf(route))) && isDone;
+    for (const route of calls)
+      isDone = (yield* tellRoute(client, grpcRoutes, maker, route, resultsOf(route))) && isDone;
+    return isDone;
+  }
+
+  /** How many of a Gateway's proxies are ready. */
+  #ready(service: Service): number {
+    const { namespace, name } = service.metadata;
+    const all = this.#informers;
+    const { slices } = backendsFrom(all.informer(services), all.informer(endpointSlices));
+    const port = String(service.spec.ports?.[0]?.port);
+    return endpointsOf(service, port, slices(`${namespace}/${name}`))?.length ?? 0;
+  }
+
+  #tell(tables: Translation["tables"]): void {
+    this.#tables = tables;
+    const told = new Map<string, string>();
+    for (const [key, table] of tables) {
+      const text = JSON.stringify(table);
+      told.set(key, text);
+      if (this.#told.get(key) !== text) this.#push(key, table);
+    }
+    this.#told = told;
+  }
+
+  #push(gateway: string, table: readonly PortTable[]): void {
+    const known = this.#proxies.get(gateway);
+    for (const exchange of known ?? [])
+      if (exchange.open) exchange.push(table);
+      else known?.delete(exchange);
+  }
+}

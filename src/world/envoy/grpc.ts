@@ -1,0 +1,52 @@
+/** Calls of gRPC are requests for `/service/method`: a GRPCRoute is an HTTPRoute in other words. */
+import { readJson } from "../../shared/read-json";
+import { at, textIn } from "../../shared/record";
+import type { GrpcMatch, GrpcRoute, HttpRoute, RouteMatch } from "../kit/api";
+import { ordinary } from "../kit/entry";
+import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";
+
+function pathOf({ type, service, method }: NonNullable<GrpcMatch["method"]> = {}): NonNullable<
+  RouteMatch["path"]
+> {
+  if (type === "RegularExpression" || (service === undefined && method !== undefined))
+    return { type: "RegularExpression", value: `/(?:${service ?? "[^/]+"})/(?:${method ?? "[^/]+"})` };
+  return method === undefined
+    ? { value: `/${service ?? ""}` }
+    : { type: "Exact", value: `/${service}/${method}` };
+}
+
+/** It keeps its kind, by which listeners and grants let it in. */
+export const asHttpRoute = (route: GrpcRoute): HttpRoute => ({
+  ...route,
+  kind: "GRPCRoute",
+  spec: {
+    ...route.spec,
+    rules: (route.spec.rules ?? [{}]).map(({ matches = [], ...rule }) => ({
+      ...rule,
+      matches: matches.map(({ method, headers = [] }) => ({ path: pathOf(method), headers })),
+    })),
+  },
+});
+
+function echo({ path, request }: Asked): Answer {
+  const body = at(request, "body");
+  const text = textIn(typeof body === "string" ? readJson(body) : body, "text");
+  const answers = new Map<string, unknown>([
+    ["/yages.Echo/Ping", { text: "pong" }],
+    ["/yages.Echo/Reverse", { text: Array.from(text).toReversed().join("") }],
+    [
+      "/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo",
+      ["grpc.reflection.v1alpha.ServerReflection", "yages.Echo"],
+    ],
+  ]);
+  const headers = { "content-type": "application/grpc" };
+  return answers.has(path)
+    ? { status: 200, headers, body: JSON.stringify(answers.get(path)) }
+    : { status: 404, body: "" };
+}
+
+/** The server of gRPC that guides route to. */
+export const yages: Executable = (call) => {
+  const serving = { ports: [9000], latency: [300, 2000], cpuPerRequest: 300, answer: echo } as const;
+  return behave(ordinary({ serving, memoryBytes: 8 * MIB }), call);
+};

@@ -1,0 +1,117 @@
+/** The proxy that each Gateway gets: a Deployment, and a Service with the ports of its listeners. */
+import type { Result } from "../../shared/result";
+import {
+  deployments,
+  serviceAccounts,
+  services,
+  type ApiObject,
+  type Gateway,
+  type Service,
+  type Status,
+} from "../kit/api";
+import { isAlreadyExists, isNotFound, type RestClient } from "../kit/client";
+import type { Task } from "../kit/kernel";
+import type { Maker } from "./makers";
+
+/** Where the proxies ask for what they are to do. */
+export const XDS_PORT = 18_000;
+
+/** Ports below 1024 are another one inside the pod, which runs without rights. */
+export const portInside = (port: number): number => (port < 1024 ? port + 10_000 : port);
+
+function deploymentOf(maker: Maker, gateway: Gateway, own: string): ApiObject {
+  const labels = maker.labelsOf(gateway);
+  const { metadata } = gateway;
+  const env = [{ name: "ENVOY_POD_NAME", valueFrom: { fieldRef: { fieldPath: "metadata.name" } } }];
+  const special = maker.ownOf?.(gateway);
+  const container = {
+    name: maker.container,
+    image: maker.image,
+    args: [
+      `--service-cluster=${metadata.namespace}/${metadata.name}`,
+      `--xds-server=${maker.service}.${own}.svc:${XDS_PORT}`,
+      "--log-level=warn",
+    ],
+    env,
+    ports: [{ name: "readiness", containerPort: 19_003 }],
+    readinessProbe: { httpGet: { path: "/ready", port: 19_003 }, periodSeconds: 5 },
+    resources: { requests: { cpu: "100m", memory: "512Mi" } },
+    ...special?.container,
+  };
+  const more =
+    special === undefined
+      ? { terminationGracePeriodSeconds: 360 }
+      : { serviceAccountName: maker.nameOf(gateway) };
+  const made = {
+    apiVersion: "apps/v1",
+    kind: "Deployment",
+    metadata: { name: maker.nameOf(gateway), namespace: maker.placeOf(gateway, own), labels },
+    spec: {
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels, ...(special && { annotations: special.annotations }) },
+        spec: { containers: [container], ...more },
+      },
+    },
+  };
+  return made;
+}
+
+function serviceOf(
+  maker: Maker,
+  gateway: Gateway,
+  namespace: string,
+): ApiObject & { readonly spec: Service["spec"] } {
+  const ports = [...new Set(gateway.spec.listeners.map(({ port }) => port))];
+  return {
+    apiVersion: "v1",
+    kind: "Service",
+    metadata: { name: maker.nameOf(gateway), namespace, labels: maker.labelsOf(gateway) },
+    spec: {
+      type: "LoadBalancer",
+      selector: maker.labelsOf(gateway),
+      ports: ports.map((port) => ({
+        name: `port-${port}`,
+        port,
+        protocol: "TCP",
+        targetPort: portInside(port),
+      })),
+      ...maker.ownOf?.(gateway).service,
+    },
+  };
+}
+
+/** Has been done what was wanted? What is there already, or gone already, is no failure. */
+const isDone = (result: Result<unknown, Status>): boolean =>
+  result.ok || isNotFound(result.error) || isAlreadyExists(result.error);
+
+/** Makes what a Gateway lacks of these, and keeps the ports of its Service. @returns whether all could be written */
+export function* provide(
+  client: RestClient,
+  maker: Maker,
+  gateway: Gateway,
+  own: string,
+  known: Service | undefined,
+): Task<boolean> {
+  const namespace = maker.placeOf(gateway, own);
+  const wanted = serviceOf(maker, gateway, namespace);
+  if (known === undefined) {
+    const account = { apiVersion: "v1", kind: "ServiceAccount", metadata: wanted.metadata };
+    if (maker.ownOf !== undefined && !isDone(yield* client.create(serviceAccounts, namespace, account)))
+      return false;
+    const made = yield* client.create(deployments, namespace, deploymentOf(maker, gateway, own));
+    return isDone(made) && isDone(yield* client.create(services, namespace, wanted));
+  }
+  const ports = (list: Service["spec"]["ports"] = []): string => list.map(({ port }) => port).join(",");
+  const { type = known.spec.type } = maker.ownOf?.(gateway).service ?? {};
+  if (ports(known.spec.ports) === ports(wanted.spec.ports) && type === known.spec.type) return true;
+  const body = { spec: { ports: wanted.spec.ports, type } };
+  return isDone(yield* client.patch(services, namespace, known.metadata.name, { type: "merge", body }));
+}
+
+/** Takes away what was made for a Gateway that is no more. @returns whether it could */
+export function* remove(client: RestClient, maker: Maker, { metadata }: Service): Task<boolean> {
+  if (maker.ownOf !== undefined) yield* client.delete(serviceAccounts, metadata.namespace, metadata.name);
+  const gone = yield* client.delete(deployments, metadata.namespace, metadata.name);
+  return isDone(gone) && isDone(yield* client.delete(services, metadata.namespace, metadata.name));
+}

@@ -1,0 +1,53 @@
+/** Who makes proxies for Gateways, and what tells one from another. */
+import { digest, type ApiObject, type Container, type Gateway, type Service } from "../kit/api";
+
+export interface Maker {
+  /** As GatewayClasses name it. */
+  readonly controllerName: string;
+  /** What it calls itself when it starts. */
+  readonly title: string;
+  /** Its Service, which the proxies ask. */
+  readonly service: string;
+  readonly container: string;
+  readonly image: string;
+  readonly nameOf: (gateway: Gateway) => string;
+  /** The namespace of a Gateway's proxy; `own`: that of its maker. */
+  readonly placeOf: (gateway: Gateway, own: string) => string;
+  readonly labelsOf: (gateway: Gateway) => Readonly<Record<string, string>>;
+  /** Whose proxy a Service belongs to, as `namespace/name`; undefined: to none of this maker's. */
+  readonly ownerOf: (service: ApiObject) => string | undefined;
+  /** Its proxies are unlike Envoy Gateway's: each has an account, and this in its pod, container and its Service. */
+  readonly ownOf?: (gateway: Gateway) => {
+    readonly annotations: Readonly<Record<string, string>>;
+    readonly container: Partial<Container>;
+    readonly service: Service["spec"];
+  };
+  /** What it says of conditions that hold, by `class`, `gateway`, `listener` or `route`, and their type. */
+  readonly words?: Readonly<Record<string, string>>;
+}
+
+const OWNING = "gateway.envoyproxy.io/owning-gateway-";
+
+export const ENVOY: Maker = {
+  controllerName: "gateway.envoyproxy.io/gatewayclass-controller",
+  title: "Envoy Gateway",
+  service: "envoy-gateway",
+  container: "envoy",
+  image: "docker.io/envoyproxy/envoy:v1.36.2",
+  /** `envoy-default-eg-e41e7b31` */
+  nameOf({ metadata: { namespace, name } }) {
+    return `envoy-${namespace}-${name}-${digest(`${namespace}/${name}`).slice(0, 8).toLowerCase()}`;
+  },
+  placeOf: (_, own) => own,
+  labelsOf: ({ metadata }) => ({
+    "app.kubernetes.io/name": "envoy",
+    "app.kubernetes.io/component": "proxy",
+    "app.kubernetes.io/managed-by": "envoy-gateway",
+    [`${OWNING}name`]: metadata.name,
+    [`${OWNING}namespace`]: metadata.namespace ?? "",
+  }),
+  ownerOf({ metadata }) {
+    const { [`${OWNING}name`]: name, [`${OWNING}namespace`]: namespace } = metadata.labels ?? {};
+    return name === undefined || namespace === undefined ? undefined : `${namespace}/${name}`;
+  },
+};

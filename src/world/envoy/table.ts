@@ -1,0 +1,117 @@
+/** What a proxy is told of the routes of its Gateway, and what it does with a request by that. */
+import { compareCodePoints } from "../../shared/compare";
+import { compileExpression, ExpressionError } from "../../shared/expression";
+import { own } from "../../shared/own";
+import type { Luck } from "../ingress-nginx/choice";
+import type { Filter, RouteMatch } from "../kit/api";
+import type { Asked } from "../kit/runtime";
+import { bestHost } from "./hosts";
+
+/** Where a part of the requests goes. */
+export interface Target {
+  readonly weight: number;
+  /** `ip:port`; undefined: what the route names cannot be used. */
+  readonly addresses: readonly string[] | undefined;
+}
+
+/** One way in which a rule matches. */
+export interface Entry {
+  readonly host: string;
+  readonly match: RouteMatch;
+  readonly filters: readonly Filter[];
+  readonly targets: readonly Target[];
+  /** How long a request may take, in microseconds; 0: any time. */
+  readonly timeout?: number | undefined;
+  /** `httproute/default/shop/rule/0`, as logs name it. */
+  readonly name: string;
+  /** When its route was made: of two alike the older has it. */
+  readonly since: string;
+}
+
+/** One port of a Gateway. */
+export interface PortTable {
+  /** As the Gateway has it. */
+  readonly port: number;
+  readonly entries: readonly Entry[];
+  /** Texts of certificates by host; undefined: it speaks no TLS. */
+  readonly certificates: readonly { readonly host: string; readonly text: string }[] | undefined;
+}
+
+/** Entries in the order in which they are tried. */
+export const inOrder = (entries: readonly Entry[]): readonly Entry[] => [...entries].sort(byPrecedence);
+
+const KINDS = { Exact: 2, RegularExpression: 1, PathPrefix: 0 } as const;
+
+function byPrecedence(a: Entry, b: Entry): number {
+  const rank = ({ match }: Entry): readonly number[] => {
+    const { type = "PathPrefix", value = "/" } = match.path ?? {};
+    return [
+      type === "Exact" ? 1 : 0,
+      value.length,
+      KINDS[type],
+      match.method === undefined ? 0 : 1,
+      match.headers?.length ?? 0,
+      match.queryParams?.length ?? 0,
+    ];
+  };
+  const [left, right] = [rank(a), rank(b)];
+  for (const [i, value] of left.entries()) if (value !== right[i]) return (right[i] as number) - value;
+  return compareCodePoints(a.since, b.since) || compareCodePoints(a.name, b.name);
+}
+
+type Request = Pick<Asked, "path" | "query" | "headers" | "method">;
+
+/** The first entry that a request meets; undefined: nobody has a route for it. */
+export function entryFor<E extends Entry>(
+  { entries }: { readonly entries: readonly E[] },
+  request: Request,
+): E | undefined {
+  const name = (request.headers["host"] ?? "").replace(/:\d+$/, "").toLowerCase();
+  const host = bestHost(new Set(entries.map((entry) => entry.host)), name);
+  return entries.find((entry) => entry.host === host && meets(entry.match, request));
+}
+
+function meets({ path, headers = [], queryParams = [], method }: RouteMatch, request: Request): boolean {
+  const has =
+    (values: Readonly<Record<string, string>>, fold: boolean) => (wanted: (typeof headers)[number]) => {
+      const value = own(values, fold ? wanted.name.toLowerCase() : wanted.name);
+      if (value === undefined) return false;
+      return wanted.type === "RegularExpression" ? matches(wanted.value, value) : value === wanted.value;
+    };
+  return (
+    (method === undefined || method === request.method) &&
+    meetsPath(path, request.path) &&
+    headers.every(has(request.headers, true)) &&
+    queryParams.every(has(request.query, false))
+  );
+}
+
+function meetsPath(
+  { type = "PathPrefix", value = "/" }: NonNullable<RouteMatch["path"]> = {},
+  path: string,
+): boolean {
+  if (type === "Exact") return path === value;
+  if (type === "RegularExpression") return matches(value, path);
+  const folder = value.replace(/\/$/, "");
+  return path === folder || path.startsWith(`${folder}/`);
+}
+
+function matches(expression: string, text: string): boolean {
+  try {
+    return compileExpression(`^(?:${expression})$`).test(text);
+  } catch (e) {
+    if (!(e instanceof ExpressionError)) throw e;
+    return false;
+  }
+}
+
+/** One of the targets, by their weights. */
+export function targetOf<T extends Target>(
+  { targets }: { readonly targets: readonly T[] },
+  luck: Luck,
+): T | undefined {
+  const total = targets.reduce((sum, { weight }) => sum + weight, 0);
+  if (total === 0) return undefined;
+  let left = luck.below(total);
+  return targets.find(({ weight }) => (left -= weight) < 0);
+}

@@ -1,0 +1,153 @@
+/** Small webhooks that courses use to show admission: one that keeps pods from root, and one that looks at images. */
+import { parseImageReference } from "../../shared/image-reference";
+import { firstPart } from "../../shared/path";
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import { answerTo, reviewIn, type Change, type Judgement, type Review } from "../kit/admission-review";
+import { bodyOf, json, plain } from "../kit/answers";
+import type { ServerCertificate } from "../kit/api";
+import { keyPairAt } from "../kit/certificates";
+import { alpine, ordinary, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { MS, type Task } from "../kit/kernel";
+import { slashed } from "../kit/log-formats";
+import { behave, MIB, type Answer, type Asked, type Call, type Executable, type Voice } from "../kit/runtime";
+
+function serve(
+  call: Call,
+  port: number,
+  certificate: ServerCertificate | undefined,
+  answer: (asked: Asked) => Answer,
+  voice: Voice = {},
+): Task<number> {
+  const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;
+  const serving = { ...speed, ports: [port], onlyTcp: true, certificate: () => certificate, answer };
+  return behave(ordinary({ serving, voice }), call);
+}
+
+const refusal = (message: string): Judgement => ({ refused: { message, code: 400 } });
+const setting = (name: string, value: unknown): Change => ({
+  op: "add",
+  path: `/spec/securityContext/${name}`,
+  value,
+});
+
+/** A pod that does not say whether it may be root is not, unless it names root as its user. */
+function keptFromRoot({ namespace, resource, object }: Review): Judgement {
+  if (namespace === "kube-system" || namespace === "kube-public" || resource.resource !== "pods") return {};
+  const nonRoot = at(object, "spec.securityContext.runAsNonRoot");
+  const user = at(object, "spec.securityContext.runAsUser");
+  if (nonRoot === true && user === 0)
+    return refusal("runAsNonRoot specified, but runAsUser set to 0 (the root user)");
+  if (nonRoot !== undefined) return {};
+  const named = user === undefined ? [setting("runAsUser", 1234)] : [];
+  return { changes: [setting("runAsNonRoot", user !== 0), ...named] };
+}
+
+const demo: Executable = function* (call) {
+  const log = (line: string): void => call.err(`${slashed(call.process.now)} ${line}\n`);
+  const pair = keyPairAt(call.files, "/run/secrets/tls/tls.crt", "/run/secrets/tls/tls.key");
+  if (typeof pair === "string") {
+    log(pair);
+    return 1;
+  }
+  return yield* serve(call, 8443, pair, (asked) => {
+    if (asked.path !== "/mutate") return plain("404 page not found\n", 404);
+    log("Handling webhook request ...");
+    const review = asked.method === "POST" ? reviewIn(asked) : undefined;
+    if (review !== undefined) {
+      log("Webhook request handled successfully");
+      return answerTo(review, keptFromRoot(review));
+    }
+    const problem =
+      asked.method === "POST"
+        ? plain("malformed admission review: request is nil", 400)
+        : plain(`invalid method ${asked.method}, only POST requests are allowed`, 405);
+    log(`Error handling webhook request: ${String(problem.body)}`);
+    return problem;
+  });
+};
+
+const NO_NAME = "error while parsing image name";
+
+/** What is wrong with the first image that is not let in. @param registries undefined: any will do */
+function objection(asked: unknown, registries?: readonly string[]): string | undefined {
+  for (const container of recordsIn(at(asked, "spec.containers"))) {
+    const image = parseImageReference(textIn(container, "image"));
+    if (image === undefined) return NO_NAME;
+    if (image.full.endsWith(":latest")) return "Images using latest tag are not allowed";
+    if (registries?.includes(firstPart(image.repository)) === false)
+      return "Images from a non whitelisted registry";
+  }
+  return undefined;
+}
+
+/** The list of registries counts where it is a validating webhook, and not for ImagePolicyWebhook. */
+function bounce(asked: Asked, registries: readonly string[] | undefined): Answer {
+  if (asked.path !== "/" && asked.path !== "/image_policy") return json({ message: "Not Found" }, 404);
+  if (asked.method !== "POST") return json({ message: "Method Not Allowed" }, 405);
+  const review = asked.path === "/" ? reviewIn(asked) : undefined;
+  const sent = readJson(bodyOf(asked));
+  if (sent === undefined || (asked.path === "/" && review === undefined))
+    return json({ message: "Bad Request" }, 400);
+  const reason = review === undefined ? objection(sent) : objection(review.object, registries);
+  if (reason === NO_NAME) return json(reason, 500);
+  if (review !== undefined) return answerTo(review, reason === undefined ? {} : refusal(reason));
+  const status = { allowed: reason === undefined, reason };
+  return json({ metadata: { creationTimestamp: null }, spec: {}, status });
+}
+
+const bouncer: Executable = function* (call) {
+  const told = (variable: string, ...flags: readonly string[]): string =>
+    flags.map((flag) => flagOf(call.words, flag)).find((value) => value !== undefined) ??
+    call.variables.get(`BOUNCER_${variable}`) ??
+    "";
+  const [cert, key] = [told("CERTIFICATE", "cert", "c"), told("KEY", "key", "k")];
+  const registries = told("REGISTRY_WHITELIST", "registry-whitelist").match(/[^,]+/g) ?? undefined;
+  call.out(
+    registries === undefined
+      ? "WARN: accepting images from ALL registries\n"
+      : `Accepting only images from these registries: [${registries.join(" ")}]\n` +
+          "WARN: this feature is implemented only by the ValidatingAdmissionWebhook code\n",
+  );
+  const pair = cert === "" || key === "" ? undefined : keyPairAt(call.files, cert, key, call.cwd);
+  if (typeof pair === "string") {
+    call.err(`${pair}\n`);
+    return 1;
+  }
+  return yield* serve(
+    call,
+    Number(told("PORT", "port", "p")) || 1323,
+    pair,
+    (asked) => bounce(asked, registries),
+    {
+      access:
+        ({ method, text }, { status }) =>
+        () =>
+          `method=${method}, uri=${text}, status=${status}`,
+    },
+  );
+};
+
+export const WEBHOOKS: readonly Entry[] = [
+  {
+    names: "stackrox/admission-controller-webhook-demo",
+    tags: "*",
+    base: [],
+    size: 8 * MIB,
+    tools: "none",
+    entrypoint: ["/webhook-server"],
+    programs: { "webhook-server": demo },
+  },
+  {
+    names: "kainlite/kube-image-bouncer flavio/kube-image-bouncer",
+    tags: "*",
+    base: [alpine],
+    size: 12 * MIB,
+    tools: "alpine",
+    folder: "/app",
+    exposes: [1323],
+    entrypoint: ["./kube-image-bouncer"],
+    programs: { "kube-image-bouncer": bouncer },
+  },
+];

@@ -1,0 +1,22 @@
+/** Falco is on every node, and waits for who wants it. */
+import { Late } from "../../shared/late";
+import type { Program } from "../kit/kernel";
+import type { InstalledUnit } from "../kit/shell";
+import type { FALCO } from "./files";
+
+export const service = new Late<{ readonly program: Program; readonly files: typeof FALCO }>("Falco");
+
+export const UNITS: readonly InstalledUnit[] = [
+  {
+    name: "falco",
+    description: "Falco: Container Native Runtime Security",
+    // Its package has a service for each of its drivers: here they are one.
+    aliases: ["falco-modern-bpf", "falco-bpf", "falco-kmod"],
+    program: (process) => service.get().program(process),
+    files: {
+      "/etc/falco/falco.yaml": () => service.get().files.configuration,
+      "/etc/falco/falco_rules.local.yaml": () => service.get().files.own,
+      "/etc/falco/falco_rules.yaml": () => service.get().files.rules,
+    },
+  },
+];

@@ -1,0 +1,336 @@
+/** Gatekeeper: makes kinds of its templates, changes and refuses what is written, and tells what is there already. */
+import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
+import { fits, wildcards } from "../../shared/wildcards";
+import type { Judgement, Review } from "../kit/admission-review";
+import {
+  customResourceDefinitions,
+  deepEqual,
+  formatTime,
+  namespaces,
+  resources,
+  validateSchema,
+  type ApiObject,
+  type Namespace,
+  type ResourceDefinition,
+  type Schema,
+} from "../kit/api";
+import { isAlreadyExists, type Informer, type RestClient } from "../kit/client";
+import { definitionOf, follow } from "../kit/custom-kinds";
+import { SECOND, type Task } from "../kit/kernel";
+import type { Custom } from "../kit/operands";
+import { definedAs, isAmong, reviewOf, type Guard } from "../kit/policy-engine";
+import type { Call } from "../kit/runtime";
+import { isAbout, readTemplate, violationsOf, type Template } from "./constraints";
+import { mutated } from "./mutators";
+
+const TEMPLATES = definitionOf("templates.gatekeeper.sh/v1", "ConstraintTemplate", "constrainttemplates");
+/** Before 3.6 there was no other version. */
+const OLD_TEMPLATES = definitionOf(`${TEMPLATES.group}/v1beta1`, TEMPLATES.kind, TEMPLATES.resource);
+const CONFIGS = definitionOf("config.gatekeeper.sh/v1alpha1", "Config", "configs", true);
+const MUTATORS = ["Assign", "AssignMetadata", "ModifySet"].map((kind) =>
+  definitionOf("mutations.gatekeeper.sh/v1", kind, kind.toLowerCase()),
+);
+const GROUP = "constraints.gatekeeper.sh";
+const IGNORE = "admission.gatekeeper.sh/ignore";
+
+/** How often it looks for new templates, and for what is there although it may not be. */
+const INTERVAL = SECOND;
+const AUDIT = 60 * SECOND;
+/** How many violations a constraint lists. */
+const MOST_LISTED = 20;
+
+/** A template that is in force, and the constraints of its kind. */
+interface Kind {
+  readonly made: string;
+  readonly template: Template;
+  readonly def: ResourceDefinition<Custom>;
+  readonly constraints: Informer<Custom>;
+}
+
+interface Violation {
+  readonly constraint: Custom;
+  readonly kind: string;
+  readonly action: string;
+  readonly message: string;
+}
+
+export class Gatekeeper implements Guard {
+  readonly #client: RestClient;
+  readonly #call: Call;
+  readonly #templates: Informer<Custom>;
+  readonly #configs: Informer<Custom>;
+  readonly #namespaces: Informer<Namespace>;
+  readonly #mutators: readonly Informer<Custom>[];
+  readonly #kinds = new Map<string, Kind>();
+  /** Objects that templates may look at, by group, version and kind. */
+  readonly #synced = new Map<string, Informer<ApiObject>>();
+
+  constructor(client: RestClient, call: Call) {
+    this.#client = client;
+    this.#call = call;
+    this.#templates = follow(
+      client,
+      /:v3\.[0-5]\./.test(call.context.container.image) ? OLD_TEMPLATES : TEMPLATES,
+    );
+    this.#configs = follow(client, CONFIGS);
+    this.#mutators = MUTATORS.map((def) => follow(client, def));
+    this.#namespaces = follow(client, namespaces);
+  }
+
+  *run(): Task {
+    const { words, process } = this.#call;
+    const audits =
+      words.includes("--operation=audit") || !words.some((word) => word.startsWith("--operation="));
+    let next = process.kernel.now + AUDIT;
+    for (;;) {
+      for (const template of this.#templates.list()) yield* this.#keep(template, audits);
+      for (const [name, { constraints }] of this.#kinds)
+        if (!this.#templates.list().some(({ metadata }) => metadata.name === name)) {
+          constraints.stop();
+          this.#kinds.delete(name);
+          yield* this.#client.delete(customResourceDefinitions, undefined, `${name}.${GROUP}`);
+        }
+      this.#sync();
+      if (audits && process.kernel.now >= next) {
+        next += AUDIT;
+        yield* this.#audit();
+      }
+      yield INTERVAL;
+    }
+  }
+
+  /** Has a template in force as it is now. */
+  *#keep(template: Custom, reports: boolean): Task {
+    const { name, uid, generation } = template.metadata;
+    const made = `${uid}/${generation}`;
+    const known = this.#kinds.get(name);
+    if (known?.made === made) return;
+    const read = readTemplate(template.spec);
+    const kind = textIn(at(template.spec, "crd.spec.names"), "kind");
+    if (typeof read === "string" || kind === "") return;
+    const crd = constraintKind(template, kind);
+    const created = yield* this.#client.create(customResourceDefinitions, undefined, crd);
+    if (!created.ok && isAlreadyExists(created.error)) {
+      const body = { spec: crd.spec };
+      yield* this.#client.patch(customResourceDefinitions, undefined, crd.metadata.name, {
+        type: "merge",
+        body,
+      });
+    } else if (!created.ok) this.#call.err(`error creating constraint kind: ${created.error.message}\n`);
+    const def = known?.def ?? definitionOf(`${GROUP}/v1beta1`, kind, name);
+    this.#kinds.set(name, {
+      made,
+      template: read,
+      def,
+      constraints: known?.constraints ?? follow(this.#client, def),
+    });
+    if (!reports) return;
+    const byPod = [{ id: this.#call.context.sandbox.name, observedGeneration: generation, templateUID: uid }];
+    const body = { status: { byPod, created: true } };
+    yield* this.#client.patch(this.#templates.def, undefined, name, {
+      type: "merge",
+      body,
+      subresource: "status",
+    });
+  }
+
+  /** Follows what its configuration has it know. */
+  #sync(): void {
+    for (const { spec } of this.#configs.values())
+      for (const wanted of recordsIn(at(spec, "sync.syncOnly"))) {
+        const def = definedAs(textIn(wanted, "group"), textIn(wanted, "kind"));
+        if (def === undefined || this.#synced.has(def.kind)) continue;
+        this.#synced.set(def.kind, follow(this.#client, def));
+      }
+  }
+
+  /** `data.inventory`, as templates find it. */
+  #inventory(): unknown {
+    type Tree = Record<string, Record<string, Record<string, ApiObject>>>;
+    const cluster: Tree = {};
+    const namespace: Record<string, Tree> = {};
+    for (const { def, ...informer } of [...this.#synced.values()].map((one) => ({
+      def: one.def,
+      all: one.list(),
+    })))
+      for (const object of informer.all) {
+        const home = object.metadata.namespace;
+        const tree = home === undefined ? cluster : (namespace[home] ??= {});
+        const kinds = (tree[def.apiVersion] ??= {});
+        (kinds[def.kind] ??= {})[object.metadata.name ?? ""] = object;
+      }
+    return { cluster, namespace };
+  }
+
+  judge(path: string, review: Review): Judgement {
+    const { object, userInfo, kind } = review;
+    if (path.startsWith("/v1/mutate")) return this.#mutate(review);
+    if (path.startsWith("/v1/admitlabel")) {
+      const isSet = object?.metadata.labels?.[IGNORE] !== undefined && !this.#isExempt(review.name);
+      const message = `Only exempt namespace can have the ${IGNORE} label`;
+      return isSet ? { refused: { message, code: 403, reason: "Forbidden" } } : {};
+    }
+    if (userInfo.groups.includes(`system:serviceaccounts:${this.#call.context.sandbox.namespace}`)) return {};
+    if (kind.group === TEMPLATES.group && object !== null) {
+      const read = readTemplate(at(object, "spec"));
+      return typeof read === "string" ? { refused: { message: read, code: 422 } } : {};
+    }
+    const found = this.#isExcluded(review.namespace, "webhook") ? [] : this.#violations(review);
+    const texts = (action: string): readonly string[] =>
+      found
+        .filter((one) => one.action === action)
+        .map(({ constraint, message }) => `[${constraint.metadata.name}] ${message}`);
+    const denied = texts("deny");
+    const warnings = texts("warn");
+    if (denied.length === 0) return { warnings };
+    return { refused: { message: denied.join("\n"), code: 403, reason: "Forbidden" }, warnings };
+  }
+
+  #mutate(review: Review): Judgement {
+    const { object } = review;
+    if (object === null || this.#isExcluded(review.namespace, "mutation-webhook")) return {};
+    const namespace = this.#namespaces.get(review.namespace);
+    let made: unknown = object;
+    for (const mutators of this.#mutators)
+      for (const mutator of mutators.list())
+        if (isAbout(mutator, review, namespace)) made = mutated(made, mutators.def.kind, mutator, review);
+    const fields = Object.entries(isRecord(made) ? made : {});
+    const changed = fields.filter(([name, value]) => !deepEqual(value, at(object, name)));
+    return { changes: changed.map(([name, value]) => ({ op: "add", path: `/${name}`, value })) };
+  }
+
+  #isExempt(namespace: string): boolean {
+    const flag = "--exempt-namespace=";
+    return this.#call.words.some((word) => word === flag + namespace);
+  }
+
+  /** Does its configuration leave a namespace alone? */
+  #isExcluded(namespace: string, process: string): boolean {
+    return [...this.#configs.values()].some(({ spec }) =>
+      recordsIn(at(spec, "match")).some(({ processes, excludedNamespaces }) => {
+        const isMeant = textsIn(processes).some((one) => one === "*" || one === process);
+        return isMeant && textsIn(excludedNamespaces).some((one) => fits(namespace, wildcards(one, "*")));
+      }),
+    );
+  }
+
+  #violations(review: Review): readonly Violation[] {
+    const namespace = this.#namespaces.get(review.namespace);
+    const inventory = this.#inventory();
+    return [...this.#kinds.values()].flatMap(({ template, def, constraints }) =>
+      constraints
+        .list()
+        .filter((constraint) => isAbout(constraint, review, namespace))
+        .flatMap((constraint) =>
+          violationsOf(template, constraint, review, namespace, inventory).map((message) => ({
+            constraint,
+            kind: def.kind,
+            action: textIn(constraint.spec, "enforcementAction") || "deny",
+            message,
+          })),
+        ),
+    );
+  }
+
+  /** Writes into each constraint what is there although it forbids that. */
+  *#audit(): Task {
+    const found = new Map<Custom, object[]>();
+    const asked = new Map<ResourceDefinition, readonly ApiObject[]>();
+    const all = [...this.#kinds.values()].flatMap(({ def, constraints }) =>
+      constraints.list().map((constraint) => ({ def, constraint })),
+    );
+    for (const { constraint } of all) {
+      found.set(constraint, []);
+      for (const def of concernedBy(constraint))
+        if (!asked.has(def)) {
+          const list = yield* this.#client.list(def, undefined, { quiet: true });
+          asked.set(def, list.ok ? list.value.items : []);
+        }
+    }
+    for (const [def, objects] of asked)
+      for (const object of objects) {
+        const review = reviewOf(def, object);
+        if (this.#isExcluded(review.namespace, "audit")) continue;
+        for (const { constraint, action, message } of this.#violations(review)) {
+          const { group, version, kind } = def;
+          const { name, namespace } = review;
+          const where = namespace === "" ? { name } : { name, namespace };
+          found.get(constraint)?.push({ enforcementAction: action, group, version, kind, message, ...where });
+        }
+      }
+    for (const { def, constraint } of all) {
+      const violations = found.get(constraint) ?? [];
+      const status = {
+        auditTimestamp: formatTime(this.#client.process.kernel.now),
+        totalViolations: violations.length,
+        violations: violations.slice(0, MOST_LISTED),
+      };
+      const options = { type: "merge", body: { status }, subresource: "status", quiet: true } as const;
+      yield* this.#client.patch(def, undefined, constraint.metadata.name, options);
+    }
+  }
+}
+
+/** The kinds that a constraint names; without any: those that people make. */
+function concernedBy(constraint: Custom): readonly ResourceDefinition[] {
+  const wanted = recordsIn(at(constraint.spec, "match.kinds"));
+  return resources.filter(
+    (def) =>
+      def.verbs.includes("list") &&
+      !["Event", "Lease"].includes(def.kind) &&
+      (wanted.length === 0 ||
+        wanted.some(({ apiGroups, kinds }) => isAmong(def.group, apiGroups) && isAmong(def.kind, kinds))),
+  );
+}
+
+const isSchema = (value: unknown): value is Schema => isRecord(value);
+
+/** The kind of a template's constraints. */
+function constraintKind(template: Custom, kind: string) {
+  const name = kind.toLowerCase();
+  const validation = at(template.spec, "crd.spec.validation");
+  const schema = at(validation, "openAPIV3Schema");
+  const any = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
+  // Older templates state schemas that say less than a kind has to.
+  const isWhole = isSchema(schema) && validateSchema(schema, "").length === 0;
+  const spec = {
+    type: "object",
+    properties: {
+      enforcementAction: { type: "string", default: "deny" },
+      match: any,
+      parameters: isWhole ? schema : any,
+      scopedEnforcementActions: { type: "array", items: any },
+    },
+  };
+  const openAPIV3Schema = { type: "object", properties: { metadata: { type: "object" }, spec, status: any } };
+  const column = (title: string, jsonPath: string, type: string): object => ({ name: title, jsonPath, type });
+  const version = {
+    served: true,
+    schema: { openAPIV3Schema },
+    subresources: { status: {} },
+    additionalPrinterColumns: [
+      column("enforcement-action", ".spec.enforcementAction", "string"),
+      column("total-violations", ".status.totalViolations", "integer"),
+    ],
+  };
+  return {
+    apiVersion: "apiextensions.k8s.io/v1",
+    kind: "CustomResourceDefinition",
+    metadata: { name: `${name}.${GROUP}`, labels: { "gatekeeper.sh/constraint": "yes" } },
+    spec: {
+      group: GROUP,
+      scope: "Cluster",
+      names: {
+        kind,
+        listKind: `${kind}List`,
+        plural: name,
+        singular: name,
+        categories: ["constraint", "constraints"],
+      },
+      versions: [
+        { name: "v1beta1", storage: true, ...version },
+        { name: "v1alpha1", storage: false, ...version },
+      ],
+    },
+  };
+}

@@ -1,0 +1,76 @@
+/** What Gatekeeper's Assign, AssignMetadata and ModifySet do to an object. */
+import { own } from "../../shared/own";
+import { at, isRecord, listIn, recordsIn, textIn } from "../../shared/record";
+import type { Review } from "../kit/admission-review";
+import { deepEqual } from "../kit/api";
+import type { Custom } from "../kit/operands";
+import { isAmong } from "../kit/policy-engine";
+
+/** A field, or those members of a list that have a key: `containers[name: *]` is one of each. */
+type Step = { readonly field: string } | { readonly key: string; readonly value: string };
+
+/** No field of an object lies at the end of a longer way. */
+const LONGEST = 256;
+
+function stepsOf(location: string): readonly Step[] {
+  if (location.length > LONGEST) return [];
+  const parts = location.matchAll(/\[\s*(\w+)\s*:\s*"?([^"\]]*?)"?\s*\]|"([^"]*)"|([^.["\s]+)/g);
+  return [...parts].map(([, key, value = "", quoted, word = ""]) =>
+    key === undefined ? { field: quoted ?? word } : { key, value },
+  );
+}
+
+/** What is to be at the end of a way, and what must or must not be there after so many steps. */
+interface Wish {
+  readonly steps: readonly Step[];
+  readonly tests: ReadonlyMap<number, boolean>;
+  readonly make: (old: unknown) => unknown;
+}
+
+/** A value after the change; what is missing on the way is made, unless nothing comes to lie in it. */
+function changed(value: unknown, wish: Wish, depth: number): unknown {
+  if (wish.tests.get(depth) === (value === undefined)) return value;
+  const step = wish.steps[depth];
+  if (step === undefined) return wish.make(value);
+  if ("field" in step) {
+    const fields = isRecord(value) ? value : {};
+    const inner = changed(own(fields, step.field), wish, depth + 1);
+    return inner === undefined ? value : { ...fields, [step.field]: inner };
+  }
+  const all = listIn(value);
+  const isMeant = (one: unknown): boolean => step.value === "*" || textIn(one, step.key) === step.value;
+  if (all.some(isMeant)) return all.map((one) => (isMeant(one) ? changed(one, wish, depth + 1) : one));
+  const more = step.value === "*" ? undefined : changed(undefined, wish, depth + 1);
+  return isRecord(more) ? [...all, { [step.key]: step.value, ...more }] : value;
+}
+
+function makerOf(kind: string, parameters: unknown, { name, namespace }: Review): Wish["make"] {
+  if (kind === "ModifySet") {
+    const values = listIn(at(parameters, "values.fromList"));
+    const lacks = (list: readonly unknown[]) => (one: unknown) =>
+      !list.some((other) => deepEqual(one, other));
+    if (textIn(parameters, "operation") === "prune")
+      return (old) => (old === undefined ? old : listIn(old).filter(lacks(values)));
+    return (old) => [...listIn(old), ...values.filter(lacks(listIn(old)))];
+  }
+  const field = textIn(at(parameters, "assign.fromMetadata"), "field");
+  const value = field === "" ? at(parameters, "assign.value") : field === "name" ? name : namespace;
+  // Labels and annotations are added, never changed.
+  return kind === "AssignMetadata" ? (old) => old ?? value : () => value;
+}
+
+/** An object as a mutator leaves it that is about it. */
+export function mutated(object: unknown, kind: string, { spec }: Custom, review: Review): unknown {
+  const { group, version, kind: asked } = review.kind;
+  const applies = recordsIn(at(spec, "applyTo")).some(
+    (to) => isAmong(group, to["groups"]) && isAmong(version, to["versions"]) && isAmong(asked, to["kinds"]),
+  );
+  if (kind !== "AssignMetadata" && !applies) return object;
+  const parameters = at(spec, "parameters");
+  const tests = recordsIn(at(parameters, "pathTests")).map(
+    (test) => [stepsOf(textIn(test, "subPath")).length, test["condition"] === "MustExist"] as const,
+  );
+  const steps = stepsOf(textIn(spec, "location"));
+  if (steps.length === 0) return object;
+  return changed(object, { steps, tests: new Map(tests), make: makerOf(kind, parameters, review) }, 0);
+}

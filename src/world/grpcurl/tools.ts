@@ -1,0 +1,51 @@
+/** grpcurl. A call of gRPC is a request of HTTP here, `POST /service/method`, with JSON in both directions. */
+import { readJson } from "../../shared/read-json";
+import { SECOND, type Task } from "../kit/kernel";
+import { fetchUrl, goOptions, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
+
+const LONG = { plaintext: "p", insecure: "k", authority: "a", d: "d", H: "H", "rpc-header": "H" };
+/** What a server is asked for its services. */
+const REFLECTION = "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
+/** What gRPC makes of the answers of those who speak HTTP alone. */
+const CODES: Readonly<Record<number, string>> = {
+  401: "Unauthenticated",
+  403: "PermissionDenied",
+  404: "Unimplemented",
+};
+
+export function* grpcurl(io: ShellIo): Task<number> {
+  // Go's flags have one dash, however long they are.
+  const words = io.args.map((arg) => arg.replace(/^-(?=\w)/, "--"));
+  const given = goOptions(words, { flags: "pk", values: "adH", long: LONG });
+  const [address = "", verb = ""] = given.rest;
+  const method = verb === "list" ? REFLECTION : verb.replace(/^([^/]+)\.(?=\w+$)/, "$1/");
+  const url = parseUrl(`${given.has("p") ? "http" : "https"}://${address}/${method}`);
+  if (given.problem !== undefined || url === undefined || !method.includes("/"))
+    return misused(
+      io,
+      "Here: grpcurl [-plaintext] [-insecure] [-authority NAME] [-H A:B] [-d JSON] ADDRESS list|METHOD",
+      2,
+    );
+  const more = given.all("H").map((header) => header.split(/:\s*/, 2));
+  const headers = {
+    ...Object.fromEntries(more.map(([name = "", value = ""]) => [name.toLowerCase(), value])),
+    "content-type": "application/grpc",
+    host: given.value("a") ?? url.host,
+  };
+  const outcome = yield* fetchUrl(
+    io.process,
+    { url, method: "POST", headers, body: given.value("d") ?? "{}" },
+    { names: io.place.system.names, timeout: 10 * SECOND, trust: given.has("k") ? "anybody" : "" },
+  );
+  if (!outcome.ok) io.err(`Failed to dial target host "${address}": ${outcome.failure}\n`);
+  else if (outcome.status !== 200 || outcome.headers["content-type"] !== "application/grpc")
+    io.err(`Error invoking method "${verb}": rpc error: code = ${CODES[outcome.status] ?? "Unavailable"}\n`);
+  else {
+    const answer = readJson(outcome.body);
+    io.out(`${Array.isArray(answer) ? answer.join("\n") : JSON.stringify(answer, undefined, 2)}\n`);
+    return 0;
+  }
+  return 1;
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { grpcurl: { run: grpcurl } };

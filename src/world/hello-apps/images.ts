@@ -1,0 +1,321 @@
+/** Small web programs that tutorials begin with: each says hello in its own way. */
+import { own } from "../../shared/own";
+import { isRecord } from "../../shared/record";
+import { html, JSON_TYPE, plain } from "../kit/answers";
+import { formatTime } from "../kit/api";
+import { ordinary, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { MS } from "../kit/kernel";
+import { slashed } from "../kit/log-formats";
+import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { hello, type Hello } from "../kit/web-app";
+
+const nameOf = ({ context }: Call): string => context.sandbox.name;
+
+/** The request as a text, as those programs write it that show people what arrived. */
+const headerLines = ({ headers }: Asked, line: (name: string, value: string) => string): string =>
+  Object.entries(headers)
+    .map(([name, value]) => `${line(name, value)}\n`)
+    .join("");
+
+const capital = (name: string): string =>
+  name.replaceAll(/(^|-)([a-z])/g, (_, dash: string, letter: string) => dash + letter.toUpperCase());
+
+const bodyOf = ({ request }: Asked): string => {
+  const body = isRecord(request) ? request["body"] : undefined;
+  return typeof body === "string" && body !== "" ? body : "-no body in request-";
+};
+
+function echo(asked: Asked, call: Call): Answer {
+  const uri = `http://${asked.headers.host?.replace(/:\d+$/, "") ?? ""}:${asked.port}${asked.text}`;
+  const query = asked.text.split("?")[1] ?? "";
+  const headers = headerLines(asked, (name, value) => `${name}=${value}`);
+  if (versionOf(call.context, "2.5") === "1.4")
+    return plain(
+      `CLIENT VALUES:\nclient_address=${asked.ip}\ncommand=${asked.method}\nreal path=${asked.text}\n` +
+        `query=${query || "nil"}\nrequest_version=1.1\nrequest_uri=${uri}\n\n` +
+        `SERVER VALUES:\nserver_version=nginx: 1.10.0 - lua: 10001\n\n` +
+        `HEADERS RECEIVED:\n${headers}BODY:\n${bodyOf(asked)}`,
+    );
+  const tabbed = headers.replaceAll(/^(?=.)/gm, "\t");
+  return plain(
+    `\n\nHostname: ${nameOf(call)}\n\nPod Information:\n\t-no pod information available-\n\n` +
+      "Server values:\n\tserver_version=nginx: 1.14.2 - lua: 10015\n\n" +
+      `Request Information:\n\tclient_address=${asked.ip}\n\tmethod=${asked.method}\n\treal path=${asked.text}\n` +
+      `\tquery=${query}\n\trequest_version=1.1\n\trequest_scheme=http\n\trequest_uri=${uri}\n\n` +
+      `Request Headers:\n${tabbed}\nRequest Body:\n\t${bodyOf(asked)}\n\n`,
+  );
+}
+
+/** JSON as Python writes it. */
+const spaced = (value: object): string =>
+  `{${Object.entries(value)
+    .map(([key, item]) => `${JSON.stringify(key)}: ${JSON.stringify(item)}`)
+    .join(", ")}}`;
+
+const COLOURS: Readonly<Record<string, string>> = {
+  red: "#e74c3c",
+  green: "#16a085",
+  blue: "#2980b9",
+  blue2: "#30336b",
+  pink: "#be2edd",
+  darkblue: "#130f40",
+};
+
+/** What the tutorial has people read: our own words for what `bootcamp` does. */
+const BOOTCAMP = `const http = require("http");
+
+const pod = process.env.HOSTNAME;
+// The image with the tag v2 has a 2 here.
+const version = 1;
+
+// Whoever asks is told which pod has answered, and its version.
+const server = http.createServer((request, response) => {
+  response.writeHead(200, { "Content-Type": "text/plain" });
+  response.end("Hello Kubernetes bootcamp! | Running on: " + pod + " | v=" + version + "\\n");
+});
+
+server.listen(8080, () => {
+  console.log("Kubernetes Bootcamp App Started At:", new Date(), "| Running On: ", pod);
+});
+`;
+
+const bootcamp = (names: string, tags: string): Entry =>
+  hello(names, tags, {
+    port: 8080,
+    size: 80,
+    tools: "debian with curl",
+    answer: (_, call) =>
+      plain(`Hello Kubernetes bootcamp! | Running on: ${nameOf(call)} | v=${versionOf(call.context, "1")}\n`),
+    more: {
+      memoryBytes: 30 * MIB,
+      voice: {
+        start: (call) => [
+          `Kubernetes Bootcamp App Started At: ${formatTime(call.process.now)} | Running On:  ${nameOf(call)} `,
+        ],
+      },
+    },
+    image: { cmd: [], files: { "/server.js": BOOTCAMP } },
+  });
+
+/** The status that each was told to have, with a POST to `/health`. */
+const healths = new WeakMap<Call["process"], number>();
+
+function whoami(asked: Asked, call: Call): Answer {
+  if (asked.path === "/health") {
+    if (asked.method !== "POST") return plain("", healths.get(call.process));
+    const status = bodyOf(asked).trim();
+    if (!/^[1-5]\d\d$/.test(status)) return plain("", 400);
+    healths.set(call.process, Number(status));
+    return plain("");
+  }
+  return plain(
+    `Hostname: ${nameOf(call)}\nIP: 127.0.0.1\nIP: ${call.process.ip}\n` +
+      `RemoteAddr: ${asked.ip}:${40_000 + asked.port}\n` +
+      `${asked.method} ${asked.text} HTTP/1.1\n${headerLines(asked, (n, v) => `${capital(n)}: ${v}`)}\n`,
+  );
+}
+
+/** The copy that Course Labs runs: it can be quiet, and when it is ill, all its pages are. */
+function labsWhoami(asked: Asked, call: Call): Answer {
+  const status = healths.get(call.process) ?? 200;
+  if (asked.path !== "/health" && status !== 200) return plain("", status);
+  const answer = whoami(asked, call);
+  const said = String(answer.body).replace("IP: 127.0.0.1\n", "");
+  const isQuiet = (flagOf(call.words, "mode") ?? call.variables.get("WHOAMI_MODE")) === "q";
+  return { ...answer, body: isQuiet ? said.replace(/RemoteAddr:[^]*/, "") : said };
+}
+
+const LABS_WHOAMI: Hello = {
+  port: 80,
+  answer: labsWhoami,
+  more: { voice: { start: () => ["Starting up on port 80"] } },
+};
+
+/** Says the text that it was started with. */
+const httpEcho: Executable = (call) => {
+  const text = flagOf(call.words, "text") ?? call.variables.get("ECHO_TEXT") ?? "";
+  const port = Number(/\d+$/.exec(flagOf(call.words, "listen") ?? "")?.[0] ?? 5678);
+  if (text === "") {
+    call.err("Missing -text option!\n");
+    return (function* ended() {
+      return 127;
+    })();
+  }
+  const answer = (): Answer => plain(`${text}\n`);
+  const serving = {
+    ports: [port],
+    onlyTcp: true,
+    latency: [200, 1 * MS],
+    cpuPerRequest: 200,
+    answer,
+  } as const;
+  const voice = {
+    start: () => [`${slashed(call.process.now)} [INFO] server is listening on :${port}`],
+  };
+  return behave(ordinary({ memoryBytes: 4 * MIB, serving, voice }), call);
+};
+
+/** How many requests each podinfo has had. */
+const served = new WeakMap<object, number>();
+
+/** `podcli check http localhost:9898/healthz`: podinfo's own way to ask it. */
+const podcli: Executable = function* ({ words, run, err }) {
+  const code = yield* run(["wget", "-qO-", words.at(-1) ?? ""]);
+  if (code !== 0) err("check failed\n");
+  return code;
+};
+
+export const IMAGES: readonly Entry[] = [
+  bootcamp("gcr.io/google-samples/kubernetes-bootcamp", "=v1 v2"),
+  bootcamp("jocatalin/kubernetes-bootcamp", "=v1 v2 latest"),
+  hello(
+    "gcr.io/google-samples/hello-app us-docker.pkg.dev/google-samples/containers/gke/hello-app",
+    "=1.0 2.0 latest",
+    {
+      port: 8080,
+      // The newest builds have no shell; the documentation has people look about in them.
+      tools: "alpine",
+      portVariable: "PORT",
+      answer: (_, call) =>
+        plain(`Hello, world!\nVersion: ${versionOf(call.context, "1.0")}.0\nHostname: ${nameOf(call)}\n`),
+      more: {
+        voice: {
+          start: ({ process }, [port = 8080]) => [`${slashed(process.now)} Server listening on port ${port}`],
+          access:
+            ({ path }, { at }) =>
+            () =>
+              `${slashed(at)} Serving request: ${path}`,
+        },
+      },
+    },
+  ),
+  hello("gcr.io/google-samples/node-hello", "=1.0", {
+    port: 8080,
+    size: 240,
+    tools: "debian with curl",
+    image: { title: "node server.js" },
+    answer: () => plain("Hello Kubernetes!"),
+  }),
+  hello("registry.k8s.io/echoserver registry.k8s.io/e2e-test-images/echoserver", "1.0-10 2.1-9", {
+    port: 8080,
+    size: 40,
+    answer: echo,
+  }),
+  hello("kicbase/echo-server jmalloc/echo-server", "*", {
+    port: 8080,
+    tools: "none",
+    portVariable: "PORT",
+    answer: (asked, call) =>
+      plain(
+        `Request served by ${nameOf(call)}\n\nHTTP/1.1 ${asked.method} ${asked.text}\n\n` +
+          headerLines(asked, (name, value) => `${capital(name)}: ${value}`),
+      ),
+    more: { voice: { start: (_, [port = 8080]) => [`Echo server listening on port ${port}.`] } },
+  }),
+  hello("traefik/whoami containous/whoami", "*", { port: 80, tools: "none", answer: whoami }),
+  hello("sixeyed/whoami", "=24.07", LABS_WHOAMI),
+  hello("sixeyed/whoami", "*", { ...LABS_WHOAMI, tools: "none" }),
+  hello("nginxdemos/hello", "*", {
+    port: 80,
+    size: 20,
+    answer: (asked, call) =>
+      plain(`Server address: ${call.process.ip}:80\nServer name: ${nameOf(call)}\nURI: ${asked.text}\n`),
+  }),
+  hello("paulbouwer/hello-kubernetes", "1.0-10", {
+    port: 8080,
+    size: 40,
+    portVariable: "PORT",
+    answer: (_, call) =>
+      html(
+        `<!DOCTYPE html>\n<html>\n<head><title>Hello Kubernetes!</title></head>\n<body>\n` +
+          `<h1>${call.variables.get("MESSAGE") ?? "Hello world!"}</h1>\n` +
+          `<p>pod: ${nameOf(call)}</p>\n</body>\n</html>\n`,
+      ),
+  }),
+  hello("pbitty/hello-from", "=latest", {
+    port: 80,
+    answer: (_, call) => plain(`Hello from ${nameOf(call)} (${call.process.ip})`),
+  }),
+  hello("quay.io/openshiftlabs/simpleservice", "=0.4.0 0.5.0 latest", {
+    port: 9876,
+    size: 250,
+    tools: "debian with curl",
+    portVariable: "PORT0",
+    answer({ path, headers, ip }, call) {
+      const version = call.variables.get("SIMPLE_SERVICE_VERSION") ?? versionOf(call.context, "0.5.0");
+      const about = { host: headers.host ?? "", version, from: ip };
+      const env = Array.from(call.variables, ([name, value]) => `'${name}': '${value}'`).join(", ");
+      const pages = { "/info": about, "/health": { healthy: true }, "/env": { version, env: `{${env}}` } };
+      const said = own<object>(pages, path) ?? { ...about, result: "all is well" };
+      return { status: 200, headers: JSON_TYPE, body: spaced(said) };
+    },
+  }),
+  hello("kodekloud/webapp-color kodekloud/simple-webapp", "=latest v1 v2 v3 red green blue", {
+    port: 8080,
+    size: 30,
+    answer: ({ path }, call) => {
+      const version = versionOf(call.context, "0").replace(/^v/, "");
+      const usual =
+        own({ 1: "blue", 2: "green" }, version) ??
+        /:(green|blue)$/.exec(call.context.container.image)?.[1] ??
+        "red";
+      const name = flagOf(call.words, "color") ?? call.variables.get("APP_COLOR") ?? usual;
+      if (path === "/info") return plain(`Hello, Application Version: v${version} ; Color: ${name}`);
+      const colour = own(COLOURS, name) ?? name;
+      return html(
+        `<!doctype html>\n<title>Hello from Flask</title>\n<body style="background: ${colour};"></body>\n` +
+          `<h1>Hello from ${nameOf(call)}!</h1>\n`,
+      );
+    },
+  }),
+  hello("stefanprodan/podinfo ghcr.io/stefanprodan/podinfo", "*", {
+    port: 9898,
+    size: 25,
+    answer: ({ path }, call) => {
+      const version = versionOf(call.context, "6.9.4");
+      const count = (served.get(call.process) ?? 0) + 1;
+      served.set(call.process, count);
+      if (path === "/metrics")
+        return plain(`# TYPE http_requests_total counter\nhttp_requests_total ${count}\n`);
+      if (path === "/healthz" || path === "/readyz")
+        return { status: 200, headers: JSON_TYPE, body: '{\n  "status": "OK"\n}' };
+      const message = call.variables.get("PODINFO_UI_MESSAGE") ?? `greetings from podinfo v${version}`;
+      const said = { hostname: nameOf(call), version, message };
+      return { status: 200, headers: JSON_TYPE, body: JSON.stringify(said, null, 2) };
+    },
+    image: { programs: { podcli } },
+  }),
+  // Reckons for a while with each request: what autoscalers are shown with.
+  hello("registry.k8s.io/hpa-example", "*", {
+    port: 80,
+    size: 150,
+    tools: "debian with curl",
+    answer: () => ({ ...html("OK!"), cpu: 100 * MS }),
+  }),
+  {
+    names: "hello-world",
+    tags: "=latest linux",
+    base: [],
+    size: 2500,
+    tools: "none",
+    cmd: ["/hello"],
+    programs: {
+      *hello(call) {
+        call.out(
+          "\nHello from Docker!\nThis message shows that your installation appears to be working correctly.\n\n",
+        );
+        return 0;
+      },
+    },
+  },
+  {
+    names: "hashicorp/http-echo",
+    tags: "0.1-2 1.0",
+    base: [],
+    size: 4 * MIB,
+    tools: "none",
+    entrypoint: ["/http-echo"],
+    programs: { "http-echo": httpEcho },
+  },
+];

@@ -1,0 +1,265 @@
+/** A release's life: installed, upgraded, rolled back, uninstalled. */
+import { isRecord, recordsIn } from "../../shared/record";
+import { formatMicroTime, KUBERNETES_VERSION, minorOf, resources, withoutFloats } from "../kit/api";
+import type { Task } from "../kit/kernel";
+import {
+  fail,
+  Failure,
+  groupVersion,
+  pathOf,
+  TemplateError,
+  waitForObject,
+  type Context,
+} from "../kit/kubectl";
+import { nameOf, type Chart } from "./chart";
+import { DEBUG, manifestText, readManifests, sortManifests, type Hook, type Manifest } from "./manifests";
+import { applyAll, checkOwners, holds, infosOf, removeAll, runHooks, waitForAll } from "./objects";
+import { become, forget, keep, storedChart, storedHook, type Release } from "./releases";
+import { render, type Situation } from "./render";
+import type { Values } from "./values";
+
+export type Event = "install" | "upgrade" | "rollback";
+
+/** What a chart comes to with its values. */
+export interface Rendered {
+  readonly manifests: readonly Manifest[];
+  readonly hooks: readonly Hook[];
+  readonly notes: string;
+}
+
+type Cluster = Omit<Situation, "release">;
+
+/** Every cluster of this version, when none is asked. */
+export const ANY_CLUSTER: Cluster = {
+  version: `v${minorOf(KUBERNETES_VERSION)}.0`,
+  serves: (api) =>
+    resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
+};
+
+function* clusterOf(context: Context): Task<Cluster> {
+  const { gitVersion } = yield* context.rest.get<{ readonly gitVersion: string }>("/version");
+  const all = yield* context.mapper.discovered();
+  return {
+    process: context.io.process,
+    version: gitVersion,
+    serves: (api) =>
+      all.resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
+  };
+}
+
+/** A template wants to know something that the cluster has not been asked yet. */
+class Unasked extends Error {}
+/** No chart that somebody means looks up more. */
+const MOST_LOOKUPS = 200;
+
+function* lookUp(
+  context: Context,
+  [version = "", kind = "", namespace = "", name = ""]: readonly string[],
+): Task<unknown> {
+  const mapping = yield* context.mapper.forKind(version, kind);
+  const found = yield* context.rest.attempt("GET", pathOf(mapping, namespace, name || undefined));
+  if (!(found instanceof Failure)) return found;
+  if (found.status?.reason === "NotFound") return {};
+  throw found;
+}
+
+/** Renders for the cluster. Templates cannot wait: they begin anew after each thing that they look up. */
+export function* renderFor(
+  context: Context,
+  chart: Chart,
+  values: Values,
+  about: Pick<Release, "name" | "namespace" | "version">,
+  event: Event = "install",
+): Task<Rendered> {
+  const known = new Map<string, unknown>();
+  let wanted: readonly string[] = [];
+  const recall = (args: readonly string[]): unknown => {
+    wanted = args;
+    if (!known.has(args.join(" "))) throw new Unasked();
+    return known.get(args.join(" "));
+  };
+  const cluster = {
+    ...(yield* clusterOf(context)),
+    skipsSchemas: context.flags.bool("skip-schema-validation"),
+    ...(["client", "true"].includes(context.flags.string("dry-run")) ? {} : { lookUp: recall }),
+  };
+  while (known.size < MOST_LOOKUPS)
+    try {
+      return renderRelease(chart, values, cluster, about, event, debugOf(context));
+    } catch (e) {
+      if (!(e instanceof Unasked)) throw e;
+      known.set(wanted.join(" "), yield* lookUp(context, wanted));
+    }
+  throw fail(`a chart may look up ${MOST_LOOKUPS} things here`);
+}
+
+/** With `--debug`, where pages go that are no YAML. */
+export const debugOf = (context: Context): ((text: string) => void) | undefined =>
+  context.flags.bool("debug") ? (text) => context.out(text) : undefined;
+
+/** The charts that one names and has not fetched. */
+export const missingIn = (chart: Chart): readonly unknown[] =>
+  recordsIn(chart.metadata["dependencies"])
+    .map((one) => one["name"])
+    .filter((wanted) => !chart.charts.some((inner) => nameOf(inner) === wanted));
+
+/** @throws Failure for a template that cannot be carried out, or that makes no YAML */
+export function renderRelease(
+  chart: Chart,
+  values: Values,
+  cluster: Cluster,
+  { name, namespace, version }: Pick<Release, "name" | "namespace" | "version">,
+  event: Event = "install",
+  show?: (text: string) => void,
+): Rendered {
+  const missing = missingIn(chart);
+  if (missing.length > 0)
+    throw fail(
+      "an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to " +
+        `fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(", ")}`,
+    );
+  const release = {
+    Name: name,
+    Namespace: namespace,
+    Revision: version,
+    IsInstall: event === "install",
+    IsUpgrade: event !== "install",
+    Service: "Helm",
+  } as const;
+  let pages: ReadonlyMap<string, string> = new Map();
+  try {
+    pages = render(chart, values, { release, ...cluster });
+    return { ...sortManifests(pages), notes: pages.get(`${nameOf(chart)}/templates/NOTES.txt`) ?? "" };
+  } catch (e) {
+    for (const [path, text] of pages)
+      if (text.trim() !== "" && !path.endsWith("NOTES.txt")) show?.(`---\n# Source: ${path}\n${text}\n`);
+    throw e instanceof TemplateError ? fail(e.message + DEBUG) : e;
+  }
+}
+
+/** A revision as it begins. */
+export function newRelease(
+  context: Context,
+  about: Pick<Release, "name" | "version" | "chart" | "config" | "manifest" | "hooks"> & {
+    readonly notes: string;
+  },
+  event: Event,
+  first?: Release,
+): Release {
+  const now = formatMicroTime(context.io.process.now);
+  const { notes, ...rest } = about;
+  return {
+    ...rest,
+    namespace: context.namespace,
+    info: {
+      first_deployed: first?.info.first_deployed ?? now,
+      last_deployed: now,
+      deleted: "",
+      description: "",
+      status: `pending-${event}`,
+      ...(notes === "" ? {} : { notes }),
+    },
+    apply_method: "ssa",
+  };
+}
+
+export function releaseOf(
+  context: Context,
+  name: string,
+  version: number,
+  chart: Chart,
+  config: Values,
+  { manifests, hooks, notes }: Rendered,
+  event: Event,
+  first?: Release,
+): Release {
+  const kept = withoutFloats(config);
+  const parts = {
+    name,
+    version,
+    chart: storedChart(chart),
+    config: isRecord(kept) ? kept : {},
+    manifest: manifestText(manifests),
+    hooks: hooks.map(storedHook),
+    notes,
+  };
+  return newRelease(context, parts, event, first);
+}
+
+/** Makes the definitions of a chart's own kinds, before anything is of these kinds. */
+export function* makeKinds(context: Context, chart: Chart): Task {
+  const manifests = chart.kinds.flatMap(({ name, text }) => readManifests(name, text));
+  if (manifests.length === 0) return;
+  for (const info of yield* infosOf(context, manifests)) {
+    const path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    const made = yield* context.rest.attempt("POST", path, { body: info.object });
+    if (made instanceof Failure && made.status?.reason !== "AlreadyExists") throw made;
+    yield* waitForObject(context, info, deadlineOf(context), (object) => holds(object, "Established"));
+  }
+  context.discovery.invalidate();
+}
+
+/** Is what fails to be taken back? */
+export const isAtomic = ({ flags }: Context): boolean =>
+  ["rollback-on-failure", "atomic"].some((name) => flags.has(name) && flags.bool(name));
+
+/** `--wait` alone, or with the name of a way to wait. */
+export const isWaiting = ({ flags }: Context): boolean =>
+  !["false", "hookOnly"].includes(flags.string("wait"));
+
+export const deadlineOf = (context: Context): number =>
+  context.io.process.now + context.flags.duration("timeout");
+
+const FORCING = ["force-conflicts", "force-replace", "force"];
+
+/** Has the cluster hold what a release says. `before`: all its earlier revisions. */
+export function* carryOut(
+  context: Context,
+  release: Release,
+  hooks: readonly Hook[],
+  event: Event,
+  done: string,
+  before: readonly Release[],
+): Task<Release> {
+  const { flags } = context;
+  const { name } = release;
+  const deadline = deadlineOf(context);
+  const infos = yield* infosOf(context, readManifests(name, release.manifest));
+  const live = before.findLast(({ info }) => info.status === "deployed") ?? before.at(-1);
+  const old = live === undefined || live.info.status === "uninstalled" ? "" : live.manifest;
+  const had = yield* infosOf(context, readManifests(name, old));
+  const same = (a: (typeof infos)[number], b: (typeof infos)[number]): boolean =>
+    a.name === b.name && a.namespace === b.namespace && a.mapping.resource === b.mapping.resource;
+  const added = infos.filter((info) => !had.some((one) => same(one, info)));
+  const takes = flags.has("take-ownership") && flags.bool("take-ownership");
+  if (!takes) yield* checkOwners(context, added, name, event === "install" ? "install" : "update");
+  yield* keep(context, release, true);
+  const run = flags.bool("no-hooks") ? [] : hooks;
+  try {
+    yield* runHooks(context, run, `pre-${event}`, deadline);
+    yield* applyAll(context, infos, name, takes || FORCING.some((flag) => flags.bool(flag)));
+    yield* removeAll(
+      context,
+      had.filter((info) => !infos.some((one) => same(one, info))),
+    );
+    if (isWaiting(context) || isAtomic(context)) yield* waitForAll(context, infos, deadline);
+    yield* runHooks(context, run, `post-${event}`, deadline);
+  } catch (e) {
+    if (!(e instanceof Failure)) throw e;
+    if (flags.bool("cleanup-on-fail")) yield* removeAll(context, added);
+    const what =
+      event === "install"
+        ? `Release "${name}" failed`
+        : `${event === "upgrade" ? "Upgrade" : "Rollback"} "${name}" failed`;
+    yield* keep(context, become(release, "failed", `${what}: ${e.message}`));
+    throw e;
+  }
+  for (const one of before)
+    if (one.info.status === "deployed") yield* keep(context, become(one, "superseded"));
+  const deployed = become(release, "deployed", flags.string("description") || done);
+  yield* keep(context, deployed);
+  const most = flags.int("history-max");
+  for (const one of most > 0 ? before.slice(0, Math.max(before.length + 1 - most, 0)) : [])
+    yield* forget(context, one);
+  return deployed;
+}

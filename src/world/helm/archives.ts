@@ -1,0 +1,76 @@
+/** Packed charts: `helm package shop` makes `shop-0.1.0.tgz`, and such a file can be installed. */
+import { longHash } from "../../shared/hash";
+import { readTar, writeTar } from "../../shared/tar";
+import { fail, resolvePath } from "../kit/kubectl";
+import type { ProgramIo } from "../kit/shell";
+import { glob, textOf } from "./functions/text";
+import { readValues } from "./values";
+
+/** Virtual time begins in 2026: in seconds since 1970. */
+const TIME = 1_767_225_600;
+const UNPACKED = "~/.cache/helm/unpacked";
+
+function filesBelow(io: ProgramIo, folder: string): readonly string[] {
+  return (io.files.list(folder) ?? []).flatMap((name) =>
+    name.endsWith("/") ? filesBelow(io, `${folder}/${name.slice(0, -1)}`).map((file) => name + file) : [name],
+  );
+}
+
+/** The files of a chart, but for those that its `.helmignore` names. */
+export function filesOf(io: ProgramIo, folder: string): readonly string[] {
+  const lines = (io.files.read(`${folder}/.helmignore`) ?? "").split("\n").map((line) => line.trim());
+  const ignored = lines
+    .filter((line) => /^[^#!]/.test(line))
+    .map((line) => {
+      // Without a folder before it, a name counts in all folders; with a slash after it, only folders have it.
+      const from = /\/./.test(line) ? line.replace(/^\//, "") : `{,**/}${line}`;
+      return glob(line.endsWith("/") ? `${from}**` : `${from}{,/**}`);
+    });
+  return filesBelow(io, folder).filter((name) => !ignored.some((one) => one.test(name)));
+}
+
+/** Writes a chart's archive into a folder. @returns its path */
+export function pack(
+  io: ProgramIo,
+  folder: string,
+  into: string,
+  given: { version?: string; appVersion?: string } = {},
+): string {
+  const text = io.files.read(`${folder}/Chart.yaml`);
+  if (text === undefined) throw fail("Chart.yaml file is missing");
+  const metadata = readValues(text, "Chart.yaml");
+  const name = textOf(metadata["name"] ?? "");
+  const version = given.version || textOf(metadata["version"] ?? "");
+  if (name === "" || version === "")
+    throw fail(`validation: chart.metadata.${name === "" ? "name" : "version"} is required`);
+  const entries = filesOf(io, folder).map((file) => ({
+    name: `${name}/${file}`,
+    kind: "file" as const,
+    mode: 0o644,
+    uid: 0,
+    gid: 0,
+    time: TIME,
+    text:
+      file === "Chart.yaml"
+        ? text
+            .replace(/^version:.*$/m, `version: ${version}`)
+            .replace(/^appVersion:.*$/m, (line) =>
+              given.appVersion ? `appVersion: "${given.appVersion}"` : line,
+            )
+        : (io.files.read(`${folder}/${file}`) ?? ""),
+  }));
+  const path = `${into === "/" ? "" : into}/${name}-${version}.tgz`;
+  io.files.write(path, writeTar(entries));
+  return path;
+}
+
+/** Puts what is in an archive on the disk. @returns the chart's folder; undefined: it is no chart */
+export function unpacked(io: ProgramIo, path: string): string | undefined {
+  const entries = readTar(io.files.read(path) ?? "") ?? [];
+  const chart = entries.find(({ name }) => /^[^/]+\/Chart\.yaml$/.test(name))?.name.replace(/\/.*$/, "");
+  if (chart === undefined) return undefined;
+  // Nothing of another archive of this chart may lie there.
+  const to = resolvePath(io, `${UNPACKED}/${longHash(io.files.read(path) ?? "", 2)}`);
+  for (const { kind, name, text } of entries) if (kind === "file") io.files.write(`${to}/${name}`, text);
+  return `${to}/${chart}`;
+}

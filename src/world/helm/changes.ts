@@ -1,0 +1,386 @@
+/** Commands of Helm that change what runs in a cluster. */
+import { EPOCH_SECONDS, formatMicroTime } from "../kit/api";
+import { SECOND, type Task } from "../kit/kernel";
+import { fail, Failure, waitForObject, type Command, type Context, type Flag } from "../kit/kubectl";
+import {
+  carryOut,
+  deadlineOf,
+  isAtomic,
+  isWaiting,
+  makeKinds,
+  newRelease,
+  releaseOf,
+  renderFor,
+} from "./actions";
+import { loadChart, nameOf, type Chart } from "./chart";
+import { count } from "./commands";
+import { fetchDependencies } from "./dependencies";
+import { OUTPUT_FLAG, REUSE_FLAGS, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
+import { readHooks, readManifests, type Hook } from "./manifests";
+import { infosOf, removeAll, runHooks } from "./objects";
+import { become, checkName, forget, historyOf, keep, releasesIn, type Release } from "./releases";
+import { ansic, formatOf, objectsText, printStatus, valuesText } from "./report";
+import { located } from "./repositories";
+import { givenValues, overlay, type Values } from "./values";
+
+const TIMEOUT: Flag = { name: "timeout", type: "duration", default: "5m0s", help: "How long to wait." };
+const WAIT = { name: "wait", type: "string", default: "hookOnly", bare: "watcher" } as const;
+const CHANGE_FLAGS: readonly Flag[] = [
+  { name: "description", type: "string", help: "What the history says of it." },
+  { name: "dry-run", type: "string", bare: "client", help: "Only show what would be made." },
+  { name: "force-conflicts", type: "bool", help: "Take over fields that others have set." },
+  { name: "no-hooks", type: "bool", help: "Without hooks." },
+  TIMEOUT,
+  { ...WAIT, help: "Until all pods are ready." },
+  { name: "cleanup-on-fail", type: "bool", help: "If it fails, remove the objects that it has added." },
+  {
+    name: "force-replace",
+    type: "bool",
+    help: "Make objects what the chart says, whoever has set their fields.",
+  },
+  { name: "force", type: "bool", help: "The name that --force-replace had in Helm 3." },
+  { name: "history-max", type: "int", default: "10", help: "So many revisions are kept; 0: all." },
+  { name: "wait-for-jobs", type: "bool", help: "With --wait: also until all Jobs are done." },
+];
+const CHART_FLAGS: readonly Flag[] = [
+  ...CHANGE_FLAGS,
+  ...VALUE_FLAGS,
+  ...SOURCE_FLAGS,
+  OUTPUT_FLAG,
+  { name: "create-namespace", type: "bool", help: "Make the namespace if there is none." },
+  { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
+  { name: "rollback-on-failure", type: "bool", help: "Wait, and take back what fails." },
+  { name: "atomic", type: "bool", help: "The name that --rollback-on-failure had in Helm 3." },
+  {
+    name: "disable-openapi-validation",
+    type: "bool",
+    help: "Makes no difference: the server checks objects.",
+  },
+  { name: "hide-notes", type: "bool", help: "Without what the chart has to say." },
+  { name: "take-ownership", type: "bool", help: "Take over objects that are there already." },
+  SKIP_KINDS,
+];
+
+function* chartOf(context: Context, path: string): Task<Chart> {
+  if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, path);
+  const chart = loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+  if (chart.metadata["type"] === "library") throw fail("library charts are not installable");
+  return chart;
+}
+
+/** Does the work; where that fails and `--rollback-on-failure` is given, undoes what has become of the release. */
+function* atomic(
+  context: Context,
+  { name, version }: Release,
+  work: Task<Release>,
+  undone: string,
+  undo: (last: Release, all: readonly Release[]) => Task,
+): Task<Release> {
+  try {
+    return yield* work;
+  } catch (e) {
+    if (!(e instanceof Failure) || !isAtomic(context)) throw e;
+    const all = yield* releasesIn(context, context.namespace, name);
+    const last = all.at(-1);
+    if (last?.version !== version) throw e;
+    yield* undo(last, all);
+    throw fail(
+      `release ${name} failed, and has been ${undone} due to rollback-on-failure being set: ${e.message}`,
+    );
+  }
+}
+
+/** Goes before what went wrong, as Helm says it. */
+function* named<T>(what: string, work: Task<T>): Task<T> {
+  try {
+    return yield* work;
+  } catch (e) {
+    throw e instanceof Failure && e.reason.type !== "bare" ? fail(`${what} FAILED: ${e.message}`) : e;
+  }
+}
+
+const isDry = ({ flags }: Context): boolean => !["", "none", "false"].includes(flags.string("dry-run"));
+
+/** A dry run shows its objects; `--debug` shows the values, too. */
+function printDone(context: Context, release: Release): void {
+  const shown = isDry(context) ? become(release, release.info.status, "Dry run complete") : release;
+  const isDebug = context.flags.bool("debug");
+  const more = (isDebug ? valuesText(release) : "") + (isDebug || isDry(context) ? objectsText(release) : "");
+  printStatus(context, context.flags.bool("hide-notes") ? withoutNotes(shown) : shown, more);
+}
+
+function* installRelease(
+  context: Context,
+  name: string,
+  path: string,
+  before: readonly Release[],
+): Task<number> {
+  const { flags, namespace } = context;
+  checkName(name);
+  const chart = yield* chartOf(context, path);
+  const last = before.at(-1);
+  const config = yield* givenValues(context);
+  if (!isDry(context) && !flags.bool("skip-crds")) yield* makeKinds(context, chart);
+  const version = (last?.version ?? 0) + 1;
+  const rendered = yield* renderFor(context, chart, config, { name, namespace, version });
+  const release = releaseOf(context, name, version, chart, config, rendered, "install");
+  if (isDry(context)) {
+    printDone(context, release);
+    return 0;
+  }
+  if (flags.bool("create-namespace")) {
+    const body = {
+      apiVersion: "v1",
+      kind: "Namespace",
+      metadata: { name: namespace, labels: { name: namespace } },
+    };
+    const made = yield* context.rest.attempt("POST", "/api/v1/namespaces", { body });
+    if (made instanceof Failure && made.status?.reason !== "AlreadyExists") throw made;
+  }
+  const work = carryOut(context, release, rendered.hooks, "install", "Install complete", before);
+  printDone(
+    context,
+    yield* atomic(context, release, work, "uninstalled", (failed, all) =>
+      uninstallRelease(context, failed, all, false),
+    ),
+  );
+  return 0;
+}
+
+export const install: Command = {
+  name: "install",
+  summary: "Makes a release of a chart",
+  usage: "install [NAME] [CHART]",
+  examples: ["helm install shop ./shop --set replicaCount=2"],
+  flags: [
+    ...CHART_FLAGS,
+    { name: "replace", type: "bool", help: "Also where one of this name was uninstalled." },
+    { name: "generate-name", short: "g", type: "bool", help: "Make up a name." },
+    { name: "name-template", type: "string", help: "The name, where it does not stand before the chart." },
+  ],
+  *run(context) {
+    const template = context.flags.string("name-template");
+    const words = count(context, 1, 2);
+    const [first = "", second] = template === "" ? words : [template, ...words];
+    const makesName = context.flags.bool("generate-name");
+    return yield* named("INSTALLATION", begin());
+    function* begin(): Task<number> {
+      if (second !== undefined && makesName) throw fail("cannot set --generate-name and also specify a name");
+      if (second !== undefined) {
+        const before = yield* releasesIn(context, context.namespace, first);
+        if (before.length > 0)
+          throw fail("release name check failed: cannot reuse a name that is still in use");
+        return yield* installRelease(context, first, second, before);
+      }
+      if (!makesName) throw fail("must either provide a name or specify --generate-name");
+      const prefix = nameOf(loadChart(context.io, yield* located(context, first)));
+      return yield* installRelease(
+        context,
+        `${prefix}-${EPOCH_SECONDS + Math.floor(context.io.process.now / SECOND)}`,
+        first,
+        [],
+      );
+    }
+  },
+};
+
+export const upgrade: Command = {
+  name: "upgrade",
+  summary: "Changes a release: other values, another chart",
+  usage: "upgrade [RELEASE] [CHART]",
+  examples: ["helm upgrade shop ./shop --set replicaCount=3", "helm upgrade --install shop ./shop"],
+  flags: [
+    ...CHART_FLAGS,
+    { name: "install", short: "i", type: "bool", help: "Install it if there is none." },
+    ...REUSE_FLAGS,
+  ],
+  *run(context) {
+    const [name = "", path = ""] = count(context, 2);
+    const before = yield* releasesIn(context, context.namespace, name);
+    const isGone = before.length === 0 || before.at(-1)?.info.status === "uninstalled";
+    if (isGone && context.flags.bool("install")) {
+      context.out(`Release "${name}" does not exist. Installing it now.\n`);
+      return yield* installRelease(context, name, path, before);
+    }
+    return yield* named("UPGRADE", upgradeRelease(context, name, path, before));
+  },
+};
+
+function* upgradeRelease(
+  context: Context,
+  name: string,
+  path: string,
+  before: readonly Release[],
+): Task<number> {
+  const chart = yield* chartOf(context, path);
+  checkName(name);
+  const last = before.at(-1);
+  if (last === undefined || !before.some(({ info }) => ["deployed", "failed"].includes(info.status)))
+    throw fail(`"${name}" has no deployed releases`);
+  checkIdle(last);
+  const config = yield* valuesAfter(context, before);
+  const version = last.version + 1;
+  const about = { name, namespace: context.namespace, version };
+  const rendered = yield* renderFor(context, chart, config, about, "upgrade");
+  const release = releaseOf(context, name, version, chart, config, rendered, "upgrade", before[0]);
+  if (isDry(context)) {
+    printDone(context, release);
+    return 0;
+  }
+  const work = carryOut(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
+  const good = before.findLast(({ info }) => ["deployed", "superseded"].includes(info.status)) ?? last;
+  const done = yield* atomic(context, release, work, "rolled back", (_, all) => rollBack(context, good, all));
+  if (formatOf(context) === "") context.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
+  printDone(context, done);
+  return 0;
+}
+
+/** The values of the revision that follows these. Those of one that has failed count only where none is deployed. */
+export function* valuesAfter(context: Context, before: readonly Release[]): Task<Values> {
+  const given = yield* givenValues(context);
+  // Without any new ones, those of the last revision stay.
+  const { flags } = context;
+  const isReused = flags.bool("reuse-values") || flags.bool("reset-then-reuse-values");
+  const stays = !flags.bool("reset-values") && (isReused || Object.keys(given).length === 0);
+  const current = before.findLast(({ info }) => info.status === "deployed") ?? before.at(-1);
+  return stays && current !== undefined ? overlay(current.config, given) : given;
+}
+
+function checkIdle({ info }: Release): void {
+  if (info.status.startsWith("pending"))
+    throw fail("another operation (install/upgrade/rollback) is in progress");
+}
+
+/** Makes a new revision that is as an earlier one. */
+function* rollBack(context: Context, target: Release, before: readonly Release[]): Task {
+  const about = { ...target, notes: target.info.notes ?? "", version: (before.at(-1)?.version ?? 0) + 1 };
+  const release = newRelease(context, about, "rollback", before[0]);
+  yield* carryOut(
+    context,
+    release,
+    readHooks(target.hooks),
+    "rollback",
+    `Rollback to ${target.version}`,
+    before,
+  );
+}
+
+export const rollback: Command = {
+  name: "rollback",
+  summary: "Makes a release what it was",
+  usage: "rollback <RELEASE> [REVISION]",
+  flags: CHANGE_FLAGS,
+  *run(context) {
+    const [name = "", revision = "0"] = count(context, 1, 2);
+    if (!/^\d+$/.test(revision))
+      throw fail(
+        `could not convert revision to a number: strconv.Atoi: parsing "${revision}": invalid syntax`,
+      );
+    const before = yield* historyOf(context, name);
+    const last = before.at(-1) ?? before[0];
+    checkIdle(last);
+    const wanted = Number(revision) === 0 ? last.version - 1 : Number(revision);
+    const target = before.find(({ version }) => version === wanted);
+    if (target === undefined) throw fail(`release has no ${wanted} version`);
+    if (!isDry(context)) yield* rollBack(context, target, before);
+    context.out("Rollback was a success! Happy Helming!\n");
+    return 0;
+  },
+};
+
+export const uninstall: Command = {
+  name: "uninstall",
+  aliases: ["delete", "del", "un"],
+  summary: "Removes a release and what it made",
+  usage: "uninstall RELEASE_NAME [...]",
+  flags: [
+    { name: "ignore-not-found", type: "bool", help: "What is not there is no failure." },
+    { name: "keep-history", type: "bool", help: "Remember the release, so that it can be rolled back." },
+    { name: "no-hooks", type: "bool", help: "Without hooks." },
+    { name: "dry-run", type: "bool", help: "Remove nothing." },
+    { ...WAIT, help: "Until all that it made is gone." },
+    TIMEOUT,
+  ],
+  *run(context) {
+    for (const name of count(context, 1, Number.POSITIVE_INFINITY)) {
+      const all = yield* releasesIn(context, context.namespace, name);
+      const last = all.at(-1);
+      if (last === undefined && context.flags.bool("ignore-not-found")) continue;
+      if (last === undefined) throw fail(`uninstall: Release not loaded: ${name}: release: not found`);
+      if (!context.flags.bool("dry-run"))
+        yield* uninstallRelease(context, last, all, context.flags.bool("keep-history"));
+      context.out(`release "${name}" uninstalled\n`);
+    }
+    return 0;
+  },
+};
+
+function* uninstallRelease(
+  context: Context,
+  last: Release,
+  all: readonly Release[],
+  keepsHistory: boolean,
+): Task {
+  const { flags } = context;
+  if (last.info.status === "uninstalled" && keepsHistory)
+    throw fail(`the release named "${last.name}" is already deleted`);
+  if (last.info.status !== "uninstalled") {
+    const hooks = flags.bool("no-hooks") ? [] : readHooks(last.hooks);
+    yield* runHooks(context, hooks, "pre-delete", deadlineOf(context));
+    const infos = yield* infosOf(context, readManifests(last.name, last.manifest));
+    const kept = yield* removeAll(context, infos);
+    for (const info of isWaiting(context) ? infos.filter((one) => !kept.includes(one)) : [])
+      yield* waitForObject(context, info, deadlineOf(context), (object) => object === undefined);
+    if (kept.length > 0) {
+      const names = kept.map(({ mapping, name }) => `[${mapping.kind}] ${name}\n`).join("");
+      context.err(`These resources were kept due to the resource policy:\n${names}\n`);
+    }
+    yield* runHooks(context, hooks, "post-delete", deadlineOf(context));
+  }
+  if (!keepsHistory) {
+    for (const release of all) yield* forget(context, release);
+    return;
+  }
+  const gone = become(last, "uninstalled", "Uninstallation complete");
+  yield* keep(context, { ...gone, info: { ...gone.info, deleted: formatMicroTime(context.io.process.now) } });
+}
+
+const withoutNotes = (release: Release): Release => ({ ...release, info: { ...release.info, notes: "" } });
+
+function* logOf(context: Context, { object }: Hook): Task<string> {
+  const name = object.metadata?.name;
+  const log = yield* context.rest.attempt("GET", `/api/v1/namespaces/${context.namespace}/pods/${name}/log`);
+  return typeof log === "string" ? `\nPOD LOGS: ${name}\n${log}\n` : "";
+}
+
+export const test: Command = {
+  name: "test",
+  summary: "Runs the tests of a release",
+  usage: "test [RELEASE]",
+  flags: [TIMEOUT, { name: "logs", type: "bool", help: "Also what their pods have written." }],
+  *run(context) {
+    const [name = ""] = count(context, 1);
+    const release = (yield* historyOf(context, name)).at(-1);
+    if (release === undefined) return 0;
+    const begun = ansic(formatMicroTime(context.io.process.now));
+    let failure: Failure | undefined;
+    let [text, logs] = ["", ""];
+    for (const hook of readHooks(release.hooks).filter(({ events }) => events.includes("test"))) {
+      try {
+        if (failure === undefined) yield* runHooks(context, [hook], "test", deadlineOf(context));
+      } catch (e) {
+        if (!(e instanceof Failure)) throw e;
+        failure = e;
+      }
+      if (context.flags.bool("logs") && hook.object.kind === "Pod") logs += yield* logOf(context, hook);
+      const ended = ansic(formatMicroTime(context.io.process.now));
+      text +=
+        `TEST SUITE:     ${hook.object.metadata?.name}\nLast Started:   ${begun}\nLast Completed: ${ended}\n` +
+        `Phase:          ${failure === undefined ? "Succeeded" : "Failed"}\n`;
+    }
+    printStatus(context, withoutNotes(release), text);
+    context.out(logs);
+    if (failure !== undefined) throw failure;
+    return 0;
+  },
+};

@@ -1,0 +1,70 @@
+/** Functions of templates for paths, addresses and TOML. */
+import { baseName, resolvePath } from "../../../shared/path";
+import { isGoMap, withoutFloats } from "../../kit/api";
+import { compactJson, finite, sortedKeys, type Fn } from "../../kit/kubectl";
+import type { Values } from "../values";
+import { textOf, texts } from "./text";
+
+const withoutEnd = (path: string): string => path.replace(/(?<=.)\/+$/, "");
+
+/** Without what says nothing: `a//b/../c/` is `a/c`. */
+function clean(path: string): string {
+  if (path.startsWith("/")) return resolvePath("/", path);
+  const parts: string[] = [];
+  for (const part of path.split("/"))
+    if (part === ".." && (parts.at(-1) ?? "..") !== "..") parts.pop();
+    else if (part !== "" && part !== ".") parts.push(part);
+  return parts.join("/") || ".";
+}
+
+const URL_PARTS = new RegExp(
+  String.raw`^(?:(?<scheme>[a-z][\w+.-]*):)?(?://(?:(?<userinfo>[^@/]*)@)?(?<host>[^/?#]*))?` +
+    String.raw`(?<path>[^?#]*)\??(?<query>[^#]*)#?(?<fragment>.*)$`,
+  "is",
+);
+
+function urlParse(text = ""): Values {
+  const parts = Object.entries(URL_PARTS.exec(text)?.groups ?? {});
+  const made = Object.fromEntries(parts.map(([name, part]) => [name, textOf(part)]));
+  return { ...made, hostname: textOf(made["host"]).replace(/:\d*$/, ""), opaque: "" };
+}
+
+function urlJoin([parts]: readonly unknown[]): string {
+  const part = (name: string, before = "", after = ""): string => {
+    const text = isGoMap(parts) ? textOf(parts[name]) : "";
+    return text === "" ? "" : before + text + after;
+  };
+  const server = part("host", `//${part("userinfo", "", "@")}`);
+  return part("scheme", "", ":") + server + part("path") + part("query", "?") + part("fragment", "#");
+}
+
+const tomlKey = (key: string): string => (/^[\w-]+$/.test(key) ? key : compactJson(key));
+const tomlValue = (value: unknown): string =>
+  Array.isArray(value) ? `[${value.map(tomlValue).join(", ")}]` : compactJson(withoutFloats(value));
+
+/** Plain values first, then tables, each further to the right than what it is in. */
+function toml(map: Values, path: readonly string[] = []): string {
+  const space = "  ".repeat(path.length);
+  let [plain, tables] = ["", ""];
+  for (const key of sortedKeys(map)) {
+    const value = map[key];
+    const inner = [...path, tomlKey(key)];
+    const gap = path.length === 0 ? "\n" : "";
+    if (isGoMap(value)) tables += `${gap}${space}[${inner.join(".")}]\n${toml(value, inner)}`;
+    else if (Array.isArray(value) && value.length > 0 && value.every(isGoMap))
+      for (const one of value) tables += `\n${space}[[${inner.join(".")}]]\n${toml(one, inner)}`;
+    else if (value !== null) plain += `${space}${tomlKey(key)} = ${tomlValue(value)}\n`;
+  }
+  return (plain + tables).replace(/^\n/, "");
+}
+
+export const FORMAT_FUNCTIONS: Readonly<Record<string, Fn>> = {
+  base: texts((path = "") => baseName(withoutEnd(path)) || (path === "" ? "." : "/")),
+  clean: texts((path = "") => clean(path)),
+  dir: texts((path = "") => clean(path.slice(0, path.lastIndexOf("/") + 1))),
+  ext: texts((path = "") => /\.[^./]*$/.exec(path)?.[0] ?? ""),
+  isAbs: texts((path = "") => path.startsWith("/")),
+  toToml: ([value]) => (isGoMap(value) ? toml(finite(value)) : tomlValue(finite(value))),
+  urlJoin,
+  urlParse: texts(urlParse),
+};

@@ -1,0 +1,86 @@
+/** What a chart became: objects in the order in which Helm makes them, and hooks, which have times of their own. */
+import { isRecord } from "../../shared/record";
+import { readYaml } from "../kit/api";
+import { fail, type AnyObject } from "../kit/kubectl";
+
+export interface Manifest {
+  /** The template that it comes from. */
+  readonly path: string;
+  readonly text: string;
+  readonly object: AnyObject;
+}
+
+export interface Hook extends Manifest {
+  /** `pre-install`, `test`. */
+  readonly events: readonly string[];
+  readonly weight: number;
+  /** When it is taken away: `before-hook-creation`, `hook-succeeded`, `hook-failed`. */
+  readonly goes: readonly string[];
+}
+
+/** What others need comes first. */
+const ORDER =
+  "PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget " +
+  "ServiceAccount Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim " +
+  "CustomResourceDefinition ClusterRole ClusterRoleList ClusterRoleBinding ClusterRoleBindingList Role RoleList " +
+  "RoleBinding RoleBindingList Service DaemonSet Pod ReplicationController ReplicaSet Deployment " +
+  "HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService";
+const PLACES = new Map(ORDER.split(" ").map((kind, i) => [kind, i]));
+
+const placeOf = ({ object }: Manifest): number => PLACES.get(object.kind ?? "") ?? PLACES.size;
+
+const isObject = (value: unknown): value is AnyObject =>
+  isRecord(value) && (value["metadata"] === undefined || isRecord(value["metadata"]));
+
+/** Objects of a text, in the order given. @throws Failure for what is no YAML */
+export function readManifests(path: string, text: string): Manifest[] {
+  return text
+    .trim()
+    .split(/(?:^|\s*\n)---\s*/)
+    .flatMap((document) => {
+      const trimmed = document.trim();
+      const read = readYaml(trimmed);
+      if (!read.ok)
+        throw fail(`YAML parse error on ${path}: error converting YAML to JSON: ${read.error}${DEBUG}`);
+      // Comments alone are nothing.
+      return isObject(read.value) ? [{ path, text: trimmed, object: read.value }] : [];
+    });
+}
+
+/** Follows whatever a chart has wrong in its templates. */
+export const DEBUG = "\n\nUse --debug flag to render out invalid YAML";
+
+export function sortManifests(pages: ReadonlyMap<string, string>): {
+  readonly manifests: readonly Manifest[];
+  readonly hooks: readonly Hook[];
+} {
+  const all = [...pages]
+    .filter(([path]) => !path.endsWith("NOTES.txt"))
+    .flatMap(([path, text]) => readManifests(path, text))
+    .sort((a, b) => placeOf(a) - placeOf(b));
+  const hooks = all.flatMap((manifest) => hookOf(manifest) ?? []);
+  return { manifests: all.filter((manifest) => hookOf(manifest) === undefined), hooks };
+}
+
+const listed = (text = ""): string[] => text.split(",").map((one) => one.trim());
+
+function hookOf(manifest: Manifest): Hook | undefined {
+  const marks = manifest.object.metadata?.annotations ?? {};
+  const events = marks["helm.sh/hook"];
+  if (events === undefined) return undefined;
+  return {
+    ...manifest,
+    events: listed(events).map((event) => (event === "test-success" ? "test" : event)),
+    weight: Number(marks["helm.sh/hook-weight"] ?? 0) || 0,
+    goes: listed(marks["helm.sh/hook-delete-policy"] ?? "before-hook-creation"),
+  };
+}
+
+/** Hooks as a release remembers them. */
+export const readHooks = (
+  stored: readonly { readonly path: string; readonly manifest: string }[],
+): readonly Hook[] =>
+  stored.flatMap(({ path, manifest }) => readManifests(path, manifest).flatMap((one) => hookOf(one) ?? []));
+
+export const manifestText = (all: readonly Manifest[]): string =>
+  all.map(({ path, text }) => `---\n# Source: ${path}\n${text}\n`).join("");

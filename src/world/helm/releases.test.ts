@@ -1,0 +1,18 @@
+import { gzipSync } from "node:zlib";
+import { expect, it } from "vitest";
+import type { AnyObject } from "../../sim/kubectl/resource/info";
+import { readRelease } from "./releases";
+
+const RELEASE = { name: "a", version: 1, manifest: "", info: {}, chart: { metadata: {}, values: null } };
+const secret = (bytes: Buffer): AnyObject => ({
+  data: { release: Buffer.from(bytes.toString("base64")).toString("base64") },
+});
+
+it("reads releases packed, as other Helms write them, and not packed", () => {
+  const json = Buffer.from(JSON.stringify(RELEASE));
+  const whole = { ...RELEASE, config: {}, hooks: [] };
+  expect(readRelease(secret(gzipSync(json)))).toEqual(whole);
+  expect(readRelease(secret(json))).toEqual(whole);
+  expect(readRelease(secret(Buffer.from("[]")))).toBeUndefined();
+  expect(readRelease({ data: { release: "?" } })).toBeUndefined();
+});

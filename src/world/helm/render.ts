@@ -1,0 +1,222 @@
+/** Makes manifests of a chart: Go templates with the functions and values that Helm gives them. */
+import { own } from "../../shared/own";
+import { encodeBase64, isGoMap, withFloats } from "../kit/api";
+import type { Process } from "../kit/kernel";
+import {
+  FUNCTIONS,
+  nothingSpent,
+  parseTemplates,
+  runTemplate,
+  TemplateError,
+  toYaml,
+  type Fn,
+  type Template,
+} from "../kit/kubectl";
+import { nameOf, type Chart, type ChartFile } from "./chart";
+import { DATA_FUNCTIONS } from "./functions/data";
+import { FORMAT_FUNCTIONS } from "./functions/formats";
+import { madeFunctions } from "./functions/made";
+import { glob, TEXT_FUNCTIONS, textOf } from "./functions/text";
+import { checkValues } from "./schema";
+import { assembled } from "./subcharts";
+import type { Values } from "./values";
+import { HELM_BUILD } from "./version";
+
+/** What templates know beside their chart. */
+export interface Situation {
+  readonly release: {
+    readonly Name: string;
+    readonly Namespace: string;
+    readonly Revision: number;
+    readonly IsInstall: boolean;
+    readonly IsUpgrade: boolean;
+    readonly Service: "Helm";
+  };
+  /** Of the cluster. */
+  readonly version: string;
+  /** `apps/v1`, `apps/v1/Deployment`: does the cluster have it? */
+  readonly serves: (api: string) => boolean;
+  /** Whose time and chance it is. */
+  readonly process?: Process;
+  /** What the cluster has by version, kind, namespace and name; absent: none is asked. */
+  readonly lookUp?: (wanted: readonly string[]) => unknown;
+  readonly skipsSchemas?: boolean;
+}
+
+/** Functions that sprig has twice: those called `mustFirst` say what is wrong, as all do here. */
+const MUST = (
+  "append chunk compact deepCopy first fromJson has initial last merge mergeOverwrite prepend regexFind " +
+  "regexFindAll regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse toJson toPrettyJson " +
+  "toRawJson toYaml uniq without slice push"
+).split(" ");
+
+function withMust(known: Readonly<Record<string, Fn>>): Readonly<Record<string, Fn>> {
+  const twice = MUST.flatMap((name) => {
+    const fn = own(known, name);
+    return fn === undefined ? [] : [[`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, fn] as const];
+  });
+  return { ...known, ...Object.fromEntries(twice) };
+}
+
+/** Marks the words with which a chart refuses: they are shown without the way to them. */
+const REFUSAL = /\{refused: (.*) :refused\}/s;
+
+const refuse = (message: string): TemplateError => new TemplateError(`{refused: ${message} :refused}`);
+
+/** Templates by their paths, as what they became. @throws TemplateError in Helm's words */
+export function render(chart: Chart, given: Values, situation: Situation): ReadonlyMap<string, string> {
+  try {
+    return new Renderer(situation).render(chart, given);
+  } catch (e) {
+    throw e instanceof TemplateError ? new TemplateError(reshaped(e.message)) : e;
+  }
+}
+
+class Renderer {
+  readonly #situation: Situation;
+  readonly #spent = nothingSpent();
+  readonly #templates = new Map<string, Template>();
+  readonly #functions: Readonly<Record<string, Fn>>;
+  readonly #names: ReadonlySet<string>;
+
+  constructor(situation: Situation) {
+    this.#situation = situation;
+    this.#functions = {
+      ...withMust({ ...FUNCTIONS, ...TEXT_FUNCTIONS, ...DATA_FUNCTIONS, ...FORMAT_FUNCTIONS }),
+      ...madeFunctions(situation.process),
+      fail: ([message]) => {
+        throw refuse(textOf(message));
+      },
+      include: ([name, data]) => this.#called("include", () => this.#run(textOf(name), data)),
+      lookup: (args) => withFloats(situation.lookUp?.(args.map(textOf)) ?? {}),
+      required: ([message, value]) => {
+        if (value === undefined || value === null || value === "") throw refuse(textOf(message));
+        return value;
+      },
+      tpl: ([text, data]) => this.#called("tpl", () => this.#inline(textOf(text), data)),
+    };
+    this.#names = new Set(Object.keys(this.#functions));
+  }
+
+  render(chart: Chart, given: Values): ReadonlyMap<string, string> {
+    const pages: { readonly name: string; readonly data: Values }[] = [];
+    const whole = assembled(chart, given);
+    if (this.#situation.skipsSchemas !== true) checkValues(whole, whole.values);
+    this.#read(whole, nameOf(chart), withFloats(whole.values), pages);
+    return new Map(pages.map(({ name, data }) => [name, this.#run(name, data).replaceAll("<no value>", "")]));
+  }
+
+  /** Charts within a chart come first: what the outer one defines anew is what counts. */
+  #read(chart: Chart, path: string, values: unknown, pages: { name: string; data: Values }[]): Values {
+    const within = chart.charts.map((inner): [string, Values] => {
+      const name = nameOf(inner);
+      return [name, this.#read(inner, `${path}/charts/${name}`, isGoMap(values) ? values[name] : {}, pages)];
+    });
+    const data = {
+      Values: values,
+      Subcharts: Object.fromEntries(within),
+      Chart: chartFields(chart),
+      Release: this.#situation.release,
+      Capabilities: capabilities(this.#situation),
+      Files: fileMethods(chart.files),
+    };
+    for (const { name, text } of chart.templates) {
+      const file = `${path}/${name}`;
+      for (const template of parseTemplates(text, this.#names, file))
+        this.#templates.set(template.name, template);
+      const Template = { Name: file, BasePath: `${path}/templates` };
+      const isPage = !/(?:^|\/)_[^/]*$/.test(name) && chart.metadata["type"] !== "library";
+      if (isPage) pages.push({ name: file, data: { ...data, Template } });
+    }
+    return data;
+  }
+
+  #run(name: string, data: unknown): string {
+    return this.#with(this.#templates, name, data);
+  }
+
+  #with(templates: ReadonlyMap<string, Template>, name: string, data: unknown): string {
+    const [functions, spent] = [this.#functions, this.#spent];
+    return runTemplate(name, data, { functions, templates, missing: "zero", spent });
+  }
+
+  /** A text that is a template itself: it knows all others, and they do not know it. */
+  #inline(text: string, data: unknown): string {
+    const templates = new Map(this.#templates);
+    for (const template of parseTemplates(text, this.#names, "gotpl")) templates.set(template.name, template);
+    return this.#with(templates, "gotpl", data);
+  }
+
+  #called(name: string, run: () => string): string {
+    try {
+      return run();
+    } catch (e) {
+      throw e instanceof TemplateError ? new TemplateError(`error calling ${name}: ${e.message}`) : e;
+    }
+  }
+}
+
+/** Templates know the fields of `Chart.yaml` by the names of Go's struct. */
+function chartFields({ metadata }: Chart): Values {
+  const fields = Object.entries(metadata).map(([key, value]): [string, unknown] => [
+    key === "apiVersion" ? "APIVersion" : key.charAt(0).toUpperCase() + key.slice(1),
+    value,
+  ]);
+  return { AppVersion: "", Description: "", ...Object.fromEntries(fields) };
+}
+
+function capabilities({ version, serves }: Situation): Values {
+  const [major, minor] = version.slice(1).split(".");
+  return {
+    KubeVersion: { Version: version, GitVersion: version, Major: major, Minor: minor },
+    APIVersions: { Has: ([api]: readonly unknown[]) => serves(textOf(api)) },
+    HelmVersion: HELM_BUILD,
+  };
+}
+
+function fileMethods(files: readonly ChartFile[]): Values {
+  const get = (name: unknown): string => files.find((file) => file.name === name)?.text ?? "";
+  const named = (make: (text: string) => string): string => {
+    const data = files.map(({ name, text }) => [name.replace(/^.*\//, ""), make(text)]);
+    return toYaml(Object.fromEntries(data)).replace(/\n$/, "");
+  };
+  const methods = {
+    Get: ([name]: readonly unknown[]) => get(name),
+    Lines: ([name]: readonly unknown[]) => get(name).replace(/\n$/, "").split("\n"),
+    Glob: ([pattern]: readonly unknown[]) => {
+      const wanted = glob(textOf(pattern));
+      return fileMethods(files.filter(({ name }) => wanted.test(name)));
+    },
+    AsConfig: () => named((text) => text),
+    AsSecrets: () => named(encodeBase64),
+  };
+  // It is a map of files for `range`, which does not meet the methods.
+  const made: Values = Object.fromEntries(files.map(({ name, text }) => [name, text]));
+  for (const [name, value] of Object.entries(methods))
+    Object.defineProperty(made, name, { value, enumerable: false });
+  return made;
+}
+
+const EXECUTING = /^template: (\S+): executing ("(?:[^"\\]|\\.)*") at <(.*?)>: (.*)$/s;
+
+/** Of what includes itself again and again, one place says enough. */
+const ENDLESS = /(rendering template has a nested reference name: \S+)$/;
+
+/** As Helm tells what went wrong: each template on lines of its own. */
+function reshaped(message: string): string {
+  const refusal = (REFUSAL.exec(message) ?? ENDLESS.exec(message))?.[1];
+  const [, place] = EXECUTING.exec(message) ?? [];
+  if (refusal !== undefined) return `execution error at (${place}): ${refusal}`;
+  const parsing = /^template: (\S+?:\d+): (.*)$/s.exec(message);
+  if (place === undefined && parsing !== null) return `parse error at (${parsing[1]}): ${parsing[2]}`;
+  const lines: string[] = [];
+  let rest = message;
+  for (let at = EXECUTING.exec(rest); at !== null; at = EXECUTING.exec(rest)) {
+    const [, where, name, what, why = ""] = at;
+    const called = /^(error calling include:) (.*)$/s.exec(why);
+    if (called === null && why.startsWith("error calling")) return message;
+    lines.push(`${where}\n  executing ${name} at <${what}>:\n    ${called?.[1] ?? why}`);
+    rest = called?.[2] ?? "";
+  }
+  return [...lines, ...(rest === "" ? [] : [rest])].join("\n");
+}

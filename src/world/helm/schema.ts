@@ -1,0 +1,110 @@
+/** Holds values to the `values.schema.json` of their charts. */
+import { own } from "../../shared/own";
+import { readJson } from "../../shared/read-json";
+import { isRecord, recordsIn, textsIn } from "../../shared/record";
+import { deepEqual, withoutFloats } from "../kit/api";
+import { fail } from "../kit/kubectl";
+import { nameOf, type Chart } from "./chart";
+import { expression } from "./functions/text";
+import type { Values } from "./values";
+
+/** References that lead further lead round in a circle. */
+const DEEPEST = 50;
+/** No schema that somebody means has more to look at. */
+const MOST_STEPS = 100_000;
+
+const kindOf = (value: unknown): string =>
+  value === null ? "null" : Array.isArray(value) ? "array" : typeof value;
+const shown = (value: unknown): string => (typeof value === "string" ? `'${value}'` : JSON.stringify(value));
+const properties = (names: readonly string[]): string =>
+  `propert${names.length === 1 ? "y" : "ies"} ${names.map(shown).join(", ")}`;
+
+/** What is measured of a value, and the words of a schema that bound it. */
+function measure(value: unknown): readonly [size: number, least: string, most: string] | undefined {
+  if (typeof value === "number") return [value, "minimum", "maximum"];
+  if (typeof value === "string") return [Array.from(value).length, "minLength", "maxLength"];
+  return Array.isArray(value) ? [value.length, "minItems", "maxItems"] : undefined;
+}
+
+/** The schemas that name a member of an object, by its name or by a pattern. */
+function schemasNaming(name: string, { properties: known, patternProperties: patterns }: Values): unknown[] {
+  const fitting = Object.entries(isRecord(patterns) ? patterns : {}).filter(([pattern]) =>
+    expression(pattern).test(name),
+  );
+  const named = isRecord(known) && Object.hasOwn(known, name) ? [known[name]] : [];
+  return [...named, ...fitting.map(([, schema]) => schema)];
+}
+
+/** What is wrong with a value itself, whatever is in it. */
+function ownProblems(value: unknown, schema: Values): string[] {
+  const { type, pattern, required, additionalProperties } = schema;
+  const allowed = "const" in schema ? [schema["const"]] : schema["enum"];
+  const types = typeof type === "string" ? [type] : textsIn(type);
+  const isWhole = Number.isInteger(value) && types.includes("integer");
+  if (types.length > 0 && !types.includes(kindOf(value)) && !isWhole)
+    return [`got ${kindOf(value)}, want ${types.join(" or ")}`];
+  const found: string[] = [];
+  if (Array.isArray(allowed) && !allowed.some((one) => deepEqual(one, value)))
+    found.push(`value must be ${allowed.length === 1 ? "" : "one of "}${allowed.map(shown).join(", ")}`);
+  if (typeof value === "string" && typeof pattern === "string" && !expression(pattern).test(value))
+    found.push(`${shown(value)} does not match pattern ${shown(pattern)}`);
+  const [size = 0, ...bounds] = measure(value) ?? [];
+  for (const [i, word] of bounds.entries()) {
+    const bound = schema[word];
+    if (typeof bound === "number" && (i === 0 ? size < bound : size > bound))
+      found.push(`${word}: got ${size}, want ${bound}`);
+  }
+  for (const [i, word] of ["exclusiveMinimum", "exclusiveMaximum"].entries()) {
+    const bound = schema[word];
+    if (typeof bound === "number" && typeof value === "number" && (i === 0 ? value <= bound : value >= bound))
+      found.push(`${word}: got ${value}, want ${bound}`);
+  }
+  if (!isRecord(value)) return found;
+  const missing = textsIn(required).filter((name) => !Object.hasOwn(value, name));
+  if (missing.length > 0) found.push(`missing ${properties(missing)}`);
+  const others = Object.keys(value).filter((name) => schemasNaming(name, schema).length === 0);
+  if (additionalProperties === false && others.length > 0)
+    found.push(`additional properties ${others.map(shown).join(", ")} not allowed`);
+  return found;
+}
+
+function problemsOf(values: unknown, root: unknown): readonly string[] {
+  let steps = 0;
+  function check(value: unknown, schema: unknown, path: string, depth: number): string[] {
+    if (!isRecord(schema) || depth > DEEPEST || ++steps > MOST_STEPS) return [];
+    const here = (other: unknown): string[] => check(value, other, path, depth + 1);
+    const { $ref, allOf, items, additionalProperties } = schema;
+    const found = ownProblems(value, schema);
+    // That two fit where one may says nothing: `not`, `if` and `format`, which might tell them apart, are not read.
+    for (const word of ["anyOf", "oneOf"])
+      if (word in schema && recordsIn(schema[word]).every((one) => here(one).length > 0))
+        found.push(`'${word}' failed`);
+    const keys = typeof $ref === "string" && $ref.startsWith("#") ? $ref.split("/").slice(1) : undefined;
+    const meant = keys?.reduce((at: unknown, key) => (isRecord(at) ? own(at, key) : undefined), root);
+    const within = Array.isArray(value) || isRecord(value) ? Object.entries(value) : [];
+    const schemaOf = (key: string): unknown => {
+      const naming = Array.isArray(value) ? [items] : schemasNaming(key, schema);
+      return naming.length === 0 ? additionalProperties : { allOf: naming };
+    };
+    return [
+      ...found.map((problem) => `- at '${path}': ${problem}\n`),
+      ...[meant, ...recordsIn(allOf)].flatMap(here),
+      ...within.flatMap(([key, member]) => check(member, schemaOf(key), `${path}/${key}`, depth + 1)),
+    ];
+  }
+  return check(withoutFloats(values), root, "", 0);
+}
+
+function complaints(chart: Chart, values: unknown): string {
+  const schema = chart.schema === undefined ? true : readJson(chart.schema);
+  const found = schema === undefined ? ["values.schema.json is no JSON\n"] : problemsOf(values, schema);
+  const inner = chart.charts.map((one) => complaints(one, isRecord(values) ? values[nameOf(one)] : {}));
+  return (found.length === 0 ? "" : `${nameOf(chart)}:\n${found.join("")}`) + inner.join("");
+}
+
+/** @throws Failure that lists what does not fit, chart by chart */
+export function checkValues(chart: Chart, values: Values): void {
+  const text = complaints(chart, values);
+  if (text !== "")
+    throw fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${text}`);
+}

@@ -1,0 +1,64 @@
+/** Which of the charts within a chart take part, under which names, and with which values. */
+import { own } from "../../shared/own";
+import { recordsIn, textsIn } from "../../shared/record";
+import { isGoMap } from "../kit/api";
+import { fail } from "../kit/kubectl";
+import { nameOf, type Chart } from "./chart";
+import { textOf } from "./functions/text";
+import { coalesce, overlay, type Values } from "./values";
+
+/** Each alias at each level multiplies them. */
+const MOST_CHARTS = 1000;
+
+const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
+const keysOf = (path: unknown): string[] => textOf(path).trim().split(".").filter(Boolean);
+const valueAt = (values: Values, path: unknown): unknown =>
+  keysOf(path).reduce((at: unknown, key) => own(mapOf(at), key), values);
+
+/** `condition: a.b,c.d`: the first that the values know decides. Without one, any of its tags that is on does. */
+function isWanted(dependency: Values, values: Values, tags: Values): boolean {
+  const said = (all: readonly unknown[]): boolean[] => all.filter((one) => typeof one === "boolean");
+  const paths = textOf(dependency["condition"]).split(",");
+  const tagged = said(textsIn(dependency["tags"]).map((tag) => own(tags, tag)));
+  return (
+    said(paths.map((path) => valueAt(values, path)))[0] ?? (tagged.length === 0 || tagged.includes(true))
+  );
+}
+
+/** What `import-values` takes from an inner chart: all under a name of its `exports`, or from one path to another. */
+function imported({ "import-values": wishes }: Values, values: Values): Values {
+  return (Array.isArray(wishes) ? wishes : []).reduce((made: Values, wish: unknown) => {
+    const { child, parent } = isGoMap(wish) ? wish : { child: `exports.${textOf(wish)}`, parent: "" };
+    const taken = mapOf(valueAt(values, child));
+    return overlay(
+      made,
+      keysOf(parent).reduceRight((inner, key) => ({ [key]: inner }), taken),
+    );
+  }, {});
+}
+
+/**
+ * A chart as it is rendered: with only those charts that are wanted, each once for each name that it is given.
+ * Its values have theirs under these names.
+ */
+export function assembled(chart: Chart, given: Values, outerTags?: Values, all = { charts: 0 }): Chart {
+  if (++all.charts > MOST_CHARTS) throw fail(`Kubarium renders up to ${MOST_CHARTS} charts in one`);
+  let values = coalesce(chart.values, given);
+  const tags = outerTags ?? mapOf(values["tags"]);
+  const listed = recordsIn(chart.metadata["dependencies"]);
+  const charts: Chart[] = [];
+  for (const inner of chart.charts) {
+    const entries = listed.filter(({ name }) => name === nameOf(inner));
+    for (const dependency of entries.length === 0 ? [{}] : entries) {
+      const name = textOf(own(dependency, "alias") ?? nameOf(inner));
+      const global = { global: mapOf(values["global"]) };
+      const renamed = { ...inner, metadata: { ...inner.metadata, name } };
+      const made = assembled(renamed, overlay(mapOf(own(values, name)), global), tags, all);
+      const withIt = { ...values, [name]: made.values };
+      if (!isWanted(dependency, withIt, tags)) continue;
+      values = overlay(imported(dependency, made.values), withIt);
+      charts.push(made);
+    }
+  }
+  return { ...chart, values, charts };
+}

@@ -1,0 +1,131 @@
+/** Values of charts: what `--set` and files say, over what the chart says. */
+import { readJson } from "../../shared/read-json";
+import { isGoMap, readYaml } from "../kit/api";
+import type { Task } from "../kit/kernel";
+import { fail, resolvePath, type Context } from "../kit/kubectl";
+import type { ProgramIo } from "../kit/shell";
+
+export type Values = Record<string, unknown>;
+
+/** Maps grow together; of two other values the upper one is taken. */
+export function overlay(lower: Values, upper: Values): Values {
+  const made = new Map(Object.entries(lower));
+  for (const [key, value] of Object.entries(upper)) {
+    const below = made.get(key);
+    made.set(key, isGoMap(value) && isGoMap(below) ? overlay(below, value) : value);
+  }
+  return Object.fromEntries(made);
+}
+
+/** What users say over what a chart says: `null` takes a key away. */
+export function coalesce(defaults: Values, given: Values): Values {
+  const made = new Map(Object.entries(defaults));
+  for (const [key, value] of Object.entries(given)) {
+    const below = made.get(key);
+    if (value === null && made.has(key)) made.delete(key);
+    else made.set(key, isGoMap(value) ? coalesce(isGoMap(below) ? below : {}, value) : value);
+  }
+  return Object.fromEntries(made);
+}
+
+/** `a.b[0]=x,c={d,e}`: a key and its value each, cut at commas that stand in no braces. */
+const PAIR = /((?:\\.|[^\\=,])+)(=?)(\{(?:\\.|[^}\\])*\}|(?:\\.|[^,\\])*),?/gsy;
+const KEY = /((?:\\.|[^.[\]\\])+)|\[(\d{1,4})\]/gs;
+
+const plain = (text: string): string => text.replace(/\\(.)/gs, "$1");
+
+/** Numbers, true, false and null are more than texts. Numbers are whole, unlike those of files. */
+function typed(text: string): unknown {
+  if (text === "true" || text === "false") return text === "true";
+  if (text === "null") return null;
+  return /^-?(?:0|[1-9]\d{0,14})$/.test(text) ? BigInt(text) : plain(text);
+}
+
+function read(text: string, one: (text: string) => unknown): unknown {
+  if (!/^\{.*\}$/s.test(text)) return one(text);
+  const inner = text.slice(1, -1);
+  return inner === "" ? [] : inner.split(/(?<!\\),/).map(one);
+}
+
+/** Sets what lies at a path in lists and maps. */
+function put(into: unknown, path: readonly (string | number)[], value: unknown): unknown {
+  const [first, ...rest] = path;
+  if (first === undefined) return value;
+  if (typeof first === "number") {
+    const list: unknown[] = Array.isArray(into) ? [...into] : [];
+    while (list.length <= first) list.push(null);
+    list[first] = put(list[first], rest, value);
+    return list;
+  }
+  const map = new Map(Object.entries(isGoMap(into) ? into : {}));
+  map.set(first, put(map.get(first), rest, value));
+  return Object.fromEntries(map);
+}
+
+const pathOf = (key: string): readonly (string | number)[] =>
+  [...key.matchAll(KEY)].map(([, name, place]) => (name === undefined ? Number(place) : plain(name)));
+
+/** `--set-json` and `--set-literal`: all that follows the key is its value. */
+function setOne(values: Values, text: string, flag: string): Values {
+  const [key = "", written] = text.split(/=(.*)/s);
+  const value = flag === "set-json" ? readJson(written ?? "") : written;
+  if (value === undefined) throw fail(`failed parsing --${flag} data ${text}`);
+  const made = put(values, pathOf(key), value);
+  return isGoMap(made) ? made : {};
+}
+
+/** @throws Failure for what is no list of `key=value` */
+export function setValues(
+  values: Values,
+  text: string,
+  flag: string,
+  one: (text: string) => unknown = flag === "set" ? typed : plain,
+): Values {
+  let made: unknown = values;
+  let end = 0;
+  for (const [whole, key = "", sign, value = ""] of text.matchAll(PAIR)) {
+    if (sign === "") throw fail(`failed parsing --${flag} data: key "${plain(key)}" has no value`);
+    made = put(made, pathOf(key), read(value, one));
+    end += whole.length;
+  }
+  if (end < text.length) throw fail(`failed parsing --${flag} data: key "${text.slice(end)}" has no value`);
+  return isGoMap(made) ? made : {};
+}
+
+/** @throws Failure when nothing is at the address */
+export function* fetched(io: ProgramIo, url: string): Task<string> {
+  const answer = yield* io.download(url);
+  if ("problem" in answer) throw fail(`Get "${url}": ${answer.problem}`);
+  if (answer.status !== "200 OK") throw fail(`failed to fetch ${url} : ${answer.status}`);
+  return answer.body;
+}
+
+/** What the files and flags of a command say, later ones over earlier ones. */
+export function* givenValues({ io, flags }: Context): Task<Values> {
+  const textAt = (file: string): string => {
+    const text = io.files.read(resolvePath(io, file));
+    if (text === undefined) throw fail(`open ${file}: no such file or directory`);
+    return text;
+  };
+  let values: Values = {};
+  for (const file of flags.strings("values")) {
+    const text =
+      file === "-" ? yield* io.input.rest() : /^https?:/.test(file) ? yield* fetched(io, file) : textAt(file);
+    values = overlay(values, readValues(text, file));
+  }
+  for (const text of flags.strings("set-json")) values = setOne(values, text, "set-json");
+  for (const flag of ["set", "set-string"])
+    for (const text of flags.strings(flag)) values = setValues(values, text, flag);
+  for (const text of flags.strings("set-file")) values = setValues(values, text, "set-file", textAt);
+  for (const text of flags.strings("set-literal")) values = setOne(values, text, "set-literal");
+  return values;
+}
+
+/** @throws Failure for a text that is no map in YAML */
+export function readValues(text: string, file: string): Values {
+  const found = readYaml(text);
+  if (!found.ok) throw fail(`failed to parse ${file}: error converting YAML to JSON: ${found.error}`);
+  const value = found.value ?? {};
+  if (!isGoMap(value)) throw fail(`failed to parse ${file}: it has to be a map of values`);
+  return value;
+}

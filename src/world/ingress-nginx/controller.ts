@@ -1,0 +1,281 @@
+/** The program `nginx-ingress-controller`: from what the API says to what nginx does with requests. */
+import { firstPart } from "../../shared/path";
+import {
+  configMaps,
+  decodeBase64,
+  endpoints,
+  endpointSlices,
+  ingressClasses as CLASSES,
+  ingresses as INGRESSES,
+  isGoodFor,
+  klog,
+  klogS,
+  secrets as SECRETS,
+  services as SERVICES,
+  type ConfigMap,
+  type Ingress,
+  type IngressClass,
+  type Secret,
+  type ServerCertificate,
+} from "../kit/api";
+import { certificateIn } from "../kit/certificates";
+import {
+  classProblem,
+  EventRecorder,
+  Informer,
+  startedControllers,
+  type ClassOptions,
+  type RestClient,
+} from "../kit/client";
+import { backendsFrom, backendsOfOld, endpointsOf, type Backends } from "../kit/endpoints";
+import { MS, Signal, type Process, type Task } from "../kit/kernel";
+import { ANY_HOST, serversOf, type Backend, type Server } from "./servers";
+
+/** `--sync-rate-limit` 0.3: no more than one change of the configuration in this time. */
+const SYNC_INTERVAL = 3333 * MS;
+
+/** What nginx runs with: servers, and the addresses behind each port of a Service that they name. */
+export interface Configuration {
+  readonly servers: readonly Server[];
+  /** Addresses by `upstreamName`. */
+  readonly upstreams: ReadonlyMap<string, readonly string[]>;
+  /** By host; those that have none get the controller's own. */
+  readonly certificates: ReadonlyMap<string, ServerCertificate>;
+  /** Lines of `NAME:HASH`, by the Ingress that asks for them. */
+  readonly passwords: ReadonlyMap<string, string>;
+  /** Headers that its ConfigMap adds to requests, and to answers. */
+  readonly toPods: Readonly<Record<string, string>>;
+  readonly toClients: Readonly<Record<string, string>>;
+}
+
+/** `default-web-80`, as logs name what requests are passed to. */
+export const upstreamName = ({ namespace, service, port }: Backend): string =>
+  `${namespace}-${service}-${port}`;
+
+/** What is wrong, in words, and the place in the source that says so. */
+type Complaints = Map<string, string>;
+
+export interface ControllerOptions extends ClassOptions {
+  readonly namespace: string;
+  readonly pod: string;
+  readonly uid: string;
+  /** `namespace/name` of its ConfigMap. */
+  readonly settings?: string | undefined;
+  /** `namespace/name` of the Service for what nobody has a rule for. */
+  readonly fallback?: string | undefined;
+  /** Not EndpointSlices: the rights that came with it do not cover those. */
+  readonly readsEndpoints?: boolean;
+  /** Is told each time that its servers change. */
+  readonly reloaded?: (servers: readonly Server[]) => void;
+  /** Another program with the same duties: how it reads an Ingress, and what it obeys beside them. It says nothing. */
+  readonly other?: { readonly read: (ingress: Ingress) => Ingress; readonly more: () => readonly Ingress[] };
+}
+
+/** Watches what concerns it, and keeps the configuration up with that. */
+export class Controller {
+  configuration: Configuration | undefined;
+  readonly #secrets: Informer<Secret>;
+  readonly #maps: Informer<ConfigMap>;
+  readonly #process: Process;
+  readonly #options: ControllerOptions;
+  readonly #ingresses: Informer<Ingress>;
+  readonly #classes: Informer<IngressClass>;
+  readonly #backends: Backends;
+  readonly #informers: readonly Pick<Informer<Ingress>, "start" | "synced">[];
+  readonly #recorder: EventRecorder;
+  readonly #changed: Signal;
+  /** What is in force but for the addresses: these change without a reload. */
+  #loaded = "";
+  /** Complaints are made once, until they change. */
+  #complaints: Complaints = new Map();
+
+  constructor(client: RestClient, options: ControllerOptions) {
+    const { process } = client;
+    this.#process = process;
+    this.#options = options;
+    const { uid, controller, annotation, takesOthers, watchNamespace } = options;
+    startedControllers(process.kernel).set(uid, { controller, annotation, takesOthers, watchNamespace });
+    this.#changed = new Signal(process.kernel);
+    this.#recorder = new EventRecorder(client, "nginx-ingress-controller");
+    const scope = options.watchNamespace === undefined ? {} : { namespace: options.watchNamespace };
+    this.#ingresses = new Informer<Ingress>(client, INGRESSES, scope);
+    this.#classes = new Informer<IngressClass>(client, CLASSES);
+    this.#secrets = new Informer<Secret>(client, SECRETS, scope);
+    this.#maps = new Informer<ConfigMap>(client, configMaps, scope);
+    const services = new Informer(client, SERVICES, scope);
+    const slices = new Informer(client, endpointSlices, scope);
+    const old = options.readsEndpoints ? new Informer(client, endpoints, scope) : undefined;
+    this.#backends = old === undefined ? backendsFrom(services, slices) : backendsOfOld(services, old);
+    const touch = (): void => this.#changed.notify();
+    const handler = { onAdd: touch, onUpdate: touch, onDelete: touch };
+    this.#ingresses.addHandler({
+      onAdd: (ingress) => this.#noticed(ingress),
+      onUpdate: (old, ingress) => {
+        if (old.metadata.generation !== ingress.metadata.generation || !sameAnnotations(old, ingress))
+          this.#noticed(ingress);
+      },
+      onDelete: touch,
+    });
+    this.#classes.addHandler(handler);
+    this.#secrets.addHandler(handler);
+    this.#maps.addHandler(handler);
+    services.addHandler(handler);
+    (old ?? slices).addHandler(handler);
+    this.#informers = [this.#classes, this.#secrets, services, old ?? slices, this.#ingresses];
+  }
+
+  /** The Ingresses that are its own. */
+  mine(): readonly Ingress[] {
+    return this.#ingresses.list().filter((ingress) => this.#problem(ingress) === undefined);
+  }
+
+  *run(): Task {
+    if (this.#options.settings !== undefined) this.#maps.start(this.#process);
+    for (const informer of this.#informers) {
+      informer.start(this.#process);
+      yield* informer.synced;
+    }
+    for (;;) {
+      const next = this.#changed.wait();
+      this.#sync();
+      yield SYNC_INTERVAL;
+      yield* next;
+    }
+  }
+
+  #problem(ingress: Ingress): string | undefined {
+    return classProblem(ingress, (name) => this.#classes.get(name), this.#options);
+  }
+
+  /** Something that it obeys beside Ingresses is different. */
+  touch(): void {
+    this.#changed.notify();
+  }
+
+  #noticed(ingress: Ingress): void {
+    if (this.#options.other !== undefined) return this.touch();
+    const { namespace, name } = ingress.metadata;
+    const key = `${namespace}/${name}`;
+    const problem = this.#problem(ingress);
+    if (problem === undefined) {
+      klogS(this.#process, "I", "store.go:443", "Found valid IngressClass", {
+        ingress: key,
+        ingressclass: ingress.spec.ingressClassName ?? "_",
+      });
+      this.#recorder.event(ingress, "Normal", "Sync", "Scheduled for sync");
+    } else {
+      const said = "Ignoring ingress because of error while validating ingress class";
+      klogS(this.#process, "W", "store.go:439", said, { ingress: key, error: problem });
+    }
+    this.#changed.notify();
+  }
+
+  #sync(): void {
+    const { other } = this.#options;
+    const own = this.mine();
+    const all = other === undefined ? own : [...own, ...other.more()].map(other.read);
+    const servers = serversOf(all, this.#fallback());
+    const upstreams = new Map<string, readonly string[]>();
+    const complaints = new Map<string, string>();
+    for (const backend of servers.flatMap(backendsOf)) {
+      const name = upstreamName(backend);
+      if (!upstreams.has(name)) upstreams.set(name, this.#addresses(backend, complaints));
+    }
+    const certificates = this.#certificates(servers, complaints);
+    const passwords = this.#passwords(servers, complaints);
+    for (const [text, where] of complaints)
+      if (!this.#complaints.has(text) && other === undefined) klog(this.#process, "W", where, text);
+    this.#complaints = complaints;
+    const loaded = JSON.stringify(servers);
+    if (loaded !== this.#loaded) {
+      this.#reload(loaded);
+      this.#options.reloaded?.(servers);
+    }
+    const [toPods, toClients] = [this.#headers("proxy-set-headers"), this.#headers("add-headers")];
+    this.configuration = { servers, upstreams, certificates, passwords, toPods, toClients };
+  }
+
+  #fallback(): Backend | undefined {
+    const found = this.#backends.service(this.#options.fallback ?? "");
+    if (found === undefined) return undefined;
+    const { namespace, name: service } = found.metadata;
+    return { namespace, service, port: String(found.spec.ports?.[0]?.port) };
+  }
+
+  /** The ConfigMap that a key of its own names, as headers. */
+  #headers(key: string): Readonly<Record<string, string>> {
+    const name = this.#maps.get(this.#options.settings ?? "")?.data?.[key] ?? "";
+    const given = Object.entries(this.#maps.get(name)?.data ?? {});
+    return Object.fromEntries(given.map(([header, value]) => [header.toLowerCase(), value]));
+  }
+
+  #passwords(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, string> {
+    const found = new Map<string, string>();
+    for (const { ingress, rules } of servers.flatMap(({ locations }) => locations)) {
+      if (rules.auth === undefined) continue;
+      const { secret } = rules.auth;
+      const key = secret.includes("/") ? secret : `${firstPart(ingress)}/${secret}`;
+      const lines = this.#secrets.get(key)?.data?.["auth"];
+      if (lines !== undefined) found.set(ingress, decodeBase64(lines) ?? "");
+      else
+        complaints.set(
+          `error reading Ingress annotation: no secret ${key} with the key auth`,
+          "annotations.go:216",
+        );
+    }
+    return found;
+  }
+
+  #certificates(servers: readonly Server[], complaints: Complaints): ReadonlyMap<string, ServerCertificate> {
+    const found = new Map<string, ServerCertificate>();
+    for (const { host, tls } of servers) {
+      if (!tls) continue;
+      const secret = this.#secrets.get(tls);
+      const certificate = secret && certificateIn(secret);
+      if (certificate === undefined) {
+        const why = `local SSL certificate ${tls} was not found. Using default certificate`;
+        complaints.set(`Error getting SSL certificate "${tls}": ${why}`, "controller.go:1384");
+      } else if (host !== ANY_HOST && !isGoodFor(certificate, host)) {
+        const why = `x509: certificate is valid for ${certificate.names.join(", ")}, not ${host}`;
+        const what = "does not contain a Common Name or Subject Alternative Name for server";
+        complaints.set(`SSL certificate "${tls}" ${what} "${host}": ${why}`, "controller.go:1407");
+      } else found.set(host, certificate);
+    }
+    return found;
+  }
+
+  #reload(loaded: string): void {
+    this.#loaded = loaded;
+    const { namespace, pod, uid, other } = this.#options;
+    if (other !== undefined) return;
+    klogS(this.#process, "I", "controller.go:196", "Configuration changes detected, backend reload required");
+    klogS(this.#process, "I", "controller.go:216", "Backend successfully reloaded");
+    const self = { apiVersion: "v1", kind: "Pod", namespace, name: pod, uid };
+    const message = "NGINX reload triggered due to a change in configuration";
+    this.#recorder.event(self, "Normal", "RELOAD", message);
+  }
+
+  #addresses({ namespace, service: name, port }: Backend, complaints: Complaints): readonly string[] {
+    const key = `${namespace}/${name}`;
+    const service = this.#backends.service(key);
+    if (service === undefined) {
+      const why = `no object matching key "${key}" in local store`;
+      complaints.set(`Error obtaining Endpoints for Service "${key}": ${why}`, "controller.go:1108");
+      return [];
+    }
+    const found = endpointsOf(service, port, this.#backends.slices(key)) ?? [];
+    if (found.length === 0)
+      complaints.set(`Service "${key}" does not have any active Endpoint.`, "controller.go:1216");
+    return found;
+  }
+}
+
+function backendsOf({ locations }: Server): readonly Backend[] {
+  return locations.flatMap(({ backend, canaries }) => [
+    ...(backend === undefined ? [] : [backend]),
+    ...canaries.map((canary) => canary.backend),
+  ]);
+}
+
+const sameAnnotations = (a: Ingress, b: Ingress): boolean =>
+  JSON.stringify(a.metadata.annotations) === JSON.stringify(b.metadata.annotations);

@@ -1,0 +1,41 @@
+/** Whom nginx turns away before it passes a request on. */
+import { at } from "../../shared/record";
+import { addressBits, isLetIn, isWithin, parseCidr } from "../kit/api";
+import { SECOND, type Micros } from "../kit/kernel";
+import type { Asked } from "../kit/runtime";
+import type { Location } from "./servers";
+
+/** More addresses are not remembered. */
+const MOST_BUCKETS = 10_000;
+
+const isIn = (ip: string, networks: readonly string[]): boolean =>
+  networks.some((network) => {
+    const block = parseCidr(network.includes("/") ? network : `${network}/32`);
+    return block !== undefined && isWithin(addressBits(ip) ?? "", block);
+  });
+
+export class Door {
+  /** By how many requests each address is ahead of its rate. */
+  readonly #buckets = new Map<string, { readonly ahead: number; readonly at: Micros }>();
+
+  /** The status that a request is refused with. `passwords`: those of the place; undefined: it has none. */
+  refusal(asked: Asked, location: Location, passwords: string | undefined, now: Micros): number | undefined {
+    const { auth, allowed, denied, largestBody } = location.rules;
+    const body = at(asked.request, "body");
+    if (auth !== undefined && passwords === undefined) return 503;
+    if (largestBody > 0 && typeof body === "string" && body.length > largestBody) return 413;
+    if (this.#isTooFast(asked, location, now)) return 503;
+    if (isIn(asked.ip, denied) || (allowed.length > 0 && !isIn(asked.ip, allowed))) return 403;
+    return passwords === undefined || isLetIn(passwords, asked.headers["authorization"]) ? undefined : 401;
+  }
+
+  #isTooFast({ ip }: Asked, { ingress, rules: { rate, burst } }: Location, now: Micros): boolean {
+    if (rate === 0) return false;
+    if (this.#buckets.size >= MOST_BUCKETS) this.#buckets.clear();
+    const key = `${ingress} ${ip}`;
+    const last = this.#buckets.get(key);
+    const ahead = last === undefined ? 0 : Math.max(0, last.ahead + 1 - (rate * (now - last.at)) / SECOND);
+    if (ahead <= burst) this.#buckets.set(key, { ahead, at: now });
+    return ahead > burst;
+  }
+}

@@ -1,0 +1,147 @@
+/** What a controller's proxy does with requests. */
+import { longHash } from "../../shared/hash";
+import type { ServerCertificate } from "../kit/api";
+import { SECOND } from "../kit/kernel";
+import type { Answer, Asked, Call } from "../kit/runtime";
+import { choose, serverFor, type Choice } from "./choice";
+import { upstreamName, type Configuration, type Controller } from "./controller";
+import { Door } from "./listener";
+
+/** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
+const TRIES = 3;
+const CONNECT: number = 5 * SECOND;
+
+/** In what one proxy differs from another. */
+export interface Look {
+  /** What it proves to be where a host has no certificate. */
+  readonly certificate: ServerCertificate;
+  /** Ports that speak TLS. */
+  readonly secure: readonly number[];
+  readonly error: (status: number) => Answer;
+}
+
+/** Passes requests on as a controller's configuration says. */
+export class IngressProxy {
+  readonly #call: Call;
+  readonly #controller: Controller;
+  readonly #look: Look;
+  /** What was done with the requests that are being answered. */
+  readonly choices = new WeakMap<Asked, Choice>();
+  /** Whose turn it is behind each port of a Service. */
+  readonly #turns = new Map<string, number>();
+
+  readonly #door = new Door();
+
+  /** What it proves to be: its own certificate where a host has none. */
+  readonly certificate: ServerCertificate;
+
+  constructor(call: Call, controller: Controller, look: Look) {
+    this.#look = look;
+    this.#call = call;
+    this.#controller = controller;
+    const own = look.certificate;
+    const named = (name: string): ServerCertificate => {
+      const { servers = [], certificates } = controller.configuration ?? {};
+      return certificates?.get(serverFor(servers, name)?.host ?? "") ?? own;
+    };
+    this.certificate = { ...own, named };
+  }
+
+  answer(asked: Asked): Answer {
+    const { configuration } = this.#controller;
+    if (configuration === undefined) return this.#look.error(404);
+    const scheme = this.#look.secure.includes(asked.port) ? "https" : "http";
+    const choice = choose(configuration.servers, asked, scheme, this.#call.process.kernel.rng("canaries"));
+    this.choices.set(asked, choice);
+    switch (choice.kind) {
+      case "nobody":
+        return this.#look.error(404);
+      case "redirect": {
+        const page = this.#look.error(choice.status);
+        return { ...page, headers: { ...page.headers, location: choice.to } };
+      }
+      case "pass":
+        return this.#admit(asked, choice, configuration, scheme);
+    }
+  }
+
+  #admit(
+    asked: Asked,
+    choice: Choice & { kind: "pass" },
+    configuration: Configuration,
+    scheme: "http" | "https",
+  ): Answer {
+    const { location } = choice;
+    const { auth, authUrl, cors } = location.rules;
+    if (cors !== undefined && asked.method === "OPTIONS") return { status: 204, headers: cors, body: "" };
+    const passwords = configuration.passwords.get(location.ingress);
+    const refusal = this.#door.refusal(asked, location, passwords, this.#call.process.now);
+    if (refusal !== undefined) {
+      const page = this.#look.error(refusal);
+      const wish = refusal === 401 && { "www-authenticate": `Basic realm="${auth?.realm}"` };
+      return { ...page, headers: { ...page.headers, ...wish } };
+    }
+    const pass = (): Answer => this.#pass(asked, choice, configuration, scheme);
+    if (authUrl === undefined) return pass();
+    const { host: _, ...headers } = asked.headers;
+    const read = (_body: string, { status }: Answer): Answer =>
+      status < 300 ? pass() : this.#look.error(status === 401 || status === 403 ? status : 500);
+    const passes = { url: authUrl, method: "GET", headers, read };
+    return { status: 200, body: "", passes, otherwise: () => this.#look.error(500) };
+  }
+
+  #pass(
+    asked: Asked,
+    { backend, instead, location, path }: Choice & { kind: "pass" },
+    { upstreams, toPods, toClients }: Configuration,
+    scheme: "http" | "https",
+  ): Answer {
+    const own = upstreams.get(upstreamName(backend)) ?? [];
+    // A canary that has no pods takes nothing.
+    const name = own.length === 0 && instead !== undefined ? upstreamName(instead) : upstreamName(backend);
+    const addresses = upstreams.get(name) ?? [];
+    if (addresses.length === 0) return this.#look.error(503);
+    const { sticky, cors, backendScheme, readTimeout } = location.rules;
+    const cookies = (asked.headers["cookie"] ?? "").split(/;\s*/);
+    const cookieOf = (address = ""): string => `${sticky?.name}=${longHash(address, 4)}`;
+    const kept = sticky === undefined ? -1 : addresses.findIndex((one) => cookies.includes(cookieOf(one)));
+    const turn = kept < 0 ? (this.#turns.get(name) ?? 0) : kept;
+    if (kept < 0) this.#turns.set(name, turn + 1);
+    const age = sticky?.age ? `; Max-Age=${sticky.age}` : "";
+    const cookie = `${cookieOf(addresses[turn % addresses.length])}${age}; Path=${location.path}; HttpOnly`;
+    const added = {
+      ...toClients,
+      ...cors,
+      ...(sticky !== undefined && kept < 0 && { "set-cookie": cookie }),
+    };
+    const urls = Array.from(
+      { length: Math.min(TRIES, addresses.length) },
+      (_, i) => `${backendScheme}://${addresses[(turn + i) % addresses.length]}${path}`,
+    );
+    const host = asked.headers["host"] ?? "";
+    return {
+      status: 200,
+      body: "",
+      passes: {
+        url: urls[0] as string,
+        others: urls.slice(1),
+        timeout: readTimeout * SECOND,
+        read: (_, answer) => ({ ...answer, headers: { ...answer.headers, ...added } }),
+        connectTimeout: CONNECT,
+        headers: {
+          ...asked.headers,
+          host: location.rules.upstreamHost ?? host,
+          "x-real-ip": asked.ip,
+          "x-forwarded-for": asked.ip,
+          "x-forwarded-host": host,
+          "x-forwarded-port": String(asked.port),
+          "x-forwarded-proto": scheme,
+          "x-forwarded-scheme": scheme,
+          "x-scheme": scheme,
+          ...toPods,
+        },
+      },
+      otherwise: (status) => this.#look.error(status),
+    };
+  }
+}

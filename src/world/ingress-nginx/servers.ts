@@ -1,0 +1,169 @@
+/** From Ingresses to what nginx is configured with: servers by host, and their places, as it looks through them. */
+import { compareCodePoints } from "../../shared/compare";
+import { objectKey, type Ingress, type IngressBackend } from "../kit/api";
+import { isPattern, rulesOf, type Rules } from "./annotations";
+
+/** A port of a Service, which requests go to. */
+export interface Backend {
+  readonly namespace: string;
+  readonly service: string;
+  readonly port: string;
+}
+
+/** Another Ingress's backend that takes some of the requests. */
+export interface Canary {
+  readonly backend: Backend;
+  readonly rules: Rules;
+}
+
+export interface Location {
+  readonly kind: "exact" | "prefix" | "regex";
+  readonly path: string;
+  /** undefined: what nobody has a rule for. */
+  readonly backend: Backend | undefined;
+  readonly rules: Rules;
+  /** `namespace/name`; "" for what nobody has a rule for. */
+  readonly ingress: string;
+  readonly canaries: readonly Canary[];
+}
+
+export interface Server {
+  /** A name, `*.example.com`, or `_` for all that no other has. */
+  readonly host: string;
+  readonly locations: readonly Location[];
+  /** Key of the Secret with its certificate, "" for the controller's own; undefined: it has no TLS of its own. */
+  readonly tls: string | undefined;
+}
+
+interface Draft {
+  readonly host: string;
+  locations: Location[];
+  /** The paths themselves of what is asked for with all that is below it: for whoever has no rule for just them. */
+  readonly implied: Location[];
+  tls: string | undefined;
+}
+
+export const ANY_HOST = "_";
+const NO_RULES = rulesOf({});
+
+/**
+ * The configuration that some Ingresses make together; of two that want the same place the older has it.
+ * @param fallback where what nobody has a rule for goes
+ */
+export function serversOf(ingresses: readonly Ingress[], fallback?: Backend): readonly Server[] {
+  const sorted = [...ingresses].sort(byAge);
+  const servers = new Map<string, Draft>();
+  const serverOf = (host: string): Draft => {
+    const name = host === "" ? ANY_HOST : host.toLowerCase();
+    const known = servers.get(name);
+    if (known !== undefined) return known;
+    const made: Draft = { host: name, locations: [], implied: [], tls: undefined };
+    servers.set(name, made);
+    return made;
+  };
+  serverOf("");
+  const isCanary = (ingress: Ingress): boolean => ingress.metadata.annotations?.[CANARY] === "true";
+  for (const ingress of sorted) if (!isCanary(ingress)) addRules(ingress, serverOf);
+  for (const { locations, implied } of servers.values()) for (const one of implied) addTo(locations, one);
+  for (const ingress of sorted) if (isCanary(ingress)) addCanaries(ingress, servers);
+  return [...servers.values()].map((server) => finished(server, fallback));
+}
+
+const CANARY = "nginx.ingress.kubernetes.io/canary";
+
+function byAge(a: Ingress, b: Ingress): number {
+  return (
+    compareCodePoints(a.metadata.creationTimestamp, b.metadata.creationTimestamp) ||
+    compareCodePoints(objectKey(a), objectKey(b))
+  );
+}
+
+function backendOf(namespace: string, { service }: IngressBackend): Backend | undefined {
+  if (service === undefined) return undefined;
+  return { namespace, service: service.name, port: String(service.port?.number || service.port?.name) };
+}
+
+function addRules(ingress: Ingress, serverOf: (host: string) => Draft): void {
+  const { namespace, annotations } = ingress.metadata;
+  const { spec } = ingress;
+  const common = { rules: rulesOf(annotations ?? {}), ingress: objectKey(ingress), canaries: [] };
+  const fallback = spec.defaultBackend && backendOf(namespace, spec.defaultBackend);
+  const add = (server: Draft, path: string, type: string | undefined, backend: Backend | undefined): void => {
+    const kind = type === "Exact" ? "exact" : type === "Prefix" ? "prefix" : "literal";
+    const [stated, implied] = placesFor(path || "/", kind, common.rules);
+    addTo(server.locations, { ...common, ...stated, backend });
+    if (implied !== undefined) server.implied.push({ ...common, ...implied, backend });
+  };
+  for (const { host = "", http } of spec.rules ?? []) {
+    const server = serverOf(host);
+    for (const { path = "/", pathType, backend } of http?.paths ?? [])
+      add(server, path, pathType, backendOf(namespace, backend));
+    if (fallback !== undefined) add(server, "/", "Prefix", fallback);
+    if ((spec.tls ?? []).length > 0) server.tls ??= secretFor(host, ingress);
+  }
+  if ((spec.rules ?? []).length === 0 && fallback !== undefined) add(serverOf(""), "/", "Prefix", fallback);
+}
+
+function addTo(locations: Location[], one: Location): void {
+  if (!locations.some(({ path, kind }) => path === one.path && kind === one.kind)) locations.push(one);
+}
+
+type Place = Pick<Location, "kind" | "path">;
+
+/** `/shop` as a Prefix is all below `/shop/`, and that path itself; as nginx's own kind it is how a path begins. */
+function placesFor(
+  path: string,
+  kind: "exact" | "prefix" | "literal",
+  rules: Rules,
+): readonly [stated: Place, implied?: Place] {
+  if (isPattern(rules, path)) return [{ kind: "regex", path }];
+  if (kind === "exact") return [{ kind, path }];
+  if (kind === "literal" || path === "/") return [{ kind: "prefix", path }];
+  const folder = path.endsWith("/") ? path : `${path}/`;
+  return [
+    { kind: "prefix", path: folder },
+    { kind: "exact", path: folder.slice(0, -1) },
+  ];
+}
+
+/** The Secret whose certificate a host gets: that of the entry which names it. */
+function secretFor(host: string, { metadata, spec }: Ingress): string {
+  const entry = (spec.tls ?? []).find(({ hosts }) =>
+    hosts?.some((name) => name.toLowerCase() === host.toLowerCase()),
+  );
+  const name =
+    entry === undefined ? spec.tls?.find((tls) => !tls.hosts?.length)?.secretName : entry.secretName;
+  return name ? `${metadata.namespace}/${name}` : "";
+}
+
+/** A canary has no place of its own: it takes requests from the place of the same host and path. */
+function addCanaries(ingress: Ingress, servers: ReadonlyMap<string, Draft>): void {
+  const rules = rulesOf(ingress.metadata.annotations ?? {});
+  for (const { host = "", http } of ingress.spec.rules ?? []) {
+    const server = servers.get(host === "" ? ANY_HOST : host.toLowerCase());
+    if (server === undefined) continue;
+    for (const { path = "/", backend: given } of http?.paths ?? []) {
+      const backend = backendOf(ingress.metadata.namespace, given);
+      if (backend === undefined) continue;
+      const folder = path.replace(/\/$/, "");
+      server.locations = server.locations.map((location) =>
+        location.path.replace(/\/$/, "") === folder
+          ? { ...location, canaries: [...location.canaries, { backend, rules }] }
+          : location,
+      );
+    }
+  }
+}
+
+/**
+ * One place that is a regular expression makes all places of its host such ones. The longest path comes first; what
+ * nobody has a rule for comes last.
+ */
+function finished({ host, locations, tls }: Draft, fallback: Backend | undefined): Server {
+  const regex = locations.some(({ kind }) => kind === "regex");
+  const all = locations.map((location) => (regex ? { ...location, kind: "regex" as const } : location));
+  if (!all.some(({ kind, path }) => path === "/" && kind !== "exact"))
+    all.push({ kind: "prefix", path: "/", backend: fallback, rules: NO_RULES, ingress: "", canaries: [] });
+  all.sort((a, b) => b.path.length - a.path.length || compareCodePoints(b.path, a.path));
+  return { host, locations: all, tls };
+}

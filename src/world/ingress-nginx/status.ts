@@ -1,0 +1,119 @@
+/** One of the controller's pods leads, and writes into each Ingress at which address it can be reached. */
+import { compareText } from "../../shared/compare";
+import {
+  copyWith,
+  deepEqual,
+  ingresses as INGRESSES,
+  klogS,
+  nodes,
+  pods,
+  services,
+  type Ingress,
+  type Pod,
+} from "../kit/api";
+import { LeaderElector, type RestClient } from "../kit/client";
+import { SECOND, type Task } from "../kit/kernel";
+
+/** `--status-update-interval`. */
+const INTERVAL = 60 * SECOND;
+
+type Address = NonNullable<NonNullable<Ingress["status"]["loadBalancer"]>["ingress"]>[number];
+
+export interface StatusOptions {
+  readonly namespace: string;
+  readonly pod: string;
+  /** The Lease that its pods contend for; without one each of them writes. */
+  readonly electionId: string | undefined;
+  /** `namespace/name` of the Service whose address is written; default: the addresses of the pods' nodes. */
+  readonly publishService: string | undefined;
+  readonly mine: () => readonly Ingress[];
+}
+
+/** Runs for leader again and again, and keeps the addresses while it leads. */
+export function* keepStatus(client: RestClient, options: StatusOptions): Task {
+  const { process } = client;
+  const { namespace, pod, electionId } = options;
+  process.kernel.setQuiet(true);
+  if (electionId === undefined) return yield* whileLeading(client, options, () => true);
+  for (;;) {
+    const elector: LeaderElector = new LeaderElector(process, client, {
+      namespace,
+      name: electionId,
+      identity: pod,
+      leaseDuration: 30 * SECOND,
+      renewDeadline: 15 * SECOND,
+      retryPeriod: 7.5 * SECOND,
+      onStartedLeading() {
+        klogS(process, "I", "status.go:85", "New leader elected", { identity: pod });
+        process.spawn(
+          "status",
+          whileLeading(client, options, () => elector.leading),
+        );
+      },
+    });
+    yield* elector.run();
+  }
+}
+
+function* whileLeading(client: RestClient, options: StatusOptions, leads: () => boolean): Task {
+  while (leads()) {
+    yield* updateStatus(client, options);
+    yield INTERVAL;
+  }
+}
+
+/** Writes the address into those Ingresses that do not have it. */
+export function* updateStatus(
+  client: RestClient,
+  options: Pick<StatusOptions, "namespace" | "pod" | "publishService" | "mine">,
+): Task {
+  const wanted = yield* addresses(client, options);
+  if (wanted === undefined) return;
+  for (const ingress of options.mine()) {
+    const current = ingress.status.loadBalancer?.ingress ?? [];
+    if (deepEqual(current, wanted)) continue;
+    const { namespace, name } = ingress.metadata;
+    klogS(client.process, "I", "status.go:311", "updating Ingress status", {
+      namespace,
+      ingress: name,
+      currentValue: JSON.stringify(current),
+      newValue: JSON.stringify(wanted),
+    });
+    const next = copyWith(ingress, { status: { loadBalancer: { ingress: [...wanted] } } });
+    yield* client.update(INGRESSES, next, { subresource: "status", quiet: false });
+  }
+}
+
+/** Where people reach the controller; undefined: nobody says so now. */
+function* addresses(
+  client: RestClient,
+  { namespace, pod, publishService }: Pick<StatusOptions, "namespace" | "pod" | "publishService">,
+): Task<readonly Address[] | undefined> {
+  if (publishService !== undefined) {
+    const [space, name = ""] = publishService.split("/");
+    const found = yield* client.get(services, space, name, { quiet: true });
+    if (!found.ok) return undefined;
+    const { spec, status } = found.value;
+    const balanced = (status.loadBalancer?.ingress ?? []).map(({ ip, hostname }) =>
+      ip === undefined ? { hostname: hostname ?? "" } : { ip },
+    );
+    if (spec.type === "LoadBalancer") return balanced;
+    return (spec.externalIPs ?? (spec.clusterIP ? [spec.clusterIP] : [])).map((ip) => ({ ip }));
+  }
+  const self = yield* client.get<Pod>(pods, namespace, pod, { quiet: true });
+  if (!self.ok) return undefined;
+  const labelSelector = Object.entries(self.value.metadata.labels ?? {})
+    .filter(([key]) => !key.endsWith("-hash"))
+    .map(([key, value]) => `${key}=${value}`)
+    .join(",");
+  const all = yield* client.list(pods, namespace, { labelSelector, quiet: true });
+  if (!all.ok) return undefined;
+  const names = new Set(all.value.items.map(({ spec }) => spec.nodeName ?? "").filter((name) => name !== ""));
+  const ips = new Set<string>();
+  for (const name of names) {
+    const node = yield* client.get(nodes, undefined, name, { quiet: true });
+    const ip = node.ok && node.value.status.addresses?.find(({ type }) => type === "InternalIP")?.address;
+    if (ip) ips.add(ip);
+  }
+  return [...ips].sort(compareText).map((ip) => ({ ip }));
+}

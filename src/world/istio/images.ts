@@ -1,0 +1,79 @@
+/** The images of Istio. */
+import { answerTo, reviewIn, type Judgement, type Review } from "../kit/admission-review";
+import { plain } from "../kit/answers";
+import { debian, ordinary, type Entry } from "../kit/entry";
+import { podClient } from "../kit/pod-client";
+import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { BOOKINFO } from "./bookinfo";
+import { Istiod } from "./istiod";
+import { KIALI } from "./kiali";
+import { isKind, read } from "./kinds";
+import { divert, Proxy } from "./proxy";
+import { injected, XDS_PORT } from "./sidecar";
+
+const proxyImage = ({ context }: Call): string =>
+  context.container.image.replace(/\/pilot(?=[:@]|$)/, "/proxyv2");
+
+/** The Service of an istiod has the name of its revision. */
+function addressOf({ variables, context }: Call): string {
+  const revision = variables.get("REVISION") || "default";
+  return `istiod${revision === "default" ? "" : `-${revision}`}.${context.sandbox.namespace}.svc:${XDS_PORT}`;
+}
+
+function validated({ kind: { kind }, object }: Review): Judgement {
+  if (!isKind(kind) || object === null) return { warnings: [`nothing acts on a ${kind} in Kubarium`] };
+  const { problems, unheeded } = read(kind, object);
+  if (problems.length > 0)
+    return { refused: { message: `configuration is invalid: ${problems.join("; ")}`, code: 400 } };
+  return { warnings: unheeded.map((path) => `${path}: unknown, or nothing acts on it in Kubarium`) };
+}
+
+/** What istiod answers the API server, which asks it of new pods and of Istio's own kinds. */
+function reviewed(asked: Asked, call: Call): Answer {
+  const review = reviewIn(asked);
+  if (review === undefined) return plain("");
+  if (!asked.path.startsWith("/inject")) return answerTo(review, validated(review));
+  const parts = Object.entries(injected(review.object, proxyImage(call), addressOf(call)));
+  return answerTo(review, {
+    changes: parts.map(([name, value]) => ({ op: "replace", path: `/${name}`, value })),
+  });
+}
+
+const discovery: Executable = (call) => {
+  const client = podClient(call, "pilot-discovery");
+  if (client !== undefined) call.process.spawn("discovery", new Istiod(client).run(proxyImage(call)));
+  const serving = {
+    ports: [15_017, 8080],
+    latency: [1000, 4000],
+    cpuPerRequest: 1000,
+    answer: reviewed,
+  } as const;
+  return behave(ordinary({ serving, memoryBytes: 60 * MIB, voice: {} }), call);
+};
+
+const agent: Executable = function* (call) {
+  const [, verb, role = "sidecar"] = call.words;
+  if (verb === "proxy" && call.context.isMain) return yield* new Proxy(call).run(role);
+  if (verb === "istio-iptables" && !call.context.sandbox.hostNetwork) divert(call);
+  else call.err("pilot-agent: only istio-iptables and proxy are simulated\n");
+  return verb === "istio-iptables" ? 0 : 1;
+};
+
+const image = (name: string, program: string, executable: Executable): Entry => ({
+  names: ["istio", "gcr.io/istio-release", "registry.istio.io/release", "registry.istio.io/testing"]
+    .map((place) => `${place}/${name}`)
+    .join(" "),
+  tags: "any",
+  base: [debian],
+  size: 70 * MIB,
+  tools: "debian with curl",
+  entrypoint: [`/usr/local/bin/${program}`],
+  programs: { [program]: executable },
+});
+
+export const IMAGES: readonly Entry[] = [
+  { ...image("pilot", "pilot-discovery", discovery), user: "1337:1337", asksApi: true },
+  image("proxyv2", "pilot-agent", agent),
+  ...BOOKINFO,
+  KIALI,
+];

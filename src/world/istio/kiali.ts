@@ -1,0 +1,59 @@
+/** Kiali: who has asked whom in the mesh, as Prometheus has counted it. Its graph is a table here. */
+import { compareText } from "../../shared/compare";
+import { escapedMarkup } from "../../shared/markup";
+import { jsonOrText } from "../../shared/read-json";
+import { at, listIn, recordsIn, textIn } from "../../shared/record";
+import { html, later, plain } from "../kit/answers";
+import type { Entry } from "../kit/entry";
+import { SECOND, type Task } from "../kit/kernel";
+import { namesOf, type Answer, type Call } from "../kit/runtime";
+import { fetchUrl } from "../kit/shell";
+import { hello } from "../kit/web-app";
+import { ROOT } from "./access";
+
+const PROMETHEUS = {
+  scheme: "http",
+  host: `prometheus.${ROOT}`,
+  port: 9090,
+  path: "/api/v1/query?query=istio_requests_total",
+} as const;
+
+const page = (body: string): Answer =>
+  html(
+    `<!DOCTYPE html>\n<title>Kiali</title>\n<body style="font-family: sans-serif">\n` +
+      `<h2>Traffic Graph</h2>\n${body}\n</body>\n`,
+  );
+
+function* graph(call: Call): Task<Answer> {
+  const got = yield* fetchUrl(
+    call.process,
+    { url: PROMETHEUS },
+    { names: namesOf(call), timeout: 10 * SECOND },
+  );
+  const result = got.ok ? at(jsonOrText(got.body), "data.result") : undefined;
+  if (result === undefined)
+    return page(`<p>Cannot load the graph: no counts from ${PROMETHEUS.host}:${PROMETHEUS.port}.</p>`);
+  const edges = new Map<string, number>();
+  for (const { metric, value } of recordsIn(result)) {
+    const end = (side: string): string =>
+      `${textIn(metric, `${side}_workload_namespace`)}/${textIn(metric, `${side}_workload`)}`;
+    const cells = [end("source"), end("destination"), textIn(metric, "response_code")];
+    const row = cells.map((cell) => `<td>${escapedMarkup(cell)}</td>`).join("");
+    edges.set(row, (edges.get(row) ?? 0) + Number(listIn(value)[1]));
+  }
+  if (edges.size === 0) return page("<p>Empty Graph: no requests have been counted yet.</p>");
+  const rows = [...edges]
+    .toSorted(([a], [b]) => compareText(a, b))
+    .map(([row, count]) => `<tr>${row}<td>${count}</td></tr>\n`);
+  const head = "<tr><th>From</th><th>To</th><th>Status</th><th>Requests</th></tr>";
+  return page(
+    `<table border="1" cellpadding="4" style="border-collapse: collapse">\n${head}\n${rows.join("")}</table>`,
+  );
+}
+
+export const KIALI: Entry = hello("quay.io/kiali/kiali", "any", {
+  port: 20_001,
+  size: 90,
+  image: { user: "1000" },
+  answer: ({ path }, call) => (path.endsWith("/healthz") ? plain("") : later(() => graph(call))),
+});

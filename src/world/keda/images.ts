@@ -1,0 +1,58 @@
+/** KEDA: its operator measures, and its server hands that to the API as `external.metrics.k8s.io`. */
+import { readJson } from "../../shared/read-json";
+import { JSON_TYPE } from "../kit/answers";
+import { imageRunning } from "../kit/controller-image";
+import type { Entry } from "../kit/entry";
+import { podClient } from "../kit/pod-client";
+import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import { certificate, withSecrets } from "../kit/secrets";
+import { standIn, standInThat } from "../kit/stand-in";
+import { EXTERNAL, Keda } from "./keda";
+
+/** Where the operator tells what it has measured. */
+const MEASURES_PORT = 9666;
+
+const kedaOperator: Executable = function* (call) {
+  const client = call.context.isMain ? podClient(call, "keda") : undefined;
+  if (client === undefined) return yield* standIn(call);
+  const keda = new Keda(client, call);
+  call.process.spawn("operator", keda.run());
+  return yield* standInThat(call, (asked) => keda.answer(asked));
+};
+
+function serve({ path, query }: Asked, { context }: Call): Answer {
+  if (!path.startsWith(`/apis/${EXTERNAL}/namespaces/`)) {
+    const resources = [
+      {
+        name: "externalmetrics",
+        singularName: "",
+        namespaced: true,
+        kind: "ExternalMetricValueList",
+        verbs: ["get"],
+      },
+    ];
+    const list = { kind: "APIResourceList", apiVersion: "v1", groupVersion: EXTERNAL, resources };
+    return { status: 200, headers: JSON_TYPE, body: path.startsWith("/apis/") ? list : "ok" };
+  }
+  const host = `keda-operator.${context.sandbox.namespace}.svc.cluster.local`;
+  const selector = encodeURIComponent(query["labelSelector"] ?? "");
+  const url = `http://${host}:${MEASURES_PORT}${path}?labelSelector=${selector}`;
+  const read = (body: string, { status }: Answer): Answer => ({
+    status,
+    headers: JSON_TYPE,
+    body: readJson(body),
+  });
+  return { status: 200, body: "", passes: { url, read } };
+}
+
+export const IMAGES: readonly Entry[] = [
+  {
+    ...withSecrets({
+      names: "ghcr.io/kedacore/keda",
+      makes: { "cert-rotation": { "kedaorg-certs": certificate("keda-operator") } },
+      program: kedaOperator,
+    }),
+    asksApi: true,
+  },
+  imageRunning("ghcr.io/kedacore/keda-metrics-apiserver", 40, (call) => standInThat(call, serve)),
+];

@@ -1,0 +1,61 @@
+/** What the API server asks webhooks of a write, and what they answer (`admission.k8s.io/v1`). */
+import { isRecord } from "../../shared/record";
+import { JSON_TYPE, plain } from "./answers";
+import { encodeBase64, type ApiObject } from "./api";
+import type { Answer, Asked } from "./runtime";
+
+export interface Review {
+  readonly uid: string;
+  readonly kind: { readonly group: string; readonly version: string; readonly kind: string };
+  readonly resource: { readonly group: string; readonly version: string; readonly resource: string };
+  readonly subResource?: string;
+  readonly operation: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly userInfo: { readonly username: string; readonly groups: readonly string[] };
+  readonly object: ApiObject | null;
+  readonly oldObject: ApiObject | null;
+}
+
+/** A change of an object, as JSON Patch has it. */
+export interface Change {
+  readonly op: "add" | "replace" | "remove";
+  readonly path: string;
+  readonly value?: unknown;
+}
+
+export interface Judgement {
+  /** Why the write is refused. */
+  readonly refused?: { readonly message: string; readonly code: number; readonly reason?: string };
+  readonly warnings?: readonly string[];
+  readonly changes?: readonly Change[];
+}
+
+const isReview = (value: unknown): value is Review => isRecord(value) && isRecord(value["kind"]);
+
+/** The write that a request is about; undefined: it asks for something else. */
+export function reviewIn({ request }: Asked): Review | undefined {
+  const body = isRecord(request) ? request["body"] : undefined;
+  const review = isRecord(body) ? body["request"] : undefined;
+  return isReview(review) ? review : undefined;
+}
+
+export function answerTo({ uid }: Review, { refused, warnings = [], changes = [] }: Judgement): Answer {
+  const response = {
+    uid,
+    allowed: refused === undefined,
+    ...(refused && { status: refused }),
+    ...(warnings.length > 0 && { warnings }),
+    ...(changes.length > 0 && { patchType: "JSONPatch", patch: encodeBase64(JSON.stringify(changes)) }),
+  };
+  const body = { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", response };
+  return { status: 200, headers: JSON_TYPE, body };
+}
+
+/** The answers of a webhook that changes what it is asked about. */
+export const mutating =
+  (changesOf: (review: Review) => readonly Change[]) =>
+  (asked: Asked): Answer => {
+    const review = reviewIn(asked);
+    return review === undefined ? plain("") : answerTo(review, { changes: changesOf(review) });
+  };

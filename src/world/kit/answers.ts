@@ -1,0 +1,73 @@
+/** How programs word their answers. */
+import { isRecord } from "../../shared/record";
+import type { Process, Task } from "./kernel";
+import type { Answer, Asked } from "./runtime";
+
+export const HTML = { "content-type": "text/html" };
+export const TEXT = { "content-type": "text/plain; charset=utf-8" };
+export const JSON_TYPE = { "content-type": "application/json; charset=utf-8" };
+
+export const plain = (body: string, status = 200): Answer => ({ status, headers: TEXT, body });
+export const html = (body: string, status = 200): Answer => ({ status, headers: HTML, body });
+export const json = (value: unknown, status = 200): Answer => ({
+  status,
+  headers: JSON_TYPE,
+  body: JSON.stringify(value),
+});
+
+/** An answer for which there is something to do first. */
+export const later = (task: () => Task<Answer>): Answer => ({ status: 200, body: "", later: task });
+
+/** What somebody has sent, as text. */
+export function bodyOf({ request }: Asked): string {
+  const body = isRecord(request) ? request["body"] : undefined;
+  return typeof body === "string" ? body : body === undefined ? "" : JSON.stringify(body);
+}
+
+/** A name that nobody else has: `8ca0ddb3-a51f-b05c-c751-5d994fd4f504`. */
+export function newId({ kernel }: Process, use: string): string {
+  const rng = kernel.rng(use);
+  const part = (length: number): string => Array.from({ length }, () => rng.below(16).toString(16)).join("");
+  return [8, 4, 4, 4, 12].map(part).join("-");
+}
+
+/** What programs say to HTTP that do not speak it. */
+export const NO_HTTP: Answer = { status: 0, body: "" };
+
+/** An answer with what web servers say of themselves and of its length. */
+export function served(server: string, answer: Answer): Answer {
+  const length = String(bytesIn(String(answer.body)));
+  return { ...answer, headers: { server, ...answer.headers, "content-length": length } };
+}
+
+/** The length of a text in UTF-8. */
+function bytesIn(text: string): number {
+  let bytes = 0;
+  for (const character of text) {
+    const code = character.codePointAt(0) ?? 0;
+    bytes += code < 0x80 ? 1 : code < 0x8_00 ? 2 : code < 0x1_00_00 ? 3 : 4;
+  }
+  return bytes;
+}
+
+/** The reasons of HTTP, as servers print them. */
+const REASONS: Readonly<Record<number, string>> = {
+  301: "Moved Permanently",
+  302: "Found",
+  303: "See Other",
+  307: "Temporary Redirect",
+  308: "Permanent Redirect",
+  400: "Bad Request",
+  401: "Authorization Required",
+  403: "Forbidden",
+  404: "Not Found",
+  405: "Not Allowed",
+  410: "Gone",
+  429: "Too Many Requests",
+  500: "Internal Server Error",
+  502: "Bad Gateway",
+  503: "Service Temporarily Unavailable",
+  504: "Gateway Time-out",
+};
+
+export const reasonOf = (status: number): string => REASONS[status] ?? "";

@@ -1,0 +1,14 @@
+/** Handed on from the core: how components talk to the API. */
+export { EventRecorder, objectRef } from "../../sim/client/event-recorder";
+export { Informer } from "../../sim/client/informer";
+export { InformerFactory } from "../../sim/client/informer-factory";
+export {
+  classProblem,
+  CONTROLLER_NAMES,
+  startedControllers,
+  type ClassOptions,
+} from "../../sim/client/ingress-classes";
+export { LeaderElector } from "../../sim/client/leader-election";
+export { Provisioner, type Order, type VolumeMaker } from "../../sim/client/provisioner";
+export { resourcePath, RestClient } from "../../sim/client/rest-client";
+export { isAlreadyExists, isNotFound } from "../../sim/client/transport-error";

@@ -1,0 +1,127 @@
+/** Images of databases: they set themselves up by their environment, and serve. */
+import { NO_HTTP } from "./answers";
+import { debian, ordinary, type Entry } from "./entry";
+import { gosu, standingIn, versioned } from "./helpers";
+import type { Micros, Task } from "./kernel";
+import {
+  behave,
+  MIB,
+  type Call,
+  type ContainerContext,
+  type Executable,
+  type Serving,
+  type Voice,
+} from "./runtime";
+import { FileError, type ShellProgram } from "./shell";
+
+export interface Database {
+  readonly names: string;
+  readonly tags: string;
+  readonly size: number;
+  readonly memory: number;
+  readonly ports: readonly number[];
+  readonly program: string;
+  /** Until it serves; the first time it takes as long again. */
+  readonly startup: Micros;
+  /** A file that tells that it has been set up; undefined: it needs nothing for that. */
+  readonly mark?: (call: Call) => string;
+  /** One of these variables must be there to set it up, or it says this and ends. */
+  readonly needs?: { readonly variables: readonly string[]; readonly complaint: (call: Call) => string };
+  readonly voice: Voice;
+  /** It takes no UDP. */
+  readonly onlyTcp?: boolean;
+  /** Runs the scripts that were given for its first start; false: one has failed. */
+  readonly runScripts?: (call: Call) => Task<boolean>;
+  /** Makes what is there at first, and answers: that of a database with a language of its own. */
+  readonly first?: (call: Call) => void;
+  readonly answer?: Serving["answer"];
+  readonly clients?: Readonly<Record<string, Executable>>;
+  /** Other names of its server. */
+  readonly aliases?: readonly string[];
+  /** Its newest version, and what its programs say of theirs. */
+  readonly version: readonly [newest: string, line: (name: string, version: string) => string];
+  /** What else is in it. */
+  readonly others?: string;
+  readonly image?: Partial<Entry>;
+}
+
+const isGiven = ({ variables }: Call, name: string): boolean =>
+  (variables.get(name) ?? "") !== "" || (variables.get(`${name}_FILE`) ?? "") !== "";
+
+/** Sets it up, if nobody has; false: it cannot be. */
+function* setUp({ mark, needs, startup, runScripts, first }: Database, call: Call): Task<boolean> {
+  const path = mark?.(call);
+  if (path === undefined || call.files.isFile(path)) return true;
+  if (needs !== undefined && !needs.variables.some((name) => isGiven(call, name))) {
+    call.err(needs.complaint(call));
+    return false;
+  }
+  yield startup;
+  try {
+    call.files.write(path, "");
+    first?.(call);
+    return runScripts === undefined || (yield* runScripts(call));
+  } catch (e) {
+    // The image keeps its data in a volume of its own where the pod has none.
+    if (!(e instanceof FileError) || e.message !== "Read-only file system") throw e;
+  }
+  return true;
+}
+
+export function database(given: Database): Entry {
+  const {
+    names,
+    tags,
+    size,
+    memory,
+    ports,
+    program,
+    startup,
+    voice,
+    onlyTcp = false,
+    clients,
+    answer,
+  } = given;
+  const servers = [program, ...(given.aliases ?? [])];
+  const serving = {
+    ports,
+    onlyTcp,
+    latency: [300, 1000],
+    cpuPerRequest: 300,
+    answer: answer ?? (() => NO_HTTP),
+  } as const;
+  const server = ordinary({ startup, memoryBytes: memory * MIB, cpuMilli: 3, serving, voice });
+  const entrypoint: Executable = function* (call) {
+    const [, first = "", ...rest] = call.words;
+    const words = first.startsWith("-") ? [program, first, ...rest] : [first, ...rest];
+    if (servers.includes(words[0] ?? "") && !(yield* setUp(given, call))) return 1;
+    return yield* call.run(words);
+  };
+  const serve: Executable = (call) => behave(server, call);
+  const own = { ...Object.fromEntries(servers.map((name) => [name, serve])), ...clients };
+  return {
+    names,
+    tags,
+    title: program,
+    base: [debian],
+    size: size * MIB,
+    tools: "debian",
+    ...given.image,
+    entrypoint: ["docker-entrypoint.sh"],
+    cmd: [program],
+    programs: {
+      "docker-entrypoint.sh": entrypoint,
+      gosu,
+      ...(given.others !== undefined && standingIn(given.others)),
+      ...versioned(own, ...given.version),
+    },
+  };
+}
+
+/** A client as a program of machines. Of a container it reads the name servers and the image alone. */
+export const onMachine =
+  (client: Executable): ShellProgram =>
+  ({ env: variables, args, name, ...io }) => {
+    const about = { sandbox: { dns: io.place.system.names.dns }, container: { image: "" } };
+    return client({ ...io, context: about as ContainerContext, variables, words: [name, ...args] });
+  };

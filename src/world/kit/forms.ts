@@ -1,0 +1,39 @@
+/** What applications with forms share: pages that work without scripts, and what is sent from them. */
+import { escapedMarkup } from "../../shared/markup";
+import { readJson } from "../../shared/read-json";
+import { isRecord } from "../../shared/record";
+import { bodyOf, html } from "./answers";
+import { queryOf } from "./api";
+import type { Answer, Asked } from "./runtime";
+
+const isForm = ({ headers }: Asked): boolean => /urlencoded/.test(headers["content-type"] ?? "");
+
+/** What a form has sent; nothing, if the page was only asked for. */
+export const sentIn = (asked: Asked): Readonly<Record<string, string>> =>
+  asked.method === "POST" ? queryOf(bodyOf(asked)).query : {};
+
+/** What a request brings, from a form or as JSON. */
+export function fieldsOf(asked: Asked): Readonly<Record<string, unknown>> {
+  const fields = isForm(asked) ? queryOf(bodyOf(asked)).query : readJson(bodyOf(asked));
+  return isRecord(fields) ? fields : {};
+}
+
+/** @param body HTML */
+export const sheet = (title: string, body: string): Answer =>
+  html(
+    `<!DOCTYPE html>\n<html>\n<head><title>${escapedMarkup(title)}</title></head>\n` +
+      `<body style="font-family:sans-serif;max-width:40em;margin:2em auto">\n<h1>${escapedMarkup(title)}</h1>\n` +
+      `${body}\n</body>\n</html>\n`,
+  );
+
+export const form = (action: string, inside: string): string =>
+  `<form method="POST" action="${escapedMarkup(action)}">${inside}</form>`;
+
+export const button = (name: string, value: string, label = value): string =>
+  `<button name="${name}" value="${escapedMarkup(value)}">${escapedMarkup(label)}</button>`;
+
+export const backTo = (location: string): Answer => ({ status: 302, headers: { location }, body: "" });
+
+/** What Express says where it has no route. */
+export const cannot = ({ method, path }: Asked): Answer =>
+  html(`<pre>Cannot ${method} ${escapedMarkup(path)}</pre>\n`, 404);

@@ -1,0 +1,17 @@
+/** Names of hosts that the internet does not have. */
+import { compareText } from "../../shared/compare";
+import { isSlip } from "./typos";
+
+const IS_EXAMPLE = /(?:^|\.)example\.(?:com|org|net)$|^(?:my|your|some)-?registry\b/;
+/** Hosts that only somebody's own network knows: a name of one word, or one in a domain that is not public. */
+const IS_INSIDE =
+  /^[^.]+$|\.(?:corp|home|home\.arpa|internal|intranet|invalid|lab|lan|local|localdomain|svc|test)$/;
+
+/** Is it an example, or a name in somebody's own network? */
+export const isNotPublic = (host: string): boolean => IS_EXAMPLE.test(host) || IS_INSIDE.test(host);
+
+const sorted = (host: string): string => host.split(".").toSorted(compareText).join(".");
+
+/** Is one the other with a wrong letter, or with its words in another order? */
+export const isSlipOfHost = (a: string, b: string): boolean =>
+  isSlip(a, b) || (a !== b && sorted(a) === sorted(b));

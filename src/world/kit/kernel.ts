@@ -1,0 +1,13 @@
+/** Handed on from the core: time, tasks, processes and the network. */
+export { Channel, type Connection, type Exchange } from "../../sim/kernel/connection";
+export { STREAM_END } from "../../sim/kernel/exchange";
+export { Future } from "../../sim/kernel/future";
+export type { Host } from "../../sim/kernel/host";
+export type { Kernel } from "../../sim/kernel/kernel";
+export { ANY_PORT, type RequestHandler } from "../../sim/kernel/listener";
+export type { Process, Program } from "../../sim/kernel/process";
+export { isPassedOn, join, passBack } from "../../sim/kernel/relay";
+export { Rng } from "../../sim/kernel/rng";
+export { Signal, TIMED_OUT, within, type Task } from "../../sim/kernel/task";
+export type { Thread } from "../../sim/kernel/thread";
+export { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";

@@ -1,0 +1,26 @@
+/** Handed on from the core: parts of kubectl and jq, for tools. They are large: images do without. */
+export type { Command, Flag } from "../../sim/kubectl/cli/command";
+export { formatGoDuration, parseGoDuration } from "../../sim/kubectl/cli/duration";
+export { bare, fail, Failure } from "../../sim/kubectl/cli/failure";
+export { flagList } from "../../sim/kubectl/cli/help";
+export { commandPath, parseCommandLine, subcommand } from "../../sim/kubectl/cli/parse";
+export { goQuote } from "../../sim/kubectl/cli/quote";
+export { conversed } from "../../sim/kubectl/commands/conversed";
+export { rolledOutKind } from "../../sim/kubectl/commands/rollout/common";
+export { rolloutState, type Rolling } from "../../sim/kubectl/commands/rollout/states";
+export { waitForObject } from "../../sim/kubectl/commands/waiting";
+export { resolvePath } from "../../sim/kubectl/config/paths";
+export { Context } from "../../sim/kubectl/context";
+export { GLOBAL_FLAGS } from "../../sim/kubectl/global-flags";
+export { outputOf } from "../../sim/kubectl/others";
+export { goType } from "../../sim/kubectl/print/go-value";
+export { compactJson, indentedJson, sortedKeys } from "../../sim/kubectl/print/json";
+export { nothingSpent, runTemplate } from "../../sim/kubectl/print/template/execute";
+export { finite, finiteText, whyEndless } from "../../sim/kubectl/print/template/finite";
+export { FUNCTIONS, isTrue, type Fn } from "../../sim/kubectl/print/template/functions";
+export { parseTemplates, TemplateError, type Template } from "../../sim/kubectl/print/template/parse";
+export { toYaml } from "../../sim/kubectl/print/yaml";
+export { itemsOf } from "../../sim/kubectl/resource/builder";
+export { pathOf, type AnyObject, type Info } from "../../sim/kubectl/resource/info";
+export { groupVersion } from "../../sim/kubectl/rest/discovery";
+export { jq } from "../../sim/userland/tools/jq/jq";

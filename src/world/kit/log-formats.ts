@@ -1,0 +1,87 @@
+/** How well-known programs write their logs. */
+import { formatTime, MONTH_NAMES } from "./api";
+import type { Micros } from "./kernel";
+import { apacheVersion, nginxVersion, versionOf, type Answered, type Asked, type Voice } from "./runtime";
+
+/** `2026/01/01 00:00:07`. */
+export function slashed(at: Micros): string {
+  return formatTime(at).slice(0, 19).replaceAll("-", "/").replace("T", " ");
+}
+
+/** `2026-01-01 00:00:07+00:00`. */
+export function timestamp(at: Micros): string {
+  return `${formatTime(at).slice(0, 19).replace("T", " ")}+00:00`;
+}
+
+/** `01/Jan/2026:00:00:07 +0000`, as in access logs. */
+export function common(at: Micros): string {
+  const text = formatTime(at);
+  const month = MONTH_NAMES[Number(text.slice(5, 7)) - 1] ?? "";
+  return `${text.slice(8, 10)}/${month}/${text.slice(0, 4)}:${text.slice(11, 19)} +0000`;
+}
+
+/** `01 Jan 2026 00:00:07.123`. */
+function dayFirst(at: Micros): string {
+  const text = formatTime(at);
+  const month = MONTH_NAMES[Number(text.slice(5, 7)) - 1] ?? "";
+  const millis = String(Math.floor((at % 1_000_000) / 1000)).padStart(3, "0");
+  return `${text.slice(8, 10)} ${month} ${text.slice(0, 4)} ${text.slice(11, 19)}.${millis}`;
+}
+
+/** A line of the common log format, with what follows it. */
+const access =
+  (tail: (agent: string) => string) =>
+  ({ ip, method, text, headers }: Asked, { status, bytes, at }: Answered) =>
+  (): string =>
+    `${ip} - - [${common(at)}] "${method} ${text} HTTP/1.1" ${status} ${bytes}${tail(headers["user-agent"] ?? "-")}`;
+
+export const NGINX: Voice = {
+  start({ process, context }) {
+    const at = `${slashed(process.now)} [notice] 1#1:`;
+    return [`${at} ${nginxVersion(context)}`, `${at} start worker processes`];
+  },
+  stop: (at) => [
+    `${slashed(at)} [notice] 1#1: signal 3 (SIGQUIT) received, shutting down`,
+    `${slashed(at)} [notice] 1#1: exit`,
+  ],
+  taken: (port, at) =>
+    `${slashed(at)} [emerg] 1#1: bind() to 0.0.0.0:${port} failed (98: Address already in use)\n` +
+    `nginx: [emerg] bind() to 0.0.0.0:${port} failed (98: Address already in use)`,
+  access: access((agent) => ` "-" "${agent}" "-"`),
+};
+
+export const APACHE: Voice = {
+  start({ context }) {
+    const name = apacheVersion(context);
+    return [`[mpm_event:notice] [pid 1] AH00489: ${name} configured -- resuming normal operations`];
+  },
+  stop: () => ["[mpm_event:notice] [pid 1] AH00492: caught SIGWINCH, shutting down gracefully"],
+  taken: (port) =>
+    `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\n` +
+    "no listening sockets available, shutting down\nAH00015: Unable to open logs",
+  access: access(() => ""),
+};
+
+export const FLASK: Voice = {
+  start: (_, [port]) => [` * Running on http://0.0.0.0:${port}/ (Press CTRL+C to quit)`],
+  access:
+    ({ ip, method, text }, { status, at }) =>
+    () =>
+      `${ip} - - [${common(at).slice(0, 20).replace(":", " ")}] "${method} ${text} HTTP/1.1" ${status} -`,
+};
+
+export const REDIS: Voice = {
+  start({ process, context }) {
+    // Since version 7 it names the kind of connection.
+    const kind = Number.parseFloat(versionOf(context, "8")) < 7 ? "" : " tcp";
+    return [`1:M ${dayFirst(process.now)} * Ready to accept connections${kind}`];
+  },
+  stop: (at) => [
+    `1:signal-handler (${Math.floor(at / 1_000_000)}) Received SIGTERM scheduling shutdown...`,
+    `1:M ${dayFirst(at)} # Redis is now ready to exit, bye bye...`,
+  ],
+  taken: (port, at) =>
+    `1:M ${dayFirst(at)} # Warning: Could not create server TCP listening socket *:${port}: ` +
+    "bind: Address already in use\n" +
+    `1:M ${dayFirst(at)} # Failed listening on port ${port} (tcp), aborting.`,
+};

@@ -1,0 +1,31 @@
+/** Manifests that tools print or change. */
+import { isRecord } from "../../shared/record";
+import type { Task } from "./kernel";
+import { misused, programs, readNamed, type ShellIo } from "./shell";
+
+/** Shows a manifest that lies in the world outside. */
+export function* manifest(io: ShellIo, address: string): Task<number> {
+  const found = yield* io.download(`https://${address}`);
+  if (!("body" in found)) return misused(io, found.problem);
+  io.out(found.body);
+  return 0;
+}
+
+/** The objects in a file; undefined: it cannot be read. */
+export function* readObjects(
+  io: ShellIo,
+  file: string,
+): Task<readonly Readonly<Record<string, unknown>>[] | undefined> {
+  const text = file === "-" ? yield* io.input.rest() : readNamed(io, file);
+  const parts = text?.split(/^---.*$/m).map((part) => programs.get().yaml.read(part));
+  for (const found of parts ?? []) {
+    if (found.ok) continue;
+    io.err(`Error: ${found.error}\n`);
+    return undefined;
+  }
+  return parts?.flatMap((found) => (found.ok && isRecord(found.value) ? [found.value] : []));
+}
+
+/** The line of a shell that waits for all Deployments of a namespace. */
+export const readyIn = (namespace: string): string =>
+  `kubectl wait --for=condition=Available deployment --all -n ${namespace} --timeout=90s`;

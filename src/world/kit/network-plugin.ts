@@ -1,0 +1,108 @@
+/** What the pod of a network plugin does on each node: tells the firewall what its own kinds of policies mean there. */
+import { programText } from "../../shared/program-text";
+import {
+  isPodTerminal,
+  namespaces,
+  nodes,
+  pods,
+  PORTS,
+  type Namespace,
+  type Node,
+  type PluginPolicy,
+  type Pod,
+  type ResourceDefinition,
+} from "./api";
+import type { RestClient } from "./client";
+import { follow } from "./custom-kinds";
+import { alpine, type Entry } from "./entry";
+import { Channel, MS, SECOND, type Task } from "./kernel";
+import type { Custom } from "./operands";
+import { MIB } from "./runtime";
+import { UNKNOWN } from "./stand-in";
+
+/** What policies are about. */
+export interface World {
+  /** Those with an address of their own. */
+  readonly pods: readonly Pod[];
+  readonly namespaces: readonly Namespace[];
+  readonly nodes: readonly Node[];
+}
+
+export interface Plugin {
+  readonly kinds: readonly ResourceDefinition<Custom>[];
+  /** What policies mean for one pod, in the order in which they are asked. */
+  readonly translate: (policies: readonly Custom[], pod: Pod, world: World) => readonly PluginPolicy[];
+}
+
+const LOOK = 500 * MS;
+/** The firewall forgets what it is not told again. */
+const AGAIN = 10 * SECOND;
+
+export const hasAddress = (pod: Pod): boolean =>
+  pod.status.podIP !== undefined && pod.spec.hostNetwork !== true && !isPodTerminal(pod);
+
+export const addressesOf = (some: readonly Pod[]): readonly string[] =>
+  some.map(({ status }) => status.podIP ?? "");
+
+export const labelsOfNamespace = (pod: Pod, world: World): Readonly<Record<string, string>> =>
+  world.namespaces.find(({ metadata }) => metadata.name === pod.metadata.namespace)?.metadata.labels ?? {};
+
+/** `80`, `8080:8090`, or the name of a port of these pods. */
+export function rangesOf(port: unknown, among: readonly Pod[]): readonly (readonly [number, number])[] {
+  const [, first, last = first] = /^(\d+)(?::(\d+))?$/.exec(String(port)) ?? [];
+  if (first !== undefined) return [[Number(first), Number(last)]];
+  const all = among.flatMap(({ spec }) => spec.containers.flatMap(({ ports = [] }) => ports));
+  return all.filter(({ name }) => name === port).map(({ containerPort: n }) => [n, n]);
+}
+
+/**
+ * Other objects are watched only once there is a policy.
+ * @param told is given what the firewall has taken
+ * @param changed is called for each policy that comes, changes or goes
+ */
+export function* keepRules(
+  client: RestClient,
+  { kinds, translate }: Plugin,
+  told?: (policies: readonly PluginPolicy[]) => void,
+  changed?: () => void,
+): Task {
+  const { process } = client;
+  for (const def of kinds) while (!(yield* client.list(def, undefined, { quiet: true })).ok) yield AGAIN / 2;
+  const own = kinds.map((def) => follow(client, def));
+  if (changed !== undefined)
+    for (const informer of own) informer.addHandler({ onAdd: changed, onUpdate: changed, onDelete: changed });
+  while (own.every(({ size }) => size === 0)) yield LOOK;
+  const others = [follow(client, pods), follow(client, namespaces), follow(client, nodes)] as const;
+  let due = 0;
+  const touch = (): void => void (due = 0);
+  for (const informer of [...own, ...others]) {
+    yield* informer.synced;
+    informer.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
+  }
+  const firewall = new Channel(process, process.host.ip, PORTS.policyAgent.port);
+  for (; ; yield LOOK) {
+    if (process.now < due) continue;
+    due = process.now + AGAIN;
+    const world = {
+      pods: others[0].list().filter(hasAddress),
+      namespaces: others[1].list(),
+      nodes: others[2].list(),
+    };
+    const policies = own.flatMap((informer) => informer.list());
+    const here = world.pods.filter(({ spec }) => spec.nodeName === process.host.name);
+    const body = here.flatMap((pod) => translate(policies, pod, world));
+    const request = { method: "PUT", path: "/policies", headers: {}, body };
+    if ((yield* firewall.call(request, { timeout: AGAIN, quiet: true })).ok) told?.(body);
+  }
+}
+
+/** An image with the file of a plugin, which its pod copies to the machine. */
+export const pluginImage = (names: string, path: string, plugin: string): Entry => ({
+  ...UNKNOWN,
+  names,
+  tags: "any",
+  base: [alpine],
+  size: 20 * MIB,
+  files: { [path]: programText(plugin, "latest") },
+  scripts: [path],
+});

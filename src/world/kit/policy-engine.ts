@@ -1,0 +1,59 @@
+/** What policy engines have in common: they know objects of their own kinds, and judge writes by them. */
+import { textsIn } from "../../shared/record";
+import { answerTo, reviewIn, type Judgement, type Review } from "./admission-review";
+import { plain } from "./answers";
+import { resources, type ApiObject, type ResourceDefinition } from "./api";
+import type { RestClient } from "./client";
+import { imageRunning } from "./controller-image";
+import type { Entry } from "./entry";
+import type { Task } from "./kernel";
+import { podClient } from "./pod-client";
+import type { Call } from "./runtime";
+import { standIn, standInThat } from "./stand-in";
+
+export interface Guard {
+  /** What it does beside answering. */
+  run(): Task;
+  /** @param path which of its webhooks is asked */
+  judge(path: string, review: Review): Judgement;
+}
+
+/** Is something in a list of names, of which `*` stands for all? */
+export const isAmong = (wanted: string, names: unknown): boolean =>
+  textsIn(names).some((one) => one === "*" || one === wanted);
+
+/** A kind of the API itself that can be listed. @param group undefined: whichever has it */
+export const definedAs = (group: string | undefined, kind: string): ResourceDefinition | undefined =>
+  resources.find(
+    (def) => (group === undefined || def.group === group) && def.kind === kind && def.verbs.includes("list"),
+  );
+
+/** What is there already, as if somebody made it now. */
+export function reviewOf({ group, version, kind, resource }: ResourceDefinition, object: ApiObject): Review {
+  const { uid = "", namespace = "", name = "" } = object.metadata;
+  return {
+    uid,
+    kind: { group, version, kind },
+    resource: { group, version, resource },
+    operation: "",
+    namespace,
+    name,
+    userInfo: { username: "", groups: [] },
+    object: { ...object, apiVersion: group === "" ? version : `${group}/${version}`, kind },
+    oldObject: null,
+  };
+}
+
+export const engineImage = (names: string, Engine: new (client: RestClient, call: Call) => Guard): Entry => ({
+  ...imageRunning(names, 30, function* run(call) {
+    const client = call.context.isMain ? podClient(call, call.words[0] ?? "") : undefined;
+    if (client === undefined) return yield* standIn(call);
+    const engine = new Engine(client, call);
+    call.process.spawn("policies", engine.run());
+    return yield* standInThat(call, (asked) => {
+      const review = reviewIn(asked);
+      return review === undefined ? plain("ok") : answerTo(review, engine.judge(asked.path, review));
+    });
+  }),
+  asksApi: true,
+});

@@ -1,0 +1,110 @@
+/** What Argo CD's repo-server does: fetches a repository, and has its tools make manifests of what lies there. */
+import { longHash } from "../../shared/hash";
+import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
+import { err, ok, type Result } from "../../shared/result";
+import { isApiObject, readYaml, type ApiObject } from "./api";
+import type { Task } from "./kernel";
+import type { Call } from "./runtime";
+import { download } from "./shell";
+
+const GITHUB =
+  /^(?:https:\/\/|git@|ssh:\/\/git@)github\.com[/:](?<owner>[^/]+)\/(?<name>[^/]+?)(?:\.git)?\/?$/;
+const MANIFEST = /\.(?:ya?ml|json)$/;
+export const KUSTOMIZATIONS = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+const FAILED = "rpc error: code = Unknown desc = ";
+
+export interface Source {
+  readonly repoURL: string;
+  readonly path: string;
+  readonly targetRevision: string;
+  /** A chart of a repository of charts, in place of a path. */
+  readonly chart: string;
+  /** What Helm is told beside that. */
+  readonly helm: unknown;
+  /** The release: the Application's name, and the namespace that it leads to. */
+  readonly release: string;
+  readonly namespace: string;
+}
+
+/** The objects that a source stands for; a text: why there are none. */
+export function* manifestsOf(call: Call, source: Source): Task<readonly ApiObject[] | string> {
+  const { repoURL, chart, targetRevision } = source;
+  if (chart !== "") {
+    const version = /^\d/.test(targetRevision) ? ["--version", targetRevision] : [];
+    return yield* made(call, "/tmp", ["helm", ...templateOf(source, [chart, "--repo", repoURL, ...version])]);
+  }
+  const top = `/tmp/_argocd-repo/${longHash(repoURL + targetRevision, 3)}`;
+  const problem = yield* fetched(call, source, top);
+  if (problem !== undefined) return `${FAILED}failed to list refs: ${problem}`;
+  const folder = `${top}/${source.path}`.replaceAll(/\/\.?(?=\/|$)/g, "");
+  const names = call.files.list(folder);
+  if (names === undefined) return `${FAILED}${source.path}: app path does not exist`;
+  if (names.includes("Chart.yaml")) return yield* made(call, folder, ["helm", ...templateOf(source, ["."])]);
+  if (KUSTOMIZATIONS.some((name) => names.includes(name)))
+    return yield* made(call, folder, ["kubectl", "kustomize", "."]);
+  // A folder gives what lies in it, not what lies deeper.
+  const texts = names
+    .filter((name) => MANIFEST.test(name))
+    .map((name) => call.files.read(`${folder}/${name}`));
+  return objectsIn(texts.join("\n---\n"));
+}
+
+/** `helm template`, as an Application's source has it. */
+function templateOf({ helm, release, namespace }: Source, chart: readonly string[]): readonly string[] {
+  const files = textsIn(at(helm, "valueFiles")).flatMap((file) => ["--values", file]);
+  const parameters = recordsIn(at(helm, "parameters")).flatMap((one) => [
+    "--set",
+    `${textIn(one, "name")}=${textIn(one, "value")}`,
+  ]);
+  const name = textIn(helm, "releaseName") || release;
+  return ["template", name, ...chart, "--namespace", namespace, ...files, ...parameters];
+}
+
+/** Brings the files of a repository to the disk. @returns why that cannot be */
+export function* fetched(
+  call: Call,
+  { repoURL, targetRevision }: Pick<Source, "repoURL" | "targetRevision">,
+  top: string,
+): Task<string | undefined> {
+  const { owner, name } = GITHUB.exec(repoURL)?.groups ?? {};
+  if (owner === undefined || name === undefined)
+    return "repository not found: of the internet the simulation has parts of GitHub";
+  const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
+  const raw = `https://raw.githubusercontent.com/${owner}/${name}/`;
+  const listed = yield* download(call.process, names, `${raw}${targetRevision}/`);
+  if ("problem" in listed) return listed.problem;
+  if (listed.status !== "200 OK") return "repository not found";
+  for (const line of listed.body.split("\n").filter((one) => one.startsWith(raw))) {
+    const file = line.slice(raw.length);
+    const found = yield* download(call.process, names, `${raw}${targetRevision}/${file}`);
+    if ("body" in found) call.files.write(`${top}/${file}`, found.body);
+  }
+  return undefined;
+}
+
+/** Runs a tool in a folder. @returns what it prints, or what it complains of */
+export function* printed(call: Call, folder: string, words: readonly string[]): Task<Result<string, string>> {
+  const [out, errors] = ["/tmp/_out", "/tmp/_err"];
+  const script = `cd "$0" && "$@" > ${out} 2> ${errors}`;
+  const code = yield* call.run(["sh", "-c", script, folder, ...words]);
+  return code === 0 ? ok(call.files.read(out) ?? "") : err((call.files.read(errors) ?? "").trim());
+}
+
+/** What a tool prints, as objects. */
+function* made(call: Call, folder: string, words: readonly string[]): Task<readonly ApiObject[] | string> {
+  const said = yield* printed(call, folder, words);
+  if (said.ok) return objectsIn(said.value);
+  return `${FAILED}Manifest generation error: \`${words.join(" ")}\` failed: ${said.error}`;
+}
+
+export function objectsIn(text: string): readonly ApiObject[] | string {
+  const objects: ApiObject[] = [];
+  for (const part of text.split(/^---$/m)) {
+    const read = readYaml(part);
+    if (!read.ok) return `${FAILED}Manifest generation error: ${read.error}`;
+    if (isApiObject(read.value)) objects.push(read.value);
+    else if (isRecord(read.value))
+      return `${FAILED}Manifest generation error: this is no object: ${part.trim()}`;
+  }
+  return objects;
+}

@@ -1,0 +1,50 @@
+/** Handed on from the core: what a program in a container has. */
+export type { ContainerContext } from "../../sim/node/runtime/container-context";
+export { watchDeeds, type Deed } from "../../sim/node/runtime/cri/deeds";
+export { fileTree, nodeAt, volumeAt, type FileTree } from "../../sim/node/runtime/cri/file-tree";
+export { masquerade } from "../../sim/node/runtime/cri/masquerade";
+export { CNI_FOLDER } from "../../sim/node/runtime/cri/network";
+export { NFS_PORT, type NfsAnswer } from "../../sim/node/runtime/cri/nfs";
+export type { ContainerConfig, ContainerStatus, ImageRecord } from "../../sim/node/runtime/cri/types";
+export { containerFiles } from "../../sim/node/runtime/files/container-files";
+export { hostnameOf, imageRoot } from "../../sim/node/runtime/files/container-root";
+export { isMounted } from "../../sim/node/runtime/files/mount-points";
+export { isCapable } from "../../sim/node/runtime/files/process-status";
+export { TreeFiles } from "../../sim/node/runtime/files/tree-files";
+export {
+  askRegistry,
+  findImage,
+  imageOf,
+  imageOfCluster,
+  keepBuilt,
+  layersOf,
+  MIB,
+  namesOfCluster,
+  ORDINARY,
+  textsOf,
+  type Absent,
+  type Image,
+  type Layer,
+  type Registries,
+  type Tools,
+} from "../../sim/node/runtime/image-catalog";
+export { apacheVersion, NEWEST, nginxVersion, versionOf } from "../../sim/node/runtime/image-version";
+export type {
+  Answer,
+  Asked,
+  Behaviour,
+  OnTerm,
+  Passed,
+  Serving,
+} from "../../sim/node/runtime/programs/behaviour";
+export { namesOf, PortableProgram, type Call, type Executable } from "../../sim/node/runtime/programs/call";
+export { httpGuards } from "../../sim/node/runtime/programs/http-guard";
+export { behave } from "../../sim/node/runtime/programs/interpreter";
+export { PLAIN, type Answered, type Voice } from "../../sim/node/runtime/programs/log-lines";
+export { doesNothing, LENDERS } from "../../sim/node/runtime/programs/shell/commands";
+export { argvOf, PATH } from "../../sim/node/runtime/programs/shell/environment";
+export { shareOf, takeMemory, takeMore } from "../../sim/node/runtime/programs/usage";
+export { containersOn, shimsOf } from "../../sim/node/runtime/shims";
+export { DRIVER_PORT, registrationOf, type DeviceAnswer } from "../../sim/wire/device-plugin";
+export { recordsOf, type DnsType } from "../../sim/wire/dns";
+export { EXPOSITION, family, type Row } from "../../sim/wire/exposition";

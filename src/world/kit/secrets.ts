@@ -1,0 +1,72 @@
+/** Programs that make Secrets for which others wait, or people ask. What else most of them do, a stand-in does not. */
+import { encodeBase64, issue, makeAuthority, NO_NAMES, secrets as SECRETS } from "./api";
+import { isAlreadyExists } from "./client";
+import { imageRunning } from "./controller-image";
+import type { Entry } from "./entry";
+import type { Task } from "./kernel";
+import { podClient } from "./pod-client";
+import type { Call, Executable } from "./runtime";
+import { standIn } from "./stand-in";
+
+type Data = Readonly<Record<string, string>>;
+
+interface Maker {
+  readonly names: string;
+  /** By a part of its command line: names of Secrets, and what is in them. */
+  readonly makes: Readonly<Record<string, Readonly<Record<string, (call: Call) => Data>>>>;
+  /** What it does then; default: a stand-in's nothing. */
+  readonly program?: Executable;
+}
+
+const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+
+export const password =
+  (key: string) =>
+  ({ process }: Call): Data => {
+    const rng = process.kernel.rng("passwords");
+    return { [key]: Array.from({ length: 16 }, () => LETTERS[rng.below(LETTERS.length)]).join("") };
+  };
+
+/** A certificate for a name in its own namespace, and who has issued it. */
+export const certificate =
+  (name: string) =>
+  ({ context }: Call): Data => {
+    const authority = makeAuthority(`Project ${name}`);
+    const dns = [name, `${name}.${context.sandbox.namespace}.svc.cluster.local`];
+    const pair = issue(authority, [["CN", name]], ["server auth", "client auth"], { ...NO_NAMES, dns });
+    return { "ca.crt": authority.certificate, "tls.crt": pair.certificate, "tls.key": pair.key };
+  };
+
+const maker = ({ makes, program = standIn }: Maker): Executable =>
+  function* run(call) {
+    if (call.context.isMain) {
+      const line = call.words.join(" ");
+      for (const [part, wanted] of Object.entries(makes)) {
+        if (!line.includes(part)) continue;
+        for (const [name, dataOf] of Object.entries(wanted)) if (!(yield* make(call, name, dataOf))) return 1;
+      }
+    }
+    return yield* program(call);
+  };
+
+/** Makes a Secret in the name of the pod's account, unless it is there. @returns whether it is */
+function* make(call: Call, name: string, dataOf: (call: Call) => Data): Task<boolean> {
+  const { namespace } = call.context.sandbox;
+  const client = podClient(call, call.words[0] ?? "");
+  if (client === undefined) return true;
+  const data = Object.fromEntries(
+    Object.entries(dataOf(call)).map(([key, value]) => [key, encodeBase64(value)]),
+  );
+  const body = { apiVersion: "v1", kind: "Secret", metadata: { name, namespace }, type: "Opaque", data };
+  const made = yield* client.create(SECRETS, namespace, body);
+  if (made.ok || isAlreadyExists(made.error)) return true;
+  call.err(`secret "${name}": ${made.error.message}\n`);
+  return false;
+}
+
+/** An image whose program first makes its Secrets. */
+export const withSecrets = (given: Maker): Entry => ({
+  ...imageRunning(given.names, 100, maker(given)),
+  more: ["helm", "kubectl"],
+  tags: "*",
+});

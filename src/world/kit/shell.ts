@@ -1,0 +1,28 @@
+/** Handed on from the core: files, the shell and its tools. */
+export { parseScript } from "../../sim/shell/parser";
+export type { Word } from "../../sim/shell/script";
+export { commandsOf } from "../../sim/shell/walk";
+export type { SiteAnswer, Sites } from "../../sim/sites/sites";
+export { labourOf } from "../../sim/userland/busy";
+export { CAPABILITIES } from "../../sim/userland/capabilities";
+export { inColumns } from "../../sim/userland/columns";
+export { dateText, unixTime } from "../../sim/userland/dates";
+export { CONNECT_TIMEOUT, dialled, ECHO_PORT } from "../../sim/userland/dial";
+export { diskFiles } from "../../sim/userland/disk-files";
+export { download } from "../../sim/userland/download";
+export { FileError, nameOf, type Files, type Folders } from "../../sim/userland/files";
+export { credentials, fetchUrl, parseUrl, type HttpFailure } from "../../sim/userland/http";
+export type { ProgramIo } from "../../sim/userland/io";
+export { filled } from "../../sim/userland/pipe";
+export { quotedForShell } from "../../sim/userland/printing";
+export { programs } from "../../sim/userland/programs";
+export { RAW_TEXT, rawTextOf } from "../../sim/userland/raw-text";
+export { candidates, namesOfMachine, question, resolve, type Names } from "../../sim/userland/resolver";
+export type { ShellIo, ShellProgram } from "../../sim/userland/shell-io";
+export type { Child } from "../../sim/userland/signals";
+export { table } from "../../sim/userland/tools/columns";
+export { below } from "../../sim/userland/tools/folders";
+export { misused, readNamed } from "../../sim/userland/tools/inputs";
+export { goOptions, options, type OptionRules, type Options } from "../../sim/userland/tools/options";
+export { toolsIn } from "../../sim/userland/tools/packages";
+export type { InstalledUnit, Tool } from "../../sim/world";

@@ -1,0 +1,51 @@
+/** The files that a web server shows. */
+import { decoded } from "../../shared/decoded";
+import { resolvePath } from "../../shared/path";
+import { FileError, type Folders } from "./shell";
+
+/** What lies at an address: a page, a folder without one, what may not be read, or nothing. */
+export type Found =
+  | { readonly kind: "page"; readonly path: string; readonly text: string; readonly type: string | undefined }
+  | { readonly kind: "folder"; readonly path: string }
+  /** The address of a folder lacks its slash at the end. */
+  | { readonly kind: "slash" }
+  | { readonly kind: "forbidden" }
+  | { readonly kind: "nothing" };
+
+export const TYPES: Readonly<Record<string, string>> = {
+  html: "text/html",
+  htm: "text/html",
+  css: "text/css",
+  js: "application/javascript",
+  json: "application/json",
+  txt: "text/plain",
+  xml: "text/xml",
+  svg: "image/svg+xml",
+  png: "image/png",
+  jpg: "image/jpeg",
+  ico: "image/x-icon",
+};
+
+/** Looks up the path of an address below a folder. */
+export function findPage(files: Folders, root: string, address: string, index: readonly string[]): Found {
+  const path = resolvePath("/", root + resolvePath("/", decoded(address)));
+  if (files.isFolder(path)) {
+    if (!address.endsWith("/")) return { kind: "slash" };
+    const name = index.find((n) => files.isFile(resolvePath(path, n)));
+    return name === undefined ? { kind: "folder", path } : read(files, resolvePath(path, name));
+  }
+  return files.isFile(path) && !address.endsWith("/") ? read(files, path) : { kind: "nothing" };
+}
+
+function read(files: Folders, path: string): Found {
+  try {
+    const text = files.read(path) ?? "";
+    return { kind: "page", path, text, type: TYPES[path.slice(path.lastIndexOf(".") + 1)] };
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+    return { kind: "forbidden" };
+  }
+}
+
+/** FastCGI travels as HTTP here. This header tells it apart, and names the file that is to be run. */
+export const SCRIPT_HEADER = "fastcgi-script-filename";

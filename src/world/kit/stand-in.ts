@@ -1,0 +1,128 @@
+/** What stands in for a program that nobody here knows: it fits its pod, listens where that says, and is well. */
+import { resolvePath } from "../../shared/path";
+import { ordinary } from "./entry";
+import { ANY_PORT, MS, SECOND, type Task } from "./kernel";
+import { grpcHealthProbe } from "./probes";
+import {
+  argvOf,
+  behave,
+  containersOn,
+  doesNothing,
+  imageOf,
+  MIB,
+  PLAIN,
+  type Answer,
+  type Asked,
+  type Call,
+  type ContainerConfig,
+  type Serving,
+} from "./runtime";
+import { FileError, type Folders } from "./shell";
+
+const PROGRAM = ordinary({
+  standsIn: true,
+  startup: 500 * MS,
+  memoryBytes: 24 * MIB,
+  voice: PLAIN,
+});
+
+/** As much memory as most programs take, where its pod gives it twice that. */
+function fitting({ resources: { memoryLimit } }: ContainerConfig): number {
+  return Math.min(PROGRAM.memoryBytes, memoryLimit === 0 ? Infinity : Math.floor(memoryLimit / 2));
+}
+
+/** Makes a file, unless it is there or cannot be. */
+function make(files: Folders, path: string): void {
+  try {
+    if (!files.isFile(path)) files.write(path, "");
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+  }
+}
+
+/** How long after its start it looks at the others of its pod: all have been started by then, but for slow pulls. */
+const LOOKS_AFTER = [2 * SECOND, 30 * SECOND];
+
+/** Makes the logs that containers beside it follow with `tail`, in volumes that it has, too. */
+function* makeLogs(call: Call): Task {
+  const { host, sandbox, container } = call.context;
+  for (const pause of LOOKS_AFTER) {
+    yield pause;
+    for (const { sandbox: of, config } of containersOn(host)) {
+      if (of.config !== sandbox || config === container) continue;
+      const line = [...config.command, ...config.args].join(" ");
+      const path = /\btail\s[^;&|/]*(\/[\w./-]+)(?![\w*$])/.exec(line)?.[1] ?? "";
+      const theirs = config.mounts.find(({ containerPath }) =>
+        path.startsWith(resolvePath("/", containerPath) + "/"),
+      );
+      const ours = container.mounts.find(({ hostPath }) => hostPath === theirs?.hostPath);
+      if (theirs !== undefined && ours !== undefined)
+        make(call.files, resolvePath(ours.containerPath, `./${path.slice(theirs.containerPath.length)}`));
+    }
+  }
+}
+
+/** A program that runs to its end takes this long. */
+const RUN = 2 * SECOND;
+
+const ENTRY = "app";
+const SHELL = /^(?:\/(?:usr\/)?bin\/)?(?:ba|a)?sh$/;
+/** What people start in an image to look around, or to keep it running. */
+const BY_HAND = /^(?:\/(?:usr\/)?bin\/)?(?:(?:ba|a)?sh|curl|dig|nc|nslookup|ping|sleep|wget)$/;
+
+/** What is known of a program that has no model. In these it does not fit its pod: the pod must fit it. */
+export interface Facts {
+  readonly ports?: readonly number[];
+  /** It cannot do with less. */
+  readonly memoryBytes?: number;
+}
+
+/** Runs whatever it is called. What somebody execs is done at once, went well, and says what it is. */
+export function standIn(call: Call, answer?: Serving["answer"], facts?: Facts): Task<number> {
+  // Most images have a command, and no entry point: `kubectl run -it NAME --image=… -- bash` takes its place.
+  const [own, ...words] = call.words;
+  return own === ENTRY && BY_HAND.test(words[0] ?? "") ? call.run(words) : standInThat(call, answer, facts);
+}
+
+/** Paths that say that no program has them: lessons on probes ask for such. */
+const NO_PAGE = /does[-_/]?not[-_/]?exist|non-?exist|no-?such|not-?found|\b(?:wrong|invalid|404)\b/i;
+
+export const standInAnswer = ({ path }: Asked, { context: { sandbox, container } }: Call): Answer =>
+  NO_PAGE.test(path)
+    ? { status: 404, body: "404 page not found\n" }
+    : { status: 200, body: `${sandbox.name} ${container.image}\n` };
+
+/** The same, with answers of its own where there are any. */
+export function* standInThat(call: Call, answer?: Serving["answer"], facts: Facts = {}): Task<number> {
+  const { isMain, container } = call.context;
+  // Who has a shell at the container's own terminal types one command after the other.
+  const isTyped = call.isTerminal && SHELL.test(argvOf(container, imageOf(container)).at(-1) ?? "");
+  if (!isMain || isTyped) return yield* doesNothing(call);
+  const { memoryBytes = fitting(container) } = facts;
+  const program = { ...PROGRAM, memoryBytes };
+  if (container.endsByItself === true)
+    return yield* behave({ ...program, startup: 0, ends: { after: RUN, code: 0 } }, call);
+  for (const path of container.sought ?? []) make(call.files, path);
+  if (container.mounts.some(({ readOnly }) => readOnly !== true)) call.process.spawn("logs", makeLogs(call));
+  const { exposes = [] } = imageOf(container) ?? {};
+  const named = facts.ports ?? [...new Set([...(container.ports ?? []), ...exposes])];
+  // A Service may ask it on a port that its pod does not speak of.
+  const isAlone = !call.context.sandbox.hostNetwork && container.ports === undefined;
+  const ports = isAlone && named.length === 0 ? [ANY_PORT] : named;
+  if (ports.length === 0) return yield* behave(program, call);
+  const serving = {
+    ports,
+    latency: [1 * MS, 4 * MS],
+    cpuPerRequest: 1 * MS,
+    answer: answer ?? standInAnswer,
+  } as const;
+  return yield* behave({ ...program, serving }, call);
+}
+
+/** What an image has of which nobody here knows more than that it is there. */
+export const UNKNOWN = {
+  tools: "teaching",
+  entrypoint: [ENTRY],
+  anything: standIn,
+  programs: { grpc_health_probe: grpcHealthProbe },
+} as const;

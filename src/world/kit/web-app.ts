@@ -1,0 +1,101 @@
+/** Images of small web programs. */
+import { baseName } from "../../shared/path";
+import { html } from "./answers";
+import { alpine, debian, ordinary, type Entry } from "./entry";
+import { flagOf } from "./flags";
+import { standingIn } from "./helpers";
+import { MS } from "./kernel";
+import {
+  behave,
+  MIB,
+  type Answer,
+  type Asked,
+  type Behaviour,
+  type Call,
+  type Executable,
+  type Image,
+  type Tools,
+} from "./runtime";
+
+export interface Hello {
+  readonly port: number;
+  readonly answer: (asked: Asked, call: Call) => Answer;
+  readonly size?: number;
+  readonly tools?: Tools;
+  readonly more?: Partial<Behaviour>;
+  readonly image?: Partial<Image>;
+  /** A variable that says another port. */
+  readonly portVariable?: string;
+  /** Another port, where something else says it. */
+  readonly portOf?: (call: Call) => number | undefined;
+  /** What else manifests call to start it. */
+  readonly commands?: readonly string[];
+}
+
+export function hello(names: string, tags: string, given: Hello): Entry {
+  const {
+    port,
+    answer,
+    size = 10,
+    tools = "alpine",
+    more,
+    image,
+    portVariable = "",
+    portOf,
+    commands = [],
+  } = given;
+  const server: Executable = (call) => {
+    const ports = [
+      Number(flagOf(call.words, "port") ?? call.variables.get(portVariable) ?? portOf?.(call)) || port,
+    ];
+    const serving = { ports, onlyTcp: true, latency: [300, 2 * MS], cpuPerRequest: 500, answer } as const;
+    return behave(ordinary({ startup: 200 * MS, memoryBytes: 14 * MIB, serving, ...more }), call);
+  };
+  const base = tools === "none" ? [] : [tools.startsWith("debian") ? debian : alpine];
+  // Manifests call it by the image's name, too.
+  const called = [...names.split(" ").map(baseName), ...commands].map((name) => [name, server] as const);
+  const programs = { server, ...Object.fromEntries(called), ...image?.programs };
+  return { names, tags, base, size: size * MIB, tools, entrypoint: ["/server"], ...image, programs };
+}
+
+interface Front {
+  readonly port: number | ((call: Call) => readonly number[]);
+  /** A variable that says another port. */
+  readonly portVariable?: string;
+  /** What else manifests call to start it, and what else is in it. */
+  readonly commands?: readonly string[];
+  readonly others?: string;
+  readonly answer: (asked: Asked, call: Call) => Answer;
+}
+
+export function front(
+  names: string,
+  { port, portVariable = "", answer, commands = [], others }: Front,
+): Entry {
+  const server: Executable = (call) => {
+    const ports =
+      typeof port === "function" ? port(call) : [Number(call.variables.get(portVariable)) || port];
+    const serving = {
+      ports,
+      onlyTcp: true,
+      latency: [2 * MS, 8 * MS],
+      cpuPerRequest: 2 * MS,
+      answer,
+    } as const;
+    return behave(ordinary({ startup: 500 * MS, memoryBytes: 40 * MIB, serving }), call);
+  };
+  const tools = "debian with curl";
+  const programs = {
+    server,
+    ...Object.fromEntries(commands.map((name) => [name, server])),
+    ...(commands.length > 0 && { "docker-entrypoint.sh": ({ words, run }: Call) => run(words.slice(1)) }),
+    ...(others !== undefined && standingIn(others)),
+  };
+  return { names, tags: "*", base: [debian], size: 60 * MIB, tools, entrypoint: ["/server"], programs };
+}
+
+export const page = (title: string, text: string): Answer =>
+  html(
+    `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n` +
+      `<body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body>\n</html>\n`,
+  );

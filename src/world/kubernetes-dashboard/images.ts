@@ -1,0 +1,119 @@
+/**
+ * The Kubernetes Dashboard. It asks the API with the token of whoever has signed in, or with its own where nobody has
+ * to: so it shows what RBAC lets them see. Its pages are our own, and need no scripts.
+ */
+import { escapedMarkup } from "../../shared/markup";
+import { readJson } from "../../shared/read-json";
+import { textIn } from "../../shared/record";
+import { later } from "../kit/answers";
+import { selfSigned } from "../kit/certificates";
+import { ordinary, type Entry } from "../kit/entry";
+import { button, form, sentIn } from "../kit/forms";
+import { SECOND, type Task } from "../kit/kernel";
+import { TOKEN } from "../kit/pod-client";
+import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { fetchUrl } from "../kit/shell";
+import { change } from "./changes";
+import { addressOf, notice, page, type Api } from "./markup";
+import { view } from "./views";
+
+const COOKIE = "jweToken";
+/** In the cookie of who has skipped the login. */
+const SKIPPED = "skipped";
+
+const hasFlag = ({ words }: Call, name: string): boolean =>
+  words.includes(`--${name}`) || words.includes(`--${name}=true`);
+
+const isSecure = (call: Call): boolean => hasFlag(call, "auto-generate-certificates");
+
+function apiOf(call: Call, token: string): Api {
+  const host = call.variables.get("KUBERNETES_SERVICE_HOST") ?? "kubernetes.default.svc";
+  return function* (method, path, { body, type = "application/json", accept = "application/json" } = {}) {
+    const headers = { authorization: `Bearer ${token}`, accept, "content-type": type };
+    const url = { scheme: "https", host, port: 443, path } as const;
+    const request = { url, method, headers, ...(body !== undefined && { body: JSON.stringify(body) }) };
+    const options = { names: namesOf(call), timeout: 10 * SECOND, trust: "anybody" };
+    const outcome = yield* fetchUrl(call.process, request, options);
+    if (!outcome.ok)
+      return { status: 0, text: "", problem: `The API server does not answer: ${outcome.failure}` };
+    const { status, body: text } = outcome;
+    return { status, text, ...(status >= 400 && { problem: textIn(readJson(text), "message") || text }) };
+  };
+}
+
+function loginPage(call: Call, problem?: string): Answer {
+  const token = '<label>Enter token <input name="token" type="password" required></label> ';
+  return page(
+    "",
+    `<h2>Token</h2>${notice(problem)}<p>${escapedMarkup("kubectl -n NAMESPACE create token SERVICE_ACCOUNT")}</p>` +
+      form("?", token + button("do", "login", "Sign in")) +
+      (hasFlag(call, "enable-skip-login") ? form("?", button("do", "skip", "Skip")) : ""),
+  );
+}
+
+const withCookie = (value: string): Answer => ({
+  status: 303,
+  headers: { location: "?", "set-cookie": `${COOKIE}=${value}; HttpOnly` },
+  body: "",
+});
+
+/** undefined: they have to sign in. */
+function tokenOf({ headers }: Asked, call: Call): string | undefined {
+  const given =
+    /^Bearer (.+)/.exec(headers["authorization"] ?? "")?.[1] ??
+    new RegExp(`(?:^|; )${COOKIE}=([^;]+)`).exec(headers["cookie"] ?? "")?.[1];
+  if (given !== undefined && given !== SKIPPED) return given;
+  // Without TLS it has no login, unless it is told to.
+  const asks = isSecure(call) || hasFlag(call, "enable-insecure-login");
+  const isOwn = !asks || (given === SKIPPED && hasFlag(call, "enable-skip-login"));
+  return isOwn ? (call.files.read(TOKEN) ?? "") : undefined;
+}
+
+function* answer(asked: Asked, call: Call): Task<Answer> {
+  const fields = sentIn(asked);
+  const given = (fields["token"] ?? "").replace(/[\s;]/g, "");
+  if (fields["do"] === "skip") return withCookie(SKIPPED);
+  if (fields["do"] === "logout") return withCookie("");
+  if (fields["do"] === "login") {
+    const { problem } = yield* apiOf(call, given)("GET", "/api");
+    return problem === undefined && given !== ""
+      ? withCookie(given)
+      : loginPage(call, problem ?? "Unauthorized");
+  }
+  const token = tokenOf(asked, call);
+  if (token === undefined) return loginPage(call);
+  const api = apiOf(call, token);
+  const problem = asked.method === "POST" ? yield* change(api, asked.query, fields) : undefined;
+  if (asked.method !== "POST" || problem !== undefined) return yield* view(api, asked.query, problem);
+  const { kind = "", namespace = "default" } = asked.query;
+  return { status: 303, headers: { location: addressOf({ kind, namespace }) }, body: "" };
+}
+
+const dashboard: Executable = (call) => {
+  const certificate = selfSigned([], ["localhost"], call.context.sandbox.podUid);
+  const serving = {
+    ports: [isSecure(call) ? 8443 : 9090],
+    latency: [1000, 4000],
+    cpuPerRequest: 1000,
+    certificate: () => (isSecure(call) ? certificate : undefined),
+    // The real one's first page is a file: a probe does not depend on the API.
+    answer: (asked: Asked) =>
+      asked.headers["user-agent"]?.startsWith("kube-probe") === true
+        ? loginPage(call)
+        : later(() => answer(asked, call)),
+  } as const;
+  return behave(ordinary({ serving, memoryBytes: 20 * MIB }), call);
+};
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "kubernetesui/dashboard",
+    asksApi: true,
+    tags: "any",
+    base: [],
+    size: 72 * MIB,
+    tools: "none",
+    entrypoint: ["/dashboard"],
+    programs: { dashboard },
+  },
+];

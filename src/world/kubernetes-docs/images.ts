@@ -1,0 +1,106 @@
+/** The guestbooks of the documentation. Their messages lie in redis: written to its leader, read from its followers. */
+import { escapedMarkup } from "../../shared/markup";
+import { jsonOrText } from "../../shared/read-json";
+import { html, JSON_TYPE, later, plain } from "../kit/answers";
+import type { Entry } from "../kit/entry";
+import { sentIn } from "../kit/forms";
+import type { Task } from "../kit/kernel";
+import type { Answer, Asked, Call } from "../kit/runtime";
+import { front, page } from "../kit/web-app";
+import { askRedis, command } from "../redis/images";
+
+/** How the script of a page reads and writes. `read` gives undefined when redis does not answer. */
+interface Book {
+  read(): Task<readonly string[] | undefined>;
+  add(messages: readonly string[], message: string): Task<unknown>;
+}
+
+/** A browser gets at once what the script would fetch. Others get the page alone, which does not wait for redis. */
+function frontPage(asked: Asked, book: Book): Answer {
+  const form =
+    '<form method="post"><input name="message" placeholder="Messages"> <button>Submit</button></form>';
+  if (asked.method !== "POST" && asked.headers["accept"]?.includes("html") !== true)
+    return page("Guestbook", form);
+  return later(function* () {
+    const messages = yield* book.read();
+    const { message = "" } = sentIn(asked);
+    const isLost = message !== "" && (yield* book.add(messages ?? [], message)) === undefined;
+    const shown = [...(messages ?? []), ...(message === "" || isLost ? [] : [message])];
+    const trouble = messages === undefined || isLost ? "<p>redis does not answer.</p>\n" : "";
+    return page(
+      "Guestbook",
+      `${form}\n${trouble}${shown.map((one) => `<div>${escapedMarkup(one)}</div>\n`).join("")}`,
+    );
+  });
+}
+
+/** The one in PHP keeps all messages in one text, with commas between them. */
+function guestbook(asked: Asked, call: Call): Answer {
+  const { path, query } = asked;
+  const { cmd, key = "messages", value = "" } = query;
+  const isOld = /:v[1-4]$/.test(call.context.container.image);
+  const [leader, follower] = isOld ? ["redis-master", "redis-slave"] : ["redis-leader", "redis-follower"];
+  if (path === "/" || path === "/index.html")
+    return frontPage(asked, {
+      *read() {
+        const reply = yield* askRedis(call, follower, ["GET", key]);
+        return reply === undefined ? undefined : typeof reply === "string" ? reply.split(",") : [];
+      },
+      add: (messages, message) => askRedis(call, leader, ["SET", key, [...messages, message].join(",")]),
+    });
+  if (path !== "/guestbook.php") return plain("Not Found", 404);
+  const [host, words] = cmd === "set" ? [leader, ["SET", key, value]] : [follower, ["GET", key]];
+  const read = (reply: string): Answer => ({
+    status: 200,
+    headers: JSON_TYPE,
+    body: JSON.stringify(cmd === "set" ? { message: "Updated" } : { data: jsonOrText(reply) }),
+  });
+  return { status: 200, body: "", passes: { ...command(host, words), read } };
+}
+
+/** The guestbook that is written in Go has its lists in the path: `/rpush/guestbook/hello`. */
+function guestbookOfGo(asked: Asked, call: Call): Answer {
+  const [, verb, key = "", value = ""] = asked.path.split("/");
+  const json = (body: unknown): Answer => ({
+    status: 200,
+    headers: JSON_TYPE,
+    body: JSON.stringify(body, null, 2),
+  });
+  const list = (host: string): Answer => ({
+    ...plain(""),
+    passes: { ...command(host, ["LRANGE", key, "0", "-1"]), read: (reply) => json(jsonOrText(reply)) },
+  });
+  if (verb === "env") return json(Object.fromEntries(call.variables));
+  if (verb === "lrange") return list("redis-replica");
+  if (verb === "")
+    return frontPage(asked, {
+      *read() {
+        const reply = yield* askRedis(call, "redis-replica", ["LRANGE", "guestbook", "0", "-1"]);
+        return Array.isArray(reply) ? reply.map(String) : undefined;
+      },
+      add: (_, message) => askRedis(call, "redis-master", ["RPUSH", "guestbook", message]),
+    });
+  if (verb !== "rpush") return plain("404 page not found\n", 404);
+  const read = (): Answer => list("redis-master");
+  return { ...plain(""), passes: { ...command("redis-master", ["RPUSH", key, value]), read } };
+}
+
+export const IMAGES: readonly Entry[] = [
+  front("registry.k8s.io/guestbook", { port: 3000, answer: guestbookOfGo }),
+  front("gcr.io/google-samples/gb-frontend us-docker.pkg.dev/google-samples/containers/gke/gb-frontend", {
+    port: 80,
+    answer: guestbook,
+  }),
+  front("gcr.io/google-samples/hello-go-gke", {
+    port: 80,
+    answer: () => ({ status: 200, headers: JSON_TYPE, body: '{"message":"Hello"}\n' }),
+  }),
+  front("gcr.io/google-samples/hello-frontend", {
+    port: 80,
+    answer: ({ path }) => ({
+      ...plain(""),
+      passes: { url: `http://hello${path}` },
+      otherwise: () => html("<h1>502 Bad Gateway</h1>\n", 502),
+    }),
+  }),
+];

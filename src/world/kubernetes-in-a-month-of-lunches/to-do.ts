@@ -1,0 +1,101 @@
+/** The to-do list of "Learn Kubernetes in a Month of Lunches": its items lie in a file, or in PostgreSQL. */
+import { decoded } from "../../shared/decoded";
+import { resolvePath } from "../../shared/path";
+import { readJson } from "../../shared/read-json";
+import { textsIn } from "../../shared/record";
+import { err, ok, type Result } from "../../shared/result";
+import { bodyOf, html, later, plain } from "../kit/answers";
+import type { Entry } from "../kit/entry";
+import type { Task } from "../kit/kernel";
+import type { Answer, Asked, Call } from "../kit/runtime";
+import { FileError } from "../kit/shell";
+import { ask } from "../sql-databases/talk";
+import { dotnet, page, serve, settingsOf } from "./applications";
+
+type Settings = ReadonlyMap<string, string>;
+/** All items, or why there are none to be had. */
+type Items = Result<readonly string[], string>;
+
+const FILES = ["config/logging", "config/config", "secrets/secrets"].map((name) => `/app/${name}.json`);
+const FORM = '<form method="post" action="/new"><input name="ToDo.Item"><input type="submit"></form>';
+
+/** A part of `Server=db;Database=todo`. */
+function partOf(settings: Settings, name: string): string | undefined {
+  const isReadOnly = settings.get("database:readonly")?.toLowerCase() === "true";
+  const text = settings.get(`connectionstrings:tododb${isReadOnly ? "-readonly" : ""}`) ?? "";
+  return new RegExp(`(?:^|;)\\s*(?:${name})=([^;]*)`, "i").exec(text)?.[1];
+}
+
+function inFile({ files }: Call, settings: Settings, added: string | undefined): Items {
+  const path = resolvePath("/app", partOf(settings, "Filename") ?? "/data/todo-list.db");
+  try {
+    const items = [...textsIn(readJson(files.read(path) ?? "")), ...(added === undefined ? [] : [added])];
+    if (added !== undefined || !files.isFile(path)) files.write(path, JSON.stringify(items));
+    return ok(items);
+  } catch (e) {
+    if (!(e instanceof FileError)) throw e;
+    return err("SQLite Error 14: 'unable to open database file'.");
+  }
+}
+
+/** Makes its database and its table when they are missing. */
+function* inPostgres(call: Call, settings: Settings, added: string | undefined): Task<Items> {
+  const part = (name: string): string => partOf(settings, name) ?? "";
+  const [host, database] = [part("Server|Host"), part("Database")];
+  const login = {
+    host,
+    port: Number(part("Port")) || 5432,
+    user: part("User Id|Username"),
+    password: part("Password"),
+  };
+  function* run(statement: string, inside = database): Task<Items> {
+    const reply = yield* ask(call, { ...login, database: inside }, statement);
+    if (typeof reply === "string") return err(`Failed to connect to ${host}`);
+    return reply.error === undefined ? ok((reply.rows ?? []).map(([item]) => item ?? "")) : err(reply.error);
+  }
+  const all = 'SELECT "Item" FROM "ToDos"';
+  const known = yield* run(all);
+  if (!known.ok && known.error.includes("does not exist")) {
+    yield* run(`CREATE DATABASE "${database}"`, "postgres");
+    yield* run('CREATE TABLE "ToDos" ("ToDoId" serial, "Item" text)');
+  } else if (!known.ok || added === undefined) return known;
+  const put =
+    added === undefined
+      ? ok([])
+      : yield* run(`INSERT INTO "ToDos" ("Item") VALUES ('${added.replaceAll("'", "''")}')`);
+  return put.ok ? yield* run(all) : put;
+}
+
+function* listed(call: Call, settings: Settings, asked: Asked): Task<Answer> {
+  const field =
+    asked.method === "POST" ? /(?:^|&)(?:ToDo\.)?Item=([^&]+)/.exec(bodyOf(asked))?.[1] : undefined;
+  if (asked.path === "/new" && field === undefined) return html(page("<h1>New Item</h1>", FORM));
+  const added = field === undefined ? undefined : decoded(field.replaceAll("+", " "));
+  const isShared = settings.get("database:provider")?.toLowerCase() === "postgres";
+  const items = isShared ? yield* inPostgres(call, settings, added) : inFile(call, settings, added);
+  if (!items.ok) {
+    call.out(`fail: ${items.error}\n`);
+    return html(page("<h1>Error.</h1>"), 500);
+  }
+  if (added !== undefined) return { status: 302, headers: { location: "/list" }, body: "" };
+  const rows = items.value.map((item) => `<tr><td>${item}</td></tr>`);
+  return html(page("<h1>To-do list</h1>", "<table>", ...rows, "</table>"));
+}
+
+/** Reads its settings anew for each request. */
+function answer(call: Call, asked: Asked): Answer {
+  const settings = settingsOf(call, "env", ...FILES);
+  if (/^\/(?:list|new)?$/.test(asked.path)) return later(() => listed(call, settings, asked));
+  if (asked.path !== "/config") return plain("", 404);
+  if (settings.get("configcontroller:enabled")?.toLowerCase() !== "true") {
+    call.out("warn: ToDoList.Pages.ConfigModel[0]\n      Attempt to view config settings\n");
+    return plain("Status Code: 404; Not Found", 404);
+  }
+  if (settings.get("logging:loglevel:todolist.pages") === "Debug")
+    call.out("dbug: ToDoList.Pages.ConfigModel[0]\n      GET /config called\n");
+  return html(page(...Array.from(settings, ([key, value]) => `<p>${key}: ${value}</p>`)));
+}
+
+export const TO_DO: Entry = dotnet("kiamol/ch04-todo-list", "ToDoList.dll", (call) =>
+  serve(call, (asked) => answer(call, asked), []),
+);

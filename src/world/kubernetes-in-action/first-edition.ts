@@ -1,0 +1,139 @@
+/** The programs of well-known books and courses: what their chapters on probes, updates and volumes rest on. */
+import { bodyOf, later, plain } from "../kit/answers";
+import { ordinary, runs, type Entry } from "../kit/entry";
+import { MINUTE, SECOND, type Process, type Task } from "../kit/kernel";
+import {
+  behave,
+  MIB,
+  namesOf,
+  recordsOf,
+  versionOf,
+  type Answer,
+  type Asked,
+  type Call,
+  type Executable,
+} from "../kit/runtime";
+import { fetchUrl, question } from "../kit/shell";
+import { hello } from "../kit/web-app";
+
+/** How often each process has been asked. */
+const asked = new WeakMap<Process, number>();
+
+function count({ process }: Call): number {
+  const times = (asked.get(process) ?? 0) + 1;
+  asked.set(process, times);
+  return times;
+}
+
+const podOf = ({ context }: Call): string => context.sandbox.name;
+const kubiaVoice = {
+  start: () => ["Kubia server starting..."],
+  access:
+    ({ ip }: Asked) =>
+    () =>
+      `Received request from ::ffff:${ip}`,
+};
+
+const kubia = (names: string, answer: (request: Asked, call: Call) => Answer): Entry =>
+  hello(names, "*", {
+    port: 8080,
+    size: 250,
+    tools: "debian with curl",
+    // node is its first process, and does not listen for the signal.
+    more: { voice: kubiaVoice, onTerm: { kind: "ignore" } },
+    image: { more: ["ping", "ps", "wget"], title: "node app.js" },
+    answer,
+  });
+
+/** Its third version fails from its fifth request on: the one whose rollout has to be stopped. */
+function versioned(_: Asked, call: Call): Answer {
+  const version = versionOf(call.context, "").replace(/^v/, "");
+  if (!/^[1-4]$/.test(version)) return plain(`You've hit ${podOf(call)}\n`);
+  if (version === "3" && count(call) >= 5)
+    return plain(`Some internal error has occurred! This is pod ${podOf(call)}\n`, 500);
+  return plain(`This is v${version} running in pod ${podOf(call)}\n`);
+}
+
+const DATA = "/var/data/kubia.txt";
+const dataOf = ({ files }: Call): string => files.read(DATA) ?? "No data posted yet";
+
+function pet(request: Asked, call: Call): Answer {
+  if (request.method === "POST") {
+    call.files.write(DATA, bodyOf(request));
+    return plain(`Data stored on pod ${podOf(call)}\n`);
+  }
+  return plain(`You've hit ${podOf(call)}\nData stored on this pod: ${dataOf(call)}\n`);
+}
+
+/** Finds the other pets by the SRV records of their Service, and asks each. */
+function* peers(call: Call): Task<Answer> {
+  const { process, context } = call;
+  const { dns } = context.sandbox;
+  const name = "kubia.default.svc.cluster.local";
+  const found = yield* question(process, { name, type: "SRV" }, dns.servers, process.now + 5 * SECOND);
+  let text = `You've hit ${podOf(call)}\nData stored in the cluster:\n`;
+  if (found?.code !== "NOERROR")
+    return plain(`${text}Could not look up DNS SRV records: Error: querySrv ENOTFOUND ${name}`);
+  const names = namesOf(call);
+  for (const { data } of recordsOf(found, name).filter(({ type }) => type === "SRV")) {
+    const host = data.replace(/^.* |\.$/g, "");
+    const url = { scheme: "http", host, port: 8080, path: "/data" } as const;
+    const said = yield* fetchUrl(process, { url }, { names, timeout: 5 * SECOND });
+    text += `- ${host}: ${said.ok ? said.body : `Error: ${said.failure}`}\n`;
+  }
+  return plain(text);
+}
+
+const batch: Executable = function* (call) {
+  call.out("Batch job starting\n");
+  const ends = { after: 2 * MINUTE, code: 0 } as const;
+  const voice = { end: () => "Finished successfully" };
+  return yield* behave(ordinary({ memoryBytes: 2 * MIB, ends, voice, onTerm: { kind: "ignore" } }), call);
+};
+
+const SAYINGS = ["A short saying oft contains much wisdom.", "Fortune favours the prepared."];
+
+/** Writes a new saying into the folder that a web server beside it shows. */
+const fortune: Executable = function* (call) {
+  const every = Number(call.words[1] ?? call.variables.get("INTERVAL") ?? 10) || 10;
+  for (let at = 0; ; at++) {
+    call.files.mkdir("/var/htdocs");
+    call.files.write("/var/htdocs/index.html", `${SAYINGS[at % SAYINGS.length]}\n`);
+    call.out(`Writing fortune to /var/htdocs/index.html\n`);
+    yield every * SECOND;
+  }
+};
+
+/** A whale says what follows `cowsay`. */
+const cowsay: Executable = function* (call) {
+  yield* [];
+  const text = call.words.slice(1).join(" ");
+  const edge = (sign: string): string => ` ${sign.repeat(text.length + 2)}\n`;
+  const whale = [
+    "   \\",
+    "    \\   [][][]",
+    "     __[][][][]__/|",
+    "    ( o            /",
+    "~~~~ \\___________/ ~~~~",
+  ];
+  call.out(`${edge("_")}< ${text} >\n${edge("-")}${whale.join("\n")}\n`);
+  return 0;
+};
+
+export const BOOKS: readonly Entry[] = [
+  kubia("luksa/kubia", versioned),
+  kubia("luksa/kubia-unhealthy", (_, call) =>
+    count(call) > 5 ? plain("I'm not well. Please restart me!", 500) : plain(`You've hit ${podOf(call)}\n`),
+  ),
+  kubia("luksa/kubia-pet", pet),
+  kubia("luksa/kubia-pet-peers", (request, call) => {
+    if (request.method === "POST") return pet(request, call);
+    return request.path === "/data" ? plain(dataOf(call)) : later(() => peers(call));
+  }),
+  runs("luksa/batch-job", "*", "batch", batch),
+  runs("luksa/memoryhog", "*", "memoryhog", (call) =>
+    behave(ordinary({ memoryBytes: Number(call.words[1]) || MIB }), call),
+  ),
+  runs("docker/whalesay", "*", "cowsay", cowsay),
+  runs("luksa/fortune", "=latest env arg args", "fortuneloop.sh", fortune),
+];

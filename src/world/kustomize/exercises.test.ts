@@ -1,0 +1,3 @@
+import { describeExercises } from "../../exercises/describe-exercises";
+
+describeExercises(`${import.meta.dirname}/exercises`);

@@ -1,0 +1,147 @@
+/** Which objects a rule of Kyverno's is about, and how it sees them. */
+import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
+import { fits, wildcards } from "../../shared/wildcards";
+import type { Review } from "../kit/admission-review";
+import { compileLabelSelector, type ApiObject, type LabelSelector } from "../kit/api";
+
+export const CONTROLLERS = [
+  "DaemonSet",
+  "Deployment",
+  "Job",
+  "StatefulSet",
+  "ReplicaSet",
+  "ReplicationController",
+  "CronJob",
+];
+
+/** A write as a rule sees it: as it is, or the pods that it would lead to. */
+export interface View {
+  readonly review: Review;
+  /** What stands before the rule's name, and where the pod is in the object. */
+  readonly prefix: string;
+  readonly path: readonly string[];
+}
+
+/** It has the name of what makes it, unless it says one. */
+const podIn = (object: ApiObject | null, path: readonly string[]): ApiObject | null => {
+  const template = at(object, path.join("."));
+  if (!isRecord(template)) return null;
+  const name = object?.metadata.name ?? "";
+  const metadata = isRecord(template["metadata"]) ? template["metadata"] : {};
+  return { apiVersion: "v1", kind: "Pod", ...template, metadata: { name, ...metadata } };
+};
+
+/** The pods that a controller would make, as if somebody made one. */
+export function podView(review: Review): View | undefined {
+  const { kind } = review.kind;
+  if (!CONTROLLERS.includes(kind)) return undefined;
+  const isCron = kind === "CronJob";
+  const path = isCron ? ["spec", "jobTemplate", "spec", "template"] : ["spec", "template"];
+  const object = podIn(review.object, path);
+  if (object === null) return undefined;
+  return {
+    prefix: isCron ? "autogen-cronjob-" : "autogen-",
+    path,
+    review: {
+      ...review,
+      kind: { group: "", version: "v1", kind: "Pod" },
+      object,
+      oldObject: podIn(review.oldObject, path),
+    },
+  };
+}
+
+/** Its filters, whatever form they have; `all`: each has to fit. */
+function filtersIn(match: unknown): { readonly all: boolean; readonly filters: readonly unknown[] } {
+  const [any, all] = [recordsIn(at(match, "any")), recordsIn(at(match, "all"))];
+  if (any.length > 0) return { all: false, filters: any };
+  return all.length > 0
+    ? { all: true, filters: all }
+    : { all: false, filters: isRecord(match) ? [match] : [] };
+}
+
+export const kindsIn = (rule: unknown): readonly string[] =>
+  filtersIn(at(rule, "match")).filters.flatMap((filter) => textsIn(at(filter, "resources.kinds")));
+
+/** Do rules for pods hold for what makes pods, too? Not where they choose by names or labels. */
+export function isForControllers(rules: readonly unknown[]): boolean {
+  return rules.every((rule) => {
+    const { filters } = filtersIn(at(rule, "match"));
+    return (
+      at(rule, "generate") === undefined &&
+      at(rule, "mutate.patchesJson6902") === undefined &&
+      [...filters, ...filtersIn(at(rule, "exclude")).filters].every((filter) => {
+        const kinds = textsIn(at(filter, "resources.kinds"));
+        const isNarrow = ["name", "names", "selector", "annotations"].some(
+          (key) => at(filter, `resources.${key}`) !== undefined,
+        );
+        return !isNarrow && (kinds.length < 2 || !kinds.includes("Pod"));
+      })
+    );
+  });
+}
+
+export function concerns(rule: unknown, review: Review, namespace: ApiObject | undefined): boolean {
+  const is = (match: unknown): boolean => {
+    const { all, filters } = filtersIn(match);
+    const fit = (filter: unknown): boolean => isFiltered(filter, review, namespace);
+    return filters.length > 0 && (all ? filters.every(fit) : filters.some(fit));
+  };
+  return is(at(rule, "match")) && !is(at(rule, "exclude"));
+}
+
+const isSelector = (value: unknown): value is LabelSelector => isRecord(value);
+
+function isFiltered(
+  filter: unknown,
+  { kind, object, oldObject, ...review }: Review,
+  namespace: ApiObject | undefined,
+): boolean {
+  const wanted = at(filter, "resources");
+  const metadata: ApiObject["metadata"] = (object ?? oldObject)?.metadata ?? {};
+  const isNamed = (name: string, patterns: readonly string[]): boolean =>
+    patterns.length === 0 || patterns.some((one) => fits(name, wildcards(one, "*?")));
+  const kinds = textsIn(at(wanted, "kinds"));
+  if (kinds.length > 0 && !kinds.some((one) => isKind(one, kind, review.subResource ?? ""))) return false;
+  const name = metadata.name ?? metadata.generateName ?? "";
+  const names = [...textsIn(at(wanted, "names")), textIn(wanted, "name")].filter((one) => one !== "");
+  if (!isNamed(name, names)) return false;
+  const home = kind.kind === "Namespace" ? name : review.namespace;
+  if (!isNamed(home, textsIn(at(wanted, "namespaces")))) return false;
+  const operations = textsIn(at(wanted, "operations"));
+  if (operations.length > 0 && review.operation !== "" && !operations.includes(review.operation))
+    return false;
+  const [labels, homes] = [at(wanted, "selector"), at(wanted, "namespaceSelector")];
+  if (isSelector(labels) && !compileLabelSelector(labels).matches(metadata.labels)) return false;
+  if (isSelector(homes) && !compileLabelSelector(homes).matches(namespace?.metadata.labels)) return false;
+  const { username, groups } = review.userInfo;
+  const subjects = recordsIn(at(filter, "subjects"));
+  const isUser = subjects.some((one) => {
+    const its = textIn(one, "name");
+    if (one["kind"] === "ServiceAccount")
+      return username === `system:serviceaccount:${textIn(one, "namespace")}:${its}`;
+    return one["kind"] === "Group" ? groups.includes(its) : fits(username, wildcards(its, "*?"));
+  });
+  const roles = textsIn(at(filter, "clusterRoles"));
+  // Of roles, an engine here knows only who has all rights.
+  const isAdmin = groups.some((group) => group === "system:masters" || group === "kubeadm:cluster-admins");
+  return (
+    (subjects.length === 0 || isUser) && (roles.length === 0 || (roles.includes("cluster-admin") && isAdmin))
+  );
+}
+
+/** `Pod`, `apps/v1/Deployment`, `*`, `Pod/exec`. */
+function isKind(wanted: string, { group, version, kind }: Review["kind"], subresource: string): boolean {
+  const parts = wanted.split("/");
+  const at = parts.findIndex((part) => /^[A-Z*]/.test(part) && part !== "*");
+  const name = parts[at < 0 ? parts.length - 1 : at] ?? "";
+  const [below = ""] = at < 0 ? [] : parts.slice(at + 1);
+  const before = at > 0 ? parts.slice(0, at) : [];
+  const [itsVersion = "*", itsGroup = before.length === 1 ? "" : "*"] = [...before].reverse();
+  const isLike = (text: string, pattern: string): boolean => fits(text, wildcards(pattern, "*?"));
+  return (
+    isLike(kind, name) &&
+    below === subresource &&
+    (before.length === 0 || (isLike(version, itsVersion) && isLike(group, itsGroup)))
+  );
+}

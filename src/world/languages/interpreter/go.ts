@@ -1,0 +1,257 @@
+/** Small programs in Go: their statements, and the packages that a first server needs. Types are read past. */
+import { own } from "../../../shared/own";
+import { baseName } from "../../../shared/path";
+import { plain, TEXT } from "../../kit/answers";
+import { slashed } from "../../kit/log-formats";
+import type { Answer, Asked } from "../../kit/runtime";
+import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
+import { branching, counted, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
+import { Tokens } from "./tokens";
+import {
+  BEYOND,
+  bounded,
+  filled,
+  invoke,
+  isList,
+  joined,
+  textOf,
+  thing,
+  Thing,
+  type Act,
+  type Value,
+} from "./values";
+import { Exit, SERVES, type World } from "./world";
+
+class Go {
+  readonly #tokens: Tokens;
+  readonly #expressions: Expressions;
+
+  constructor(source: string) {
+    const tokens = new Tokens(source, false);
+    this.#tokens = tokens;
+    this.#expressions = new Expressions(tokens, undefined, () => {
+      // `[]byte(text)` is a call like others.
+      if (tokens.sees("[") && tokens.sees("byte", 2)) for (const sign of "[]") tokens.needs(sign);
+      return tokens.takes("func") ? this.#function() : undefined;
+    });
+  }
+
+  all(): Statement {
+    const tokens = this.#tokens;
+    tokens.needs("package");
+    tokens.needs("main");
+    const all: Statement[] = [];
+    while (tokens.ahead().kind !== "end") {
+      if (tokens.takes("import")) all.push(this.#group(() => this.#import()));
+      else all.push(tokens.takes("func") ? naming(tokens.take("name"), this.#function()) : this.#statement());
+    }
+    return inOrder([...all, doing((scope) => invoke(scope.get("main"), []))]);
+  }
+
+  #import(): Statement {
+    const name = this.#tokens.take("text");
+    return naming(baseName(name), loading(name));
+  }
+
+  /** One, or several in brackets. */
+  #group(read: () => Statement): Statement {
+    if (!this.#tokens.takes("(")) return read();
+    const all: Statement[] = [];
+    while (!this.#tokens.takes(")")) if (!this.#tokens.takes(";")) all.push(read());
+    return inOrder(all);
+  }
+
+  #function(): Code {
+    const tokens = this.#tokens;
+    tokens.needs("(");
+    const parameters = tokens.list(")", () => {
+      const name = tokens.take("name");
+      while (!tokens.sees(",") && !tokens.sees(")")) tokens.take();
+      return { name };
+    });
+    while (!tokens.sees("{")) tokens.take();
+    return functionOf(parameters, this.#statement());
+  }
+
+  #statement(): Statement {
+    return this.#tokens.nested(() => this.#bare());
+  }
+
+  #bare(): Statement {
+    const tokens = this.#tokens;
+    if (tokens.takes(";")) return NOTHING;
+    if (tokens.takes("{")) {
+      const all: Statement[] = [];
+      while (!tokens.takes("}")) all.push(this.#statement());
+      return scoped(inOrder(all));
+    }
+    if (tokens.takes("var") || tokens.takes("const")) return this.#group(() => this.#declaration());
+    if (tokens.takes("return")) {
+      const result = tokens.sees("}") ? undefined : this.#expressions.read();
+      return (scope) => ({ value: result?.(scope) });
+    }
+    if (tokens.takes("for")) return tokens.sees("{") ? endless(this.#statement()) : this.#counted();
+    if (!tokens.takes("if")) return this.#short() ?? doing(this.#expressions.read());
+    const first = this.#short();
+    if (first !== undefined) tokens.needs(";");
+    const test = this.#expressions.read();
+    const rest = branching(test, this.#statement(), tokens.takes("else") ? this.#statement() : NOTHING);
+    return scoped(inOrder([first ?? NOTHING, rest]));
+  }
+
+  /** `for i := 0; i < 10; i++ { … }` */
+  #counted(): Statement {
+    const first = this.#short() ?? NOTHING;
+    this.#tokens.needs(";");
+    const test = this.#expressions.read();
+    this.#tokens.needs(";");
+    return counted(first, test, this.#expressions.read(), this.#statement());
+  }
+
+  #declaration(): Statement {
+    const tokens = this.#tokens;
+    const name = tokens.take("name");
+    const type = tokens.sees("=") ? "" : tokens.take("name");
+    if (tokens.takes("=")) return naming(name, this.#expressions.read());
+    if (type !== "string" && type !== "int") throw BEYOND;
+    return naming(name, () => (type === "int" ? 0 : ""));
+  }
+
+  /** `name := …` or `name, err := …`, if that is next. */
+  #short(): Statement | undefined {
+    const tokens = this.#tokens;
+    const count = tokens.sees(",", 1) ? 2 : 1;
+    if (!tokens.sees(":", 2 * count - 1)) return undefined;
+    const names = tokens.list(":", () => tokens.take("name"));
+    tokens.needs("=");
+    const code = this.#expressions.read();
+    return doing((scope) => {
+      const value = code(scope);
+      const values = count > 1 && isList(value) ? value : [value];
+      for (const [i, name] of names.entries()) scope.names.set(name, values[i]);
+    });
+  }
+}
+
+/** @throws BEYOND when it is more than a small program */
+export const readGo = (source: string): Statement => new Go(source).all();
+
+/** `Print`, `Println` and `Printf`, under a name, for whoever takes the text and the first argument. */
+function printers(
+  name: string,
+  skipped: number,
+  take: (text: string, first: Value) => Value,
+): Record<string, Act> {
+  const texts = (args: readonly Value[]): readonly string[] => args.slice(skipped).map((one) => textOf(one));
+  return {
+    [name]: (args) => take(joined(texts(args), ""), args[0]),
+    [`${name}ln`]: (args) => take(`${joined(texts(args), " ")}\n`, args[0]),
+    [`${name}f`](args) {
+      const [format = "", ...rest] = texts(args);
+      const text = filled(format.replaceAll("%v", "%s").replaceAll("%q", '"%s"'), rest, false);
+      if (rest.length > 0) throw BEYOND;
+      return take(text, args[0]);
+    },
+  };
+}
+
+const write = (text: string, to: Value): Value =>
+  invoke(to instanceof Thing ? to.fields.get("Write") : to, [text]);
+
+function handle(routes: ReadonlyMap<string, Value>, asked: Asked): Answer {
+  const { path, method, headers: sent, query } = asked;
+  // The longest that fits; one that ends with a slash stands for all below it.
+  const [pattern] = [...routes.keys()]
+    .filter((one) => (one.endsWith("/") ? path.startsWith(one) : path === one))
+    .toSorted((a, b) => b.length - a.length);
+  if (pattern === undefined) return plain("404 page not found\n", 404);
+  const headers: Record<string, string> = { ...TEXT };
+  const made = { status: 200, body: "" };
+  const response = thing({
+    Write: ([text]) => void (made.body = bounded(made.body + textOf(text))),
+    WriteHeader: ([code]) => void (made.status = Number(textOf(code))),
+    Header: () =>
+      thing({ Set: ([name, value]) => void (headers[textOf(name).toLowerCase()] = textOf(value)) }),
+  });
+  const URL = thing({ Path: path, Query: () => thing({ Get: ([name]) => own(query, textOf(name)) ?? "" }) });
+  const request = thing({ URL, Method: method, Host: sent["host"] ?? "", RemoteAddr: `${asked.ip}:0` });
+  invoke(routes.get(pattern), [response, request]);
+  return { ...made, headers };
+}
+
+function http(world: World): Thing {
+  const routes = new Map<string, Value>();
+  const HandleFunc: Act = ([path, handler]) => {
+    if (!/^\/[^{]*$/.test(textOf(path))) throw BEYOND;
+    return void routes.set(textOf(path), handler);
+  };
+  return thing({
+    HandleFunc,
+    NewServeMux: () => thing({ HandleFunc }),
+    StatusOK: 200,
+    StatusNotFound: 404,
+    StatusInternalServerError: 500,
+    StatusServiceUnavailable: 503,
+    ListenAndServe([address]) {
+      const [host, port] = textOf(address).split(":");
+      world.listen(port, host, (asked) => handle(routes, asked));
+      throw SERVES;
+    },
+  });
+}
+
+function packageOf(world: World, name: string): Thing {
+  const log = (text: string): Value =>
+    world.say(`${slashed(world.call.process.now)} ${text.replace(/\n$/, "")}`);
+  const exit = (code: Value): never => {
+    throw new Exit(code);
+  };
+  const packages: Readonly<Record<string, () => Thing>> = {
+    fmt: () =>
+      thing({
+        ...printers("Print", 0, (text) => (world.out(text), null)),
+        ...printers("Sprint", 0, (text) => text),
+        ...printers("Fprint", 1, write),
+      }),
+    log: () =>
+      // Both of a container's streams go to its log.
+      thing({
+        SetOutput: () => null,
+        ...printers("Print", 0, log),
+        ...printers("Fatal", 0, (text) => log(text) ?? exit(1)),
+      }),
+    io: () => thing({ WriteString: ([to, text]) => write(textOf(text), to) }),
+    os: () =>
+      thing({
+        Getenv: ([key]) => world.call.variables.get(textOf(key)) ?? "",
+        Hostname: () => [world.hostname, null],
+        Stdout: thing({ Write: ([text]) => (world.out(textOf(text)), null) }),
+        Exit: ([code]) => exit(code),
+      }),
+    "net/http": () => http(world),
+    // Its durations count seconds here.
+    time: () =>
+      thing({ Millisecond: 0.001, Second: 1, Minute: 60, Sleep: ([seconds]) => world.sleep(seconds) }),
+    "math/rand": () =>
+      thing({
+        Intn([bound]) {
+          if (typeof bound !== "number" || !(bound >= 1 && bound < 0x8000_0000)) throw BEYOND;
+          return world.call.process.kernel.rng("programs").below(Math.floor(bound));
+        },
+      }),
+  };
+  const make = own(packages, name);
+  if (make === undefined) throw BEYOND;
+  return make();
+}
+
+/** The names that a program begins with. */
+export const goNames = (world: World): Thing =>
+  thing({
+    true: true,
+    false: false,
+    nil: null,
+    byte: ([text]) => text,
+    [FOREVER]: ([body]) => world.forever(body),
+    [LOAD]: ([name]) => packageOf(world, textOf(name)),
+  });

@@ -1,0 +1,214 @@
+/** Runs a small program that somebody has written, in JavaScript, Python or Go, if all of it is understood. */
+import { LOADER, sourceIn } from "../../../shared/compiled";
+import { baseName, resolvePath } from "../../../shared/path";
+import { NO_HTTP, plain } from "../../kit/answers";
+import { ordinary } from "../../kit/entry";
+import { MS, SECOND, TIMED_OUT, within, type Micros, type Task, type Thread } from "../../kit/kernel";
+import {
+  behave,
+  MIB,
+  PATH,
+  shareOf,
+  takeMore,
+  type Answer,
+  type Asked,
+  type Call,
+  type OnTerm,
+} from "../../kit/runtime";
+import { FileError, labourOf } from "../../kit/shell";
+import { standIn } from "../../kit/stand-in";
+import { weightIn } from "./bulk";
+import { goNames, readGo } from "./go";
+import { nodeNames } from "./node";
+import { pythonNames } from "./python";
+import { readProgram } from "./statements";
+import { BEYOND, bounded, fieldOf, invoke, Raised, Scope } from "./values";
+import { Exit, SERVES, World } from "./world";
+
+export interface Source {
+  readonly text: string;
+  readonly path: string;
+  readonly language: "JavaScript" | "Python" | "Go";
+  /** Is it all that somebody wants to run, even if it says nothing? */
+  readonly isWhole?: boolean;
+  /** A server loads it, and runs the application that it has under this name. */
+  readonly served?: { readonly name: string; readonly host: string; readonly port: number };
+}
+
+/** Calls of its own functions that a program may make at one instant. */
+const MOST_CALLS = 200;
+
+const isFault = (e: unknown): e is FileError | Raised => e instanceof FileError || e instanceof Raised;
+
+/** Does something of a program. @returns what came of it, or what was thrown that is the program's own doing */
+function attempt<T>({ effort }: Scope, act: () => T): T | Error {
+  Object.assign(effort, { left: MOST_CALLS, depth: 0 });
+  try {
+    return act();
+  } catch (e) {
+    if (e instanceof Exit || isFault(e)) return e;
+    if (e === BEYOND) return BEYOND;
+    if (e === SERVES) return SERVES;
+    throw e;
+  }
+}
+
+const complaint = (e: FileError | Raised): string =>
+  e instanceof FileError
+    ? `Error: ${e.message}: '${e.path}'\n`
+    : `Traceback (most recent call last):\n${e.message}\n`;
+
+/** @returns whether it was told to stop meanwhile, which the first process of a container does not hear */
+function* isStoppedIn({ context }: Call, length: Micros): Task<boolean> {
+  if (!context.isMain) return (yield* within(context.term, length)) !== TIMED_OUT;
+  yield length;
+  return false;
+}
+
+/** The memory of a language itself. */
+const OWN = 10 * MIB;
+
+/** Until Python has come to its first line. */
+const PYTHON_BEGINS: Micros = 100 * MS;
+
+/** No turn follows another sooner, in seconds. */
+const SHORTEST_PAUSE = 0.1;
+
+/** While one that never waits turns once here, a real one turns so often at least. */
+const SPINS = 1000;
+
+/** What a program has of its process, which goes on without it where a shell has started it. */
+interface Run extends Call {
+  bytes: number;
+  readonly timers: Thread[];
+}
+
+/** Takes the memory of the language itself, and of all that the program holds. */
+function weighIn(run: Run, bytes: number): void {
+  const more = OWN + bytes - run.bytes;
+  run.bytes += more;
+  takeMore(run.process, run.context, more);
+}
+
+function* repeat(call: Run, scope: Scope, { first, turn }: World["turns"][number]): Task {
+  const { process, context, err } = call;
+  const labour = labourOf(process, { mostCpu: () => shareOf(context, Infinity) });
+  const atFirst = weightIn(scope.effort.here);
+  let pause: number | Error = first;
+  for (; typeof pause === "number"; pause = attempt(scope, turn)) {
+    const weight = weightIn(scope.effort.here);
+    weighIn(call, pause === 0 ? weight + Math.max(0, weight - atFirst) * SPINS : weight);
+    // Who never waits keeps a processor busy.
+    if (pause === 0) yield* labour(SHORTEST_PAUSE * SECOND);
+    else yield Math.round(Math.min(Math.max(pause || 0, SHORTEST_PAUSE), 1e6) * SECOND);
+  }
+  if (pause === BEYOND) return err("what this program does from here on is not modelled\n");
+  if (isFault(pause)) err(complaint(pause));
+  const code = pause instanceof Exit ? pause.code : 1;
+  process.exit(code, code === 0 ? "Completed" : "Error");
+}
+
+/** @param weight what the program held when it began to serve */
+function answering(call: Run, scope: Scope, world: World, weight: number): (asked: Asked) => Answer {
+  const { server } = world;
+  return (asked) => {
+    if (server === undefined) return NO_HTTP;
+    if (server.isLocal && asked.ip !== "127.0.0.1") return NO_HTTP;
+    const made = attempt(scope, () => server.answer(asked));
+    const now = weightIn(scope.effort.here);
+    if (Math.abs(now - weight) > MIB) weighIn(call, now);
+    if (!(made instanceof Error)) return made;
+    if (isFault(made)) call.err(complaint(made));
+    else if (made instanceof Exit) call.process.exit(made.code, made.code === 0 ? "Completed" : "Error");
+    else return plain(`${world.hostname}: what this program answers here is not modelled\n`);
+    return plain("Internal Server Error\n", 500);
+  };
+}
+
+/** Something stands in for what is not understood. */
+export function* runOwn(call: Call, source: Source): Task<number> {
+  const run: Run = { ...call, bytes: 0, timers: [] };
+  try {
+    return yield* live(run, source);
+  } finally {
+    for (const timer of run.timers) timer.cancel();
+    takeMore(run.process, run.context, -run.bytes);
+  }
+}
+
+function* live(call: Run, { text, path, language, isWhole = false, served }: Source): Task<number> {
+  const [isPython, isGo] = [language === "Python", language === "Go"];
+  let said = "";
+  const world = new World(call, (more) => (said = bounded(said + more)));
+  const scope = new Scope();
+  const pauses = isPython ? [{ said, length: PYTHON_BEGINS, weight: 0 }] : [];
+  world.pause = (length) => {
+    pauses.push({ said, length, weight: weightIn(scope.effort.here) });
+    said = "";
+    world.ahead += length;
+  };
+  const piped = isPython && call.input.piped && /\bstdin\b/.test(text) ? yield* call.input.rest() : "";
+  const input = piped.match(/[^\n]*\n|[^\n]+/g) ?? [];
+  const names = isPython
+    ? pythonNames(world, served ? "app" : "__main__", input)
+    : isGo
+      ? goNames(world)
+      : nodeNames(world, resolvePath(path, ".."));
+  for (const [name, value] of names.fields) scope.names.set(name, value);
+  const outcome = attempt(scope, () => {
+    (isGo ? readGo(text) : readProgram(text, isPython))(scope);
+    if (served) invoke(fieldOf(scope.get(served.name), "run", true), [served.host, served.port]);
+    for (const then of world.soon) invoke(then, []);
+  });
+  const { server, turns } = world;
+  const stays = server !== undefined || turns.length > 0;
+  // Of a file that says and does nothing, an application may be all that somebody wants to see.
+  const isIdle = outcome === undefined && !stays && said === "" && world.ahead === 0;
+  if (outcome === BEYOND || (isIdle && !isWhole)) return yield* standIn(call);
+  world.pause = undefined;
+  world.ahead = 0;
+  for (const pause of pauses) {
+    weighIn(call, pause.weight);
+    if (pause.said !== "") call.out(pause.said);
+    if (yield* isStoppedIn(call, pause.length)) return 143;
+  }
+  const weight = weightIn(scope.effort.here);
+  if (weight > MIB) weighIn(call, weight);
+  call.out(said);
+  world.out = call.out;
+  if (isFault(outcome)) call.err(complaint(outcome));
+  if (outcome instanceof Exit) return outcome.code;
+  if (isFault(outcome) || !stays) return Number(outcome !== undefined);
+  for (const one of turns) call.timers.push(call.process.spawn("timer", repeat(call, scope, one)));
+  // The first process of a container hears the stop signal only if it listens for it.
+  const hears = world.onTerm !== undefined || served !== undefined || !call.context.isMain;
+  const onTerm: OnTerm = isGo
+    ? { kind: "exit", code: 2 }
+    : hears
+      ? { kind: "drain", code: 0 }
+      : { kind: "ignore" };
+  const stop = (): readonly string[] => (attempt(scope, () => invoke(world.onTerm, [])), []);
+  const serving = {
+    ports: server === undefined ? [] : [server.port],
+    onlyTcp: true,
+    latency: [300, 2 * MS],
+    cpuPerRequest: 500,
+    answer: answering(call, scope, world, weight),
+  } as const;
+  call.bytes = 20 * MIB + weight;
+  return yield* behave(
+    ordinary({ startup: 200 * MS, memoryBytes: call.bytes, serving, onTerm, voice: { stop } }),
+    call,
+  );
+}
+
+/** What runs under a name that nobody knows: a program that somebody has compiled here, or a stand-in. */
+export function compiled(call: Call): Task<number> {
+  const name = call.words[baseName(call.words[0] ?? "") === baseName(LOADER) ? 1 : 0] ?? "";
+  const folders = [call.cwd, ...(name.includes("/") ? [] : `${PATH}:/go/bin:/`.split(":"))];
+  for (const path of folders.map((folder) => resolvePath(folder, name))) {
+    const text = call.files.isFile(path) ? sourceIn(call.files.read(path)) : undefined;
+    if (text !== undefined) return runOwn(call, { text, path, language: "Go" });
+  }
+  return standIn(call);
+}

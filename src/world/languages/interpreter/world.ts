@@ -1,0 +1,145 @@
+/** What a small program has round it, in any language: files, a clock, a port with routes. */
+import { resolvePath } from "../../../shared/path";
+import { formatTime } from "../../kit/api";
+import { SECOND, type Micros } from "../../kit/kernel";
+import { hostnameOf, type Answer, type Asked, type Call } from "../../kit/runtime";
+import { FileError } from "../../kit/shell";
+import { BEYOND, invoke, textOf, type Value } from "./values";
+
+/** Thrown where a program ends itself. */
+export class Exit extends Error {
+  readonly code: number;
+
+  constructor(code: Value) {
+    super("the program ends");
+    this.code = typeof code === "number" ? code : 0;
+  }
+}
+
+/** Thrown where a program begins to serve, or a loop without end: it does not get past that line. */
+export const SERVES = new Error("the program serves");
+
+/** In seconds. */
+const LONGEST_SLEEP = 1e8;
+
+export class World {
+  readonly call: Call;
+  readonly begun: Micros;
+  /** Where what is printed goes. */
+  out: (text: string) => void;
+  /** Where it listens, once it does. `isLocal`: for its own pod alone. */
+  server:
+    | { readonly port: number; readonly isLocal: boolean; readonly answer: (asked: Asked) => Answer }
+    | undefined;
+  /** What it does once its last line is done. */
+  readonly soon: Value[] = [];
+  /** What it does again and again; each gives the pause before the next time, in seconds. */
+  readonly turns: { readonly first: number; readonly turn: () => number }[] = [];
+  /** What it does when it is told to stop. */
+  onTerm: Value;
+  /** Makes a pause on the way to its last line; undefined: that is done. */
+  pause: ((length: Micros) => void) | undefined;
+  /** Its lines are all done at one instant: so long are the pauses between those that were. */
+  ahead: Micros = 0;
+  /** How long it has slept in this turn of its loop; undefined: it is in none. */
+  #slept: number | undefined;
+
+  constructor(call: Call, out: (text: string) => void) {
+    this.call = call;
+    this.begun = call.process.now;
+    this.out = out;
+  }
+
+  get hostname(): string {
+    return hostnameOf(this.call.context);
+  }
+
+  get now(): Micros {
+    return this.call.process.now + this.ahead;
+  }
+
+  /** `2026-01-01T00:00:00Z` */
+  get time(): string {
+    return formatTime(this.now);
+  }
+
+  sleep(seconds: Value): null {
+    if (typeof seconds !== "number" || !(seconds >= 0 && seconds <= LONGEST_SLEEP)) throw BEYOND;
+    if (this.#slept !== undefined) this.#slept += seconds;
+    else if (this.pause === undefined) throw BEYOND;
+    else this.pause(Math.round(seconds * SECOND));
+    return null;
+  }
+
+  /** Begins a loop without an end, which pauses as long as each turn sleeps. */
+  forever(body: Value): never {
+    if (this.#slept !== undefined) throw BEYOND;
+    const turn = (): number => {
+      this.#slept = 0;
+      invoke(body, []);
+      return this.#slept;
+    };
+    this.turns.push({ first: turn(), turn });
+    throw SERVES;
+  }
+
+  /** Prints a line. */
+  say(line: string): undefined {
+    this.out(`${line}\n`);
+    return undefined;
+  }
+
+  path(name: Value): string {
+    // Files would be read and written before their time.
+    if (this.ahead > 0) throw BEYOND;
+    return resolvePath(this.call.cwd, textOf(name));
+  }
+
+  read(name: Value): string {
+    const text = this.call.files.read(this.path(name));
+    if (text === undefined) throw new FileError(this.path(name), "No such file or directory");
+    return text;
+  }
+
+  write(name: Value, text: Value, appends: boolean): undefined {
+    const { files } = this.call;
+    const path = this.path(name);
+    if (files.lacksFolderOf?.(path) === true) throw new FileError(path, "No such file or directory");
+    files.write(path, (appends ? (files.read(path) ?? "") : "") + textOf(text));
+    return undefined;
+  }
+
+  listen(port: Value, host: Value, answer: (asked: Asked) => Answer): void {
+    const number = Number(textOf(port));
+    if (this.server !== undefined || !Number.isInteger(number) || number < 1 || number > 65_535) throw BEYOND;
+    this.server = { port: number, isLocal: host === "127.0.0.1" || host === "localhost", answer };
+  }
+}
+
+export interface Route {
+  /** In capitals; none: all. */
+  readonly methods: readonly string[];
+  /** With `:name` or `<name>` for a part that may be anything. */
+  readonly path: string;
+  readonly handler: Value;
+}
+
+/** The first route for a request, and the parts of its path that have names. */
+export function routeFor(
+  routes: readonly Route[],
+  { method, path }: Asked,
+): { readonly handler: Value; readonly parts: ReadonlyMap<string, string> } | undefined {
+  const given = path.split("/");
+  for (const { methods, path: pattern, handler } of routes) {
+    if (methods.length > 0 && !methods.includes(method === "HEAD" ? "GET" : method)) continue;
+    const wanted = pattern.split("/");
+    const parts = new Map<string, string>();
+    const fits = (part: string, i: number): boolean => {
+      const name = /^(?::|<(?:string:)?)(\w+)>?$/.exec(part)?.[1];
+      if (name !== undefined) parts.set(name, given[i] ?? "");
+      return name === undefined ? part === given[i] : given[i] !== "";
+    };
+    if (pattern === "*" || (wanted.length === given.length && wanted.every(fits))) return { handler, parts };
+  }
+  return undefined;
+}

@@ -1,0 +1,140 @@
+/** linkerd: puts the mesh into the cluster, and says how it fares there. */
+import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import type { Task } from "../kit/kernel";
+import { manifest, readObjects, readyIn } from "../kit/manifests";
+import { misused, programs, type ShellIo, type Tool } from "../kit/shell";
+
+const LINKERD = "edge-25.12.1";
+/** What is looked at: the words for it, and the line of a shell that ends well when it is so. */
+type Look = readonly [words: string, line: string];
+
+const REACHES: readonly [string, readonly Look[]] = [
+  "kubernetes-api",
+  [
+    ["can initialize the client", "kubectl config current-context"],
+    ["can query the Kubernetes API", "kubectl get --raw /version"],
+  ],
+];
+const BEFORE: readonly (readonly [string, readonly Look[]])[] = [
+  REACHES,
+  [
+    "pre-kubernetes-setup",
+    [
+      ["control plane namespace does not already exist", "! kubectl get namespace linkerd"],
+      ...["Namespaces", "ClusterRoles", "ClusterRoleBindings", "CustomResourceDefinitions"].map(
+        (kind): Look => [
+          kind === "Namespaces" ? "can create non-namespaced resources" : `can create ${kind}`,
+          `kubectl auth can-i create ${kind.toLowerCase()}`,
+        ],
+      ),
+    ],
+  ],
+];
+const AFTER: readonly (readonly [string, readonly Look[]])[] = [
+  REACHES,
+  [
+    "linkerd-existence",
+    [
+      ["'linkerd-config' config map exists", "kubectl get configmap linkerd-config -n linkerd"],
+      ["control plane pods are ready", readyIn("linkerd")],
+    ],
+  ],
+  [
+    "linkerd-config",
+    [
+      ["control plane CustomResourceDefinitions exist", "kubectl get crd servers.policy.linkerd.io"],
+      [
+        "control plane MutatingWebhookConfigurations exist",
+        "kubectl get mutatingwebhookconfiguration linkerd-proxy-injector-webhook-config",
+      ],
+    ],
+  ],
+];
+const VIZ: readonly [string, readonly Look[]] = [
+  "linkerd-viz",
+  [
+    ["linkerd-viz Namespace exists", "kubectl get namespace linkerd-viz"],
+    ["viz extension pods are running", readyIn("linkerd-viz")],
+  ],
+];
+
+/** Goes through what there is to look at, up to the first thing that is not so. */
+function* check(io: ShellIo, all: readonly (readonly [string, readonly Look[]])[]): Task<number> {
+  for (const [name, looks] of all) {
+    io.out(`${name}\n${"-".repeat(name.length)}\n`);
+    for (const [words, line] of looks) {
+      const isSo = (yield* io.runLine(`{ ${line}; } > /dev/null 2>&1`)) === 0;
+      io.out(`${isSo ? "√" : "×"} ${words}\n`);
+      if (isSo) continue;
+      io.out("\nStatus check results are ×\n");
+      return 1;
+    }
+    io.out("\n");
+  }
+  io.out("Status check results are √\n");
+  return 0;
+}
+
+/** Marks the pods of a manifest as those that want a proxy. */
+function marked(object: Readonly<Record<string, unknown>>, io: ShellIo): Readonly<Record<string, unknown>> {
+  const items = object["items"];
+  if (Array.isArray(items)) return { ...object, items: recordsIn(items).map((one) => marked(one, io)) };
+  const kind = textIn(object, "kind").toLowerCase();
+  const name = textIn(object["metadata"], "name");
+  const spec = object["spec"];
+  const template = at(spec, "template");
+  if (!isRecord(spec) || !isRecord(template)) {
+    io.err(`${kind} "${name}" skipped\n`);
+    return object;
+  }
+  const metadata = isRecord(template["metadata"]) ? template["metadata"] : {};
+  const annotations = {
+    ...(isRecord(metadata["annotations"]) ? metadata["annotations"] : {}),
+    "linkerd.io/inject": "enabled",
+  };
+  io.err(`${kind} "${name}" injected\n`);
+  return { ...object, spec: { ...spec, template: { ...template, metadata: { ...metadata, annotations } } } };
+}
+
+function* inject(io: ShellIo, file: string): Task<number> {
+  const objects = yield* readObjects(io, file);
+  if (objects === undefined) return 1;
+  for (const one of objects) io.out(`${programs.get().yaml.write(marked(one, io))}---\n`);
+  io.err("\n");
+  return 0;
+}
+
+export function* linkerd(io: ShellIo): Task<number> {
+  const words = io.args.filter((arg, i) => !arg.startsWith("-") && io.args[i - 1] !== "-n");
+  const [verb = "", more = ""] = words;
+  const has = (flag: string): boolean => io.args.includes(flag);
+  const space = io.args[io.args.indexOf("-n") + 1] ?? "";
+  if (verb === "version") {
+    const isThere = (yield* io.output("kubectl get configmap linkerd-config -n linkerd 2>/dev/null")) !== "";
+    io.out(`Client version: ${LINKERD}\nServer version: ${isThere ? LINKERD : "unavailable"}\n`);
+    return 0;
+  }
+  if (verb === "install")
+    return yield* manifest(io, `run.linkerd.io/${has("--crds") ? "crds" : "control-plane"}.yaml`);
+  if (verb === "viz" && more === "install") return yield* manifest(io, "run.linkerd.io/viz.yaml");
+  if (verb === "viz" && more === "check") return yield* check(io, [VIZ]);
+  if (verb === "inject") return yield* inject(io, more || "-");
+  if (verb !== "check") return misused(io, "Here: linkerd check, install, inject, viz install, version");
+  if (has("--pre")) return yield* check(io, BEFORE);
+  if (!has("--proxy")) {
+    const hasViz = (yield* io.output("kubectl get namespace linkerd-viz 2>/dev/null")) !== "";
+    return yield* check(io, hasViz ? [...AFTER, VIZ] : AFTER);
+  }
+  const where = `-n ${space.replaceAll(/[^\w-]/g, "")}`;
+  const pods = `kubectl get pods ${where} -o jsonpath='{.items[*].spec.containers[*].name}'`;
+  const proxies: Look = [
+    "data plane proxies are ready",
+    `${readyIn(space)} && ${pods} | grep -q linkerd-proxy`,
+  ];
+  return yield* check(io, [
+    ...AFTER,
+    ["linkerd-data-plane", [["data plane namespace exists", `kubectl get ns ${space}`], proxies]],
+  ]);
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { linkerd: { run: linkerd } };

@@ -1,0 +1,169 @@
+/** MetalLB: gives Services of type LoadBalancer addresses of its pools, and answers for them on one of the nodes. */
+import { compareText } from "../../shared/compare";
+import { ipNumber, ipText } from "../../shared/ipv4";
+import {
+  copyWith,
+  defineResource,
+  isPodReady,
+  parseCidr,
+  pods,
+  services,
+  type ApiObject,
+  type Service,
+  type StoredMeta,
+} from "../kit/api";
+import { EventRecorder, type RestClient } from "../kit/client";
+import { debian, type Entry } from "../kit/entry";
+import { SECOND, type Host, type Task } from "../kit/kernel";
+import { podClient } from "../kit/pod-client";
+import { MIB, type Executable } from "../kit/runtime";
+import { password, withSecrets } from "../kit/secrets";
+import { standIn, UNKNOWN } from "../kit/stand-in";
+
+/** How often both look for what has changed. */
+const INTERVAL = 2 * SECOND;
+/** More addresses of a pool are not looked at. */
+const MOST = 1024;
+
+type Pool = ApiObject & {
+  metadata: StoredMeta;
+  spec?: { readonly addresses?: readonly string[]; readonly autoAssign?: boolean };
+};
+type Advertisement = ApiObject & {
+  metadata: StoredMeta;
+  spec?: { readonly ipAddressPools?: readonly string[] };
+};
+
+const CUSTOM = { group: "metallb.io", version: "v1beta1", namespaced: true } as const;
+const POOLS = defineResource<Pool>({ ...CUSTOM, kind: "IPAddressPool", resource: "ipaddresspools" });
+const ADVERTISEMENTS = defineResource<Advertisement>({
+  ...CUSTOM,
+  kind: "L2Advertisement",
+  resource: "l2advertisements",
+});
+
+/** `192.168.1.240-192.168.1.250` or `192.168.10.0/28`: all its addresses. */
+function addressesIn(range: string): readonly string[] {
+  const block = parseCidr(range);
+  const [from = "", to = from] = range.split(/\s*-\s*/);
+  const first = ipNumber(block === undefined ? from : range.replace(/\/.*/, ""));
+  const bits = Number(range.split("/")[1] ?? 32);
+  let count = block === undefined ? ipNumber(to) - first + 1 : 1;
+  if (block !== undefined) for (let bit = bits; bit < 32 && count < MOST; bit++) count *= 2;
+  return Array.from({ length: Math.min(Math.max(count, 0), MOST) }, (_, i) => ipText(first + i));
+}
+
+const addressesOf = ({ spec }: Pool): readonly string[] => (spec?.addresses ?? []).flatMap(addressesIn);
+const given = ({ status }: Service): string | undefined => status.loadBalancer?.ingress?.[0]?.ip;
+
+const OF_CLOUD =
+  "Kubarium: this address is from no pool. In a cloud, the cloud gives it. For MetalLB, choose a cluster on-premises.";
+
+/** Gives addresses to those that have none. A cloud that gives them, too, is quicker. */
+function* assign(client: RestClient): Task {
+  const recorder = new EventRecorder(client, "metallb-controller");
+  const waiting = new Set<string>();
+  const warned = new Set<string>();
+  for (;;) {
+    const pools = yield* client.list(POOLS, undefined);
+    const found = yield* client.list(services, undefined);
+    const all = found.ok ? found.value.items : [];
+    const pooled = new Set((pools.ok ? pools.value.items : []).flatMap(addressesOf));
+    const taken = new Set(all.map(given));
+    const free = (pools.ok ? pools.value.items : [])
+      .filter(({ spec }) => spec?.autoAssign !== false)
+      .flatMap(addressesOf)
+      .filter((ip) => !taken.has(ip));
+    for (const service of all) {
+      const { uid, annotations } = service.metadata;
+      const has = given(service);
+      if (has !== undefined && pooled.size > 0 && !pooled.has(has) && !warned.has(uid)) {
+        warned.add(uid);
+        recorder.event(service, "Warning", "NotFromPool", OF_CLOUD);
+      }
+      if (service.spec.type !== "LoadBalancer" || has !== undefined) continue;
+      if (!waiting.has(uid)) {
+        waiting.add(uid);
+        continue;
+      }
+      const wanted = annotations?.["metallb.io/loadBalancerIPs"] ?? service.spec.loadBalancerIP;
+      const at = wanted === undefined ? 0 : free.indexOf(wanted);
+      const [ip] = at < 0 ? [] : free.splice(at, 1);
+      if (ip === undefined) {
+        const { namespace, name } = service.metadata;
+        const why = `Failed to allocate IP for "${namespace}/${name}": no available IPs`;
+        recorder.event(service, "Warning", "AllocationFailed", why);
+        continue;
+      }
+      const next = copyWith(service, { status: { ...service.status, loadBalancer: { ingress: [{ ip }] } } });
+      const written = yield* client.update(services, next, { subresource: "status" });
+      if (written.ok) recorder.event(service, "Normal", "IPAllocated", `Assigned IP ["${ip}"]`);
+    }
+    yield INTERVAL;
+  }
+}
+
+const prefixOf = (ip: string): string => ip.slice(0, ip.lastIndexOf(".") + 1);
+
+/** Of all nodes whose speaker is well, the first answers for the addresses that are to be announced. */
+function* announce(client: RestClient, host: Host, namespace: string): Task {
+  const own = new Set<string>();
+  for (;;) {
+    const speakers = yield* client.list(pods, namespace, { labelSelector: "component=speaker" });
+    const told = yield* client.list(ADVERTISEMENTS, undefined);
+    const pools = yield* client.list(POOLS, undefined);
+    const [leader] = (speakers.ok ? speakers.value.items : [])
+      .filter(isPodReady)
+      .map(({ spec }) => spec.nodeName ?? "")
+      .sort(compareText);
+    const names = (told.ok ? told.value.items : []).map(({ spec }) => spec?.ipAddressPools);
+    const announced = (pools.ok ? pools.value.items : []).filter(({ metadata }) =>
+      names.some((some) => some === undefined || some.length === 0 || some.includes(metadata.name)),
+    );
+    const prefixes = new Set(announced.flatMap(addressesOf).map(prefixOf));
+    for (const prefix of leader === host.name ? prefixes : []) {
+      host.kernel.network.setRoute(prefix, host);
+      own.add(prefix);
+    }
+    for (const prefix of own)
+      if (leader !== host.name || !prefixes.has(prefix)) {
+        own.delete(prefix);
+        if (host.kernel.network.routes().get(prefix) === host.name)
+          host.kernel.network.setRoute(prefix, null);
+      }
+    yield INTERVAL;
+  }
+}
+
+const program = (
+  name: string,
+  run: (client: RestClient, host: Host, namespace: string) => Task,
+): Executable =>
+  function* metallb(call) {
+    const client = call.context.isMain ? podClient(call, `metallb-${name}`) : undefined;
+    const { host, sandbox } = call.context;
+    if (client !== undefined) call.process.spawn(name, run(client, host, sandbox.namespace));
+    return yield* standIn(call);
+  };
+
+export const metallbController = program("controller", assign);
+
+export const IMAGES: readonly Entry[] = [
+  {
+    ...UNKNOWN,
+    names: "quay.io/metallb/speaker",
+    asksApi: true,
+    tags: "*",
+    base: [debian],
+    size: 25 * MIB,
+    anything: program("speaker", announce),
+  },
+  {
+    ...withSecrets({
+      names: "quay.io/metallb/controller",
+      makes: { "": { memberlist: password("secretkey") } },
+      program: metallbController,
+    }),
+    asksApi: true,
+  },
+];

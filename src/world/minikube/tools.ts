@@ -1,0 +1,284 @@
+/** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
+import { own } from "../../shared/own";
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import { shellWord } from "../../shared/shell-word";
+import type { Task } from "../kit/kernel";
+import { binaryAtGitHub, type Release } from "../kit/releases";
+import { goOptions, misused, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
+import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
+
+const THERE =
+  "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
+/** The release that it is like. */
+const VERSION = "v1.37.0";
+/** The machine that stands for minikube's. */
+const NODE = "kubectl get nodes -l '!node-role.kubernetes.io/control-plane' -o jsonpath=";
+const ADDRESS = `${NODE}'{.items[0].status.addresses[0].address}'`;
+const GITHUB = "https://raw.githubusercontent.com/kubernetes";
+/** Where the dashboard is shown. */
+const PROXY = 8001;
+const DASHBOARD = "-n kubernetes-dashboard deployment/kubernetes-dashboard";
+/** What addons are, by their addresses; "": every cluster here has it. */
+const ADDONS: Readonly<Record<string, string>> = {
+  "default-storageclass": "",
+  "metrics-server":
+    "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml",
+  "storage-provisioner": "",
+  dashboard: `${GITHUB}/minikube/master/deploy/addons/dashboard/dashboard.yaml`,
+  ingress: `${GITHUB}/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml`,
+};
+
+/** What installs the plugin that `--cni` names. */
+const NETWORKS: Readonly<Record<string, string>> = {
+  calico:
+    "kubectl apply -f https://raw.githubusercontent.com/projectcalico/calico/master/manifests/calico.yaml",
+  cilium: "cilium install",
+  flannel: "kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
+};
+
+/** What `minikube logs` shows of a master, by titles. */
+const LOGS: Readonly<Record<string, string>> = {
+  containerd: "journalctl --no-pager -u containerd -n 60",
+  "container status": "crictl ps -a",
+  kubelet: "journalctl --no-pager -u kubelet -n 60",
+};
+
+const COMMANDS: Readonly<Record<string, ShellProgram>> = {
+  start,
+  *version(io) {
+    yield* [];
+    io.out(io.args.includes("--short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
+    return 0;
+  },
+  "update-context": (io) => io.runLine(contextLine(io)),
+  *node(io) {
+    if (io.args[0] !== "list")
+      return misused(io, "Here: minikube node list. Machines are added and removed on the stage.");
+    const row = '{.metadata.name}{"\\t"}{.status.addresses[0].address}{"\\n"}';
+    return yield* io.run(["kubectl", "get", "nodes", "-o", `jsonpath={range .items[*]}${row}{end}`]);
+  },
+  status,
+  pause: (io) => halt(io, "Paused"),
+  unpause: resume,
+  stop: (io) => halt(io, "Stopped"),
+  delete: remove,
+  config,
+  *profile(io) {
+    if (io.args[0] === "list") {
+      const names = (yield* io.output("kubectl get nodes -o name")).trim().split("\n");
+      const version = yield* io.output(`${NODE}'{.items[0].status.nodeInfo.kubeletVersion}'`);
+      const row = [nameOf(io), "containerd", yield* io.output(ADDRESS), version, String(names.length)];
+      io.out(framed([["PROFILE", "RUNTIME", "IP", "VERSION", "NODES"], row]));
+    } else io.out("minikube\n");
+    return 0;
+  },
+  *logs(io) {
+    const master = yield* io.output(`${MASTERS} -o jsonpath='{.items[0].metadata.name}'`);
+    for (const [title, line] of Object.entries(LOGS))
+      io.out(`==> ${title} <==\n${yield* io.output(`ssh ${master} ${line}`)}\n`);
+    return 0;
+  },
+  *cp(io) {
+    const [from = "", to = ""] = io.args;
+    if (!/^(?:[\w-]+:)?\//.test(to)) return misused(io, "Here: minikube cp FILE [NODE:]/ABSOLUTE/PATH");
+    const [path = "", named] = to.split(":").toReversed();
+    const machine = named === undefined || named === "minikube" ? yield* io.output(ADDRESS) : named;
+    yield* io.run(["ssh", machine, `mkdir -p ${shellWord(path.replace(/[^/]*$/, ""))}`]);
+    return yield* io.run(["scp", "-q", from, `${machine}:${path}`]);
+  },
+  cache: (io) => image({ ...io, args: [io.args[0] === "add" ? "pull" : "", ...io.args.slice(1)] }),
+  *ip(io) {
+    io.out(`${yield* io.output(ADDRESS)}\n`);
+    return 0;
+  },
+  kubectl: (io) => io.run(["kubectl", ...io.args.filter((arg, i) => i > 0 || arg !== "--")]),
+  service,
+  addons,
+  *"docker-env"(io) {
+    yield* [];
+    const isUnset = io.args.some((arg) => /^(?:-u|--unset)$/.test(arg));
+    io.out(isUnset ? "unset MINIKUBE_ACTIVE_DOCKERD;\n" : 'export MINIKUBE_ACTIVE_DOCKERD="minikube"\n');
+    return 0;
+  },
+  *tunnel(io) {
+    yield* [];
+    io.out("Services of type LoadBalancer have addresses here without a tunnel: kubectl get services\n");
+    return 0;
+  },
+  *dashboard(io) {
+    const code = yield* addons({ ...io, args: ["enable", "dashboard"] });
+    if (code !== 0) return code;
+    yield* io.output(`kubectl wait ${DASHBOARD} --for=condition=Available --timeout=60s`);
+    const path = "/api/v1/namespaces/kubernetes-dashboard/services/http:kubernetes-dashboard:/proxy/";
+    io.out(`http://127.0.0.1:${PROXY}${path}\n`);
+    if (!io.args.includes("--url")) io.place.screen.browse?.(`http://127.0.0.1:${PROXY}${path}`);
+    return yield* io.run(["kubectl", "proxy", `--port=${PROXY}`]);
+  },
+  image,
+  *ssh(io) {
+    const given = goOptions(io.args, { flags: "", values: "n", long: { node: "n" }, strict: true });
+    return yield* io.run(["ssh", given.value("n") ?? (yield* io.output(ADDRESS)), ...given.rest]);
+  },
+};
+
+/** Flags that may stand before a command, and say which cluster is meant: there is one. */
+const withoutProfile = (args: readonly string[]): readonly string[] =>
+  args.filter(
+    (arg, i) => !/^(?:-p|--profile)(?:=|$)/.test(arg) && !/^(?:-p|--profile)$/.test(args[i - 1] ?? ""),
+  );
+
+/** The name that `-p` gives the cluster. */
+function profileOf({ args }: ShellIo): string {
+  const name = /(?:^| )(?:-p|--profile)[ =]([\w.-]+)/.exec(
+    args.slice(0, args.includes("--") ? args.indexOf("--") : undefined).join(" "),
+  )?.[1];
+  return name ?? "minikube";
+}
+
+export function* minikube(io: ShellIo): Task<number> {
+  const [verb = "", ...args] = withoutProfile(io.args);
+  const command = Object.hasOwn(COMMANDS, verb) ? COMMANDS[verb] : undefined;
+  if (command !== undefined)
+    return yield* command({ ...io, args, env: new Map([...io.env, [PROFILE, profileOf(io)]]) });
+  io.out(`${THERE}Here: minikube ${Object.keys(COMMANDS).join(", ")}\n`);
+  return verb === "" ? 0 : 1;
+}
+
+/** What tutorials name by minikube's names, `--cluster=minikube --user=minikube`, is there under these, too. */
+const naming = (name: string): string =>
+  [
+    "kubectl config view --raw --minify --flatten > /tmp/minikube.yaml",
+    `sed -i 's/^\\([- ]*\\(name\\|cluster\\|user\\|current-context\\)\\): .*/\\1: ${name}/' /tmp/minikube.yaml`,
+    "KUBECONFIG=$HOME/.kube/config:/tmp/minikube.yaml kubectl config view --raw --flatten > /tmp/both.yaml",
+    "mv /tmp/both.yaml $HOME/.kube/config",
+    "rm /tmp/minikube.yaml",
+    `kubectl config use-context ${name} > /dev/null`,
+  ].join(" && ");
+
+const contextLine = (io: ShellIo): string => namesOf(io).map(naming).join(" && ");
+
+function* start(io: ShellIo): Task<number> {
+  io.out(THERE);
+  yield* resume(io);
+  yield* io.output(contextLine(io));
+  const given = goOptions(io.args, { flags: "", values: "ac", long: { addons: "a", cni: "c" } });
+  const network = own(NETWORKS, given.value("c") ?? "");
+  if (network !== undefined) yield* io.output(network);
+  for (const name of given.all("a").flatMap((list) => list.split(",")))
+    yield* addons({ ...io, args: ["enable", name] });
+  return yield* io.run(["kubectl", "get", "nodes"]);
+}
+
+function framed(rows: readonly (readonly string[])[]): string {
+  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
+  const line = `|${widths.map((width) => "-".repeat(width + 2)).join("|")}|\n`;
+  const [head, ...others] = rows.map(
+    (row) => `| ${widths.map((width, i) => (row[i] ?? "").padEnd(width)).join(" | ")} |\n`,
+  );
+  return line + head + line + others.join("") + line;
+}
+
+/** Images are built and pulled on the workstation, and then brought to all machines. */
+function* image(io: ShellIo): Task<number> {
+  const [verb = "", ...args] = io.args;
+  const { value, rest } = goOptions(args, { flags: "", values: "tf", long: { tag: "t", file: "f" } });
+  const load = (names: readonly string[]): Task<number> => io.run(["kind", "load", "docker-image", ...names]);
+  if (verb === "load") return yield* load(rest);
+  if (verb === "build")
+    return (yield* io.run(["docker", "build", ...args])) || (yield* load([value("t") ?? ""]));
+  if (verb === "pull") {
+    for (const name of rest) yield* io.output(`docker pull ${shellWord(name)}`);
+    return yield* load(rest);
+  }
+  if (verb === "rm") {
+    const machines = yield* io.output("kubectl get nodes -o jsonpath='{.items[*].metadata.name}'");
+    for (const machine of machines.split(" "))
+      yield* io.output(`ssh ${machine} crictl rmi ${rest.map(shellWord).join(" ")} 2> /dev/null`);
+    return 0;
+  }
+  if (verb !== "ls" && verb !== "list")
+    return misused(io, "Here: minikube image build, load, ls, pull, rm; cache add");
+  const listed = yield* io.output(`ssh ${yield* io.output(ADDRESS)} crictl images`);
+  for (const row of listed.trim().split("\n").slice(1)) io.out(`${row.split(/\s+/, 2).join(":")}\n`);
+  return 0;
+}
+
+/** `minikube service list` */
+function* services(io: ShellIo): Task<number> {
+  const namespace = goOptions(io.args, { flags: "", values: "n", long: { namespace: "n" } }).value("n");
+  const where = namespace === undefined ? "-A" : `-n ${shellWord(namespace)}`;
+  const all = recordsIn(at(readJson(yield* io.output(`kubectl get services ${where} -o json`)), "items"));
+  const address = yield* io.output(ADDRESS);
+  const rows = all.flatMap(({ metadata, spec }) => {
+    const open = recordsIn(at(spec, "ports")).filter(({ nodePort }) => nodePort !== undefined);
+    const ways = open.map(({ port, nodePort }) => [String(port), `http://${address}:${String(nodePort)}`]);
+    const name = [textIn(metadata, "namespace"), textIn(metadata, "name")];
+    return (ways.length === 0 ? [["No node port", ""]] : ways).map((way) => [...name, ...way]);
+  });
+  io.out(framed([["NAMESPACE", "NAME", "TARGET PORT", "URL"], ...rows]));
+  return 0;
+}
+
+/** `minikube service web --url`: where a Service is reached from outside. */
+function* service(io: ShellIo): Task<number> {
+  const long = { url: "u", https: "s", all: "A", namespace: "n", format: "f", wait: "w", interval: "w" };
+  const { rest, has, value } = goOptions(io.args, { flags: "usA", values: "nfw", long });
+  if (rest[0] === "list" || has("A")) return yield* services(io);
+  if (rest.length === 0) return misused(io, "You must specify a service name");
+  const words = [...rest.slice(0, 1), ...(has("n") ? ["-n", value("n") ?? ""] : [])];
+  const ports = "{range .spec.ports[*]}{.nodePort}{' '}{end}".replaceAll("'", '"');
+  const found = yield* io.output(
+    `kubectl get service ${words.map(shellWord).join(" ")} -o jsonpath='${ports}'`,
+  );
+  const address = yield* io.output(ADDRESS);
+  const open = found.split(" ").filter((port) => port !== "");
+  if (open.length === 0) return misused(io, `service ${words[0]} has no node port`);
+  const format = value("f") ?? `http${has("s") ? "s" : ""}://{{.IP}}:{{.Port}}`;
+  const urls = open.map((port) => format.replace("{{.IP}}", address).replace("{{.Port}}", port));
+  for (const url of urls) io.out(`${url}\n`);
+  if (!has("u")) io.place.screen.browse?.(urls[0] ?? "");
+  return 0;
+}
+
+/** Where an addon's Deployment is, by a part of its name. */
+const DEPLOYMENTS = "kubectl get deployments -A -o name";
+
+/** minikube's own way in is a port of its machine, beside the Service. Ingresses without a class get its class. */
+function* openPorts(io: ShellIo): Task<void> {
+  const node = yield* io.output(`${NODE}'{.items[0].metadata.name}'`);
+  const ports = [80, 443].map((port) => ({ containerPort: port, hostPort: port }));
+  const nodeSelector = { "kubernetes.io/hostname": node };
+  const spec = { nodeSelector, containers: [{ name: "controller", ports }] };
+  const patch = shellWord(JSON.stringify({ spec: { template: { spec } } }));
+  yield* io.output(`kubectl patch deployment ingress-nginx-controller -n ingress-nginx -p ${patch}`);
+  yield* io.output(
+    "kubectl annotate --overwrite ingressclass nginx ingressclass.kubernetes.io/is-default-class=true",
+  );
+}
+
+/** `minikube addons enable ingress` */
+function* addons(io: ShellIo): Task<number> {
+  const [verb = "", name = ""] = io.args;
+  if (verb === "list") {
+    const there = yield* io.output(DEPLOYMENTS);
+    for (const [one, from] of Object.entries(ADDONS))
+      io.out(`${one}: ${from === "" || there.includes(one) ? "enabled" : "disabled"}\n`);
+    return 0;
+  }
+  const from = Object.hasOwn(ADDONS, name) ? ADDONS[name] : undefined;
+  if (from === undefined || (verb !== "enable" && verb !== "disable"))
+    return misused(io, `Here: addons list, enable, disable; ${Object.keys(ADDONS).join(", ")}`);
+  const command = verb === "enable" ? "apply" : "delete --ignore-not-found";
+  const code = from === "" ? 0 : yield* io.runLine(`kubectl ${command} -f ${from} > /dev/null`);
+  if (code === 0 && verb === "enable" && name === "ingress") yield* openPorts(io);
+  if (code === 0) io.out(`The '${name}' addon is ${verb}d\n`);
+  return code;
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { minikube: { run: minikube, on: ["workstation"] } };
+
+export const RELEASES: readonly Release[] = [
+  binaryAtGitHub("minikube"),
+  { address: /^storage\.googleapis\.com\/minikube\/releases\/[^/]+\/(?<name>minikube)-linux-(?:amd|arm)64$/ },
+];

@@ -1,0 +1,116 @@
+/** Applications of courses that rest on MongoDB: mongo-express, and the profile page of a crash course. */
+import { escapedMarkup } from "../../shared/markup";
+import { readJson } from "../../shared/read-json";
+import { textIn } from "../../shared/record";
+import { json, plain } from "../kit/answers";
+import { decodeBase64 } from "../kit/api";
+import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
+import type { Answer, Asked, Call } from "../kit/runtime";
+import { documentsIn, METHOD, MONGO } from "./server";
+
+const quoted = JSON.stringify;
+
+/**
+ * What asks the server at an address: a line of its shell, and what is made of the reply.
+ * @param address `USER:PASSWORD@HOST:PORT`
+ */
+function clientOf(address: string, failed: (why: string) => Answer) {
+  const [, user = "", password = "", host = "", port = MONGO] =
+    /^(?:mongodb:\/\/)?(?:([^:@/]*):([^@]*)@)?([^:/?]*)(?::(\d+))?/.exec(address) ?? [];
+  return (database: string, text: string, then: (reply: string) => Answer): Answer => ({
+    ...plain(""),
+    passes: {
+      url: `http://${host}:${port}/`,
+      method: METHOD,
+      body: JSON.stringify({ text, user, password, database }),
+      read(reply) {
+        const error = textIn(readJson(reply), "error");
+        return error === "" ? then(reply) : failed(error);
+      },
+    },
+    otherwise: () => failed(`Could not connect to database at ${host}:${port}`),
+  });
+}
+
+const NAME = /^[\w-][\w.-]*$/;
+
+/** Shows and makes databases, collections and documents, for those who know its own name and password. */
+export function mongoExpress(asked: Asked, { variables }: Call): Answer {
+  const set = (name: string, usual = ""): string => variables.get(`ME_CONFIG_${name}`) ?? usual;
+  const login = `${set("BASICAUTH_USERNAME", "admin")}:${set("BASICAUTH_PASSWORD", "pass")}`;
+  const given = decodeBase64(asked.headers["authorization"]?.replace(/^Basic /, "") ?? "");
+  if (set("BASICAUTH", "true") !== "false" && given !== login)
+    return {
+      ...plain("Unauthorized", 401),
+      headers: { "www-authenticate": 'Basic realm="Authorization Required"' },
+    };
+  const server = `${set("MONGODB_SERVER", "mongo")}:${set("MONGODB_PORT", String(MONGO))}`;
+  const address = set(
+    "MONGODB_URL",
+    `${set("MONGODB_ADMINUSERNAME")}:${set("MONGODB_ADMINPASSWORD")}@${server}`,
+  );
+  const ask = clientOf(address, (why) => plain(`${why}\n`, 500));
+  const [path, database = "", collection] = /^\/(?:db\/([\w-]+)(?:\/([\w.-]+))?\/?)?$/.exec(asked.path) ?? [];
+  if (path === undefined) return cannot(asked);
+  const kind = collection === undefined ? (database === "" ? "Database" : "Collection") : "Document";
+  const documents = `db.getCollection(${quoted(collection)})`;
+  if (asked.method === "POST") {
+    const wanted = textIn(fieldsOf(asked), kind.toLowerCase());
+    const done = (): Answer => backTo(path);
+    if (kind === "Document") return ask(database, `${documents}.insertOne(${wanted})`, done);
+    if (!NAME.test(wanted) || (kind === "Database" && wanted.includes(".")))
+      return plain(`That ${kind.toLowerCase()} name is invalid.\n`, 400);
+    // A database is there once it has a collection.
+    return ask(
+      database || wanted,
+      `db.createCollection(${quoted(database === "" ? "delete_me" : wanted)})`,
+      done,
+    );
+  }
+  const maker = form(path, `<input name="${kind.toLowerCase()}"> <button>Create ${kind}</button>`);
+  const page = (items: readonly string[]): Answer =>
+    sheet("Mongo Express", `<p><a href="/">Home</a></p>\n<p>${kind}s: ${items.join(" ")}</p>\n${maker}`);
+  if (kind === "Document")
+    return ask(database, `${documents}.find()`, (reply) =>
+      page(documentsIn(reply).map((one) => `<br><code>${escapedMarkup(JSON.stringify(one))}</code>`)),
+    );
+  const link = (name: string): string => `<a href="/db/${database && `${database}/`}${name}">${name}</a>`;
+  return ask(database, database === "" ? "show dbs" : "show collections", (reply) =>
+    page((escapedMarkup(textIn(readJson(reply), "out")).match(/^\S+/gm) ?? []).map(link)),
+  );
+}
+
+const PROFILE = { name: "Anna Smith", email: "anna.smith@example.com", interests: "coding" };
+
+/** The page has at once what its script would ask for. As the real program, it ends when MongoDB fails it. */
+export function profile(asked: Asked, { variables, process, err }: Call): Answer {
+  const [user, password, host] = ["USER_NAME", "USER_PWD", "DB_URL"].map((name) => variables.get(name));
+  const ask = clientOf(`${user}:${password}@${host}`, (why) => {
+    err(`${why}\n`);
+    process.after(0, () => process.exit(1, "Error"), undefined);
+    return { status: 0, body: "" };
+  });
+  const route = `${asked.method === "HEAD" ? "GET" : asked.method} ${asked.path}`;
+  if (route === "POST /update-profile") {
+    const fields = { ...fieldsOf(asked), userid: 1 };
+    const text = `db.users.updateOne({userid: 1}, {$set: ${quoted(fields)}}, {upsert: true})`;
+    return ask("my-db", text, () => ("page" in asked.query ? backTo("/") : json(fields)));
+  }
+  const find = "db.users.findOne({userid: 1})";
+  if (route === "GET /get-profile") return ask("my-db", find, (reply) => json(documentsIn(reply)[0] ?? {}));
+  if (route !== "GET /") return cannot(asked);
+  const page = (found: unknown): Answer => {
+    const rows = Object.entries(PROFILE).map(
+      ([name, usual]) =>
+        `<p>${name}: <input name="${name}" value="${escapedMarkup(textIn(found, name) || usual)}"></p>\n`,
+    );
+    return sheet(
+      "User profile",
+      form("/update-profile?page", `\n${rows.join("")}<button>Update Profile</button>`),
+    );
+  };
+  // Only a browser runs the script: the page itself is there without a database.
+  const read = clientOf(`${user}:${password}@${host}`, () => page({}));
+  const isBrowser = /html/.test(asked.headers["accept"] ?? "");
+  return (isBrowser ? ask : read)("my-db", find, (reply) => page(documentsIn(reply)[0]));
+}

@@ -1,0 +1,33 @@
+import { database } from "../kit/database";
+import type { Entry, InUnknownImages } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { SECOND } from "../kit/kernel";
+import { mongosh } from "./mongosh";
+import { answerMongo, firstDocuments, MONGO } from "./server";
+
+export const IMAGES: readonly Entry[] = [
+  database({
+    names: "mongo",
+    tags: "2.2-6 3.0-6 4.0-4 5.0 6.0 7.0 8.0-3 9.0",
+    size: 280,
+    memory: 80,
+    ports: [MONGO],
+    program: "mongod",
+    startup: 1 * SECOND,
+    mark: ({ words }) => `${flagOf(words, "dbpath") ?? "/data/db"}/WiredTiger`,
+    first: firstDocuments,
+    version: ["8.2.3", (name, version) => (name === "mongosh" ? "2.5.10" : `db version v${version}`)],
+    others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
+    // Its old versions were built on a Debian that had ping; all have the tools of procps.
+    image: { more: ["ping", "pgrep", "pkill", "ps"] },
+    answer: answerMongo,
+    voice: {
+      start: () => [
+        `{"s":"I","c":"NETWORK","id":23016,"msg":"Waiting for connections","attr":{"port":${MONGO}}}`,
+      ],
+    },
+    clients: { mongosh: mongosh(false), mongo: mongosh(true) },
+  }),
+];
+
+export const IN_UNKNOWN_IMAGES: InUnknownImages = { programs: { mongosh: mongosh(false) } };

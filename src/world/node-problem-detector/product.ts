@@ -1,0 +1,7 @@
+import type { Product } from "../kit/product";
+
+export const PRODUCT: Product = {
+  name: "node-problem-detector",
+  checkedAgainst: "memory",
+  help: { en: "", de: "" },
+};

@@ -1,0 +1,92 @@
+/** `opa`, on a machine or in its image: a server, and a look at whether policies can be read. */
+import { resolvePath } from "../../shared/path";
+import { isRecord } from "../../shared/record";
+import { formatTime } from "../kit/api";
+import { keyPairAt } from "../kit/certificates";
+import { Future, type RequestHandler, type Task } from "../kit/kernel";
+import type { Call } from "../kit/runtime";
+import { options, type Options, type ShellProgram } from "../kit/shell";
+import { jsonOf } from "./rego/values";
+import { addPolicy, answer, type Store } from "./server";
+
+type Io = Pick<Call, "process" | "cwd" | "files" | "out" | "err">;
+
+const NEWEST = "1.12.1";
+const LONG = {
+  server: "s",
+  "v0-compatible": "0",
+  addr: "a",
+  "tls-cert-file": "C",
+  "tls-private-key-file": "K",
+};
+/** These change what it logs, and no answer. */
+const LOGGING = /^(?:-v|--log-\w+=.*|--set=\w+\.console=.*)$/;
+
+const fail = (io: Io, why: string): number => (io.err(`${why}\n`), 1);
+
+function* serve(io: Io, store: Store, given: Options, usual: string, end: Future<void>): Task<number> {
+  const { process } = io;
+  const cert = given.value("C");
+  const pair = cert === undefined ? undefined : keyPairAt(io.files, cert, given.value("K") ?? "", io.cwd);
+  if (typeof pair === "string") return fail(io, `error: ${pair}`);
+  const addrs = given.has("a") ? given.all("a") : [usual];
+  io.err(`${jsonOf({ addrs, level: "info", msg: "Initializing server.", time: formatTime(process.now) })}\n`);
+  const accept: RequestHandler = (exchange) => {
+    const [status, said = ""] = answer(store, isRecord(exchange.request) ? exchange.request : {});
+    const body = typeof said === "string" ? said : `${jsonOf(said, status < 400 ? 0 : 2)}\n`;
+    exchange.respond({ status, headers: { "content-type": "application/json" }, body });
+  };
+  for (const addr of addrs) {
+    const port = Number(/:(\d{1,5})$/.exec(addr)?.[1] ?? 0);
+    if (port < 1 || port > 65_535) return fail(io, `error: listen tcp: address ${addr}: invalid port`);
+    if (process.host.isTaken(process.ip, port))
+      return fail(io, `error: listen tcp ${addr}: bind: address already in use`);
+    process.listen(
+      port,
+      accept,
+      addr.startsWith("http://") ? undefined : pair,
+      /localhost:|127\.0\.0\.1:/.test(addr),
+    );
+  }
+  yield* end;
+  return 0;
+}
+
+/** Its exit code; undefined: what is asked for is not modelled. @param end when a server stops */
+export function* opa(
+  io: Io,
+  args: readonly string[],
+  tag: string,
+  end: Future<void>,
+): Task<number | undefined> {
+  const version = /^v?(\d[\d.]*)/.exec(tag)?.[1] ?? NEWEST;
+  const words = args.filter((arg) => !LOGGING.test(arg));
+  const given = options(words, { flags: "s0", values: "aCK", long: LONG });
+  const [verb = "", ...paths] = given.rest;
+  if (verb === "version") return (io.out(`Version: ${version}\n`), 0);
+  const isKnown = verb === "run" ? given.has("s") : /^(?:test|check)$/.test(verb) && paths.length > 0;
+  if (!isKnown || given.problem !== undefined || paths.some((path) => !path.endsWith(".rego")))
+    return undefined;
+  const isOld = version.startsWith("0.");
+  const store: Store = { policies: new Map(), data: {}, isStrict: !isOld && !given.has("0") };
+  for (const path of paths) {
+    const text = io.files.read(resolvePath(io.cwd, path));
+    const failed = "1 error occurred during loading:";
+    if (text === undefined) return fail(io, `${failed} stat ${path}: no such file or directory`);
+    if (/^test_/m.test(text)) return undefined;
+    const wrong = addPolicy(store, path, text);
+    if (wrong !== undefined)
+      return fail(io, `${failed} ${path}:${wrong.row}: rego_parse_error: ${wrong.message}`);
+  }
+  return verb === "run" ? yield* serve(io, store, given, isOld ? ":8181" : "localhost:8181", end) : 0;
+}
+
+/** On a machine it is of the version that was downloaded. */
+export const downloadedOpa: ShellProgram = function* (io) {
+  const called = io.process.commandLine?.().split(" ")[0] ?? "";
+  const file = io.files.read(resolvePath("/usr/local/bin", called)) ?? "";
+  const code = yield* opa(io, io.args, file.split(" ")[2] ?? "", new Future<void>(io.process.kernel));
+  return (
+    code ?? fail(io, "opa: not modelled. Here: run -s, check FILE.rego, test FILE.rego (no test_ rules)")
+  );
+};

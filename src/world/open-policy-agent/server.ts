@@ -1,0 +1,102 @@
+/** What Open Policy Agent knows, and what its server answers (openpolicyagent.org, "REST API"). */
+import { readJson, textOrJson } from "../../shared/read-json";
+import { at } from "../../shared/record";
+import type { ApiRequest } from "../kit/api";
+import { Policy, RegoError } from "./rego/evaluate";
+import { readModule } from "./rego/reader";
+import { RegoSyntaxError, type Module } from "./rego/syntax";
+import { isTooLarge, partOf, withPart } from "./rego/values";
+
+export interface Store {
+  readonly policies: Map<string, { readonly raw: string; readonly module: Module }>;
+  data: unknown;
+  /** It reads Rego of version 1 alone. */
+  readonly isStrict: boolean;
+}
+
+/** How many parts a path may have. */
+const DEEPEST = 100;
+
+/** A status, and what is said with it. */
+type Said = readonly [status: number, body?: unknown];
+
+/** Takes a policy, or says why not. */
+export function addPolicy(store: Store, id: string, raw: string): RegoSyntaxError | undefined {
+  try {
+    store.policies.set(id, { raw, module: readModule(raw, store.isStrict) });
+    return undefined;
+  } catch (e) {
+    if (e instanceof RegoSyntaxError) return e;
+    throw e;
+  }
+}
+
+/** What lies at a path below `data`, with what the rules there come to. Policies of one package are one module. */
+function documentAt({ policies, data }: Store, path: readonly string[], input: unknown): unknown {
+  const modules = new Map<string, Module>();
+  for (const { module } of policies.values()) {
+    const known = modules.get(module.name);
+    const rules = new Map(known?.rules);
+    for (const [name, more] of module.rules) rules.set(name, [...(rules.get(name) ?? []), ...more]);
+    const imports = new Map([...(known?.imports ?? []), ...module.imports]);
+    modules.set(module.name, { ...module, rules, imports });
+  }
+  const policy = new Policy([...modules.values()], input, data);
+  let whole = data;
+  for (const { name, rules } of modules.values())
+    for (const rule of rules.keys()) {
+      const place = [...name.split("."), rule];
+      if (place.every((part, i) => part === (path[i] ?? part)))
+        whole = withPart(whole, place, policy.ask(name, rule));
+    }
+  return path.reduce((part, key) => partOf(part, Array.isArray(part) ? Number(key) : key), whole);
+}
+
+function ofPolicies(store: Store, method: string, id: string, text: string): Said {
+  const all = [...store.policies].map(([name, { raw }]) => ({ id: name, raw }));
+  if (id === "") return method === "GET" ? [200, { result: all }] : [405];
+  if (method === "PUT") {
+    const wrong = addPolicy(store, id, text);
+    if (wrong === undefined) return [200, {}];
+    const error = {
+      code: "rego_parse_error",
+      message: wrong.message,
+      location: { file: id, row: wrong.row },
+    };
+    const message = "error(s) occurred while compiling module(s)";
+    return [400, { code: "invalid_parameter", message, errors: [error] }];
+  }
+  if (!store.policies.has(id))
+    return [404, { code: "resource_not_found", message: `storage_not_found_error: policy id "${id}"` }];
+  if (method === "DELETE" && store.policies.delete(id)) return [200, {}];
+  return method === "GET" ? [200, { result: all.find((one) => one.id === id) }] : [405];
+}
+
+function ofData(store: Store, method: string, path: readonly string[], sent: unknown): Said {
+  if (method === "GET" || method === "POST")
+    return [200, { result: documentAt(store, path, at(sent, "input")) }];
+  if (method !== "PUT" && method !== "DELETE") return [405];
+  store.data = withPart(store.data, path, method === "PUT" ? sent : undefined) ?? {};
+  return [204];
+}
+
+export function answer(store: Store, { method = "GET", path = "/", body = "" }: Partial<ApiRequest>): Said {
+  const [version = "", what = "", ...rest] = path.replace(/\?.*/s, "").match(/[^/]+/g) ?? [];
+  const [door, text] = [`${version}/${what}`, textOrJson(body)];
+  if (door === "health/" || (door === "/" && method === "GET")) return [200, {}];
+  if (door === "v1/policies") return ofPolicies(store, method, rest.join("/"), text);
+  if ((door !== "v1/data" && door !== "/") || rest.length > DEEPEST) return [404, "404 page not found\n"];
+  const sent = readJson(text);
+  if (sent === undefined ? text !== "" || method === "PUT" : isTooLarge(sent))
+    return [400, { code: "invalid_parameter", message: "body contains malformed input document" }];
+  try {
+    if (door === "v1/data") return ofData(store, method, rest, sent);
+    // For webhooks: what is sent is the input, and the document is the answer.
+    const main = documentAt(store, ["system", "main"], sent);
+    const message = "document missing or undefined: data.system.main";
+    return main === undefined ? [404, { code: "undefined_document", message }] : [200, main];
+  } catch (e) {
+    if (!(e instanceof RegoError)) throw e;
+    return [500, { code: "internal_error", message: e.message }];
+  }
+}

@@ -1,0 +1,298 @@
+/** What operators of databases make of their clusters. */
+import { at, recordsIn } from "../../shared/record";
+import { condition, numberAt, textAt, type Crew, type Custom, type Labels } from "../kit/operands";
+import type { Grown } from "../kit/operator";
+
+const nameOf = ({ metadata }: Custom): string => metadata.name;
+const state = (ready: number, wanted: number, yes: string, no: string): string => (ready < wanted ? no : yes);
+
+/** `size` of a claim that is written out, wherever it begins. */
+const sizeAt = (value: unknown, path: string): string =>
+  textAt(value, `${path}.resources.requests.storage`, "1Gi");
+
+/** The pods of a replica set of Percona's MongoDB. */
+function replicaSet(custom: Custom, set: unknown, name: string, component: string): Crew {
+  return {
+    kind: "StatefulSet",
+    name: `${nameOf(custom)}-${name}`,
+    replicas: numberAt(set, "size", 3),
+    labels: {
+      "app.kubernetes.io/instance": nameOf(custom),
+      "app.kubernetes.io/component": component,
+      "app.kubernetes.io/replset": name,
+    },
+    members: [["mongod", textAt(custom.spec, "image", "percona/percona-server-mongodb:8.0"), 27_017]],
+    resources: at(set, "resources"),
+    disk: ["mongod-data", sizeAt(set, "volumeSpec.persistentVolumeClaim")],
+  };
+}
+
+export const DATABASE_OPERATORS: readonly Grown[] = [
+  {
+    image: "ghcr.io/cloudnative-pg/cloudnative-pg",
+    kind: "postgresql.cnpg.io/v1 Cluster clusters",
+    makes(custom) {
+      const name = nameOf(custom);
+      const cluster = { "cnpg.io/cluster": name };
+      const role = (text: string): Labels => ({ "cnpg.io/instanceRole": text, role: text });
+      const replicas = numberAt(custom.spec, "instances", 1);
+      const image = textAt(custom.spec, "imageName", "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie");
+      return {
+        crews: [
+          {
+            kind: "Pod",
+            name,
+            replicas,
+            first: 1,
+            labels: { ...cluster, "cnpg.io/podRole": "instance" },
+            roles: [role("primary"), role("replica")],
+            members: [["postgres", image, 5432, 9187, 8000]],
+            resources: at(custom.spec, "resources"),
+            disk: ["pgdata", textAt(custom.spec, "storage.size", "1Gi")],
+          },
+        ],
+        doors: [
+          [`${name}-rw`, 5432, { ...cluster, ...role("primary") }],
+          [`${name}-ro`, 5432, { ...cluster, ...role("replica") }],
+          [`${name}-r`, 5432, cluster],
+        ],
+        secrets: [
+          [`${name}-app`, "password", { username: "app", dbname: "app", host: `${name}-rw`, port: "5432" }],
+        ],
+      };
+    },
+    status: (custom, ready, wanted) => ({
+      instances: wanted,
+      readyInstances: ready,
+      currentPrimary: `${nameOf(custom)}-1`,
+      phase: state(ready, wanted, "Cluster in healthy state", "Waiting for the instances to become active"),
+      conditions: [condition("Ready", ready >= wanted)],
+    }),
+  },
+  {
+    image: "ghcr.io/zalando/postgres-operator registry.opensource.zalan.do/acid/postgres-operator",
+    kind: "acid.zalan.do/v1 postgresql postgresqls",
+    makes(custom) {
+      const name = nameOf(custom);
+      const labels = { application: "spilo", "cluster-name": name };
+      const first = { ...labels, "statefulset.kubernetes.io/pod-name": `${name}-0` };
+      return {
+        crews: [
+          {
+            kind: "StatefulSet",
+            name,
+            replicas: numberAt(custom.spec, "numberOfInstances", 1),
+            labels,
+            members: [
+              ["postgres", textAt(custom.spec, "dockerImage", "ghcr.io/zalando/spilo-18:4.1-p1"), 8008, 5432],
+            ],
+            resources: at(custom.spec, "resources"),
+            disk: ["pgdata", textAt(custom.spec, "volume.size", "1Gi")],
+          },
+        ],
+        doors: [
+          [name, 5432, first],
+          [`${name}-repl`, 5432, labels],
+        ],
+        secrets: ["postgres", "standby"].map((user) => [
+          `${user}.${name}.credentials.postgresql.acid.zalan.do`,
+          "password",
+          { username: user },
+        ]),
+      };
+    },
+    status: (_custom, ready, wanted) => ({
+      PostgresClusterStatus: state(ready, wanted, "Running", "Creating"),
+    }),
+  },
+  {
+    image: "container-registry.oracle.com/mysql/community-operator mysql/mysql-operator",
+    kind: "mysql.oracle.com/v2 InnoDBCluster innodbclusters",
+    makes(custom) {
+      const name = nameOf(custom);
+      const instance = { "mysql.oracle.com/cluster": name };
+      const version = textAt(custom.spec, "version", "9.5.0");
+      const from = "container-registry.oracle.com/mysql/community";
+      const labels = { ...instance, component: "mysqld" };
+      const router = { ...instance, component: "mysqlrouter" };
+      return {
+        crews: [
+          {
+            kind: "StatefulSet",
+            name,
+            replicas: numberAt(custom.spec, "instances", 1),
+            labels,
+            members: [
+              ["sidecar", `${from}-operator:${version}-2.2.6`],
+              ["mysql", `${from}-server:${version}`, 3306, 33_060, 33_061],
+            ],
+            disk: ["datadir", sizeAt(custom.spec, "datadirVolumeClaimTemplate")],
+          },
+          {
+            kind: "Deployment",
+            name: `${name}-router`,
+            replicas: numberAt(custom.spec, "router.instances", 0),
+            labels: router,
+            members: [["router", `${from}-router:${version}`, 6446, 6447, 8443]],
+          },
+        ],
+        doors: [
+          [`${name}-instances`, 3306, labels, "headless"],
+          [name, 3306, router],
+        ],
+      };
+    },
+    status(custom, ready, wanted) {
+      const onlineInstances = Math.min(ready, numberAt(custom.spec, "instances", 1));
+      return { cluster: { status: state(ready, wanted, "ONLINE", "PENDING"), onlineInstances } };
+    },
+  },
+  {
+    image: "percona/percona-server-mongodb-operator perconalab/percona-server-mongodb-operator",
+    kind: "psmdb.percona.com/v1 PerconaServerMongoDB perconaservermongodbs",
+    makes(custom) {
+      const sets = recordsIn(at(custom.spec, "replsets")).map((set) =>
+        replicaSet(custom, set, textAt(set, "name", "rs0"), "mongod"),
+      );
+      const sharding = at(custom.spec, "sharding");
+      const shards =
+        at(sharding, "enabled") === true
+          ? [
+              replicaSet(custom, at(sharding, "configsvrReplSet"), "cfg", "cfg"),
+              { ...replicaSet(custom, at(sharding, "mongos"), "mongos", "mongos"), disk: undefined },
+            ]
+          : [];
+      const crews = [...sets, ...shards];
+      return { crews, doors: crews.map(({ name, labels }) => [name, 27_017, labels, "headless"]) };
+    },
+    status: (custom, ready, wanted) => ({
+      ready,
+      size: wanted,
+      state: state(ready, wanted, "ready", "initializing"),
+      host: `${nameOf(custom)}-rs0.${custom.metadata.namespace}.svc.cluster.local`,
+    }),
+  },
+  {
+    image: "percona/percona-xtradb-cluster-operator perconalab/percona-xtradb-cluster-operator",
+    kind: "pxc.percona.com/v1 PerconaXtraDBCluster perconaxtradbclusters",
+    makes(custom) {
+      const name = nameOf(custom);
+      const crews = ["pxc", "haproxy", "proxysql"]
+        .filter((part) => part === "pxc" || at(custom.spec, `${part}.enabled`) === true)
+        .map((part): Crew => {
+          const labels = { "app.kubernetes.io/instance": name, "app.kubernetes.io/component": part };
+          const image = textAt(custom.spec, `${part}.image`, `percona/${part}:latest`);
+          return {
+            kind: "StatefulSet",
+            name: `${name}-${part}`,
+            replicas: numberAt(custom.spec, `${part}.size`, 3),
+            labels,
+            members: [[part, image, 3306]],
+            resources: at(custom.spec, `${part}.resources`),
+            disk:
+              part === "haproxy"
+                ? undefined
+                : ["datadir", sizeAt(custom.spec, `${part}.volumeSpec.persistentVolumeClaim`)],
+          };
+        });
+      return { crews, doors: crews.map((crew) => [crew.name, 3306, crew.labels]) };
+    },
+    status: (custom, ready, wanted) => ({
+      ready,
+      size: wanted,
+      state: state(ready, wanted, "ready", "initializing"),
+      host: `${nameOf(custom)}-haproxy.${custom.metadata.namespace}`,
+    }),
+  },
+  {
+    image: "quay.io/mongodb/mongodb-kubernetes-operator quay.io/mongodb/mongodb-kubernetes",
+    kind: "mongodbcommunity.mongodb.com/v1 MongoDBCommunity mongodbcommunity",
+    makes(custom) {
+      const labels = { app: `${nameOf(custom)}-svc` };
+      const version = textAt(custom.spec, "version", "8.0.0");
+      return {
+        crews: [
+          {
+            kind: "StatefulSet",
+            name: nameOf(custom),
+            replicas: numberAt(custom.spec, "members", 3),
+            labels,
+            members: [
+              ["mongod", `docker.io/mongodb/mongodb-community-server:${version}-ubi8`, 27_017],
+              ["mongodb-agent", "quay.io/mongodb/mongodb-agent:108.0.6.8796-1"],
+            ],
+            disk: ["data-volume", "10G"],
+          },
+        ],
+        doors: [[labels.app, 27_017, labels, "headless"]],
+      };
+    },
+    status: (custom, ready, wanted) => ({
+      phase: state(ready, wanted, "Running", "Pending"),
+      version: textAt(custom.spec, "version", ""),
+      mongoUri: `mongodb://${nameOf(custom)}-0.${nameOf(custom)}-svc.${custom.metadata.namespace}.svc:27017`,
+      currentMongoDBMembers: ready,
+      currentStatefulSetReplicas: wanted,
+    }),
+  },
+  {
+    image: "cockroachdb/cockroach-operator",
+    kind: "crdb.cockroachlabs.com/v1alpha1 CrdbCluster crdbclusters",
+    makes(custom) {
+      const name = nameOf(custom);
+      const labels = { "app.kubernetes.io/name": "cockroachdb", "app.kubernetes.io/instance": name };
+      return {
+        crews: [
+          {
+            kind: "StatefulSet",
+            name,
+            replicas: numberAt(custom.spec, "nodes", 3),
+            labels,
+            members: [
+              [
+                "db",
+                textAt(custom.spec, "image.name", "cockroachdb/cockroach:v25.4.1"),
+                26_258,
+                8080,
+                26_257,
+              ],
+            ],
+            resources: at(custom.spec, "resources"),
+            disk: ["datadir", sizeAt(custom.spec, "dataStore.pvc.spec")],
+          },
+        ],
+        doors: [
+          [name, 26_258, labels, "headless"],
+          [`${name}-public`, 26_257, labels],
+        ],
+      };
+    },
+    status: (_custom, ready, wanted) => ({ clusterStatus: state(ready, wanted, "Finished", "Starting") }),
+  },
+  {
+    image: "quay.io/opstree/redis-operator ghcr.io/ot-container-kit/redis-operator/redis-operator",
+    kind: "redis.redis.opstreelabs.in/v1beta2 Redis redis",
+    makes(custom) {
+      const labels = { app: nameOf(custom), redis_setup_type: "standalone", role: "standalone" };
+      return {
+        crews: [
+          {
+            kind: "StatefulSet",
+            name: nameOf(custom),
+            replicas: 1,
+            labels,
+            members: [
+              [
+                nameOf(custom),
+                textAt(custom.spec, "kubernetesConfig.image", "quay.io/opstree/redis:v7.0.15"),
+                6379,
+              ],
+            ],
+            disk: [nameOf(custom), sizeAt(custom.spec, "storage.volumeClaimTemplate.spec")],
+          },
+        ],
+        doors: [[nameOf(custom), 6379, labels]],
+      };
+    },
+  },
+];

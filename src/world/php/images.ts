@@ -1,0 +1,108 @@
+/** PHP: behind Apache, behind FastCGI, and at a command line. All else in its images stands in. */
+import { resolvePath } from "../../shared/path";
+import { apachePage, apachePorts } from "../apache-httpd/images";
+import { later, NO_HTTP, plain, served } from "../kit/answers";
+import { debian, ordinary, type Entry } from "../kit/entry";
+import { MS } from "../kit/kernel";
+import {
+  behave,
+  MIB,
+  NEWEST,
+  type Answer,
+  type Asked,
+  type Call,
+  type Executable,
+  type Serving,
+} from "../kit/runtime";
+import { findPage, SCRIPT_HEADER } from "../kit/site";
+import { standIn, UNKNOWN } from "../kit/stand-in";
+import { answerOfPage, notModelled } from "./library";
+
+const ran = (call: Call, text: string, asked: Asked, finish = (answer: Answer): Answer => answer): Answer =>
+  later(function* answer() {
+    return finish((yield* answerOfPage(call, text, asked)) ?? notModelled(call));
+  });
+
+const serving = (
+  call: Call,
+  ports: readonly number[],
+  answer: Serving["answer"] & {},
+): ReturnType<Executable> => {
+  const serves = { ports, onlyTcp: true, latency: [MS, 4 * MS], cpuPerRequest: MS, answer } as const;
+  return behave(ordinary({ startup: 300 * MS, memoryBytes: 12 * MIB, serving: serves }), call);
+};
+
+const INDEX = ["index.php", "index.html"];
+
+/** A web server that runs what ends with `.php`. */
+const site =
+  (server: string, root: string): Executable =>
+  (call) =>
+    serving(call, apachePorts(call), (asked) => {
+      const found = findPage(call.files, root, asked.path, INDEX);
+      const finish = (answer: Answer): Answer => served(server, answer);
+      if (found.kind === "page" && found.path.endsWith(".php")) return ran(call, found.text, asked, finish);
+      return finish(apachePage(asked, found.kind === "folder" ? { kind: "forbidden" } : found, call));
+    });
+
+const fpm: Executable = (call) =>
+  serving(call, [9000], (asked) => {
+    const script = asked.headers[SCRIPT_HEADER];
+    if (script === undefined) return NO_HTTP;
+    const path = resolvePath("/", script);
+    if (call.files.isFile(path)) return ran(call, call.files.read(path) ?? "", asked);
+    return plain("File not found.\n", 404);
+  });
+
+/** `php page.php`, `php -r 'echo 1;'`, `php -v` */
+const php: Executable = function* (call) {
+  const [, first = "", second = ""] = call.words;
+  const path = resolvePath(call.cwd, first);
+  const code =
+    first === "-r"
+      ? second
+      : /^(?:-v|--version)$/.test(first)
+        ? 'echo "PHP ", phpversion(), " (cli)\\n"'
+        : undefined;
+  const text = code === undefined ? call.files.isFile(path) && call.files.read(path) : `<?php ${code}`;
+  const answer = typeof text === "string" ? yield* answerOfPage(call, text, undefined) : undefined;
+  if (answer === undefined) return yield* standIn(call);
+  call.out(String(answer.body));
+  return answer.code;
+};
+
+const HTML_FOLDER = "/var/www/html";
+const apache = site(`Apache/${NEWEST.apache} (Debian)`, HTML_FOLDER);
+
+/** Its tag says what it starts. */
+const byTag: Executable = (call) => {
+  const { image, runs = image } = call.context.container;
+  const [, ...words] = call.words;
+  if (words.length > 0) return call.run(words);
+  return (runs.includes("apache") ? apache : runs.includes("fpm") ? fpm : standIn)(call);
+};
+
+const BASE = { ...UNKNOWN, tags: "*", base: [debian], size: 140 * MIB } as const;
+
+const webdevops = (name: string, server: string): Entry => ({
+  ...BASE,
+  names: `webdevops/php-${name} webdevops/php-${name}-dev`,
+  folder: "/app",
+  home: "/app",
+  entrypoint: [],
+  cmd: ["supervisord"],
+  programs: { php, supervisord: site(server, "/app") },
+});
+
+export const IMAGES: readonly Entry[] = [
+  {
+    ...BASE,
+    names: "php",
+    folder: HTML_FOLDER,
+    home: HTML_FOLDER,
+    entrypoint: ["docker-php-entrypoint"],
+    programs: { php, "docker-php-entrypoint": byTag, "apache2-foreground": apache, "php-fpm": fpm },
+  },
+  webdevops("apache", "Apache"),
+  webdevops("nginx", "nginx"),
+];

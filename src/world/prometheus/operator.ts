@@ -1,0 +1,66 @@
+/** What Prometheus' operator makes of its objects. */
+import { at } from "../../shared/record";
+import { controllerImage } from "../kit/controller-image";
+import type { Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { condition, numberAt, textAt } from "../kit/operands";
+import { operatorOf, type Grown } from "../kit/operator";
+import { keepKubelets } from "./kubelets";
+import { filesOf, kindsFor, podOf } from "./monitors";
+
+const IMAGE = "quay.io/prometheus-operator/prometheus-operator";
+const RELOADER = "quay.io/prometheus-operator/prometheus-config-reloader:v0.93.1";
+
+/** Prometheus and Alertmanager are kept alike; the first has a configuration. */
+const monitoring = (kind: string, name: string, port: number): Grown => ({
+  image: IMAGE,
+  kind: `monitoring.coreos.com/v1 ${kind} ${name}${name.endsWith("s") ? "es" : "s"}`,
+  ...(kind === "Prometheus" && { reads: kindsFor }),
+  makes(custom, _all, read) {
+    const image = textAt(custom.spec, "image", `quay.io/prometheus/${name}`);
+    const labels = {
+      "app.kubernetes.io/name": name,
+      "app.kubernetes.io/instance": custom.metadata.name,
+      "app.kubernetes.io/managed-by": "prometheus-operator",
+      [name]: custom.metadata.name,
+    };
+    return {
+      crews: [
+        {
+          kind: "StatefulSet",
+          name: `${name}-${custom.metadata.name}`,
+          replicas: numberAt(custom.spec, "replicas", 1),
+          labels,
+          members: [
+            [name, image, port],
+            ["config-reloader", RELOADER],
+          ],
+          resources: at(custom.spec, "resources"),
+          account: at(custom.spec, "serviceAccountName"),
+          more: kind === "Prometheus" ? podOf(custom, image, RELOADER) : {},
+        },
+      ],
+      ...(kind === "Prometheus" && filesOf(custom, read)),
+      doors: [[`${name}-operated`, port, { "app.kubernetes.io/name": name }, "headless"]],
+    };
+  },
+  status: (_custom, ready, wanted) => ({
+    replicas: wanted,
+    updatedReplicas: wanted,
+    availableReplicas: ready,
+    unavailableReplicas: wanted - ready,
+    paused: false,
+    conditions: [condition("Available", ready >= wanted), condition("Reconciled", true)],
+  }),
+});
+
+export const MONITORING_KINDS: readonly Grown[] = [
+  monitoring("Prometheus", "prometheus", 9090),
+  monitoring("Alertmanager", "alertmanager", 9093),
+];
+
+export const OPERATOR: Entry = controllerImage(IMAGE, function* run(client, call) {
+  const place = flagOf(call.words, "kubelet-service");
+  if (place !== undefined) call.process.spawn("kubelets", keepKubelets(client, place));
+  yield* operatorOf(MONITORING_KINDS)(client, call);
+});

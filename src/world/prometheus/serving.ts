@@ -1,0 +1,94 @@
+/** What the programs of this folder share: their flags, their server, and plain pages. */
+import { escapedMarkup } from "../../shared/markup";
+import { isRecord } from "../../shared/record";
+import { bodyOf, html, plain } from "../kit/answers";
+import { queryOf } from "../kit/api";
+import { busybox, ordinary, type Entry } from "../kit/entry";
+import { MS, type Task } from "../kit/kernel";
+import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { UNKNOWN } from "../kit/stand-in";
+import { labelsIn } from "./config";
+import type { Labels } from "./store";
+
+/** All values of a flag, as `--name=value` or `--name value`. */
+export const flagsOf = ({ words }: Call, name: string): readonly string[] =>
+  words.flatMap((word, i) => {
+    const [, key, value] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    return key === name ? [value ?? words[i + 1] ?? ""] : [];
+  });
+
+/** The port in a flag or a setting such as `:9090`. */
+export function portOf(address: string | undefined, usual: number): number {
+  const port = Number(address?.split(":").at(-1));
+  return Number.isInteger(port) && port > 0 && port < 65_536 ? port : usual;
+}
+
+export function serve(
+  call: Call,
+  ports: readonly number[],
+  mebibytes: number,
+  answer: (asked: Asked) => Answer,
+): Task<number> {
+  const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS, answer } as const;
+  return behave(ordinary({ serving, memoryBytes: mebibytes * MIB }), call);
+}
+
+/** What a request says in its address, and in a form or in JSON. */
+export function fieldsOf(asked: Asked): Labels {
+  const body = isRecord(asked.request) ? asked.request["body"] : undefined;
+  return { ...asked.query, ...(isRecord(body) ? labelsIn(body) : queryOf(bodyOf(asked)).query) };
+}
+
+export const NOT_FOUND = plain("404 page not found\n", 404);
+export const redirect = (location: string, more: Labels = {}): Answer => ({
+  status: 302,
+  headers: { location, ...more },
+  body: "",
+});
+
+const STYLE =
+  "body{font-family:sans-serif;margin:1em}nav a{margin-right:1em}table{border-collapse:collapse}" +
+  "td,th{border:1px solid #bbb;padding:.3em .6em;text-align:left;overflow-wrap:anywhere}";
+
+/** @param links their texts, and where they lead */
+export function page(title: string, links: Labels, parts: readonly string[], status = 200): Answer {
+  const nav = Object.entries(links).map(([text, to]) => `<a href="${escapedMarkup(to)}">${text}</a>`);
+  const head = `<!DOCTYPE html>\n<html><head><title>${title}</title><style>${STYLE}</style></head>`;
+  return html(`${head}\n<body><nav>${nav.join(" ")}</nav>\n${parts.join("\n")}\n</body></html>\n`, status);
+}
+
+export const tag = (name: string, text: string): string => `<${name}>${escapedMarkup(text)}</${name}>`;
+
+export function table(heads: readonly string[], rows: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[], name: string): string =>
+    `<tr>${cells.map((cell) => tag(name, cell)).join("")}</tr>\n`;
+  return `<table>\n${line(heads, "th")}${rows.map((row) => line(row, "td")).join("")}</table>`;
+}
+
+export const input = (label: string, name: string, value = "", type = "text"): string =>
+  `<p><label>${label} <input type="${type}" name="${name}" value="${escapedMarkup(value)}" size="60"></label></p>`;
+
+export const form = (
+  method: "get" | "post",
+  action: string,
+  button: string,
+  ...inputs: readonly string[]
+): string =>
+  `<form method="${method}" action="${escapedMarkup(action)}">${inputs.join("")}<button>${button}</button></form>`;
+
+export const image = (
+  program: string,
+  run: Executable,
+  names: string,
+  mebibytes: number,
+  more: Partial<Entry> = {},
+): Entry => ({
+  ...UNKNOWN,
+  names,
+  tags: "*",
+  base: [busybox],
+  size: mebibytes * MIB,
+  entrypoint: [`/bin/${program}`],
+  programs: { [program]: run },
+  ...more,
+});

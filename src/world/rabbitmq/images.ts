@@ -1,0 +1,24 @@
+import { database } from "../kit/database";
+import type { Entry } from "../kit/entry";
+import { SECOND } from "../kit/kernel";
+import { timestamp } from "../kit/log-formats";
+import { answerAmqp, rabbitmqctl } from "./server";
+import { AMQP_PORT } from "./tools";
+
+export const IMAGES: readonly Entry[] = [
+  database({
+    names: "rabbitmq",
+    tags: "3.5-13 4.0-3",
+    size: 100,
+    memory: 130,
+    // The second one is that of its management pages.
+    ports: [AMQP_PORT, 15_672],
+    program: "rabbitmq-server",
+    startup: 4 * SECOND,
+    voice: { start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`] },
+    answer: answerAmqp,
+    version: ["4.2.2", (_, version) => version],
+    others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",
+    clients: { rabbitmqctl, "rabbitmq-diagnostics": rabbitmqctl },
+  }),
+];

@@ -1,0 +1,134 @@
+/** RabbitMQ: queues of messages, each of which one consumer gets. */
+import { readJson } from "../../shared/read-json";
+import { isRecord, textIn, textsIn } from "../../shared/record";
+import { NO_HTTP, plain } from "../kit/answers";
+import { SECOND } from "../kit/kernel";
+import { isOpen } from "../kit/probes";
+import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import { standIn } from "../kit/stand-in";
+import { AMQP, AMQP_PORT, HEARTBEAT } from "./tools";
+
+interface Message {
+  readonly queue: string;
+  readonly body: string;
+  readonly tag: string;
+  /** When its consumer was last heard of; 0: it has none. */
+  readonly heard: number;
+}
+
+interface Broker {
+  readonly queues: readonly string[];
+  readonly messages: readonly Message[];
+  /** Messages that there have been. */
+  readonly count: number;
+}
+
+const PATH = "/var/lib/rabbitmq/mnesia/queues.json";
+
+function stored({ files, process }: Pick<Call, "files" | "process">): Broker {
+  const found = readJson(files.read(PATH) ?? "");
+  if (!isRecord(found)) return { queues: [], messages: [], count: 0 };
+  const messages = (Array.isArray(found["messages"]) ? found["messages"] : []).filter(isRecord).map((one) => {
+    const heard = Number(one["heard"]) || 0;
+    const isLost = process.now - heard > 3 * HEARTBEAT;
+    return {
+      queue: textIn(one, "queue"),
+      body: textIn(one, "body"),
+      tag: textIn(one, "tag"),
+      heard: isLost ? 0 : heard,
+    };
+  });
+  return { queues: textsIn(found["queues"]), messages, count: Number(found["count"]) || 0 };
+}
+
+const refusal =
+  "logging in to AMQP server: server connection error 403, message: ACCESS_REFUSED - Login was refused using " +
+  "authentication mechanism PLAIN. For details see the broker logfile.";
+
+/** What a verb makes of the queues, and what it is answered with. */
+function done(broker: Broker, words: readonly string[], now: number): readonly [Broker, object] {
+  const [verb, name = "", body = ""] = words;
+  const { queues, messages, count } = broker;
+  const change = (heard: number) => ({
+    ...broker,
+    messages: messages.map((one) => (one.tag === name ? { ...one, heard } : one)),
+  });
+  switch (verb) {
+    case "declare":
+      return [{ ...broker, queues: [...new Set([...queues, name])] }, {}];
+    case "delete": {
+      const left = messages.filter(({ queue }) => queue !== name);
+      const changed = { ...broker, queues: queues.filter((queue) => queue !== name), messages: left };
+      return [changed, { count: messages.length - left.length }];
+    }
+    case "publish": {
+      // Nobody is told that there is no such queue.
+      if (!queues.includes(name)) return [broker, {}];
+      const message = { queue: name, body, tag: String(count + 1), heard: 0 };
+      return [{ ...broker, messages: [...messages, message], count: count + 1 }, {}];
+    }
+    case "take": {
+      const why = `server channel error 404, message: NOT_FOUND - no queue '${name}' in vhost '/'`;
+      if (!queues.includes(name)) return [broker, { error: `basic.consume: ${why}` }];
+      const next = messages.find(({ queue, heard }) => queue === name && heard === 0);
+      if (next === undefined) return [broker, {}];
+      const taken = messages.map((one) => (one === next ? { ...one, heard: now } : one));
+      return [
+        { ...broker, messages: taken },
+        { body: next.body, tag: next.tag },
+      ];
+    }
+    case "count":
+      if (!queues.includes(name)) return [broker, { error: `NOT_FOUND - no queue '${name}' in vhost '/'` }];
+      return [broker, { count: messages.filter(({ queue, heard }) => queue === name && heard === 0).length }];
+    case "done":
+      return [{ ...broker, messages: messages.filter(({ tag }) => tag !== name) }, {}];
+    case "works":
+      return [change(now), {}];
+    default:
+      return [change(0), {}];
+  }
+}
+
+export function answerAmqp({ method, headers, request }: Asked, call: Call): Answer {
+  if (method !== AMQP) return NO_HTTP;
+  const { variables, files, process } = call;
+  const [user, password] = ["USER", "PASS"].map(
+    (name) => variables.get(`RABBITMQ_DEFAULT_${name}`) ?? "guest",
+  );
+  if (headers.authorization !== `${user}:${password}`) return plain(JSON.stringify({ error: refusal }));
+  const before = stored(call);
+  const words = textsIn(readJson(textIn(request, "body")));
+  const [after, reply] = done(before, words, process.now);
+  if (after !== before) files.write(PATH, JSON.stringify(after));
+  return plain(JSON.stringify(reply));
+}
+
+/** What probes and hooks ask: all of it is so as long as the broker answers. */
+const CHECKS = /^(?:ping|status|cluster_status|node_health_check|await_startup|wait|is_running|check_\w+)$/;
+/** Of its command line tools, where the node does not answer. */
+const UNAVAILABLE = 69;
+
+/** `rabbitmqctl list_queues`, `rabbitmq-diagnostics -q ping` */
+export const rabbitmqctl: Executable = function* (call) {
+  const [name = "", ...args] = call.words;
+  const verb = args.find(
+    (word, i) => !word.startsWith("-") && !/^(?:-[nt]|--node|--timeout)$/.test(args[i - 1] ?? ""),
+  );
+  if (verb !== "list_queues" && !CHECKS.test(verb ?? "")) return yield* standIn(call);
+  const node = `rabbit@${call.variables.get("HOSTNAME") ?? "localhost"}`;
+  const waits = verb === "wait" || verb === "await_startup";
+  for (let tries = waits ? 10 : 1; !(yield* isOpen(call, "localhost", AMQP_PORT)); yield SECOND)
+    if (--tries === 0) {
+      call.err(`Error: unable to perform an operation on node '${node}'.\n`);
+      return UNAVAILABLE;
+    }
+  if (verb !== "list_queues") {
+    call.out(verb === "ping" ? "Ping succeeded\n" : `${name}: node ${node} is running\n`);
+    return 0;
+  }
+  const { queues, messages } = stored(call);
+  const rows = queues.map((name) => `${name}\t${messages.filter(({ queue }) => queue === name).length}\n`);
+  call.out(`Timeout: 60.0 seconds ...\nListing queues for vhost / ...\nname\tmessages\n${rows.join("")}`);
+  return 0;
+};

@@ -1,0 +1,141 @@
+/** `amqp-tools`: what puts messages into the queues of a broker, and what takes them out. */
+import { readJson } from "../../shared/read-json";
+import { isRecord, textIn } from "../../shared/record";
+import { SECOND, type Task } from "../kit/kernel";
+import {
+  fetchUrl,
+  misused,
+  options,
+  type OptionRules,
+  type Options,
+  type ShellIo,
+  type ShellProgram,
+  type Tool,
+} from "../kit/shell";
+
+/** The method of requests to a broker, which does not speak HTTP. */
+export const AMQP = "AMQP";
+/** So often a consumer tells that it still works: what it took goes to another one when it does not. */
+export const HEARTBEAT = 10 * SECOND;
+export const AMQP_PORT = 5672;
+
+const long = {
+  url: "u",
+  server: "s",
+  queue: "q",
+  exchange: "e",
+  "routing-key": "r",
+  body: "b",
+  durable: "d",
+  persistent: "p",
+  count: "c",
+  "no-ack": "A",
+  exclusive: "x",
+};
+
+type Reply = Readonly<Record<string, unknown>>;
+
+/** Asks the broker that the options name; says what went wrong. */
+function* ask(io: ShellIo, given: Options, words: readonly string[]): Task<Reply | undefined> {
+  const [, user = "guest:guest", server = "localhost"] =
+    /^(?:amqps?:\/\/)?(?:([^@/]*)@)?([^/]*)/.exec(given.value("u") ?? given.value("s") ?? "") ?? [];
+  const [host = "", port = String(AMQP_PORT)] = (server === "" ? "localhost" : server).split(":");
+  const url = { scheme: "http", host, port: Number(port), path: "/" } as const;
+  const request = { url, method: AMQP, headers: { authorization: user }, body: JSON.stringify(words) };
+  const outcome = yield* fetchUrl(io.process, request, {
+    names: io.place.system.names,
+    timeout: 10 * SECOND,
+  });
+  if (!outcome.ok || outcome.status !== 200) {
+    const isUnknown = !outcome.ok && outcome.failure === "unknown-host";
+    const why = isUnknown ? "hostname lookup failed" : "a socket error occurred";
+    io.err(`opening socket to ${host}:${port}: ${why}\n`);
+    return undefined;
+  }
+  const reply = readJson(outcome.body);
+  const error = isRecord(reply) ? textIn(reply, "error") : "a socket error occurred";
+  if (error !== "") io.err(`${error}\n`);
+  return error === "" && isRecord(reply) ? reply : undefined;
+}
+
+/** A program that needs a queue, or whatever else `needs` names. */
+const program = (
+  rules: Omit<OptionRules, "long">,
+  needs: string,
+  work: (io: ShellIo, given: Options) => Task<number>,
+): ShellProgram =>
+  function* (io) {
+    const given = options(io.args, { ...rules, long });
+    if (given.problem !== undefined) return misused(io, given.problem);
+    if (needs === "" || given.value(needs) !== undefined) return yield* work(io, given);
+    io.err(`${io.name}: no ${needs === "q" ? "queue" : "routing key"} specified\n`);
+    return 1;
+  };
+
+const declare = program({ flags: "d", values: "usq" }, "q", function* (io, given) {
+  const queue = given.value("q") ?? "";
+  const reply = yield* ask(io, given, ["declare", queue]);
+  if (reply !== undefined) io.out(`${queue}\n`);
+  return reply === undefined ? 1 : 0;
+});
+
+const remove = program({ flags: "", values: "usq" }, "q", function* (io, given) {
+  const reply = yield* ask(io, given, ["delete", given.value("q") ?? ""]);
+  if (reply !== undefined) io.out(`${String(reply["count"])}\n`);
+  return reply === undefined ? 1 : 0;
+});
+
+const publish = program({ flags: "pl", values: "userbCtEH" }, "r", function* (io, given) {
+  const text = given.value("b") ?? (yield* io.input.rest());
+  for (const body of given.has("l") ? text.split("\n").filter((line) => line !== "") : [text])
+    if ((yield* ask(io, given, ["publish", given.value("r") ?? "", body])) === undefined) return 1;
+  return 0;
+});
+
+const get = program({ flags: "", values: "usq" }, "q", function* (io, given) {
+  const reply = yield* ask(io, given, ["take", given.value("q") ?? ""]);
+  if (reply === undefined) return 1;
+  if (typeof reply["body"] !== "string") return 2;
+  io.out(reply["body"]);
+  yield* ask(io, given, ["done", textIn(reply, "tag")]);
+  return 0;
+});
+
+/** Gives each message to a command, and waits for more. */
+const consume = program({ flags: "xAd", values: "userqcp", strict: true }, "q", function* (io, given) {
+  if (given.rest.length === 0) return misused(io, "consuming command not specified");
+  const most = Number(given.value("c") ?? 0) || Infinity;
+  for (let count = 0; count < most;) {
+    const reply = yield* ask(io, given, ["take", given.value("q") ?? ""]);
+    if (reply === undefined) return 1;
+    const { body } = reply;
+    if (typeof body !== "string") {
+      yield SECOND / 2;
+      continue;
+    }
+    const tag = textIn(reply, "tag");
+    const beat = io.process.spawn("heartbeat", heartbeats(io, given, tag));
+    const code = yield* io.run(given.rest, { stdin: body });
+    beat.cancel();
+    // What could not be worked on is for another one.
+    yield* ask(io, given, [code === 0 ? "done" : "back", tag]);
+    if (code !== 0) return 1;
+    count++;
+  }
+  return 0;
+});
+
+function* heartbeats(io: ShellIo, given: Options, tag: string): Task {
+  for (;;) {
+    yield HEARTBEAT;
+    yield* ask(io, given, ["works", tag]);
+  }
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = {
+  "amqp-declare-queue": { run: declare },
+  "amqp-delete-queue": { run: remove },
+  "amqp-publish": { run: publish },
+  "amqp-get": { run: get },
+  "amqp-consume": { run: consume },
+};

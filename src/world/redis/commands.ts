@@ -1,0 +1,273 @@
+/** What redis does with its commands, as far as people type them in lessons. */
+import { own } from "../../shared/own";
+import { fits, wildcards } from "../../shared/wildcards";
+import type { Micros } from "../kit/kernel";
+
+export type Reply =
+  | string
+  | number
+  | null
+  | readonly Reply[]
+  | { readonly status: string }
+  | { readonly error: string };
+
+/** A text, a list, or a hash. */
+type Value = string | string[] | Readonly<Record<string, string>>;
+
+export interface Store {
+  values: Map<string, Value>;
+  /** Subscribers, by their addresses, with what they have not fetched yet. */
+  readonly listeners: Map<string, { readonly channel: string; readonly at: Micros; readonly news: string[] }>;
+  readonly settings: Map<string, string>;
+  /** Is there anything that its disk does not have? */
+  changed: boolean;
+  /** Characters of the commands that have changed something. */
+  offset: number;
+  /** Ports of those who follow it, by their addresses, and when they last asked. */
+  readonly followers: Map<string, { readonly port: string; readonly at: Micros }>;
+  /** Does it hear from its leader? */
+  linked: boolean;
+}
+
+/** Whom it follows: `HOST PORT`. */
+export const leaderOf = ({ settings }: Store): string | undefined =>
+  settings.get("replicaof") ?? settings.get("slaveof");
+
+/** Commands that only a leader takes, and those that ask for what it knows. */
+export const WRITES = new Set(
+  "set append incr decr incrby rpush lpush rpop lpop rpoplpush lrem hset del flushall".split(" "),
+);
+export const READS = new Set("get llen lrange hgetall exists keys dbsize".split(" "));
+
+const OK = { status: "OK" };
+const WRONG_TYPE = { error: "WRONGTYPE Operation against a key holding the wrong kind of value" };
+/** Characters that it keeps: a page's memory is not a machine's. */
+const MOST = 4_000_000;
+
+type Command = (store: Store, args: readonly string[]) => Reply;
+
+const listOf = ({ values }: Store, key: string): string[] | undefined => {
+  const value = values.get(key) ?? [];
+  return Array.isArray(value) ? value : undefined;
+};
+
+const hashOf = ({ values }: Store, key: string): Readonly<Record<string, string>> | undefined => {
+  const value = values.get(key) ?? {};
+  return typeof value === "string" || Array.isArray(value) ? undefined : value;
+};
+
+function setFields(store: Store, [key = "", ...words]: readonly string[]): Reply {
+  const hash = hashOf(store, key);
+  if (words.length % 2 === 1) return { error: "ERR wrong number of arguments for 'hset' command" };
+  if (hash === undefined) return WRONG_TYPE;
+  const pairs = words.flatMap((word, i) => (i % 2 === 0 ? [[word, words[i + 1] ?? ""] as const] : []));
+  const next = { ...hash, ...Object.fromEntries(pairs) };
+  put(store, key, next);
+  return Object.keys(next).length - Object.keys(hash).length;
+}
+
+function put(store: Store, key: string, value: Value): void {
+  store.values.set(key, value);
+  store.changed = true;
+}
+
+function add(store: Store, key: string, by: number): Reply {
+  const value = store.values.get(key) ?? "0";
+  if (typeof value !== "string") return WRONG_TYPE;
+  if (!/^-?\d+$/.test(value) || !Number.isInteger(by))
+    return { error: "ERR value is not an integer or out of range" };
+  const sum = Number(value) + by;
+  put(store, key, String(sum));
+  return sum;
+}
+
+function push(store: Store, [key = "", ...items]: readonly string[], atEnd: boolean): Reply {
+  const list = listOf(store, key);
+  if (list === undefined) return WRONG_TYPE;
+  const longer = atEnd ? [...list, ...items] : [...items.toReversed(), ...list];
+  put(store, key, longer);
+  return longer.length;
+}
+
+function pop(store: Store, key: string, atEnd: boolean): Reply {
+  const list = listOf(store, key);
+  if (list === undefined) return WRONG_TYPE;
+  const item = list.at(atEnd ? -1 : 0);
+  if (item === undefined) return null;
+  const rest = atEnd ? list.slice(0, -1) : list.slice(1);
+  if (rest.length > 0) put(store, key, rest);
+  else store.values.delete(key);
+  store.changed = true;
+  return item;
+}
+
+/** `2mb`, in bytes. */
+function bytes(text: string): string {
+  const [, digits, unit = ""] = /^(\d+)(k|kb|m|mb|g|gb)$/i.exec(text) ?? [];
+  if (digits === undefined) return text;
+  const power = "kmg".indexOf(unit.charAt(0).toLowerCase()) + 1;
+  const base = unit.length === 2 ? 1024 : 1000;
+  return String(Array.from({ length: power }).reduce<number>((n) => n * base, Number(digits)));
+}
+
+const SETTINGS: Readonly<Record<string, string>> = {
+  maxmemory: "0",
+  "maxmemory-policy": "noeviction",
+  appendonly: "no",
+  save: "3600 1 300 100 60 10000",
+  port: "6379",
+  dir: "/data",
+  requirepass: "",
+};
+
+/** Each with how many arguments it takes at least. */
+const COMMANDS: Readonly<Record<string, readonly [least: number, command: Command]>> = {
+  ping: [0, (_, [text]) => text ?? { status: "PONG" }],
+  echo: [1, (_, [text = ""]) => text],
+  auth: [1, () => OK],
+  select: [1, () => OK],
+  save: [0, () => OK],
+  bgsave: [0, () => ({ status: "Background saving started" })],
+  set: [2, (store, [key = "", value = ""]) => (put(store, key, value), OK)],
+  get: [
+    1,
+    ({ values }, [key = ""]) => {
+      const value = values.get(key) ?? null;
+      return value === null || typeof value === "string" ? value : WRONG_TYPE;
+    },
+  ],
+  append: [
+    2,
+    (store, [key = "", more = ""]) => {
+      const value = store.values.get(key) ?? "";
+      if (typeof value !== "string") return WRONG_TYPE;
+      put(store, key, value + more);
+      return value.length + more.length;
+    },
+  ],
+  incr: [1, (store, [key = ""]) => add(store, key, 1)],
+  decr: [1, (store, [key = ""]) => add(store, key, -1)],
+  incrby: [2, (store, [key = "", by]) => add(store, key, Number(by))],
+  rpush: [2, (store, args) => push(store, args, true)],
+  lpush: [2, (store, args) => push(store, args, false)],
+  rpop: [1, (store, [key = ""]) => pop(store, key, true)],
+  lpop: [1, (store, [key = ""]) => pop(store, key, false)],
+  rpoplpush: [
+    2,
+    (store, [from = "", to = ""]) => {
+      const item = pop(store, from, true);
+      if (typeof item === "string") push(store, [to, item], false);
+      return item;
+    },
+  ],
+  lrem: [
+    3,
+    (store, [key = "", , item = ""]) => {
+      const list = listOf(store, key);
+      if (list === undefined) return WRONG_TYPE;
+      const rest = list.filter((one) => one !== item);
+      if (rest.length > 0) put(store, key, rest);
+      else store.values.delete(key);
+      store.changed = true;
+      return list.length - rest.length;
+    },
+  ],
+  hset: [3, setFields],
+  hgetall: [
+    1,
+    (store, [key = ""]) =>
+      (hashOf(store, key) && Object.entries(hashOf(store, key) ?? {}).flat()) ?? WRONG_TYPE,
+  ],
+  publish: [
+    2,
+    ({ listeners }, [to, text = ""]) =>
+      [...listeners.values()].filter(({ channel, news }) => channel === to && news.push(text)).length,
+  ],
+  llen: [1, (store, [key = ""]) => listOf(store, key)?.length ?? WRONG_TYPE],
+  lrange: [
+    3,
+    (store, [key = "", from, to]) => {
+      const end = Number(to);
+      return listOf(store, key)?.slice(Number(from), end === -1 ? undefined : end + 1) ?? WRONG_TYPE;
+    },
+  ],
+  del: [
+    1,
+    (store, keys) => {
+      store.changed = true;
+      return keys.filter((key) => store.values.delete(key)).length;
+    },
+  ],
+  exists: [1, ({ values }, keys) => keys.filter((key) => values.has(key)).length],
+  keys: [
+    1,
+    ({ values }, [text = "*"]) => {
+      const pattern = wildcards(text, "*?");
+      return [...values.keys()].filter((key) => fits(key, pattern));
+    },
+  ],
+  dbsize: [0, ({ values }) => values.size],
+  flushall: [0, (store) => (store.values.clear(), (store.changed = true), OK)],
+  config: [
+    2,
+    ({ settings }, [verb = "", ...words]) => {
+      const keys = words.map((word) => word.toLowerCase());
+      if (verb.toLowerCase() === "set") return (settings.set(keys[0] ?? "", words[1] ?? ""), OK);
+      return keys.flatMap((key) => {
+        const known = settings.get(key) ?? own(SETTINGS, key);
+        return known === undefined ? [] : [key, bytes(known)];
+      });
+    },
+  ],
+  replicaof: [2, follow],
+  slaveof: [2, follow],
+  role: [
+    0,
+    (store) => {
+      const [host = "", port] = leaderOf(store)?.split(" ") ?? [];
+      const { linked, offset, followers } = store;
+      if (port !== undefined) return ["slave", host, Number(port), linked ? "connected" : "connect", offset];
+      return ["master", offset, [...followers].map(([ip, one]) => [ip, one.port, String(offset)])];
+    },
+  ],
+  info: [
+    0,
+    (store) => [...replication(store), "", "# Keyspace", `db0:keys=${store.values.size}`].join("\r\n"),
+  ],
+};
+
+function follow({ settings }: Store, [host = "", port = ""]: readonly string[]): Reply {
+  settings.delete("slaveof");
+  if (`${host} ${port}`.toLowerCase() === "no one") settings.delete("replicaof");
+  else settings.set("replicaof", `${host} ${port}`);
+  return OK;
+}
+
+function replication(store: Store): readonly string[] {
+  const { followers, linked, offset } = store;
+  const [host, port = ""] = leaderOf(store)?.split(" ") ?? [];
+  return [
+    "# Replication",
+    `role:${host === undefined ? "master" : "slave"}`,
+    ...(host === undefined
+      ? []
+      : [`master_host:${host}`, `master_port:${port}`, `master_link_status:${linked ? "up" : "down"}`]),
+    `connected_slaves:${followers.size}`,
+    ...[...followers].map(
+      ([ip, one], i) => `slave${i}:ip=${ip},port=${one.port},state=online,offset=${offset},lag=0`,
+    ),
+    `master_repl_offset:${offset}`,
+  ];
+}
+
+export function run(store: Store, [name = "", ...args]: readonly string[]): Reply {
+  const [least, command] = own(COMMANDS, name.toLowerCase()) ?? [];
+  if (least === undefined || command === undefined) return { error: `ERR unknown command '${name}'` };
+  if (args.length < least)
+    return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
+  let size = args.join("").length;
+  for (const [key, value] of store.values)
+    size += key.length + String(typeof value === "string" ? value : Object.values(value)).length;
+  if (size > MOST) return { error: "OOM command not allowed when used memory > 'maxmemory'." };
+  return command(store, args);
+}

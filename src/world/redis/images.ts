@@ -1,0 +1,380 @@
+/** redis: its server, its client, and what they say to each other. */
+import { isRecord } from "../../shared/record";
+import { NO_HTTP, plain } from "../kit/answers";
+import { debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
+import { standingIn, versioned } from "../kit/helpers";
+import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
+import { REDIS } from "../kit/log-formats";
+import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { fetchUrl, FileError } from "../kit/shell";
+import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
+
+const PORT = 6379;
+/** The method of requests that are commands: redis does not speak HTTP. */
+const METHOD = "REDIS";
+
+/** `maxmemory 2mb` of a file, and `--maxmemory 2mb` of a command line. */
+function configured(text: string, words: readonly string[]): Map<string, string> {
+  const found = new Map<string, string>();
+  for (const line of text.split("\n")) {
+    const [name = "", ...values] = line.trim().split(/\s+/);
+    if (name !== "" && !name.startsWith("#"))
+      found.set(name.toLowerCase(), values.join(" ").replaceAll('"', ""));
+  }
+  for (const option of ` ${words.join(" ")}`.split(" --").slice(1)) {
+    const [name = "", ...values] = option.split(" ");
+    found.set(name.toLowerCase(), values.join(" "));
+  }
+  return found;
+}
+
+/** What a client sends, as a request to pass on to another server. */
+export const command = (host: string, words: readonly string[], password = "") => ({
+  url: `http://${host}:${PORT}/`,
+  method: METHOD,
+  headers: { authorization: password },
+  body: JSON.stringify(words),
+});
+
+const nobody = (): Pick<Store, "followers" | "listeners"> => ({ followers: new Map(), listeners: new Map() });
+
+function* server(call: Call): Task<number> {
+  const [, first = "", ...rest] = call.words;
+  const file = first.startsWith("-") || first === "" ? undefined : first;
+  const text = file === undefined ? "" : call.files.read(file);
+  if (text === undefined) {
+    call.err(`Fatal error, can't open config file '${file}': No such file or directory\n`);
+    return 1;
+  }
+  const settings = configured(text, file === undefined ? [first, ...rest] : rest);
+  const dump = `${settings.get("dir") ?? call.cwd}/dump.rdb`;
+  const values = load(call, dump);
+  if (values === undefined) {
+    call.err("Wrong signature trying to load DB from file\n");
+    return 1;
+  }
+  const store: Store = { values, settings, changed: false, offset: 0, linked: false, ...nobody() };
+  const save = (): void => {
+    if (!store.changed) return;
+    store.changed = false;
+    try {
+      call.files.write(dump, JSON.stringify([...store.values]));
+    } catch (e) {
+      if (!(e instanceof FileError)) throw e;
+      call.err(`Error opening the RDB file dump.rdb for saving: ${e.message}\n`);
+    }
+  };
+  let isFollowing = false;
+  const follow = (): void => {
+    if (isFollowing || leaderOf(store) === undefined) return;
+    isFollowing = true;
+    const task = function* task(): Task {
+      yield* replicate(call, store);
+      isFollowing = false;
+    };
+    call.process.spawn("replication", task());
+  };
+  const answer = (asked: Asked): Answer => {
+    const { method, request } = asked;
+    forget(store, call.process.now);
+    const words = method === METHOD ? wordsOf((request as { readonly body: unknown }).body) : undefined;
+    if (words === undefined) return NO_HTTP;
+    const said = (reply: Reply): Answer => plain(JSON.stringify(reply));
+    const needed = settings.get("requirepass") ?? "";
+    if (needed !== "" && asked.headers.authorization !== needed)
+      return said({ error: "NOAUTH Authentication required." });
+    const name = words[0]?.toLowerCase() ?? "";
+    const leader = leaderOf(store);
+    if (leader !== undefined && WRITES.has(name))
+      return said({ error: "READONLY You can't write against a read only replica." });
+    if (leader !== undefined && store.linked && READS.has(name))
+      return refreshed(store, leader, () => said(run(store, words)));
+    const reply = replyTo(call, store, asked, words);
+    follow();
+    if (WRITES.has(name)) store.offset += words.join(" ").length;
+    if (settings.get("appendonly") === "yes") save();
+    return said(reply);
+  };
+  const ports = [Number(settings.get("port")) || PORT];
+  const serving = { ports, onlyTcp: true, latency: [100, 300], cpuPerRequest: 50, answer } as const;
+  follow();
+  const onTerm = { kind: "exit", code: 0 } as const;
+  const behaviour = ordinary({ voice: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
+  const code = yield* behave(behaviour, call);
+  save();
+  return code;
+}
+
+/** How often a follower asks (repl-ping-replica-period). */
+const PERIOD = 10 * SECOND;
+
+/** What a text means that anybody may have written; undefined: nothing. */
+function parsed(text: unknown): unknown {
+  try {
+    return JSON.parse(String(text));
+  } catch {
+    return undefined;
+  }
+}
+
+function replyTo(call: Call, store: Store, { ip }: Asked, words: readonly string[]): Reply {
+  const [name = "", port = ""] = words;
+  // Ours, for SUBSCRIBE: a subscriber fetches its messages each second.
+  if (name === "NEWS") {
+    const news = store.listeners.get(ip)?.news ?? [];
+    store.listeners.set(ip, { channel: words[1] ?? "", at: call.process.now, news: [] });
+    return news;
+  }
+  if (name.toLowerCase() !== "psync") return run(store, words);
+  return copyFor(store, { ip, port, now: call.process.now });
+}
+
+/** What a follower is given: how far this is, and all that it knows. */
+function copyFor(
+  { followers, offset, values }: Store,
+  { ip, port, now }: { readonly ip: string; readonly port: string; readonly now: Micros },
+): Reply {
+  followers.set(ip, { port, at: now });
+  return [offset, JSON.stringify([...values])];
+}
+
+/** Followers that have not asked for long are gone. */
+function forget({ followers, listeners }: Store, now: Micros): void {
+  for (const [ip, { at }] of listeners) if (now - at > 3 * SECOND) listeners.delete(ip);
+  for (const [ip, { at }] of followers) if (now - at > 3 * PERIOD) followers.delete(ip);
+}
+
+/** How a follower asks for a copy. */
+const psync = ({ settings }: Store): readonly string[] => ["PSYNC", settings.get("port") ?? String(PORT)];
+
+/** Asks its leader for what that knows, for as long as it has one. */
+function* replicate(call: Call, store: Store): Task {
+  for (;;) {
+    const leader = leaderOf(store);
+    if (leader === undefined) return;
+    const [host = "", port = PORT] = leader.split(" ");
+    const password = store.settings.get("masterauth") ?? "";
+    const [reply] = yield* send(call.process, call, { host, port: Number(port), password }, psync(store));
+    take(store, leader, reply);
+    yield store.linked ? PERIOD : SECOND;
+  }
+}
+
+/** Makes the copy that a leader has sent its own, if it still follows that one. */
+function take(store: Store, leader: string, reply: unknown): void {
+  if (leaderOf(store) !== leader) return;
+  const [offset, text] = isList(reply) ? reply : [];
+  const values = valuesIn(text);
+  store.linked = values !== undefined;
+  if (values === undefined) return;
+  store.values = values;
+  store.offset = Number(offset);
+  store.changed = true;
+}
+
+/**
+ * A follower answers from its own copy, which it brings up to date first: real ones hear of each change at once. Its
+ * leader gives that copy without asking anybody, so servers may follow each other, or themselves.
+ */
+function refreshed(store: Store, leader: string, answer: () => Answer): Answer {
+  const [host = "", port = PORT] = leader.split(" ");
+  const after = (reply: unknown): Answer => {
+    take(store, leader, reply);
+    return answer();
+  };
+  const passes = {
+    ...command(host, psync(store), store.settings.get("masterauth")),
+    url: `http://${host}:${port}/`,
+    timeout: SECOND,
+    read: (body: string) => after(parsed(body)),
+  };
+  return { status: 200, body: "", passes, otherwise: () => after(undefined) };
+}
+
+const isList = (reply: unknown): reply is readonly Reply[] => Array.isArray(reply);
+const isText = (value: unknown): value is string => typeof value === "string";
+const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
+const isHash = (value: unknown): value is Record<string, string> =>
+  isRecord(value) && isTexts(Object.values(value));
+
+function wordsOf(body: unknown): readonly string[] | undefined {
+  const words = parsed(body);
+  return isTexts(words) ? words : undefined;
+}
+
+/** What it knew when it last wrote that down; undefined: the file is none of its own. */
+function load({ files }: Call, path: string): Store["values"] | undefined {
+  return files.isFile(path) ? valuesIn(files.read(path)) : new Map();
+}
+
+function valuesIn(text: unknown): Store["values"] | undefined {
+  const entries = parsed(text);
+  if (!Array.isArray(entries)) return undefined;
+  const values: Store["values"] = new Map();
+  for (const entry of entries as readonly unknown[]) {
+    const [key, value] = Array.isArray(entry) ? (entry as readonly unknown[]) : [];
+    if (!isText(key) || !(isText(value) || isTexts(value) || isHash(value))) return undefined;
+    values.set(key, value);
+  }
+  return values;
+}
+
+/** As the client prints it for people, and for programs. */
+function printed(reply: Reply, tty: boolean): string {
+  if (typeof reply === "string") return tty ? JSON.stringify(reply) : reply;
+  if (typeof reply === "number") return tty ? `(integer) ${reply}` : String(reply);
+  if (reply === null) return tty ? "(nil)" : "";
+  if (isList(reply)) {
+    if (reply.length === 0) return tty ? "(empty array)" : "";
+    return (reply as readonly Reply[])
+      .map((item, i) =>
+        tty ? `${i + 1}) ${printed(item, tty).replaceAll("\n", "\n   ")}` : printed(item, tty),
+      )
+      .join("\n");
+  }
+  const { error, status } = reply as { readonly error?: string; readonly status?: string };
+  return error === undefined ? (status ?? "") : `${tty ? "(error) " : ""}${error}`;
+}
+
+/** What the client was told by options, and the command that follows them. */
+function optionsOf(words: readonly string[]): {
+  host: string;
+  port: number;
+  password: string;
+  rest: readonly string[];
+} {
+  let [host, port, password, at] = ["127.0.0.1", PORT, "", 0];
+  for (; words[at]?.startsWith("-") === true; at++) {
+    const value = words[at + 1] ?? "";
+    if (words[at] === "-h") host = value;
+    else if (words[at] === "-p") port = Number(value);
+    else if (words[at] === "-a") password = value;
+    else if (words[at] !== "-n") continue;
+    at++;
+  }
+  return { host, port, password, rest: words.slice(at) };
+}
+
+/** What a server answers to a program of a pod; undefined: it cannot be reached. */
+export function* askRedis(
+  call: Call,
+  host: string,
+  words: readonly string[],
+  login = { port: PORT, password: "" },
+): Task<Reply | undefined> {
+  const [reply, problem] = yield* send(call.process, call, { host, ...login }, words);
+  return problem === undefined ? reply : undefined;
+}
+
+export function* redisCli(call: Call): Task<number> {
+  const { host, port, password, rest } = optionsOf(call.words.slice(1));
+  const tty = call.isTerminal;
+  const ask = function* (words: readonly string[]): Task<number> {
+    const [reply, problem] = yield* send(call.process, call, { host, port, password }, words);
+    if (problem === undefined) call.out(`${printed(reply, tty)}\n`);
+    else call.err(`${problem}\n`);
+    return problem === undefined ? 0 : 1;
+  };
+  if (rest.length > 0) return yield* ask(rest);
+  for (;;) {
+    if (tty) call.out(`${host}:${port}> `);
+    const line = yield* call.input.line();
+    if (line === undefined || /^\s*(?:exit|quit)\s*$/i.test(line)) return 0;
+    const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? "");
+    if (words.length > 0) yield* ask(words);
+  }
+}
+
+/** The first byte of an answer in HTTP is none that redis begins with. */
+const NO_REDIS = 'Error: Protocol error, got "H" as reply type byte';
+
+function* send(
+  process: Process,
+  call: Call,
+  { host, port, password }: { readonly host: string; readonly port: number; readonly password: string },
+  words: readonly string[],
+): Task<readonly [reply: Reply, problem?: string]> {
+  const names = namesOf(call);
+  const { method, headers, body } = command(host, words, password);
+  const url = { scheme: "http", host, port, path: "/" } as const;
+  const outcome = yield* fetchUrl(process, { url, method, headers, body }, { names, timeout: 10 * SECOND });
+  if (outcome.ok && outcome.status === 200) {
+    const reply = parsed(outcome.body);
+    return reply === undefined ? [null, NO_REDIS] : [reply as Reply];
+  }
+  const unknown = !outcome.ok && outcome.failure === "unknown-host";
+  const why = unknown ? "Name or service not known" : "Connection refused";
+  return [null, `Could not connect to Redis at ${host}:${port}: ${why}`];
+}
+
+/** Whatever it is called with that is an option, or a file, is the server's. */
+const entrypoint: Executable = function* (call) {
+  const [, first = "", ...rest] = call.words;
+  const isServers = first.startsWith("-") || first.endsWith(".conf");
+  return yield* call.run(isServers ? ["redis-server", first, ...rest] : [first, ...rest]);
+};
+
+/** Bitnami's image wants a password, or to be told that there is none. */
+const guarded: Executable = function* (call) {
+  const password = call.variables.get("REDIS_PASSWORD") ?? "";
+  if (password !== "" || /^(?:yes|true|1)$/i.test(call.variables.get("ALLOW_EMPTY_PASSWORD") ?? ""))
+    return yield* call.run(["redis-server", ...(password === "" ? [] : ["--requirepass", password])]);
+  call.err(
+    "ERROR ==> REDIS_PASSWORD is empty or not set. Set ALLOW_EMPTY_PASSWORD=yes to start without one.\n",
+  );
+  return 1;
+};
+
+const NEWEST = "8.4.0";
+
+const REDIS_IMAGE = {
+  base: [debian],
+  size: 22 * MIB,
+  tools: "debian",
+  folder: "/data",
+  entrypoint: ["docker-entrypoint.sh"],
+  cmd: ["redis-server"],
+  title: "redis-server *:6379",
+  programs: {
+    "docker-entrypoint.sh": entrypoint,
+    ...standingIn("redis-benchmark redis-check-aof redis-check-rdb redis-sentinel"),
+    ...versioned(
+      { "redis-server": server, "redis-cli": redisCli },
+      NEWEST,
+      (name, version) => (name === "redis-cli" ? `${name} ${version}` : `Redis server v=${version} bits=64`),
+      /^(?:--version|-v)$/,
+    ),
+  },
+} as const;
+
+export const IMAGES: readonly Entry[] = [
+  {
+    ...REDIS_IMAGE,
+    version: { variable: "REDIS_VERSION", newest: NEWEST },
+    names: "redis valkey",
+    tags: "2.6-8 3.0-2 4.0 5.0 6.0-2 7.0-4 8.0-10 9.0",
+  },
+  { ...REDIS_IMAGE, names: "registry.k8s.io/redis kubernetes/redis", tags: "*" },
+  {
+    ...REDIS_IMAGE,
+    names: "mcr.microsoft.com/oss/bitnami/redis",
+    tags: "*",
+    cmd: ["run.sh"],
+    programs: { ...REDIS_IMAGE.programs, "run.sh": guarded },
+  },
+  {
+    ...REDIS_IMAGE,
+    names:
+      "gcr.io/google-samples/gb-redis-follower us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower",
+    tags: "=v1 v2",
+    cmd: ["redis-server", "--replicaof", "redis-leader", "6379"],
+  },
+  {
+    ...REDIS_IMAGE,
+    names: "gcr.io/google-samples/gb-redisslave registry.k8s.io/redis-slave",
+    tags: "=v1 v2 v3",
+    cmd: ["redis-server", "--replicaof", "redis-master", "6379"],
+  },
+];
+
+export const IN_UNKNOWN_IMAGES: InUnknownImages = { programs: { "redis-cli": redisCli } };

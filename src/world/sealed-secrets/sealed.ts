@@ -1,0 +1,44 @@
+/** Values as kubeseal seals them: they open for one key and one name alone. Real in form only, as all keys here. */
+import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
+import { textIn } from "../../shared/record";
+import { sha256 } from "../../shared/sha256";
+import { decodeBytes, encodeBytes } from "../kit/api";
+
+export const SEALED = "sealedsecrets.bitnami.com";
+/** With zeros before it, a value is as long as a sealed one, and tells whether it was opened rightly. */
+const HEAD = 96;
+
+/** What a value is bound to, by the metadata of its object. */
+function labelOf(metadata: {
+  readonly name?: string;
+  readonly namespace?: string;
+  readonly annotations?: unknown;
+}): string {
+  const isWide = (scope: string): boolean =>
+    textIn(metadata.annotations, `${SEALED}/${scope}-wide`) === "true";
+  if (isWide("cluster")) return "";
+  return isWide("namespace") ? `${metadata.namespace}` : `${metadata.namespace}/${metadata.name}`;
+}
+
+function mixed(bytes: Uint8Array, certificate: string, metadata: Parameters<typeof labelOf>[0]): Uint8Array {
+  let block = sha256(bytesOfText(certificate.trim() + labelOf(metadata)));
+  return bytes.map((byte, i) => {
+    if (i % 32 === 0) block = sha256(bytesOfText(block));
+    return byte ^ Number.parseInt(block.slice((i % 32) * 2, (i % 32) * 2 + 2), 16);
+  });
+}
+
+export const seal = (text: string, certificate: string, metadata: Parameters<typeof labelOf>[0]): string =>
+  `AgBy${encodeBytes([...mixed(bytesOfText("\0".repeat(HEAD) + text), certificate, metadata)])}`;
+
+/** @returns undefined: it was sealed for another key, or another name */
+export function unseal(
+  sealed: string,
+  certificate: string,
+  metadata: Parameters<typeof labelOf>[0],
+): string | undefined {
+  const bytes = mixed(Uint8Array.from(decodeBytes(sealed.slice(4)) ?? []), certificate, metadata);
+  return bytes.length >= HEAD && bytes.subarray(0, HEAD).every((byte) => byte === 0)
+    ? textOfBytes(bytes.subarray(HEAD))
+    : undefined;
+}

@@ -1,0 +1,118 @@
+/** kubeseal: makes a SealedSecret of a Secret, with the certificate of the cluster's controller. */
+import { resolvePath } from "../../shared/path";
+import { at, isRecord, textIn } from "../../shared/record";
+import { encodeBase64 } from "../kit/api";
+import type { Task } from "../kit/kernel";
+import { archiveAtGitHub, type Release } from "../kit/releases";
+import {
+  goOptions,
+  programs,
+  quotedForShell,
+  readNamed,
+  type Options,
+  type ShellIo,
+  type Tool,
+} from "../kit/shell";
+import { seal, SEALED } from "./sealed";
+
+const LONG = {
+  format: "o",
+  "secret-file": "f",
+  "sealed-secret-file": "w",
+  name: "m",
+  namespace: "n",
+  cert: "c",
+  scope: "s",
+  "controller-name": "C",
+  "controller-namespace": "N",
+  "fetch-cert": "F",
+  version: "V",
+};
+
+const SCOPES = ["strict", "namespace-wide", "cluster-wide"];
+
+function failed(io: ShellIo, why: string): number {
+  io.err(`error: ${why}\n`);
+  return 1;
+}
+
+/** @returns undefined once it is said why there is none */
+function* certificateOf(io: ShellIo, given: Options): Task<string | undefined> {
+  const file = given.value("c");
+  if (file !== undefined) return readNamed(io, file);
+  const [name, namespace] = [
+    given.value("C") ?? "sealed-secrets-controller",
+    given.value("N") ?? "kube-system",
+  ];
+  const path = `/api/v1/namespaces/${namespace}/services/${name}:http/proxy/v1/cert.pem`;
+  const said = yield* io.output(`kubectl get --raw ${quotedForShell(path)} 2>&1`);
+  if (said.startsWith("-----BEGIN")) return said;
+  const why = said.trim().replace(/^Error from server[^:]*: /, "");
+  const advice =
+    "Please, use the flag --controller-name and --controller-namespace to set up the name and namespace";
+  failed(io, `cannot get sealed secret service: ${why}.\n${advice} of the sealed secrets controller`);
+  return undefined;
+}
+
+export function* kubeseal(io: ShellIo): Task<number> {
+  const given = goOptions(io.args, { flags: "FV", values: "ofwmncsCN", long: LONG });
+  if (given.problem !== undefined) return failed(io, given.problem);
+  if (given.has("V")) {
+    io.out("kubeseal version: 0.33.1\n");
+    return 0;
+  }
+  const [from, to, scope = "strict"] = ["f", "w", "s"].map((flag) => given.value(flag));
+  if (!SCOPES.includes(scope))
+    return failed(io, `invalid argument "${scope}" for "--scope" flag: must be one of: ${SCOPES.join(", ")}`);
+  const certificate = yield* certificateOf(io, given);
+  if (certificate === undefined) return 1;
+  if (!certificate.includes("-----BEGIN CERTIFICATE-----"))
+    return failed(io, "data does not contain any valid RSA or ECDSA certificates");
+  if (given.has("F")) {
+    io.out(certificate);
+    return 0;
+  }
+  const { yaml } = programs.get();
+  const text = from === undefined ? yield* io.input.rest() : readNamed(io, from);
+  if (text === undefined) return 1;
+  const read = yaml.read(text);
+  const secret = read.ok ? read.value : undefined;
+  if (textIn(secret, "kind") !== "Secret")
+    return failed(io, "no secrets found. Ensure the input is valid and UTF-8 encoded");
+  const own = at(secret, "metadata");
+  const namespace =
+    textIn(own, "namespace") ||
+    (given.value("n") ??
+      ((yield* io.output("kubectl config view --minify -o jsonpath='{..namespace}'")) || "default"));
+  const metadata = {
+    name: given.value("m") ?? textIn(own, "name"),
+    namespace,
+    ...(scope !== "strict" && { annotations: { [`${SEALED}/${scope}`]: "true" } }),
+  };
+  const values = (field: string, code: (value: string) => string): [string, string][] => {
+    const all = at(secret, field);
+    return Object.keys(isRecord(all) ? all : {}).map((key) => [
+      key,
+      seal(code(textIn(all, key)), certificate, metadata),
+    ]);
+  };
+  const encryptedData = Object.fromEntries([
+    ...values("data", String),
+    ...values("stringData", encodeBase64),
+  ]);
+  const template = { metadata: { ...metadata, labels: at(own, "labels") }, type: at(secret, "type") };
+  const json = JSON.stringify(
+    { kind: "SealedSecret", apiVersion: "bitnami.com/v1alpha1", metadata, spec: { template, encryptedData } },
+    undefined,
+    2,
+  );
+  const isYaml = given.value("o") === "yaml" || /\.ya?ml$/.test(to ?? "");
+  const written = isYaml ? `---\n${yaml.write(JSON.parse(json))}` : `${json}\n`;
+  if (to === undefined) io.out(written);
+  else io.files.write(resolvePath(io.cwd, to), written);
+  return 0;
+}
+
+export const TOOLS: Readonly<Record<string, Tool>> = { kubeseal: { run: kubeseal } };
+
+export const RELEASES: readonly Release[] = [archiveAtGitHub("kubeseal")];

@@ -1,0 +1,95 @@
+/** Percona XtraBackup, and what carries its backups from one pod to another: a stream of files over a port. */
+import { own } from "../../shared/own";
+import { readJson } from "../../shared/read-json";
+import { isRecord } from "../../shared/record";
+import { plain } from "../kit/answers";
+import { debian, type Entry } from "../kit/entry";
+import { SECOND } from "../kit/kernel";
+import { MIB, namesOf, type Executable } from "../kit/runtime";
+import { fetchUrl, options } from "../kit/shell";
+import { mysql } from "./mysql";
+import { copyOf, sourceOf } from "./replication";
+
+const DATA = "/var/lib/mysql";
+const BEGIN = "MASTER_LOG_FILE='mysql-bin.000003', MASTER_LOG_POS=154";
+
+/** `--backup` writes all files to its output, `--prepare` makes them fit to be used. */
+const xtrabackup: Executable = function* (call) {
+  yield SECOND;
+  if (call.words.includes("--backup")) {
+    const files = copyOf(call.files, DATA);
+    files["xtrabackup_binlog_info"] = "mysql-bin.000003\t154\n";
+    // Who copies a copy goes on with whom that one copies.
+    if (sourceOf(call.files, DATA) !== undefined)
+      files["xtrabackup_slave_info"] = `CHANGE MASTER TO ${BEGIN};\n`;
+    call.out(`${JSON.stringify(files)}\n`);
+  }
+  call.err("completed OK!\n");
+  return 0;
+};
+
+/** `xbstream -x -C FOLDER`: lays the files of a stream there. */
+const xbstream: Executable = function* ({ words, files, input, err }) {
+  const folder = options(words.slice(1), { flags: "xcv", values: "C" }).value("C") ?? DATA;
+  const given = readJson((yield* input.line()) ?? "");
+  if (!isRecord(given)) {
+    err("xbstream: unexpected end of file\n");
+    return 1;
+  }
+  for (const [path, text] of Object.entries(given)) files.write(`${folder}/${path}`, String(text));
+  return 0;
+};
+
+const SPOKEN = "/tmp/ncat";
+
+/** `ncat HOST PORT` shows what is said there; `ncat --listen PORT -c COMMAND` says what a command writes. */
+const ncat: Executable = function* (call) {
+  const { process, words, files } = call;
+  const long = {
+    listen: "l",
+    "keep-open": "k",
+    "send-only": "s",
+    "recv-only": "r",
+    "max-conns": "m",
+    "sh-exec": "c",
+  };
+  const given = options(words.slice(1), { flags: "lksrv", values: "mcpw", long });
+  const port = Number(given.rest.at(-1));
+  const command = given.value("c");
+  if (given.has("l") && command !== undefined) {
+    process.listen(port, (exchange) => {
+      process.spawn(
+        "ncat",
+        (function* say() {
+          yield* call.run(["sh", "-c", `${command} > ${SPOKEN}`]);
+          exchange.respond({ ...plain(files.read(SPOKEN) ?? ""), headers: {} });
+        })(),
+      );
+    });
+    for (;;) yield 3600 * SECOND;
+  }
+  const [host = ""] = given.rest;
+  const names = namesOf(call);
+  const url = { scheme: "http", host, port, path: "/" } as const;
+  const outcome = yield* fetchUrl(process, { url }, { names, timeout: 60 * SECOND });
+  if (!outcome.ok) {
+    const why =
+      own({ "unknown-host": "Name or service not known." }, outcome.failure) ?? "Connection refused.";
+    call.err(`Ncat: ${why}\n`);
+    return 1;
+  }
+  call.out(outcome.body);
+  return 0;
+};
+
+export const BACKUPS: readonly Entry[] = [
+  {
+    names: "gcr.io/google-samples/xtrabackup percona/percona-xtrabackup",
+    tags: "any",
+    base: [debian],
+    size: 90 * MIB,
+    tools: "debian",
+    cmd: ["bash"],
+    programs: { xtrabackup, xbstream, ncat, mysql: mysql(false) },
+  },
+];

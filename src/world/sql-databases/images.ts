@@ -1,0 +1,207 @@
+/** MySQL, MariaDB and PostgreSQL. */
+import { database, type Database } from "../kit/database";
+import type { Entry, InUnknownImages } from "../kit/entry";
+import { SECOND } from "../kit/kernel";
+import { timestamp } from "../kit/log-formats";
+import { isOpen } from "../kit/probes";
+import { NEWEST, type Call, type Executable, type Voice } from "../kit/runtime";
+import { BACKUPS } from "./backup";
+import { baseBackup, layOut } from "./base-backup";
+import { mysqldump, POSTGRES_DUMPS } from "./dump";
+import { mysql, MYSQL, noMysql } from "./mysql";
+import { POSTGRES, POSTGRES_WRAPPERS, psql } from "./psql";
+import { sourceOf } from "./replication";
+import { answerSql, dataOf, firstData, type Product } from "./server";
+
+/** `-h HOST`, `-hHOST` or `--host=HOST`. */
+function hostOf(words: readonly string[], usual: string): string {
+  for (const [i, word] of words.entries()) {
+    if (word === "-h" || word === "--host") return words[i + 1] ?? usual;
+    const given = /^(?:-h|--host=)(.+)$/.exec(word)?.[1];
+    if (given !== undefined) return given;
+  }
+  return usual;
+}
+
+/** A client that finds out whether its server is there, and says so in its own words. */
+const client = (
+  port: number,
+  yes: (host: string) => string,
+  no: (host: string) => string,
+  code: number,
+): Executable =>
+  function* (call) {
+    const host = hostOf(call.words, "localhost");
+    const isThere = yield* isOpen(call, host, port);
+    if (isThere) call.out(yes(host));
+    else call.err(no(host));
+    return isThere ? 0 : code;
+  };
+
+const mysqlAdmin = client(
+  MYSQL,
+  () => "mysqld is alive\n",
+  (host) =>
+    `mysqladmin: connect to server at '${host}' failed\nerror: '${noMysql(host)
+      .replace(/^ERROR \d+ \(\w+\): /, "")
+      .trimEnd()}'\n`,
+  1,
+);
+
+/** What MariaDB's image has for probes: it says nothing. */
+const healthcheck: Executable = function* (call) {
+  return (yield* isOpen(call, "localhost", MYSQL)) ? 0 : 1;
+};
+
+const uninitialized = (variables: readonly string[]) => (call: Call) =>
+  `${timestamp(call.process.now)} [ERROR] [Entrypoint]: Database is uninitialized ` +
+  "and password option is not specified\n" +
+  `    You need to specify one of the following as an environment variable:\n` +
+  variables.map((name) => `    - ${name}\n`).join("");
+
+const MYSQL_VARIABLES = ["MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"];
+const MARIADB_VARIABLES = [
+  "MARIADB_ROOT_PASSWORD",
+  "MARIADB_ROOT_PASSWORD_HASH",
+  "MARIADB_ALLOW_EMPTY_ROOT_PASSWORD",
+  "MARIADB_RANDOM_ROOT_PASSWORD",
+];
+
+const mysqlVoice: Voice = {
+  start: ({ process }) => [
+    `${timestamp(process.now)} 0 [System] [MY-010931] [Server] /usr/sbin/mysqld: ready for connections.`,
+  ],
+  stop: (at) => [`${timestamp(at)} 0 [System] [MY-010910] [Server] /usr/sbin/mysqld: Shutdown complete`],
+};
+
+const NO_PASSWORD =
+  "Error: Database is uninitialized and superuser password is not specified.\n" +
+  "       You must specify POSTGRES_PASSWORD to a non-empty value for the\n" +
+  '       superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".\n\n' +
+  '       You may also use "POSTGRES_HOST_AUTH_METHOD=trust" to allow all\n' +
+  "       connections without a password. This is *not* recommended.\n\n" +
+  '       See PostgreSQL documentation about "trust":\n' +
+  "       https://www.postgresql.org/docs/current/auth-trust.html\n";
+
+const READY = "database system is ready to accept";
+const STANDBY = [
+  "entering standby mode",
+  `${READY} read-only connections`,
+  "started streaming WAL from primary at 0/3000000 on timeline 1",
+];
+
+/** The user that an image has for its server. */
+const accountOf = (name: string): Readonly<Record<string, string>> => ({
+  "/etc/passwd": `root:x:0:0:root:/root:/bin/bash\n${name}:x:999:999::/var/lib/${name}:/bin/bash\n`,
+  "/etc/group": `root:x:0:\n${name}:x:999:\n`,
+});
+
+const socket = (host: string): string => (host === "localhost" ? "/var/run/postgresql" : host);
+
+const speaking = (product: Product): Partial<Database> => ({
+  onlyTcp: true,
+  runScripts: (call) => firstData(call, product),
+  answer: answerSql(product),
+});
+
+export const IMAGES: readonly Entry[] = [
+  database({
+    names: "mysql",
+    tags: "5.5-7 8.0-4 9.0-9",
+    size: 200,
+    memory: 380,
+    ports: [MYSQL],
+    program: "mysqld",
+    startup: 3 * SECOND,
+    mark: () => "/var/lib/mysql/ibdata1",
+    needs: { variables: MYSQL_VARIABLES, complaint: uninitialized(MYSQL_VARIABLES) },
+    voice: mysqlVoice,
+    ...speaking("mysql"),
+    version: [
+      NEWEST.mysql,
+      (name, version) => `${name}  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)`,
+    ],
+    others: "mysqlcheck mysqlimport mysqlpump mysqlsh mysqlshow mysqlslap mysql_upgrade",
+    image: { files: accountOf("mysql") },
+    clients: { mysql: mysql(false), mysqladmin: mysqlAdmin, mysqldump: mysqldump(false) },
+  }),
+  database({
+    names: "mariadb",
+    tags: "5.5 10.0-11 11.0-8 12.0-3 13.0-1",
+    size: 120,
+    memory: 100,
+    ports: [MYSQL],
+    program: "mariadbd",
+    startup: 2 * SECOND,
+    mark: () => "/var/lib/mysql/ibdata1",
+    needs: {
+      variables: [...MARIADB_VARIABLES, ...MYSQL_VARIABLES],
+      complaint: uninitialized(MARIADB_VARIABLES),
+    },
+    voice: mysqlVoice,
+    ...speaking("mariadb"),
+    aliases: ["mysqld"],
+    version: [
+      NEWEST.mariadb,
+      (name, version) => `${name} from ${version}-MariaDB for debian-linux-gnu (x86_64)`,
+    ],
+    others:
+      "mariadb-backup mariabackup mariadb-check mariadb-import mariadb-install-db mariadb-upgrade mysql_upgrade",
+    image: { files: accountOf("mysql") },
+    clients: {
+      mysql: mysql(true),
+      mariadb: mysql(true),
+      "healthcheck.sh": healthcheck,
+      mysqladmin: mysqlAdmin,
+      "mariadb-admin": mysqlAdmin,
+      mysqldump: mysqldump(true),
+      "mariadb-dump": mysqldump(true),
+    },
+  }),
+  database({
+    names: "postgres",
+    tags: "9.0-6 10.0-23 11.0-22 12.0-22 13.0-23 14.0-24 15.0-20 16.0-16 17.0-12 18.0-8 19.0-2",
+    size: 150,
+    memory: 40,
+    ports: [POSTGRES],
+    program: "postgres",
+    startup: 1 * SECOND,
+    mark: (call) => `${dataOf(call, "postgres")}/PG_VERSION`,
+    first: (call) => layOut(call.files, dataOf(call, "postgres")),
+    // Also those that are made of Alpine Linux have bash.
+    image: {
+      more: ["bash", "su"],
+      env: { PGDATA: "/var/lib/postgresql/data" },
+      home: "/var/lib/postgresql/data",
+      files: accountOf("postgres"),
+    },
+    needs: { variables: ["POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"], complaint: () => NO_PASSWORD },
+    ...speaking("postgres"),
+    version: [NEWEST.postgres, (name, version) => `${name} (PostgreSQL) ${version}`],
+    others: "initdb pg_controldata pg_ctl pg_rewind pg_upgrade pgbench reindexdb vacuumdb",
+    voice: {
+      start: (call) =>
+        (sourceOf(call.files, dataOf(call, "postgres"))?.runs === true
+          ? STANDBY
+          : [`${READY} connections`]
+        ).map((line) => `${timestamp(call.process.now)} [1] LOG:  ${line}`),
+      stop: (at) => [`${timestamp(at)} [1] LOG:  database system is shut down`],
+    },
+    clients: {
+      pg_isready: client(
+        POSTGRES,
+        (host) => `${socket(host)}:${POSTGRES} - accepting connections\n`,
+        (host) => `${socket(host)}:${POSTGRES} - no response\n`,
+        2,
+      ),
+      psql,
+      pg_basebackup: baseBackup,
+      ...POSTGRES_DUMPS,
+      ...POSTGRES_WRAPPERS,
+    },
+  }),
+
+  ...BACKUPS,
+];
+
+export const IN_UNKNOWN_IMAGES: InUnknownImages = { programs: { mysql: mysql(false), psql } };

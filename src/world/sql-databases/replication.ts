@@ -1,0 +1,132 @@
+/**
+ * SQL servers that copy another. Upstream sends each change on as it is written; here a copy asks for what there
+ * is when somebody reads from it, to the same effect.
+ */
+import { readJson } from "../../shared/read-json";
+import { isRecord, textIn } from "../../shared/record";
+import type { Call } from "../kit/runtime";
+import type { Folders } from "../kit/shell";
+import type { Reply } from "./place";
+
+/** Where a server notes whom it copies. */
+const NOTE = "replication.json";
+const SETTINGS = "/etc/mysql/conf.d";
+
+/** What the settings of a server say, its command line first. */
+export function settingsOf({ words, files }: Pick<Call, "words" | "files">): string {
+  const texts = (files.list(SETTINGS) ?? []).map((name) => files.read(`${SETTINGS}/${name}`) ?? "");
+  return [...words, ...texts].join("\n");
+}
+
+export interface Source {
+  readonly host: string;
+  readonly user: string;
+  readonly password: string;
+  /** It was told to begin. */
+  readonly runs: boolean;
+}
+
+/** Whom the server of a folder copies. */
+export function sourceOf(files: Folders, folder: string): Source | undefined {
+  const kept = readJson(files.read(`${folder}/${NOTE}`) ?? "");
+  if (!isRecord(kept)) return undefined;
+  const [host = "", user = "", password = ""] = ["host", "user", "password"].map((key) => textIn(kept, key));
+  return { host, user, password, runs: kept["runs"] === true };
+}
+
+export function noteSource(files: Folders, folder: string, source: Source): void {
+  files.write(`${folder}/${NOTE}`, JSON.stringify(source));
+}
+
+/** All files of a server's data, but for what is its own. */
+export function copyOf(files: Folders, folder: string): Record<string, string> {
+  const made: Record<string, string> = {};
+  const look = (path: string): void => {
+    for (const name of files.list(`${folder}/${path}`) ?? []) {
+      if (name.endsWith("/")) look(`${path}${name}`);
+      else if (name !== NOTE) made[`${path}${name}`] = files.read(`${folder}/${path}${name}`) ?? "";
+    }
+  };
+  look("");
+  return made;
+}
+
+const TABLES = /\.table$/;
+
+/** Takes over what another has; tables that it has no more go, too. */
+export function takeCopy(files: Folders, folder: string, text: string): void {
+  const given = readJson(text);
+  if (!isRecord(given) || given["refused"] === true) return;
+  for (const path of Object.keys(copyOf(files, folder)))
+    if (TABLES.test(path) && given[path] === undefined) files.remove(`${folder}/${path}`);
+  for (const [path, content] of Object.entries(given))
+    if (typeof content === "string" && files.read(`${folder}/${path}`) !== content)
+      files.write(`${folder}/${path}`, content);
+}
+
+const WRITES = /^\s*(?:insert|update|delete|replace|create|drop|alter|truncate)\b/i;
+const READ_ONLY = /^\s*super[-_]read[-_]only\b(?!\s*=\s*(?:0|off))/im;
+
+/** What a standby of PostgreSQL says: it takes no writes until it is promoted. undefined: what any server says. */
+export function standBy({ files }: Call, folder: string, statement: string): Reply | undefined {
+  const source = sourceOf(files, folder);
+  if (source?.runs !== true) return undefined;
+  if (/^\s*select\s+pg_promote\s*\(/i.test(statement)) {
+    noteSource(files, folder, { ...source, runs: false });
+    return { columns: ["pg_promote"], rows: [["t"]] };
+  }
+  const [, what = ""] = /^\s*((?:create|drop|alter)\s+\w+|\w+)/i.exec(statement) ?? [];
+  const error = `cannot execute ${what.toUpperCase()} in a read-only transaction`;
+  return WRITES.test(statement) ? { error } : undefined;
+}
+
+/** What a server of MySQL does about copying; undefined: the statement is about something else. */
+export function replicate(call: Call, folder: string, statement: string): Reply | undefined {
+  const { files } = call;
+  const known = sourceOf(files, folder);
+  const note = (source: Source): Reply => {
+    noteSource(files, folder, source);
+    return { changed: 0 };
+  };
+  if (/^\s*change\s+(?:master|replication\s+source)\s+to\b/i.test(statement)) {
+    const said = (what: string): string | undefined =>
+      new RegExp(`(?:master|source)_${what}\\s*=\\s*'([^']*)'`, "i").exec(statement)?.[1];
+    const { host = "", user = "", password = "" } = known ?? {};
+    return note({
+      host: said("host") ?? host,
+      user: said("user") ?? user,
+      password: said("password") ?? password,
+      runs: false,
+    });
+  }
+  const [, order] = /^\s*(start|stop|reset)\s+(?:slave|replica)\b/i.exec(statement) ?? [];
+  if (order !== undefined) {
+    if (known === undefined)
+      return {
+        error:
+          "1200 (HY000): The server is not configured as slave; fix in config file or with CHANGE MASTER TO",
+      };
+    return note({ ...known, runs: order.toLowerCase() === "start" });
+  }
+  if (/^\s*show\s+(?:slave|replica)\s+status\b/i.test(statement)) return statusOf(known);
+  if (WRITES.test(statement) && READ_ONLY.test(settingsOf(call))) {
+    const option = "The MySQL server is running with the --super-read-only option";
+    return { error: `1290 (HY000): ${option} so it cannot execute this statement` };
+  }
+  return undefined;
+}
+
+function statusOf(source: Source | undefined): Reply {
+  if (source === undefined) return { columns: [], rows: [] };
+  const runs = source.runs ? "Yes" : "No";
+  const facts: Readonly<Record<string, string>> = {
+    Slave_IO_State: source.runs ? "Waiting for master to send event" : "",
+    Master_Host: source.host,
+    Master_User: source.user,
+    Master_Port: "3306",
+    Slave_IO_Running: runs,
+    Slave_SQL_Running: runs,
+    Seconds_Behind_Master: "0",
+  };
+  return { columns: Object.keys(facts), rows: [Object.values(facts)] };
+}

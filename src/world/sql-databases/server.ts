@@ -1,0 +1,258 @@
+/** What a SQL server does beside statements: who may ask, what is there at first, what it knows of itself. */
+import { readJson } from "../../shared/read-json";
+import { isRecord, recordsIn, textIn } from "../../shared/record";
+import { NO_HTTP, plain } from "../kit/answers";
+import { formatTime } from "../kit/api";
+import { SECOND, type Process, type Task } from "../kit/kernel";
+import { NEWEST, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { FileError } from "../kit/shell";
+import { administer, mayUse, type Account } from "./accounts";
+import type { Value } from "./expression";
+import type { Reply } from "./place";
+import { statementsIn } from "./reader";
+import { copyOf, replicate, settingsOf, sourceOf, standBy, takeCopy } from "./replication";
+import { run } from "./statements";
+import { Tables } from "./tables";
+import { SqlError } from "./trouble";
+
+export type Product = "mysql" | "mariadb" | "postgres";
+
+/** The method of requests that are statements: SQL servers do not speak HTTP. */
+export const METHOD = "SQL";
+
+export const dataOf = ({ variables }: Call, product: Product): string =>
+  product === "postgres" ? (variables.get("PGDATA") ?? "/var/lib/postgresql/data") : "/var/lib/mysql";
+
+const tablesOf = (call: Call, product: Product): Tables =>
+  new Tables(call.files, dataOf(call, product) + (product === "postgres" ? "/base" : ""));
+
+/** A setting of the image: a variable, or a file that one names. */
+function setting({ variables, files }: Call, product: Product, name: string): string | undefined {
+  const prefixes = { mysql: ["MYSQL"], mariadb: ["MARIADB", "MYSQL"], postgres: ["POSTGRES"] }[product];
+  for (const prefix of prefixes) {
+    const file = variables.get(`${prefix}_${name}_FILE`);
+    const value = file === undefined ? variables.get(`${prefix}_${name}`) : files.read(file)?.trim();
+    if (value !== undefined && value !== "") return value;
+  }
+  return undefined;
+}
+
+const LOWER = "abcdefghijklmnopqrstuvwxyz";
+
+function accountsFrom(call: Call, product: Product): readonly Account[] {
+  const given = (name: string): string | undefined => setting(call, product, name);
+  const password = given("PASSWORD") ?? "";
+  if (product === "postgres") return [{ name: given("USER") ?? "postgres", password, only: "" }];
+  const user = given("USER");
+  let root = given("ROOT_PASSWORD");
+  if (root === undefined && given("RANDOM_ROOT_PASSWORD") !== undefined) {
+    const rng = call.process.kernel.rng("passwords");
+    root = Array.from({ length: 32 }, () => LOWER.charAt(rng.below(LOWER.length))).join("");
+    call.out(`[Note] [Entrypoint]: GENERATED ROOT PASSWORD: ${root}\n`);
+  }
+  const others = user === undefined ? [] : [{ name: user, password, only: given("DATABASE") ?? "" }];
+  return [{ name: "root", password: root ?? "", only: "" }, ...others];
+}
+
+const accountFile = (call: Call, product: Product): string => `${dataOf(call, product)}/accounts.json`;
+
+/** Who was named when the data was made: what the pod says later changes nothing. */
+function accountsOf(call: Call, product: Product): readonly Account[] {
+  const kept = readJson(call.files.read(accountFile(call, product)) ?? "");
+  if (kept === undefined) return accountsFrom(call, product);
+  return recordsIn(kept).map((one) => {
+    const [name = "", password = "", only = ""] = ["name", "password", "only"].map((key) => textIn(one, key));
+    return { name, password, only };
+  });
+}
+
+const SCRIPTS = "/docker-entrypoint-initdb.d";
+
+/** While a server is set up, it answers the scripts that do so, and nobody else. */
+export const beingSetUp = new WeakMap<Process, (wish: unknown) => Reply>();
+
+/** Makes what is there at first: accounts, a database, and what scripts make; false: one of these fails. */
+export function* firstData(call: Call, product: Product): Task<boolean> {
+  const accounts = accountsFrom(call, product);
+  const user = accounts[0]?.name ?? "";
+  call.files.write(accountFile(call, product), JSON.stringify(accounts));
+  const isPostgres = product === "postgres";
+  let database = setting(call, product, isPostgres ? "DB" : "DATABASE") ?? (isPostgres ? user : "");
+  const settings = isPostgres ? [`POSTGRES_USER=${user}`, `POSTGRES_DB=${database}`] : [];
+  const does = (at: Pick<Wish, "database" | "statement">, line: number): boolean => {
+    const reply = attempt(product, () => carryOut(call, product, { user, ip: "localhost", ...at }));
+    database = reply.database ?? database;
+    if (reply.error !== undefined) call.err(`ERROR ${reply.error.replace(":", ` at line ${line}:`)}\n`);
+    return reply.error === undefined;
+  };
+  const quote = isPostgres ? '"' : "`";
+  for (const name of new Set([database, isPostgres ? "postgres" : ""]))
+    if (name !== "" && !does({ database: "", statement: `CREATE DATABASE ${quote}${name}${quote}` }, 1))
+      return false;
+  for (const file of (call.files.list(SCRIPTS) ?? []).filter((name) => /\.(?:sql|sh)$/.test(name))) {
+    const path = `${SCRIPTS}/${file}`;
+    call.out(`/usr/local/bin/docker-entrypoint.sh: running ${path}\n`);
+    if (file.endsWith(".sh")) {
+      beingSetUp.set(call.process, (wish) => replyTo(call, product, wish, "localhost"));
+      const code = yield* call.run(["env", ...settings, "bash", "-e", path]);
+      beingSetUp.delete(call.process);
+      if (code !== 0) return false;
+    } else {
+      const { whole } = statementsIn(`${call.files.read(path) ?? ""};`);
+      if (!whole.every(({ text, line }) => does({ database, statement: text }, line))) return false;
+    }
+  }
+  return true;
+}
+
+interface Wish {
+  readonly user: string;
+  readonly database: string;
+  readonly statement: string;
+  readonly ip: string;
+}
+
+/** The number that tells servers apart which copy each other: of the command line, or of a file. */
+const serverId = (call: Call): number => Number(/server[-_]id\s*=\s*(\d+)/.exec(settingsOf(call))?.[1] ?? 1);
+
+function constants(
+  call: Call,
+  product: Product,
+  { user, database, ip }: Wish,
+): Readonly<Record<string, Value>> {
+  const time = formatTime(call.process.now).slice(0, 19).replace("T", " ");
+  const now = product === "postgres" ? `${time}+00` : time;
+  const date = time.slice(0, 10);
+  const both = {
+    null: null,
+    true: true,
+    false: false,
+    "now()": now,
+    current_timestamp: now,
+    current_date: date,
+  };
+  if (product === "postgres") {
+    const version = `PostgreSQL ${versionOf(call.context, NEWEST.postgres)}`;
+    const owner = accountsOf(call, product)[0]?.name ?? user;
+    return {
+      ...both,
+      "version()": version,
+      "current_database()": database,
+      "pg_is_in_recovery()": sourceOf(call.files, dataOf(call, product))?.runs === true,
+      current_user: user,
+      "\\owner": owner,
+    };
+  }
+  const version = versionOf(call.context, product === "mysql" ? NEWEST.mysql : NEWEST.mariadb);
+  const whole = product === "mysql" ? version : `${version}-MariaDB`;
+  const from = `${user}@${ip}`;
+  return {
+    ...both,
+    "current_timestamp()": now,
+    "curdate()": date,
+    "version()": whole,
+    "@@version": whole,
+    "database()": database || null,
+    "user()": from,
+    "current_user()": from,
+    "@@hostname": call.context.sandbox.name,
+    "@@server_id": serverId(call),
+    "@@read_only": 0,
+  };
+}
+
+function carryOut(call: Call, product: Product, wish: Wish): Reply {
+  if (wish.statement === "") return {};
+  const { database } = wish;
+  const copying = (product === "postgres" ? standBy : replicate)(call, dataOf(call, product), wish.statement);
+  if (copying !== undefined) return copying;
+  const { reply, accounts } =
+    administer(wish.statement, accountsOf(call, product), product !== "postgres") ?? {};
+  if (accounts !== undefined) call.files.write(accountFile(call, product), JSON.stringify(accounts));
+  if (reply !== undefined) return reply;
+  const tables = tablesOf(call, product);
+  return run(wish.statement, product !== "postgres", {
+    tables,
+    database,
+    constants: constants(call, product, wish),
+  });
+}
+
+/** What comes of it, or what is wrong in the server's own words. */
+function attempt(product: Product, act: () => Reply): Reply {
+  try {
+    return act();
+  } catch (e) {
+    const trouble = e instanceof FileError ? new SqlError("disk", [e.message]) : e;
+    if (!(trouble instanceof SqlError)) throw e;
+    const error = trouble.in(product !== "postgres");
+    return { error: product === "mariadb" ? error.replace("MySQL", "MariaDB") : error, at: trouble.at };
+  }
+}
+
+/** Why somebody is not let in. */
+function refusal(call: Call, product: Product, wish: Wish, password: string | undefined): string | undefined {
+  const { user, database, ip } = wish;
+  const account = accountsOf(call, product).find(({ name }) => name === user);
+  const isThere = database === "" || tablesOf(call, product).has(database);
+  if (product === "postgres") {
+    const trusts = ip === "localhost" || setting(call, product, "HOST_AUTH_METHOD") === "trust";
+    if (!trusts && (account === undefined || account.password !== password))
+      return password === undefined
+        ? "fe_sendauth: no password supplied"
+        : `FATAL:  password authentication failed for user "${user}"`;
+    if (account === undefined) return `FATAL:  role "${user}" does not exist`;
+    return isThere ? undefined : `FATAL:  database "${database}" does not exist`;
+  }
+  const who = `Access denied for user '${user}'@'${ip}'`;
+  if (account === undefined || account.password !== (password ?? ""))
+    return `1045 (28000): ${who} (using password: ${(password ?? "") === "" ? "NO" : "YES"})`;
+  if (!mayUse(account, database)) return `1044 (42000): ${who} to database '${database}'`;
+  return isThere ? undefined : `1049 (42000): Unknown database '${database}'`;
+}
+
+/** What a client is told that has sent a statement, with a name and a password. */
+function replyTo(call: Call, product: Product, asked: unknown, ip: string): Reply {
+  const [user = "", database = "", statement = ""] = ["user", "database", "statement"].map((name) =>
+    textIn(asked, name),
+  );
+  const wish = { user, database, statement, ip };
+  const password = isRecord(asked) && typeof asked.password === "string" ? asked.password : undefined;
+  return attempt(product, () => {
+    const error = refusal(call, product, wish, password);
+    return error === undefined ? carryOut(call, product, wish) : { error, refused: true };
+  });
+}
+
+/** What looks at tables. */
+const READS = /\b(?:from|show|describe|desc|use)\b|^\\/i;
+
+/** Answers one statement, or gives all its files to a server that copies it. */
+export const answerSql =
+  (product: Product) =>
+  ({ method, request, ip, port }: Asked, call: Call): Answer => {
+    const asked = method === METHOD ? readJson(textIn(request, "body")) : undefined;
+    if (!isRecord(asked)) return NO_HTTP;
+    const folder = dataOf(call, product);
+    const said = (): Reply => replyTo(call, product, asked, ip === "127.0.0.1" ? "localhost" : ip);
+    const reply = (): Answer => plain(JSON.stringify(said()));
+    if (asked["copies"] === true)
+      return said().refused === true ? reply() : plain(JSON.stringify(copyOf(call.files, folder)));
+    const statement = textIn(asked, "statement");
+    // A client of PostgreSQL names its database as it comes in.
+    const looks = READS.test(statement) || (product === "postgres" && statement === "");
+    const source = looks ? sourceOf(call.files, folder) : undefined;
+    if (source?.runs !== true) return reply();
+    const { host, ...login } = source;
+    const passes = {
+      url: `http://${host}:${port}/`,
+      method: METHOD,
+      body: JSON.stringify({ ...login, copies: true }),
+      connectTimeout: SECOND,
+      read(text: string): Answer {
+        takeCopy(call.files, folder, text);
+        return reply();
+      },
+    };
+    return { status: 200, body: "", passes, otherwise: reply };
+  };

@@ -1,0 +1,85 @@
+/** How clients of SQL servers speak to these, and to whoever types. */
+import { readJson } from "../../shared/read-json";
+import { isRecord } from "../../shared/record";
+import { SECOND, type Task } from "../kit/kernel";
+import type { Call } from "../kit/runtime";
+import { fetchUrl } from "../kit/shell";
+import type { Reply } from "./place";
+import { statementsIn, type Statement } from "./reader";
+import { beingSetUp, METHOD } from "./server";
+
+export interface Login {
+  readonly host: string;
+  readonly port: number;
+  readonly user: string;
+  readonly password: string | undefined;
+  database: string;
+}
+
+const isReply = (value: unknown): value is Reply => isRecord(value);
+
+/**
+ * Has a statement carried out; a text: why no server answers.
+ * @param copies it asks for all files of the server instead
+ */
+export function* ask(
+  call: Call,
+  login: Login,
+  statement: string,
+  copies = false,
+): Task<Reply | "unknown" | "refused"> {
+  const { host, port, user, password, database } = login;
+  const wish = { user, password, database, statement, copies };
+  const early = host === "localhost" ? beingSetUp.get(call.process)?.(wish) : undefined;
+  if (early !== undefined) {
+    login.database = early.database ?? database;
+    return early;
+  }
+  const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
+  const request = {
+    url: { scheme: "http", host, port, path: "/" },
+    method: METHOD,
+    body: JSON.stringify(wish),
+  } as const;
+  const outcome = yield* fetchUrl(call.process, request, { names, timeout: 30 * SECOND });
+  if (!outcome.ok) return /^(?:unknown-host|no-dns)$/.test(outcome.failure) ? "unknown" : "refused";
+  const reply = readJson(outcome.body);
+  if (!isReply(reply)) return "refused";
+  if (reply.database !== undefined) login.database = reply.database;
+  return reply;
+}
+
+/** How wide columns must be; `least` says so of each beside what is in it. */
+export const widthsOf = (rows: readonly (readonly string[])[], least: readonly number[]): readonly number[] =>
+  least.map((width, i) => rows.reduce((most, row) => Math.max(most, row[i]?.length ?? 0), width));
+
+/** What a client does with what is typed, or comes in a file. */
+export interface Talk {
+  /** What it shows before a line; `begun`: a statement goes on. */
+  readonly prompt: (begun: boolean) => string;
+  /** A line that is no SQL: the statement that it stands for; "end": the client ends. */
+  readonly command: (line: string) => string | undefined;
+  /** Does a statement; false: it failed, and nothing more is done. */
+  readonly act: (statement: Statement) => Task<boolean>;
+}
+
+/** Reads statements until there are no more; false: one failed. */
+export function* talk(call: Call, { prompt, command, act }: Talk): Task<boolean> {
+  const isTyped = call.isTerminal && !call.input.piped;
+  let begun = "";
+  let lines = 0;
+  for (;;) {
+    if (isTyped) call.out(prompt(begun !== ""));
+    const line = yield* call.input.line();
+    if (line === undefined && isTyped) return true;
+    const special = begun === "" && line !== undefined ? command(line.trim()) : undefined;
+    if (special === "end") return true;
+    const { whole, rest } = statementsIn(special === undefined ? `${begun}${line ?? ";"}\n` : `${special};`);
+    for (const one of whole) if (!(yield* act({ ...one, line: lines + one.line }))) return false;
+    if (line === undefined) return true;
+    const isOver = rest.trim() === "";
+    if (isOver) lines += begun.split("\n").length;
+    else if (whole.length > 0) lines += begun.split("\n").length - 1;
+    begun = isOver ? "" : rest;
+  }
+}

@@ -1,0 +1,62 @@
+/** Products that exercises install to see their first page. They stand in, and that page has their title. */
+import { html } from "../kit/answers";
+import { database } from "../kit/database";
+import { debian, type Entry } from "../kit/entry";
+import { SECOND } from "../kit/kernel";
+import { MIB } from "../kit/runtime";
+import { certificate, withSecrets } from "../kit/secrets";
+import { standIn, standInAnswer, UNKNOWN } from "../kit/stand-in";
+import { front, page } from "../kit/web-app";
+
+/** By names: its port, the title, and where `/` leads. */
+const PRODUCTS: Readonly<Record<string, readonly [port: number, title: string, path: string]>> = {
+  drupal: [80, "Choose language | Drupal", "/core/install.php"],
+  "phpmyadmin phpmyadmin/phpmyadmin": [80, "phpMyAdmin", "/"],
+};
+
+const FRONT_PAGES: readonly Entry[] = Object.entries(PRODUCTS).map(([names, [port, title, path]]) => ({
+  ...UNKNOWN,
+  names,
+  tags: "*",
+  base: [debian],
+  size: 50 * MIB,
+  exposes: [port],
+  anything: (call) =>
+    standIn(call, (asked) => {
+      if (asked.path === path)
+        return html(
+          `<html><head><title>${title}</title></head><body>Its pages are not modelled here.</body></html>\n`,
+        );
+      return asked.path === "/"
+        ? { status: 302, headers: { location: path }, body: "" }
+        : standInAnswer(asked, call);
+    }),
+}));
+
+export const IMAGES: readonly Entry[] = [
+  ...FRONT_PAGES,
+  withSecrets({
+    names: "volcanosh/vc-webhook-manager",
+    makes: {
+      "gen-admission-secret": { "volcano-admission-secret": certificate("volcano-admission-service") },
+    },
+  }),
+  front("weaveworksdemos/front-end", {
+    port: 8079,
+    answer: ({ path }) =>
+      path === "/catalogue"
+        ? { status: 200, body: "", passes: { url: "http://catalogue/catalogue" } }
+        : page("WeaveSocks", "We love socks!"),
+  }),
+  database({
+    names: "memcached",
+    tags: "1.4-6",
+    size: 30,
+    memory: 4,
+    ports: [11_211],
+    program: "memcached",
+    startup: SECOND / 10,
+    version: ["1.6.40", (name, version) => `${name} ${version}`],
+    voice: {},
+  }),
+];

@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import { ContainerMachine } from "../sim/testing/containers";
+import { parseImageReference } from "../shared/image-reference";
+import { watchDeeds } from "../sim/node/runtime/cri/deeds";
+import { findImage } from "../sim/node/runtime/image-catalog";
+import type { Entry } from "./kit/entry";
+import { TOKEN } from "./kit/pod-client";
+
+const CATALOGUE = Object.values(
+  import.meta.glob<readonly Entry[]>("./*/images.ts", { eager: true, import: "IMAGES" }),
+).flat();
+
+const firstName = ({ names }: Entry) => names.split(" ")[0];
+
+function found(image: string) {
+  const reference = parseImageReference(image);
+  return reference && findImage(reference);
+}
+
+/** With a tag that it has. */
+function imageOf(entry: Entry): string {
+  const tag = /^=(\S+)|^(\d+(?:\.\d+)?)/.exec(entry.tags)?.slice(1).join("") ?? "latest";
+  const image = `${firstName(entry)}:${tag}`;
+  return found(image) === undefined ? `${firstName(entry)}:1.0` : image;
+}
+
+/** Does it read its token by itself, or when it is asked for its first page? */
+function readsToken(image: string): boolean {
+  const machine = new ContainerMachine();
+  machine.host.disk.write("/account/token", "token");
+  let reads = false;
+  watchDeeds(machine.host, ({ path }) => void (reads ||= path === TOKEN));
+  const container = machine.run(image, {
+    env: [{ name: "KUBERNETES_SERVICE_HOST", value: "10.96.0.1" }],
+    mounts: [{ hostPath: "/account", containerPath: TOKEN.replace("/token", "") }],
+  });
+  for (const port of [80, 8080]) container.get(`:${port}/`);
+  return reads;
+}
+
+it("each image that reads its token says so", { timeout: 120_000 }, () => {
+  const silent = CATALOGUE.filter(
+    ({ entrypoint, cmd, anything }) => (entrypoint ?? cmd ?? anything) !== undefined,
+  )
+    .map(imageOf)
+    .filter((image) => found(image)?.asksApi !== true && readsToken(image));
+  expect(silent).toEqual([]);
+});

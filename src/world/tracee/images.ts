@@ -1,0 +1,111 @@
+/** Tracee: what the programs of a machine's other containers ask of the kernel, as far as they tell it. */
+import { baseName } from "../../shared/path";
+import { formatMicroTime } from "../kit/api";
+import { alpine, type Entry } from "../kit/entry";
+import { MS } from "../kit/kernel";
+import {
+  containersOn,
+  MIB,
+  watchDeeds,
+  type ContainerConfig,
+  type Deed,
+  type Executable,
+} from "../kit/runtime";
+import { goOptions } from "../kit/shell";
+
+const FEWER = "Kubarium shows the calls of containers for files, programs and signals, without their results";
+const SCOPE = /^(?:container|(?:container|pid)=new|(?:comm|event|e)=[\w,.-]+)$/;
+const POLL = 200 * MS;
+const WIDTHS = [16, 6, 16, 7, 25];
+
+const row = (...cells: readonly string[]): string =>
+  `${cells
+    .map((cell, i) => cell.padEnd(WIDTHS[i] ?? 0))
+    .join(" ")
+    .trimEnd()}\n`;
+
+function eventOf({ kind, call = "", args, path, command = "" }: Deed): readonly [name: string, args: string] {
+  if (kind === "start") return ["execve", `pathname: ${command.split(" ")[0]}, argv: [${command}]`];
+  if (kind === "call") return [call, args ?? `pathname: ${path}`];
+  return ["openat", `pathname: ${path}, flags: ${kind === "read" ? "O_RDONLY" : "O_WRONLY|O_CREAT"}`];
+}
+
+const tracee: Executable = function* ({ process, context, words, out, err }) {
+  const long = { scope: "s", trace: "s", filter: "s", events: "e" };
+  const given = goOptions(
+    words.slice(1).map((word) => (word === "-t" ? "-s" : word)),
+    { flags: "", values: "se", long },
+  );
+  const scopes = [...given.all("s"), ...given.all("e").map((names) => `event=${names}`)];
+  const unknown = given.problem ?? scopes.find((one) => !SCOPE.test(one));
+  if (unknown !== undefined)
+    return (
+      err(
+        `tracee: ${unknown}: this one knows --events, and the scopes container, container=new, pid=new and comm\n`,
+      ),
+      1
+    );
+  const { host } = process;
+  if (host.kind === "workstation")
+    return (err("tracee: in Kubarium it watches the pods of a node: run it in a pod\n"), 1);
+  if (context.container.privileged !== true) return (err("tracee: insufficient privileges to run\n"), 1);
+  const allows = (scope: RegExp, name: string): boolean =>
+    scopes.every((one) => !scope.test(one) || one.replace(scope, "").split(",").includes(name));
+  /** Of each container: the program that was started last, and what it did last. */
+  const seen = new WeakMap<ContainerConfig, { readonly program: string; readonly deed: Deed }>();
+  /** Lines are made later: a container's process has no number yet as it starts. */
+  const lines: (() => string)[] = [];
+  /** The newest first. Each says the end of its program if that has come. */
+  let running: (() => boolean)[] = [];
+  const noteEnds = (): void => void (running = running.filter((hasEnded) => !hasEnded()));
+  const stop = watchDeeds(host, (deed) => {
+    const { container, command, isOver, uid } = deed;
+    const shim = containersOn(host).find(({ config }) => config === container);
+    if (shim === undefined || container === context.container) return;
+    if (shim.startedAt < process.startedAt && scopes.includes("container=new")) return;
+    const last = seen.get(container);
+    const program = command === undefined ? last?.program : baseName(command.split(" ")[0] ?? "");
+    // What is read before its start and after its end, the runtime reads.
+    if (program === undefined || shim.exit !== undefined) return;
+    seen.set(container, { program, deed });
+    // A call such as mkdir is told once more, as a write.
+    if (
+      !allows(/^comm=/, program) ||
+      (last?.deed.kind === "call" && last.deed.path === deed.path && deed.kind === "write")
+    )
+      return;
+    const say = (event: string, args = ""): void => {
+      const time = formatMicroTime(process.now).slice(11, 26).replace(".", ":");
+      if (allows(/^e(?:vent)?=/, event))
+        lines.push(() => row(time, String(uid), program, String(shim.process?.pid), event, args));
+    };
+    noteEnds();
+    say(...eventOf(deed));
+    if (isOver !== undefined)
+      running.unshift(() => (isOver() || shim.exit !== undefined) && (say("sched_process_exit"), true));
+  });
+  process.exited.addWaiter({ settled: stop });
+  err(`tracee: ${FEWER}\n`);
+  out(row("TIME", "UID", "COMM", "PID", "EVENT", "ARGS"));
+  try {
+    for (; !context.term.settled; yield POLL) {
+      noteEnds();
+      for (const line of lines.splice(0)) out(line());
+    }
+  } finally {
+    stop();
+  }
+  return 0;
+};
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "aquasec/tracee",
+    tags: "any",
+    base: [alpine],
+    size: 60 * MIB,
+    tools: "alpine",
+    entrypoint: ["/tracee/entrypoint.sh"],
+    programs: { "entrypoint.sh": tracee, tracee, "tracee-ebpf": tracee },
+  },
+];

@@ -1,0 +1,152 @@
+/** Traefik: obeys Ingresses and its own IngressRoutes, at the entry points that its command line names. */
+import { isRecord, recordsIn } from "../../shared/record";
+import { Controller } from "../ingress-nginx/controller";
+import { IngressProxy } from "../ingress-nginx/pass";
+import { updateStatus } from "../ingress-nginx/status";
+import { plain } from "../kit/answers";
+import { defineResource, type ApiObject, type Ingress } from "../kit/api";
+import { selfSigned } from "../kit/certificates";
+import { CONTROLLER_NAMES, Informer, type RestClient } from "../kit/client";
+import { alpine, ordinary, type Entry } from "../kit/entry";
+import { flagOf } from "../kit/flags";
+import { MS, SECOND, type Task } from "../kit/kernel";
+import { podClient } from "../kit/pod-client";
+import { behave, MIB, type Call, type Executable } from "../kit/runtime";
+
+const STATUS_INTERVAL = 10 * SECOND;
+const TEXTS: Readonly<Record<number, string>> = {
+  404: "404 page not found\n",
+  502: "Bad Gateway",
+  503: "no available server\n",
+  504: "Gateway Timeout",
+};
+
+type Route = ApiObject & { readonly metadata: Ingress["metadata"]; readonly spec?: unknown };
+
+const ROUTES = defineResource<Route>({
+  group: "traefik.io",
+  version: "v1alpha1",
+  kind: "IngressRoute",
+  resource: "ingressroutes",
+  namespaced: true,
+});
+
+/** `--entryPoints.web.address=:8000/tcp`: ports by name, which may be written as anybody likes. */
+function entryPoints(words: readonly string[]): ReadonlyMap<string, number> {
+  const found = words.flatMap((word) => {
+    const [, name = "", port] = /^--entrypoints\.(\w+)\.address=[^:]*:(\d+)/i.exec(word) ?? [];
+    return port === undefined ? [] : [[name.toLowerCase(), Number(port)] as const];
+  });
+  return new Map<string, number>([
+    ["traefik", 8080],
+    ...(found.length === 0 ? [["web", 80] as const] : found),
+  ]);
+}
+
+/** An IngressRoute as the Ingress that says the same: rules of hosts and paths, and the first Service of each. */
+function ingressOf({ metadata, spec }: Route): Ingress {
+  const routes = recordsIn(isRecord(spec) ? spec["routes"] : undefined);
+  const rules = routes.flatMap(({ match, services }) => {
+    const [service] = recordsIn(services);
+    const text = String(match);
+    const [, kind = "", path = "/"] = /\bPath(Prefix)?\(`([^`]*)`\)/.exec(text) ?? ["", "Prefix"];
+    const hosts = [...text.matchAll(/\bHost\(`([^`]*)`\)/g)].map(([, host = ""]) => host);
+    const port = service?.["port"];
+    const backend = {
+      service: {
+        name: String(service?.["name"]),
+        port: typeof port === "number" ? { number: port } : { name: String(port) },
+      },
+    };
+    const http = { paths: [{ path, pathType: kind || "Exact", backend }] };
+    return (hosts.length === 0 ? [undefined] : hosts).map((host) =>
+      host === undefined ? { http } : { host, http },
+    );
+  });
+  return { apiVersion: "networking.k8s.io/v1", kind: "Ingress", metadata, spec: { rules }, status: {} };
+}
+
+/** What annotations ask of nginx is nothing to it, and it sends nobody to HTTPS by itself. */
+export const read = (ingress: Ingress): Ingress => ({
+  ...ingress,
+  metadata: { ...ingress.metadata, annotations: { "nginx.ingress.kubernetes.io/ssl-redirect": "false" } },
+});
+
+/** Writes the address of a Service into the Ingresses that it obeys. */
+export function* publish(
+  client: RestClient,
+  call: Call,
+  controller: Controller,
+  publishService: string,
+): Task {
+  const { namespace, name: pod } = call.context.sandbox;
+  for (;;) {
+    yield STATUS_INTERVAL;
+    yield* updateStatus(client, { namespace, pod, publishService, mine: () => controller.mine() });
+  }
+}
+
+const traefik: Executable = function* (call) {
+  const { process, words, context } = call;
+  const { namespace, name: pod, podUid: uid } = context.sandbox;
+  const points = entryPoints(words);
+  const client = podClient(call, "traefik");
+  let controller: Controller | undefined;
+  let proxy: IngressProxy | undefined;
+  if (client !== undefined) {
+    const routes = new Informer<Route>(client, ROUTES);
+    const touch = (): void => controller?.touch();
+    routes.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
+    controller = new Controller(client, {
+      namespace,
+      pod,
+      uid,
+      controller: CONTROLLER_NAMES.traefik,
+      annotation: "traefik",
+      takesOthers: true,
+      watchNamespace: undefined,
+      other: { read, more: () => routes.list().map(ingressOf) },
+    });
+    proxy = new IngressProxy(call, controller, {
+      certificate: selfSigned([["CN", "TRAEFIK DEFAULT CERT"]], [], uid),
+      secure: [points.get("websecure") ?? 443],
+      error: (status) => plain(TEXTS[status] ?? "", status),
+    });
+    process.spawn("controller", controller.run());
+    routes.start(process);
+    const flag = "providers.kubernetesingress.ingressendpoint.publishedservice";
+    process.spawn("status", publish(client, call, controller, flagOf(words, flag) ?? `${namespace}/traefik`));
+  }
+  return yield* behave(
+    ordinary({
+      memoryBytes: 40 * MIB,
+      startup: 500 * MS,
+      serving: {
+        ports: [...new Set(points.values())],
+        latency: [200, 1 * MS],
+        cpuPerRequest: 200,
+        certificate: (port) => (port === points.get("websecure") ? proxy?.certificate : undefined),
+        answer: (asked) => {
+          if (asked.path === "/ping" && asked.port === points.get("traefik")) return plain("OK");
+          return proxy?.answer(asked) ?? plain(TEXTS[404] ?? "", 404);
+        },
+      },
+    }),
+    call,
+  );
+};
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "traefik rancher/mirrored-library-traefik",
+    asksApi: true,
+    tags: "*",
+    base: [alpine],
+    size: 50 * MIB,
+    tools: "alpine",
+    entrypoint: ["/entrypoint.sh"],
+    cmd: ["traefik"],
+    programs: { "entrypoint.sh": traefik, traefik },
+    exposes: [80],
+  },
+];

@@ -1,0 +1,13 @@
+/** What a program on a machine finds when it looks for an image without pulling it. */
+import { parseImageReference, type ImageReference } from "../../shared/image-reference";
+import { imagesOn, isPushed } from "../kit/containerd";
+import type { Host } from "../kit/kernel";
+import { askRegistry, type Absent } from "../kit/runtime";
+
+export const absenceOf = (host: Host, reference: ImageReference, name: string): Absent | undefined => {
+  // podman keeps what it builds under `localhost/`.
+  const names = new Set([reference.full, parseImageReference(`localhost/${name}`)?.full]);
+  if (imagesOn(host).some((one) => names.has(one.reference)) || isPushed(host, reference)) return undefined;
+  const found = askRegistry(reference);
+  return typeof found === "string" ? found : undefined;
+};

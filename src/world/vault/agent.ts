@@ -1,0 +1,76 @@
+/** `vault agent`: logs in by its pod's ServiceAccount, and keeps files as templates say, with secrets in them. */
+import { readJson } from "../../shared/read-json";
+import { at, recordsIn, textIn } from "../../shared/record";
+import { SECOND, type Task } from "../kit/kernel";
+import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError } from "../kit/kubectl";
+import type { ShellIo } from "../kit/shell";
+import { ask, dataOf, isFine, type Data } from "./client";
+
+const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
+const RETRY = 5 * SECOND;
+/** How often it looks for what has changed. */
+const REFRESH = 30 * SECOND;
+const SECRET = /\bsecret\s+"([^"]+)"/g;
+
+export function* agent(io: ShellIo): Task<number> {
+  const file = /-config=(\S+)/.exec(io.args.join(" "))?.[1] ?? "";
+  const config = readJson(io.files.read(file) ?? "");
+  const address = textIn(at(config, "vault"), "address");
+  const method = at(config, "auto_auth.method");
+  const log = (level: string, line: string): void => io.out(`[${level}] agent.${line}\n`);
+  for (;;) {
+    const jwt = io.files.read(TOKEN) ?? "";
+    const body = { role: textIn(at(method, "config"), "role"), jwt };
+    log("INFO", "auth.handler: authenticating");
+    const said = yield* ask(io, `${textIn(method, "mount_path")}/login`, {
+      method: "PUT",
+      body,
+      address,
+      token: "",
+    });
+    const token = textIn(said.body["auth"], "client_token");
+    if (isFine(said)) {
+      log("INFO", "auth.handler: authentication successful, sending token to sinks");
+      const isDone = yield* render(io, recordsIn(at(config, "template")), { address, token }, log);
+      if (isDone && at(config, "exit_after_auth") === true) return 0;
+      yield isDone ? REFRESH : RETRY;
+    } else {
+      log("ERROR", `auth.handler: error authenticating: error="${said.problem.trim()}" backoff=5s`);
+      yield RETRY;
+    }
+  }
+}
+
+/** Writes all files. @returns whether all secrets were there */
+function* render(
+  io: ShellIo,
+  templates: readonly Data[],
+  who: { readonly address: string; readonly token: string },
+  log: (level: string, line: string) => void,
+): Task<boolean> {
+  for (const template of templates) {
+    const contents = textIn(template, "contents");
+    const secrets = new Map<string, Data>();
+    for (const [, path = ""] of contents.matchAll(SECRET)) {
+      const said = yield* ask(io, path, who);
+      if (!isFine(said)) {
+        log("WARN", `(view) vault.read(${path}): ${said.problem.trim()}`);
+        return false;
+      }
+      secrets.set(path, { Data: dataOf(said) });
+    }
+    try {
+      const functions = { ...FUNCTIONS, secret: ([path]: readonly unknown[]) => secrets.get(String(path)) };
+      const parsed = parseTemplates(contents, new Set(Object.keys(functions)));
+      const all = new Map(parsed.map((one) => [one.name, one]));
+      const spent = nothingSpent();
+      const text = runTemplate("output", {}, { functions, templates: all, missing: "default", spent });
+      io.files.write(textIn(template, "destination"), text);
+    } catch (e) {
+      if (!(e instanceof TemplateError)) throw e;
+      log("ERROR", `template: ${e.message}`);
+      return false;
+    }
+  }
+  return true;
+}

@@ -1,0 +1,60 @@
+/** How programs ask a Vault: in the name of a token, at the address that a variable says. */
+import { readJson } from "../../shared/read-json";
+import { isRecord, textsIn } from "../../shared/record";
+import { SECOND, type Task } from "../kit/kernel";
+import { fetchUrl, parseUrl, type ShellIo } from "../kit/shell";
+
+const ADDRESS = "http://127.0.0.1:8200";
+export const tokenFile = ({ env }: ShellIo): string => `${env.get("HOME") ?? "/root"}/.vault-token`;
+
+export type Data = Readonly<Record<string, unknown>>;
+
+export interface Said {
+  /** 0: nobody has answered. */
+  readonly status: number;
+  readonly body: Data;
+  /** What the program says when that is not what was wanted. */
+  readonly problem: string;
+}
+
+interface Question {
+  readonly method?: string;
+  readonly body?: Data;
+  readonly token?: string;
+  readonly address?: string;
+}
+
+export function* ask(io: ShellIo, path: string, { method = "GET", body, ...who }: Question = {}): Task<Said> {
+  const address = (who.address ?? io.env.get("VAULT_ADDR") ?? ADDRESS).replace(/\/$/, "");
+  const text = `${address}/v1/${path}`;
+  const url = parseUrl(text);
+  if (url === undefined) return { status: 0, body: {}, problem: `invalid address: ${address}` };
+  const token = who.token ?? io.env.get("VAULT_TOKEN") ?? io.files.read(tokenFile(io))?.trim() ?? "";
+  const request = {
+    url,
+    method,
+    headers: { "content-type": "application/json", "x-vault-token": token },
+    ...(body && { body: JSON.stringify(body) }),
+  };
+  const { names } = io.place.system;
+  const answer = yield* fetchUrl(io.process, request, { names, timeout: 60 * SECOND, trust: "anybody" });
+  if (!answer.ok) {
+    const why =
+      answer.failure === "refused" ? "connect: connection refused" : answer.failure.replace("-", " ");
+    const verb = method.charAt(0) + method.slice(1).toLowerCase();
+    return { status: 0, body: {}, problem: `${verb} "${text}": dial tcp ${url.host}:${url.port}: ${why}` };
+  }
+  const read = readJson(answer.body);
+  const said = isRecord(read) ? read : {};
+  const errors = textsIn(said["errors"]).map((one) => `* ${one}\n`);
+  const where = `URL: ${method} ${text}\nCode: ${answer.status}. Errors:`;
+  return {
+    status: answer.status,
+    body: said,
+    problem: `Error making API request.\n\n${where}\n\n${errors.join("")}`,
+  };
+}
+
+/** What is under `data` in an answer. */
+export const dataOf = ({ body }: Said): Data => (isRecord(body["data"]) ? body["data"] : {});
+export const isFine = ({ status }: Said): boolean => status >= 200 && status < 300;

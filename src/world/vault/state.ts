@@ -1,0 +1,90 @@
+/** What a Vault knows. It lies on its disk, but for the keys that it was given since it started, or in its memory. */
+import { longHash } from "../../shared/hash";
+import { readJson } from "../../shared/read-json";
+import { isRecord } from "../../shared/record";
+import { encodeBase64 } from "../kit/api";
+import type { Call } from "../kit/runtime";
+
+const DISK = "/vault/data/core/_state";
+const MEMORY = "/tmp/.vault-dev";
+const GIVEN = "/tmp/.vault-unseal";
+
+/** A version of a secret of the second kind; of others the data alone. */
+export interface Version {
+  readonly data: Readonly<Record<string, unknown>> | null;
+  readonly metadata: Readonly<Record<string, unknown>>;
+}
+
+export interface State {
+  readonly keys: readonly string[];
+  readonly threshold: number;
+  /** By their paths, which end in a slash: `kv-v2`, `kubernetes`. */
+  readonly mounts: Readonly<Record<string, string>>;
+  readonly auth: Readonly<Record<string, string>>;
+  readonly policies: Readonly<Record<string, string>>;
+  /** Whatever else was written, by path. */
+  readonly data: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  readonly versions: Readonly<Record<string, readonly Version[]>>;
+  /** The policies of each token. */
+  readonly tokens: Readonly<Record<string, readonly string[]>>;
+}
+
+const EMPTY: State = {
+  keys: [],
+  threshold: 0,
+  mounts: { "cubbyhole/": "cubbyhole", "identity/": "identity", "sys/": "system" },
+  auth: { "token/": "token" },
+  policies: { default: "", root: "" },
+  data: {},
+  versions: {},
+  tokens: {},
+};
+
+const isState = (value: unknown): value is State => isRecord(value) && isRecord(value["tokens"]);
+
+export function stateOf({ files }: Call): State {
+  const known = readJson(files.read(MEMORY) ?? files.read(DISK) ?? "");
+  return isState(known) ? known : EMPTY;
+}
+
+export function change(call: Call, part: Partial<State>): void {
+  const path = call.files.isFile(MEMORY) ? MEMORY : DISK;
+  call.files.write(path, JSON.stringify({ ...stateOf(call), ...part }));
+}
+
+export const given = ({ files }: Call): readonly string[] =>
+  (files.read(GIVEN) ?? "").split("\n").filter((line) => line !== "");
+
+export const give = (call: Call, key: string): void =>
+  call.files.write(GIVEN, [...new Set([...given(call), key])].join("\n"));
+
+export const isOpen = (call: Call): boolean => {
+  const { keys, threshold } = stateOf(call);
+  return keys.length > 0 && given(call).length >= threshold;
+};
+
+const secret = ({ context }: Call, name: string): string =>
+  encodeBase64(longHash(`${context.sandbox.podUid}/${name}`, 4));
+
+export const newToken = (call: Call): string => {
+  const count = Object.keys(stateOf(call).tokens).length;
+  return `hvs.${longHash(`${call.context.sandbox.podUid}/token-${count}`, 3)}`;
+};
+
+/** Makes the keys. @returns the first token */
+export function initialize(call: Call, shares: number, threshold: number): string {
+  const token = newToken(call);
+  const keys = Array.from({ length: shares }, (_, i) => secret(call, `key-${i}`));
+  change(call, { keys, threshold, tokens: { [token]: ["root"] } });
+  return token;
+}
+
+/** A Vault to try things with: open, in memory, and with a place for secrets. @returns its token */
+export function begin(call: Call, root: string | undefined): string {
+  const token = root ?? newToken(call);
+  const mounts = { ...EMPTY.mounts, "secret/": "kv-v2" };
+  const state = { ...EMPTY, keys: ["dev"], threshold: 1, mounts, tokens: { [token]: ["root"] } };
+  call.files.write(MEMORY, JSON.stringify(state));
+  give(call, "dev");
+  return token;
+}

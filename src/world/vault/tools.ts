@@ -1,0 +1,296 @@
+/** vault: the client of HashiCorp's Vault, on the workstation and in its pods. */
+import { resolvePath } from "../../shared/path";
+import { at, isRecord, textIn, textsIn } from "../../shared/record";
+import { goText } from "../kit/api";
+import type { Task } from "../kit/kernel";
+import { sortedKeys } from "../kit/kubectl";
+import { inColumns, readNamed, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
+import { agent } from "./agent";
+import { ask, dataOf, isFine, tokenFile, type Data, type Said } from "./client";
+
+interface Words {
+  readonly flags: ReadonlyMap<string, string>;
+  readonly rest: readonly string[];
+}
+
+function wordsOf(args: readonly string[]): Words {
+  const flags = new Map<string, string>();
+  const rest = args.filter((arg) => {
+    const [, name, value = "true"] = /^--?([\w-]+)(?:=(.*))?$/s.exec(arg) ?? [];
+    if (name !== undefined) flags.set(name, value);
+    return name === undefined;
+  });
+  return { flags, rest };
+}
+
+const keyed = (all: Data): string =>
+  inColumns(
+    [["Key", "Value"], ["---", "-----"], ...Object.entries(all).map(([key, value]) => [key, goText(value)])],
+    4,
+  );
+
+/** `== Data ==`, as wide as what stands below it. */
+function heading(text: string, width: number): string {
+  const line = "=".repeat(Math.max(2, Math.ceil((width - text.length - 2) / 2)));
+  return `${line} ${text} ${line}\n`;
+}
+
+const section = (name: string, all: Data): string => {
+  const table = keyed(all);
+  return heading(name, table.indexOf("\n")) + table;
+};
+
+const sorted = (all: Data): Data => Object.fromEntries(sortedKeys(all).map((key) => [key, all[key]]));
+
+function failed(io: ShellIo, what: string, said: Said): number {
+  io.err(`Error ${what}: ${said.problem}\n`.replace(/\n\n$/, "\n"));
+  return 2;
+}
+
+/** Shows an answer as it was asked for: as a table, as JSON, or one field of it. */
+function show(io: ShellIo, { flags }: Words, all: Data, whole: unknown, table: string): number {
+  const field = flags.get("field");
+  if (field !== undefined) {
+    if (!Object.hasOwn(all, field)) return io.complain(`Field "${field}" not present in secret`, 1);
+    io.out(`${goText(all[field])}\n`);
+  } else io.out(flags.get("format") === "json" ? `${JSON.stringify(whole, null, 2)}\n` : table);
+  return 0;
+}
+
+/** `key=value`, `key=@FILE`, `key=-` */
+function* pairsIn(io: ShellIo, words: readonly string[]): Task<Data> {
+  const found: Record<string, unknown> = {};
+  for (const word of words) {
+    const at = word.indexOf("=");
+    const value = word.slice(at + 1);
+    if (at < 0) continue;
+    found[word.slice(0, at)] =
+      value === "-"
+        ? yield* io.input.rest()
+        : value.startsWith("@")
+          ? (readNamed(io, value.slice(1)) ?? "")
+          : value;
+  }
+  return found;
+}
+
+const KV: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
+  *put(io, words) {
+    const [name = "", ...pairs] = placed(words);
+    const path = yield* pathOf(io, name);
+    const body = yield* pairsIn(io, pairs);
+    const said = yield* ask(io, path, { method: "PUT", body: path === name ? body : { data: body } });
+    if (!isFine(said)) return failed(io, `writing data to ${path}`, said);
+    if (path === name) io.out(`Success! Data written to: ${name}\n`);
+    else {
+      const made = dataOf(said);
+      const top = `${heading("Secret Path", path.length)}${path}\n\n`;
+      return show(io, words, made, said.body, top + section("Metadata", tidy(made)));
+    }
+    return 0;
+  },
+  *get(io, words) {
+    const [name = ""] = placed(words);
+    const path = yield* pathOf(io, name);
+    const said = yield* ask(io, path);
+    if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+    if (!isFine(said)) return failed(io, `reading ${path}`, said);
+    const found = dataOf(said);
+    if (path === name) return show(io, words, found, said.body, section("Data", sorted(found)));
+    const [inner, metadata] = [found["data"], found["metadata"]].map((one) => (isRecord(one) ? one : {}));
+    const top = `${heading("Secret Path", path.length)}${path}\n\n${section("Metadata", tidy(metadata ?? {}))}\n`;
+    return show(io, words, inner ?? {}, said.body, top + section("Data", sorted(inner ?? {})));
+  },
+  *list(io, words) {
+    const path = yield* pathOf(io, placed(words)[0] ?? "");
+    return yield* listAt(io, words, path.replace("/data", "/metadata"));
+  },
+  *delete(io, words) {
+    const path = yield* pathOf(io, placed(words)[0] ?? "");
+    const said = yield* ask(io, path, { method: "DELETE" });
+    if (!isFine(said)) return failed(io, `deleting ${path}`, said);
+    io.out(`Success! Data deleted (if it existed) at: ${path}\n`);
+    return 0;
+  },
+};
+
+/** `-mount=secret hello` is `secret/hello`. */
+const placed = ({ flags, rest }: Words): readonly string[] => {
+  const mount = flags.get("mount");
+  return mount === undefined ? rest : [`${mount.replace(/\/$/, "")}/${rest[0] ?? ""}`, ...rest.slice(1)];
+};
+
+const tidy = (metadata: Data): Data =>
+  Object.fromEntries(Object.entries(metadata).map(([key, value]) => [key, value === "" ? "n/a" : value]));
+
+/** Secrets of the second kind lie under `data/` of their mount. */
+function* pathOf(io: ShellIo, name: string): Task<string> {
+  const mounts = dataOf(yield* ask(io, "sys/mounts"));
+  const isSecond = (mount: string): boolean => textIn(mounts[mount], "type") === "kv-v2";
+  const known = Object.keys(mounts).find((mount) => `${name}/`.startsWith(mount));
+  // Who may not list the mounts is taken to mean the usual one.
+  const mount = known ?? `${name.split("/")[0]}/`;
+  return known === undefined || isSecond(known)
+    ? `${mount}data/${name.slice(mount.length)}`.replace(/\/$/, "")
+    : name;
+}
+
+function* listAt(io: ShellIo, words: Words, path: string): Task<number> {
+  const said = yield* ask(io, `${path}?list=true`);
+  if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+  if (!isFine(said)) return failed(io, `listing ${path}`, said);
+  const keys = textsIn(dataOf(said)["keys"]);
+  return show(io, words, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
+}
+
+/** `vault secrets` and `vault auth` alike. */
+const mounting = (what: "secrets engine" | "auth method", place: string) =>
+  function* run(io: ShellIo, { flags, rest: [verb = "", type = ""] }: Words): Task<number> {
+    if (verb === "list") {
+      const rows = Object.entries(sorted(dataOf(yield* ask(io, place)))).map(([path, one]) => [
+        path,
+        textIn(one, "type"),
+      ]);
+      io.out(inColumns([["Path", "Type"], ["----", "----"], ...rows], 4));
+      return 0;
+    }
+    const path = (flags.get("path") ?? type).replace(/\/$/, "");
+    const isOn = verb === "enable";
+    const body = { type, ...(flags.has("version") && { options: { version: flags.get("version") } }) };
+    const said = yield* ask(io, `${place}/${path}`, isOn ? { method: "POST", body } : { method: "DELETE" });
+    if (!isFine(said)) return failed(io, `${isOn ? "enabling" : "disabling"} ${what}`, said);
+    const done = isOn
+      ? `Enabled the ${type} ${what} at: ${path}/`
+      : `Disabled the ${what} (if it existed) at: ${path}/`;
+    io.out(`Success! ${what === "auth method" ? done.replace("the ", "") : done}\n`);
+    return 0;
+  };
+
+function* status(io: ShellIo, words: Words): Task<number> {
+  const said = yield* ask(io, "sys/seal-status");
+  if (!isFine(said)) return failed(io, "checking seal status", said);
+  const { sealed, t, n, progress, version, storage_type: storage } = said.body;
+  const rows = {
+    "Seal Type": "shamir",
+    Initialized: said.body["initialized"],
+    Sealed: sealed,
+    "Total Shares": n,
+    Threshold: t,
+    ...(sealed === true && { "Unseal Progress": `${String(progress)}/${String(t)}`, "Unseal Nonce": "n/a" }),
+    Version: version,
+    "Storage Type": storage,
+    "HA Enabled": false,
+  };
+  show(io, words, rows, said.body, keyed(rows));
+  return sealed === true ? 2 : 0;
+}
+
+const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
+  status,
+  secrets: mounting("secrets engine", "sys/mounts"),
+  auth: mounting("auth method", "sys/auth"),
+  *kv(io, { flags, rest: [verb = "", ...rest] }) {
+    const command = Object.hasOwn(KV, verb) ? KV[verb] : undefined;
+    return command === undefined
+      ? io.complain("Usage: vault kv <subcommand> [options] [args]\n\n  get, put, list, delete", 1)
+      : yield* command(io, { flags, rest });
+  },
+  *operator(io, words) {
+    const [verb, key = ""] = words.rest;
+    if (verb === "unseal") {
+      const said = yield* ask(io, "sys/unseal", { method: "PUT", body: { key } });
+      if (!isFine(said)) return failed(io, "unsealing", said);
+      yield* status(io, words);
+      return 0;
+    }
+    const count = (name: string, usual: number): number => Number(words.flags.get(name) ?? usual);
+    const body = { secret_shares: count("key-shares", 5), secret_threshold: count("key-threshold", 3) };
+    const said = yield* ask(io, "sys/init", { method: "PUT", body });
+    if (!isFine(said)) return failed(io, "initializing", said);
+    const keys = textsIn(said.body["keys_base64"]);
+    const token = textIn(said.body, "root_token");
+    const whole = { unseal_keys_b64: keys, unseal_threshold: body.secret_threshold, root_token: token };
+    const lines = keys.map((one, i) => `Unseal Key ${i + 1}: ${one}\n`).join("");
+    return show(io, words, whole, whole, `${lines}\nInitial Root Token: ${token}\n`);
+  },
+  *login(io, { rest: [given] }) {
+    if (given === undefined) io.out("Token (will be hidden): ");
+    const token = given ?? (yield* io.input.line()) ?? "";
+    const said = yield* ask(io, "auth/token/lookup-self", { token });
+    if (!isFine(said)) return failed(io, "authenticating", said);
+    io.files.write(tokenFile(io), token);
+    const all = { token, token_policies: dataOf(said)["policies"] };
+    io.out(`Success! You are now authenticated. The token is stored in the token helper.\n\n${keyed(all)}`);
+    return 0;
+  },
+  *token(io, words) {
+    const isNew = words.rest[0] === "create";
+    const body = { policies: (words.flags.get("policy") ?? "root").split(",") };
+    const said = yield* isNew
+      ? ask(io, "auth/token/create", { method: "POST", body })
+      : ask(io, "auth/token/lookup-self");
+    if (!isFine(said)) return failed(io, "creating token", said);
+    const token = textIn(said.body["auth"], "client_token");
+    const all = isNew ? { token, token_policies: at(said.body, "auth.policies") } : dataOf(said);
+    return show(io, words, all, said.body, keyed(all));
+  },
+  *policy(io, { rest: [verb = "", name = "", file = ""] }) {
+    if (verb === "write") {
+      const policy = file === "-" ? yield* io.input.rest() : readNamed(io, resolvePath(io.cwd, file));
+      if (policy === undefined) return 1;
+      const said = yield* ask(io, `sys/policies/acl/${name}`, { method: "PUT", body: { policy } });
+      if (!isFine(said)) return failed(io, "uploading policy", said);
+      io.out(`Success! Uploaded policy: ${name}\n`);
+      return 0;
+    }
+    const said = yield* ask(io, `sys/policies/acl/${name}`);
+    if (!isFine(said)) return io.complain(`No policy named: ${name}`, 2);
+    io.out(
+      name === ""
+        ? textsIn(dataOf(said)["keys"])
+            .map((one) => `${one}\n`)
+            .join("")
+        : textIn(dataOf(said), "policy"),
+    );
+    return 0;
+  },
+  *write(io, words) {
+    const [path = "", ...pairs] = words.rest;
+    const said = yield* ask(io, path, { method: "PUT", body: yield* pairsIn(io, pairs) });
+    if (!isFine(said)) return failed(io, `writing data to ${path}`, said);
+    const { auth } = said.body;
+    if (!isRecord(auth)) io.out(`Success! Data written to: ${path}\n`);
+    else {
+      const all = { token: auth["client_token"], token_policies: auth["policies"] };
+      return show(io, words, all, said.body, keyed(all));
+    }
+    return 0;
+  },
+  *read(io, words) {
+    const [path = ""] = words.rest;
+    const said = yield* ask(io, path);
+    if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
+    if (!isFine(said)) return failed(io, `reading ${path}`, said);
+    return show(io, words, dataOf(said), said.body, keyed(dataOf(said)));
+  },
+  list: (io, words) => listAt(io, words, words.rest[0] ?? ""),
+  *version(io) {
+    yield* [];
+    io.out("Vault v1.21.1\n");
+    return 0;
+  },
+};
+
+export const vault: ShellProgram = function* run(io) {
+  const [verb = "", ...args] = io.args;
+  if (verb === "server") return yield* io.run(["vault-server", ...args]);
+  if (verb === "agent") return yield* agent(io);
+  const command = Object.hasOwn(COMMANDS, verb.replace(/^--?/, ""))
+    ? COMMANDS[verb.replace(/^--?/, "")]
+    : undefined;
+  if (command === undefined)
+    return io.complain(`Usage: vault <command> [args]\n\n  ${Object.keys(COMMANDS).join(", ")}`, 127);
+  return yield* command(io, wordsOf(args));
+};
+
+export const TOOLS: Readonly<Record<string, Tool>> = { vault: { run: vault } };

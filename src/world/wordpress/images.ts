@@ -1,0 +1,74 @@
+/** WordPress, as far as its installation goes: the site's title lies in its database. */
+import { escapedMarkup } from "../../shared/markup";
+import { apachePorts } from "../apache-httpd/images";
+import { html } from "../kit/answers";
+import type { Entry } from "../kit/entry";
+import { backTo, sentIn } from "../kit/forms";
+import type { Task } from "../kit/kernel";
+import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { front, page } from "../kit/web-app";
+import { ask } from "../sql-databases/talk";
+
+const INSTALL = "/wp-admin/install.php";
+const NO_DATABASE = html("<h1>Error establishing a database connection</h1>\n", 500);
+const FORM =
+  'Welcome\n<form method="post"><label>Site Title <input name="weblog_title" required></label> ' +
+  "<button>Install WordPress</button></form>";
+
+/** Each can be given in a file, too. */
+function setting({ variables, files }: Call, name: string): string | undefined {
+  const file = variables.get(`WORDPRESS_DB_${name}_FILE`);
+  return file === undefined ? variables.get(`WORDPRESS_DB_${name}`) : files.read(file)?.trimEnd();
+}
+
+function serverOf(call: Call): { readonly host: string; readonly port: number } {
+  const [host = "", port = 3306] = (setting(call, "HOST") ?? "mysql").split(":");
+  return { host, port: Number(port) };
+}
+
+function* site(asked: Asked, call: Call): Task<Answer> {
+  // Until 5.7 the image logs in as root, and makes its database.
+  const [major = 0, minor = Infinity] = versionOf(call.context, "6").split(".").map(Number);
+  const isOld = major < 5 || (major === 5 && minor < 7);
+  const login = {
+    ...serverOf(call),
+    user: setting(call, "USER") ?? (isOld ? "root" : "example username"),
+    password: setting(call, "PASSWORD") ?? (isOld ? "" : "example password"),
+    database: setting(call, "NAME") ?? "wordpress",
+  };
+  if (isOld)
+    yield* ask(call, { ...login, database: "" }, `CREATE DATABASE IF NOT EXISTS \`${login.database}\``);
+  const kept = yield* ask(call, login, "SELECT option_value FROM wp_options");
+  // Who answers at that port without speaking SQL stands in for a database.
+  if (typeof kept !== "string" && kept.refused === true) return NO_DATABASE;
+  // With this variable Bitnami's chart has it installed from the start.
+  const title =
+    (typeof kept === "string" ? undefined : kept.rows?.[0]?.[0]) ?? call.variables.get("WORDPRESS_BLOG_NAME");
+  if (typeof title === "string")
+    return page(escapedMarkup(title), "Hello world! Here WordPress has no posts and no login.");
+  if (asked.path !== INSTALL) return backTo(INSTALL);
+  const { weblog_title: wanted = "" } = sentIn(asked);
+  if (wanted === "") return page("WordPress &rsaquo; Installation", FORM);
+  yield* ask(
+    call,
+    login,
+    "CREATE TABLE IF NOT EXISTS wp_options (option_name VARCHAR(191), option_value TEXT)",
+  );
+  const value = wanted.replaceAll("\\", "\\\\").replaceAll("'", "''");
+  const written = yield* ask(call, login, `INSERT INTO wp_options VALUES ('blogname', '${value}')`);
+  if (typeof written === "string" || written.error !== undefined) return NO_DATABASE;
+  return page("Success!", 'WordPress has been installed. <a href="/">Visit the site</a>');
+}
+
+export const IMAGES: readonly Entry[] = [
+  front("wordpress", {
+    port: apachePorts,
+    commands: ["apache2-foreground"],
+    others: "a2enmod apache2ctl php php-fpm",
+    answer(asked, call) {
+      const { host, port } = serverOf(call);
+      const asks = [`http://${host}:${port}/`];
+      return { ...html(""), asks, later: () => site(asked, call), otherwise: () => NO_DATABASE };
+    },
+  }),
+];

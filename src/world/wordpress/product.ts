@@ -1,0 +1,8 @@
+import type { Product } from "../kit/product";
+
+export const PRODUCT: Product = {
+  name: "wordpress",
+  needs: ["apache-httpd", "sql-databases"],
+  checkedAgainst: "memory",
+  help: { en: "", de: "" },
+};

@@ -1,0 +1,233 @@
+/** ZooKeeper: servers that know each other by the names of a StatefulSet's pods, and all have what one is told. */
+import { readJson } from "../../shared/read-json";
+import { isRecord } from "../../shared/record";
+import { NO_HTTP, plain } from "../kit/answers";
+import { debian, ordinary, type Entry } from "../kit/entry";
+import { SECOND, type Task } from "../kit/kernel";
+import { timestamp } from "../kit/log-formats";
+import { isOpen } from "../kit/probes";
+import {
+  behave,
+  MIB,
+  PortableProgram,
+  type Answer,
+  type Asked,
+  type Call,
+  type Executable,
+  type Voice,
+} from "../kit/runtime";
+import { fetchUrl, RAW_TEXT, rawTextOf } from "../kit/shell";
+import { standIn, UNKNOWN } from "../kit/stand-in";
+
+const CLIENTS = 2181;
+const HOME = "/opt/zookeeper";
+const PROGRAMS = `${HOME}/bin`;
+const MAIN_CLASS = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+/** It does not speak HTTP: the method of requests that are its own. */
+const METHOD = "ZOOKEEPER";
+const LOGGING =
+  "zookeeper.root.logger=CONSOLE\nzookeeper.console.threshold=INFO\nlog4j.rootLogger=${zookeeper.root.logger}\n";
+
+interface Wish {
+  readonly verb: string;
+  readonly path: string;
+  readonly data: string;
+  /** Another server passes it on. */
+  readonly passedOn?: boolean;
+}
+
+function wishOf(request: unknown): Wish | undefined {
+  const wish = isRecord(request) ? readJson(String(request["body"])) : undefined;
+  if (!isRecord(wish)) return undefined;
+  const { verb, path, data, passedOn } = wish;
+  return { verb: String(verb), path: String(path), data: String(data), passedOn: passedOn === true };
+}
+
+function* ask(call: Call, host: string, wish: Wish): Task<string | undefined> {
+  const names = { hosts: () => call.files.read("/etc/hosts"), dns: call.context.sandbox.dns };
+  const url = { scheme: "http", host, port: CLIENTS, path: "/" } as const;
+  const request = { url, method: METHOD, headers: {}, body: JSON.stringify(wish) };
+  const outcome = yield* fetchUrl(call.process, request, { names, timeout: 5 * SECOND });
+  return outcome.ok && outcome.status === 200 ? outcome.body : undefined;
+}
+
+/** What it says to the words that probes and people send by `nc`. */
+const WORDS: ReadonlyMap<string, string> = new Map([
+  ["ruok", "imok"],
+  ["isro", "rw"],
+]);
+
+const fourLetters = ({ request }: Asked): Answer => ({
+  ...NO_HTTP,
+  body: WORDS.get(rawTextOf(request)?.trim() ?? "") ?? "",
+});
+
+const ready: Executable = function* ready(call) {
+  return (yield* isOpen(call, "localhost", CLIENTS)) ? 0 : 1;
+};
+
+/** Flags of `start-zookeeper`, their names in zoo.cfg, and what these are by default. */
+const SETTINGS = [
+  ["client_port", "clientPort", String(CLIENTS)],
+  ["data_dir", "dataDir", "/var/lib/zookeeper/data"],
+  ["data_log_dir", "dataLogDir", "/var/lib/zookeeper/log"],
+  ["tick_time", "tickTime", "2000"],
+  ["init_limit", "initLimit", "10"],
+  ["sync_limit", "syncLimit", "5"],
+  ["max_client_cnxns", "maxClientCnxns", "60"],
+  ["snap_retain_count", "autopurge.snapRetainCount", "3"],
+  ["purge_interval", "autopurge.purgeInterval", "0"],
+] as const;
+
+interface Place {
+  /** The names of all servers. */
+  readonly peers: readonly string[];
+  readonly self: string;
+  /** The file with what it knows. */
+  readonly file: string;
+}
+
+/** Writes down what its flags say, and who it is by the number of its pod. */
+function settled({ words, files, context }: Call): Place {
+  const given = (name: string, usual: string): string =>
+    words.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? usual;
+  const { name, fullName: self = name } = context.sandbox;
+  const [, set = name, ordinal = "0"] = /^(.*)-(\d+)$/.exec(name) ?? [];
+  const servers = Array.from({ length: Number(given("servers", "1")) }, (_, i) => i);
+  const peers = servers.map((i) => `${set}-${i}${self.slice(name.length)}`);
+  const lines = SETTINGS.map(([flag, key, usual]) => `${key}=${given(flag, usual)}\n`);
+  const members = peers.map((peer, i) => `server.${i + 1}=${peer}:2888:3888\n`);
+  files.write(`${given("conf_dir", `${HOME}/conf`)}/zoo.cfg`, [...lines, ...members].join(""));
+  // A file of its own: who takes it away sees what becomes of a server that nobody finds well.
+  files.put(`${PROGRAMS}/zookeeper-ready`, new PortableProgram(ready));
+  const folder = given("data_dir", "/var/lib/zookeeper/data");
+  files.write(`${folder}/myid`, `${Number(ordinal) + 1}\n`);
+  return { peers, self, file: `${folder}/nodes.json` };
+}
+
+/** What one server knows. */
+class Nodes {
+  readonly #call: Call;
+  readonly #place: Place;
+  readonly #nodes = new Map<string, string>();
+
+  constructor(call: Call, place: Place) {
+    this.#call = call;
+    this.#place = place;
+    this.#learn(call.files.read(place.file));
+  }
+
+  #learn(text: string | undefined): void {
+    const known = readJson(text ?? "");
+    for (const [path, data] of Object.entries(isRecord(known) ? known : {}))
+      this.#nodes.set(path, String(data));
+  }
+
+  get #others(): readonly string[] {
+    return this.#place.peers.filter((peer) => peer !== this.#place.self);
+  }
+
+  /** Asks the others for what was written while it was away. */
+  *catchUp(): Task {
+    for (const peer of this.#others)
+      this.#learn(yield* ask(this.#call, peer, { verb: "all", path: "/", data: "" }));
+  }
+
+  answer(asked: Asked): Answer {
+    const { method, request } = asked;
+    const wish = method === METHOD ? wishOf(request) : undefined;
+    if (wish === undefined) return fourLetters(asked);
+    const { verb, path } = wish;
+    if (verb === "all") return plain(this.#text);
+    if (verb === "ls") {
+      const below = path === "/" ? "/" : `${path}/`;
+      const found = Array.from(this.#nodes.keys()).filter((one) => one.startsWith(below));
+      return plain(`[${[...found.map((one) => one.slice(below.length)), "zookeeper"].join(", ")}]`);
+    }
+    const data = this.#nodes.get(path);
+    if (verb !== "get") return plain(this.#change(wish, data !== undefined));
+    if (data === undefined) return plain(`Node does not exist: ${path}`);
+    return plain(
+      `${data}\ncZxid = 0x100000002\ndataVersion = 0\ndataLength = ${data.length}\nnumChildren = 0`,
+    );
+  }
+
+  get #text(): string {
+    return JSON.stringify(Object.fromEntries(this.#nodes));
+  }
+
+  #change(wish: Wish, isThere: boolean): string {
+    const { verb, path, data } = wish;
+    if (verb === "create" && isThere) return `Node already exists: ${path}`;
+    if (verb !== "create" && !isThere) return `Node does not exist: ${path}`;
+    if (verb === "delete") this.#nodes.delete(path);
+    else this.#nodes.set(path, data);
+    this.#call.files.write(this.#place.file, this.#text);
+    const { process } = this.#call;
+    if (wish.passedOn !== true)
+      for (const peer of this.#others)
+        process.spawn("follower", ask(this.#call, peer, { ...wish, passedOn: true }));
+    return verb === "create" ? `Created ${path}` : "";
+  }
+}
+
+const voice: Voice = {
+  start: ({ process }) => [
+    `${timestamp(process.now)} [main] INFO binding to port 0.0.0.0/0.0.0.0:${CLIENTS}`,
+  ],
+  stop: (at) => [`${timestamp(at)} [main] INFO shutting down`],
+};
+
+const server: Executable = function* server(call) {
+  const nodes = new Nodes(call, settled(call));
+  call.process.spawn("follower", nodes.catchUp());
+  const answer = (asked: Asked): Answer => nodes.answer(asked);
+  const serving = { ports: [CLIENTS, 2888, 3888], latency: [300, 1000], cpuPerRequest: 100, answer } as const;
+  const memoryBytes = 120 * MIB;
+  const onTerm = { kind: "exit", code: 143 } as const;
+  return yield* behave(
+    ordinary({ startup: 3 * SECOND, memoryBytes, cpuMilli: 3, serving, voice, onTerm }),
+    call,
+  );
+};
+
+const client: Executable = function* client(call) {
+  const at = call.words.indexOf("-server");
+  const host = at < 0 ? "localhost" : (call.words[at + 1] ?? "").replace(/:\d+$/, "");
+  const [verb = "", path = "/", ...data] = call.words.slice(at < 0 ? 1 : at + 2);
+  const reply = yield* ask(call, host, { verb, path, data: data.join(" ") });
+  if (reply === undefined) {
+    call.err("org.apache.zookeeper.KeeperException$ConnectionLossException\n");
+    return 1;
+  }
+  call.out(`Connecting to ${host}:${CLIENTS}\n\nWATCHER::\n\n`);
+  call.out(`WatchedEvent state:SyncConnected type:None path:null\n${reply === "" ? "" : `${reply}\n`}`);
+  return 0;
+};
+
+export const IMAGES: readonly Entry[] = [
+  {
+    names: "registry.k8s.io/kubernetes-zookeeper gcr.io/google_containers/kubernetes-zookeeper",
+    tags: "*",
+    base: [debian],
+    size: 250 * MIB,
+    tools: "busybox",
+    home: HOME,
+    cmd: ["start-zookeeper"],
+    title: `/usr/bin/java -Dzookeeper.root.logger=INFO,CONSOLE ${MAIN_CLASS} ${HOME}/conf/zoo.cfg`,
+    env: { PATH: `${PROGRAMS}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin` },
+    files: { "/usr/etc/zookeeper/log4j.properties": LOGGING },
+    programs: { "start-zookeeper": server, "zkCli.sh": client },
+  },
+  {
+    ...UNKNOWN,
+    names:
+      "zookeeper bitnami/zookeeper bitnamilegacy/zookeeper confluentinc/cp-zookeeper wurstmeister/zookeeper",
+    tags: "any",
+    base: [debian],
+    size: 120 * MIB,
+    exposes: [CLIENTS],
+    anything: (call) =>
+      standIn(call, (asked) => (asked.method === RAW_TEXT ? fourLetters(asked) : plain(""))),
+  },
+];
