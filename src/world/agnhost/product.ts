@@ -2,6 +2,9 @@ import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
   name: "agnhost",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: "Kubernetes’ test image, with netexec and others. sample-apiserver keeps its objects in memory.",
+    de: "Das Test-Image von Kubernetes, mit netexec und anderen. sample-apiserver hält seine Objekte im Speicher.",
+  },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "apache-httpd",
+  name: "Apache httpd",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "The image httpd serves pages.", de: "Das Image httpd liefert Seiten aus." },
 };

@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "argo-rollouts",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "Argo Rollouts",
+  checkedAgainst: "documentation",
+  help: {
+    en: "Canaries, and kubectl argo rollouts. It runs no analyses.",
+    de: "Canaries und kubectl argo rollouts. Es macht keine Analysen.",
+  },
 };

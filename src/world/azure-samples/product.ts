@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "azure-samples",
+  name: "Azure Samples",
   needs: ["rabbitmq", "redis"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "azure-vote-front and the AKS store.", de: "azure-vote-front und der AKS-Shop." },
 };

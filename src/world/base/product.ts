@@ -1,7 +1,12 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "base",
+  name: "nginx, BusyBox, Alpine, Debian, Ubuntu",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: `The base images; also centos, curl, netshoot, git-sync, stress and kubectl. nginx understands the parts of
+      its configuration that tutorials use.`,
+    de: `Die Basis-Images; auch centos, curl, netshoot, git-sync, stress und kubectl. nginx liest von seiner
+      Konfiguration, was Tutorials schreiben.`,
+  },
 };

@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "bitnami-charts",
+  name: "Bitnami Charts",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "Small charts of our own for Helm, such as nginx, mysql, postgresql, redis and wordpress.",
+    de: "Kleine Charts von uns für Helm, etwa nginx, mysql, postgresql, redis und wordpress.",
+  },
 };

@@ -2,6 +2,11 @@ import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
   name: "cert-manager",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: `cert-manager signs for Issuers of the types selfSigned and ca, also for Ingresses, without
+      CertificateRequests or webhook.`,
+    de: `cert-manager signiert für Issuer der Arten selfSigned und ca, auch für Ingresses, ohne CertificateRequests
+      und Webhook.`,
+  },
 };

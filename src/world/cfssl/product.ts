@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "cfssl",
+  name: "cfssl, cfssljson",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "They make and sign certificates.", de: "Sie erzeugen und signieren Zertifikate." },
 };

@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "contour",
+  name: "Contour",
   needs: ["envoy", "ingress-nginx", "traefik"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "For Ingresses alone: no HTTPProxies.", de: "Nur für Ingresses: keine HTTPProxies." },
 };

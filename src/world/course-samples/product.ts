@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "course-samples",
+  name: "Kubernetes by Example, EKS Workshop, Stack Simplify",
   needs: ["base", "mongodb", "redis", "sql-databases"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Sample apps of these and other courses.", de: "Beispiele dieser und anderer Kurse." },
 };

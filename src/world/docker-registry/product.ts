@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "docker-registry",
+  name: "Docker Registry",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Keeps and lists pushed manifests.", de: "Behält und listet gepushte Manifeste." },
 };

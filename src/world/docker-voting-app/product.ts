@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "docker-voting-app",
+  name: "Docker Voting App",
   needs: ["redis", "sql-databases"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "vote, worker and result count votes.", de: "vote, worker und result zählen Stimmen." },
 };

@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "dockercoins",
+  name: "DockerCoins",
   needs: ["redis"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "Measures its speed every 10 seconds.", de: "Misst sein Tempo alle 10 Sekunden." },
 };

@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "dra-example-driver",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "DRA Example Driver",
+  checkedAgainst: "documentation",
+  help: {
+    en: "Offers made-up GPUs. Its ResourceSlices stay when it goes.",
+    de: "Bietet erfundene GPUs an. Seine ResourceSlices bleiben, wenn er geht.",
+  },
 };

@@ -1,8 +1,13 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "envoy",
+  name: "Envoy, Envoy Gateway",
   needs: ["ingress-nginx"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: `Envoy Gateway knows HTTPRoutes and GRPCRoutes with all filters but mirrors, and no other routes or kinds.
+      Calls of gRPC travel as JSON.`,
+    de: `Envoy Gateway kennt HTTPRoutes und GRPCRoutes mit allen Filtern außer dem Spiegeln und keine anderen Routen
+      oder Arten. Aufrufe von gRPC reisen als JSON.`,
+  },
 };

@@ -1,7 +1,12 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "falco",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "Falco",
+  checkedAgainst: "documentation",
+  help: {
+    en: `Falco has five of its rules, and sees which programs containers start and which files they open; sysdig sees
+      the same.`,
+    de: `Falco hat fünf seiner Regeln und sieht, welche Programme Container starten und welche Dateien sie öffnen;
+      sysdig sieht dasselbe.`,
+  },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "flannel",
+  name: "Flannel",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Adds only its files to the network.", de: "Fügt dem Netz nur seine Dateien hinzu." },
 };

@@ -1,8 +1,12 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "gatekeeper",
+  name: "Gatekeeper",
   needs: ["open-policy-agent"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: "Gatekeeper refuses what its templates (Rego, CEL) forbid, and obeys Assign, AssignMetadata and ModifySet.",
+    de: `Gatekeeper verweigert, was seine Vorlagen (Rego, CEL) verbieten, und befolgt Assign, AssignMetadata und
+      ModifySet.`,
+  },
 };

@@ -3,5 +3,5 @@ import type { Product } from "../kit/product";
 export const PRODUCT: Product = {
   name: "grpcurl",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Calls of gRPC travel as JSON.", de: "Aufrufe von gRPC reisen als JSON." },
 };

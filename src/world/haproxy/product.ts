@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "haproxy",
+  name: "HAProxy",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Passes requests to servers in turn.", de: "Gibt Anfragen reihum an Server weiter." },
 };

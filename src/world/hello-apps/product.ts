@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "hello-apps",
+  name: "hello-app, hello-world, http-echo, kubernetes-bootcamp, whoami",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Small images that greet or echo.", de: "Kleine Images, die grüßen oder antworten." },
 };

@@ -3,6 +3,13 @@ import type { Product } from "../kit/product";
 export const PRODUCT: Product = {
   name: "ingress-nginx",
   needs: ["base"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: `ingress-nginx reads the annotations that tutorials use (rewriting, redirects, canaries, passwords, addresses,
+      rates, cookies, CORS) and of its ConfigMap only the headers. It has no snippets and no admission webhook. Before
+      version 1.3 its pods choose no leader.`,
+    de: `ingress-nginx liest die Annotationen, die Tutorials verwenden (Umschreiben, Weiterleiten, Canaries,
+      Passwörter, Adressen, Raten, Cookies, CORS), und von seiner ConfigMap nur die Header. Es hat keine Snippets und
+      keinen Admission-Webhook. Vor Version 1.3 wählen seine Pods keinen Leader.`,
+  },
 };

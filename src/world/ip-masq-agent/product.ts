@@ -3,5 +3,8 @@ import type { Product } from "../kit/product";
 export const PRODUCT: Product = {
   name: "ip-masq-agent",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "ip-masq-agent hides addresses only between machines of the cluster.",
+    de: "ip-masq-agent verbirgt Adressen nur zwischen Maschinen des Clusters.",
+  },
 };

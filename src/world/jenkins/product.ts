@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "jenkins",
+  name: "Jenkins",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Its first password, pages and plugins.", de: "Sein erstes Passwort, Seiten und Plugins." },
 };

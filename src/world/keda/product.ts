@@ -1,8 +1,13 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "keda",
+  name: "KEDA",
   needs: ["rabbitmq", "redis"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: `KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, and runs no
+      ScaledJobs.`,
+    de: `KEDA misst die Auslöser cpu, memory, cron, redis, rabbitmq und kubernetes-workload und startet keine
+      ScaledJobs.`,
+  },
 };

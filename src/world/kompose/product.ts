@@ -1,8 +1,11 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kompose",
+  name: "Kompose",
   needs: ["docker"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "Converts Compose files. It writes no Ingresses and nothing for OpenShift.",
+    de: "Wandelt Compose-Dateien um. Es schreibt keine Ingresses und nichts für OpenShift.",
+  },
 };

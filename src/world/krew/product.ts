@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "krew",
+  name: "Krew",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "A few plugins, such as ctx, ns, neat.", de: "Wenige Plugins, etwa ctx, ns, neat." },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kubectx",
+  name: "kubectx, kubens",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "They choose a context or a namespace.", de: "Sie wählen Kontext oder Namespace." },
 };

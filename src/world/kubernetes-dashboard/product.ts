@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kubernetes-dashboard",
+  name: "Kubernetes Dashboard",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "Lists, creates, scales and deletes as whoever has signed in. It has no graphs and no shell.",
+    de: "Listet, erstellt, skaliert und löscht mit den Rechten der Anmeldung. Es hat keine Kurven und keine Shell.",
+  },
 };

@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kubernetes-docs",
+  name: "kubernetes.io",
   needs: ["redis"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "k8s.io/examples, such as the guestbook.", de: "k8s.io/examples, etwa das Guestbook." },
 };

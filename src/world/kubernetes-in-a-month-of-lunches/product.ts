@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kubernetes-in-a-month-of-lunches",
+  name: "Learn Kubernetes in a Month of Lunches",
   needs: ["base", "sql-databases"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "Models of the book’s kiamol images.", de: "Modelle der kiamol-Images des Buchs." },
 };

@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kubernetes-in-action",
+  name: "Kubernetes in Action",
   needs: ["envoy", "mongodb"],
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "The book’s luksa/kubia and kiada.", de: "luksa/kubia und kiada aus dem Buch." },
 };

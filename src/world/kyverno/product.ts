@@ -1,7 +1,12 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "kyverno",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "Kyverno",
+  checkedAgainst: "documentation",
+  help: {
+    en: `Kyverno obeys ClusterPolicies, Policies, ValidatingPolicies and MutatingPolicies; it checks no images or Pod
+      Security, and none of its other kinds.`,
+    de: `Kyverno befolgt ClusterPolicies, Policies, ValidatingPolicies und MutatingPolicies; es prüft keine Images und
+      keine Pod Security, und von seinen anderen Arten keine.`,
+  },
 };

@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "linkerd",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "Linkerd",
+  checkedAgainst: "documentation",
+  help: {
+    en: "Linkerd puts proxies beside pods, which changes no traffic.",
+    de: "Linkerd stellt Proxys neben Pods, was am Verkehr nichts ändert.",
+  },
 };

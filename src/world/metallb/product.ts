@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "metallb",
+  name: "MetalLB",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "MetalLB answers for its pools on one node, and speaks no BGP.",
+    de: "MetalLB antwortet auf einem Node für seine Adressen und spricht kein BGP.",
+  },
 };

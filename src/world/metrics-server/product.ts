@@ -2,6 +2,6 @@ import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
   name: "metrics-server",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: { en: "It is installed from the start.", de: "Er ist von Anfang an installiert." },
 };

@@ -2,6 +2,9 @@ import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
   name: "minikube",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  checkedAgainst: "documentation",
+  help: {
+    en: "Makes no clusters: it works on the one that is there, and deleting takes only its name away.",
+    de: "Erzeugt keine Cluster: Es wirkt auf den vorhandenen, und Löschen nimmt ihm nur den Namen.",
+  },
 };

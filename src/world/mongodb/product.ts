@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "mongodb",
+  name: "MongoDB, mongosh, mongo-express",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Keeps documents; has no mongodump.", de: "Behält Dokumente; hat kein mongodump." },
 };

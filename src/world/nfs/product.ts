@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "nfs",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "NFS, nfs-subdir-external-provisioner",
+  checkedAgainst: "documentation",
+  help: { en: "Only servers that run in the cluster.", de: "Nur Server, die im Cluster laufen." },
 };

@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "nginx-gateway-fabric",
+  name: "NGINX Gateway Fabric",
   needs: ["envoy"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Envoy Gateway under other names.", de: "Envoy Gateway unter anderen Namen." },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "node-problem-detector",
+  name: "Node Problem Detector",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Runs no plugins and has no metrics.", de: "Hat weder Plugins noch Metriken." },
 };

@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "oauth2-proxy",
+  name: "OAuth2 Proxy",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "OAuth2 Proxy checks its cookie secret and the name of a private issuer, and asks for no login.",
+    de: "OAuth2 Proxy prüft sein Cookie-Secret und den Namen eines privaten Issuers und verlangt keine Anmeldung.",
+  },
 };

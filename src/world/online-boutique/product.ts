@@ -1,8 +1,11 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "online-boutique",
+  name: "Online Boutique",
   needs: ["redis"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "Online Boutique has three products of our own and a cart, but no checkout.",
+    de: "Online Boutique hat drei eigene Produkte und einen Warenkorb, aber keine Kasse.",
+  },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "rabbitmq",
+  name: "RabbitMQ",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Queues, and the amqp-tools.", de: "Warteschlangen und die amqp-tools." },
 };

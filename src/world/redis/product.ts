@@ -1,7 +1,12 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "redis",
+  name: "Redis",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: `redis knows texts, lists, HSET, HGETALL and PUBLISH; redis-cli cannot subscribe. Programs that subscribe
+      fetch their messages each second. A stand-in runs for redis-sentinel.`,
+    de: `redis kennt Texte, Listen, HSET, HGETALL und PUBLISH; redis-cli kann nichts abonnieren. Programme mit
+      Abonnement holen ihre Nachrichten jede Sekunde. Für redis-sentinel läuft ein Ersatz.`,
+  },
 };

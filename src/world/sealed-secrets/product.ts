@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "sealed-secrets",
+  name: "Sealed Secrets, kubeseal",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Seals without real encryption.", de: "Versiegelt ohne echte Verschlüsselung." },
 };

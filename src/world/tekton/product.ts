@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "tekton",
-  checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  name: "Tekton",
+  checkedAgainst: "documentation",
+  help: { en: "TaskRuns, PipelineRuns and tkn.", de: "TaskRuns, PipelineRuns und tkn." },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "tomcat",
+  name: "Tomcat",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Serves static pages alone.", de: "Liefert nur statische Seiten aus." },
 };

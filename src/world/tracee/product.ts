@@ -1,7 +1,10 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "tracee",
+  name: "Tracee",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: {
+    en: "Tracee sees what strace sees, in the pods of its node.",
+    de: "Tracee sieht, was strace sieht, in den Pods seines Nodes.",
+  },
 };

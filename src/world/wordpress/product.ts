@@ -1,8 +1,8 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "wordpress",
+  name: "WordPress",
   needs: ["apache-httpd", "sql-databases"],
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Keeps its title alone.", de: "Merkt sich nur seinen Titel." },
 };

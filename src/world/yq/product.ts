@@ -3,5 +3,5 @@ import type { Product } from "../kit/product";
 export const PRODUCT: Product = {
   name: "yq",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Knows only the functions of jq.", de: "Kennt nur die Funktionen von jq." },
 };

@@ -1,7 +1,7 @@
 import type { Product } from "../kit/product";
 
 export const PRODUCT: Product = {
-  name: "zookeeper",
+  name: "ZooKeeper",
   checkedAgainst: "memory",
-  help: { en: "", de: "" },
+  help: { en: "Its servers share what one is told.", de: "Seine Server teilen, was einer erfährt." },
 };
