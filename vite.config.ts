@@ -21,17 +21,9 @@ const OTHERS = [
 ];
 
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
-const SIMULATION = testsIn(
-  "sim",
-  "world",
-  "scene",
-  "futures",
-  "shared",
-  "exercises",
-  "worker",
-  "server",
-  "twin",
-);
+/** They run with the base images alone. */
+const CORE = testsIn("sim", "scene");
+const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", "server", "twin");
 /** They run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("server/clients");
 /** What the page teaches: each lesson is played. */
@@ -42,7 +34,7 @@ const LESSONS = testsIn("lessons");
  * simulation: that is large, and fast only once it has run for a while.
  */
 function simulated(name: string, include: string[], exclude: string[] = []): TestProjectConfiguration {
-  const setupFiles = ["src/late/whole.ts"];
+  const setupFiles = [include === CORE ? "src/late/base.ts" : "src/late/whole.ts"];
   return { extends: true, test: { name, include, exclude, isolate: false, setupFiles } };
 }
 
@@ -89,6 +81,7 @@ export default defineConfig({
     maxWorkers: "100%",
     sequence: { sequencer: LongestFirst },
     projects: [
+      simulated("core", CORE),
       simulated("simulation", SIMULATION, CLIENTS),
       simulated("clients", CLIENTS),
       simulated("lessons", LESSONS),
@@ -100,7 +93,7 @@ export default defineConfig({
           name: "page",
           pool: "threads",
           include: ["src/**/*.test.ts", ".ci/**/*.test.ts"],
-          exclude: [...SIMULATION, ...LESSONS],
+          exclude: [...CORE, ...SIMULATION, ...LESSONS],
         },
       },
     ],

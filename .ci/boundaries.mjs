@@ -17,7 +17,7 @@ import { parseSync } from "vite";
 
 /**
  * @typedef {{ path: string, may: string[], types?: string[], packages?: string[], needsIn?: string }} Zone
- * @typedef {{ why: string, from: string[], to: string[] }} Never
+ * @typedef {{ why: string, from: string[], except?: string[], to: string[] }} Never
  * @typedef {{ may: string[], packages: string[] }} Tests
  * @typedef {{ zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
  * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
@@ -98,7 +98,10 @@ export function violation(table, edge, target) {
     return `${edge.from}: package "${name}" is not for ${root}`;
   }
   const rule = table.never?.find(
-    ({ from, to }) => from.some((p) => isUnder(edge.from, p)) && to.some((p) => isUnder(target, p)),
+    ({ from, except = [], to }) =>
+      !except.some((p) => isUnder(edge.from, p)) &&
+      from.some((p) => isUnder(edge.from, p)) &&
+      to.some((p) => isUnder(target, p)),
   );
   if (rule) return `${edge.from} must not import ${target}: ${rule.why}`;
   const inHarness = isTest || table.onlyTestsImport.some((p) => isUnder(edge.from, p));

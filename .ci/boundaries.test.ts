@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
 
@@ -84,6 +85,21 @@ describe("violation", () => {
     expect(pkg("src/sim/kernel/a.ts", "yaml")).toContain(`package "yaml"`);
     expect(pkg("src/sim/kernel/a.test.ts", "vitest")).toBeUndefined();
   });
+});
+
+it.each([
+  ["sim/cluster/a.ts", "world/istio/images.ts", false],
+  ["twin/a.test.ts", "world/istio/images.ts", false],
+  ["scene/a.test.ts", "late/whole.ts", false],
+  ["world/istio/a.ts", "sim/api/types.ts", false],
+  ["world/istio/a.ts", "world/redis/images.ts", false],
+  ["world/istio/product.ts", "world/istio/images.ts", false],
+  ["world/istio/a.ts", "world/kit/api.ts", true],
+  ["world/istio/a.ts", "world/envoy/images.ts", true],
+])("keeps core and products apart: %s imports %s: %s", (from, to, may) => {
+  const ours = JSON.parse(readFileSync(".ci/boundaries.json", "utf8"));
+  const edge = { from: `src/${from}`, specifier: "./a", typeOnly: false };
+  expect(violation(ours, edge, `src/${to}`) === undefined).toBe(may);
 });
 
 describe("cycles", () => {

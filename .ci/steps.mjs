@@ -86,7 +86,7 @@ export const CHECKS = [
   {
     name: "unit",
     about: "the simulation and the page's parts",
-    ...vitest("unit", "simulation", "page"),
+    ...vitest("unit", "core", "simulation", "page"),
   },
   {
     name: "clients",

@@ -1,6 +1,6 @@
 /**
  * The whole simulation at once, for everybody but the page's worker: whoever imports this has every part there is.
- * Tests begin each file with it.
+ * Tests begin with it, but for the core's: see `base.ts`.
  */
 import "./units";
 

@@ -1,5 +1,6 @@
 /** What manifests call in well-known images, beside their servers: probes, hooks, and what packages bring. */
 import { expect, it } from "vitest";
+import { run } from "../sim/testing/container-command";
 import { ContainerMachine } from "../sim/testing/containers";
 import { PACKAGES, toolsIn } from "../sim/userland/tools/packages";
 import { LENDERS } from "../sim/node/runtime/programs/shell/commands";
@@ -153,4 +154,10 @@ it("has what scripts need to set a container up, and to report on a page", () =>
   const client = machine.run("alpine", { command: ["sh", "-c", line] });
   machine.wait(10);
   expect(client.log).toMatch(/^1000\n\d+\n404 text\/html 22\n$/);
+});
+
+it("ends a program that is given more than there is room for", () => {
+  const words = ["python", "-c", "import sys; sys.stdin.read()"];
+  const { code, err } = run(words, { image: "python:3.13", input: "a\n".repeat(9_000_000) });
+  expect([code, err]).toEqual([1, "python: memory exhausted\n"]);
 });

@@ -188,8 +188,8 @@ describe("ssh", () => {
       return desk.out;
     };
     expect(typed("cd /etc; hostname | tr a-z A-Z")).toBe("WORKER-1\nroot@worker-1:/etc# ");
-    expect(typed("minikube status")).toBe(
-      "bash: minikube: command not found\nThe workstation has it: exit\nroot@worker-1:/etc# ",
+    expect(typed("etcdctl version")).toBe(
+      "bash: etcdctl: command not found\nThe workstation has it: exit\nroot@worker-1:/etc# ",
     );
     expect(typed("cat")).toBe("");
     expect(typed("echoed")).toBe("echoed\n");

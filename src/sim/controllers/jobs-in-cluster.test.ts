@@ -65,7 +65,7 @@ describe("a Job", () => {
     create(world, "jobs", "Job", "bad", { ...template(podSpec(["sh", "-c", "exit 3"])), backoffLimit: 1 });
     const onFailure = podSpec(["sh", "-c", "exit 1"], { restartPolicy: "OnFailure" });
     create(world, "jobs", "Job", "stubborn", { ...template(onFailure), backoffLimit: 2 });
-    const pi = { image: "perl:5.40", command: ["perl", "-wle", "print 1"], name: "pi" };
+    const pi = { image: "acme/pi", command: ["pi", "2000"], name: "pi" };
     create(world, "jobs", "Job", "pi", template({ restartPolicy: "Never", containers: [pi] }));
     // The others are done by then.
     const index = ["sh", "-c", 'if [ "$JOB_COMPLETION_INDEX" = 1 ]; then sleep 20; exit 1; fi'];

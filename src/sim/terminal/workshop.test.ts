@@ -29,9 +29,9 @@ describe("what exercises call now and then", () => {
   });
 
   it("git clones what the simulated GitHub has, and names it for others", () => {
-    const address = "https://github.com/argoproj/argocd-example-apps";
-    expect(type(`git clone ${address}.git`).screen).toBe("Cloning into 'argocd-example-apps'...\n");
-    expect(type("kubectl apply -f argocd-example-apps/guestbook").screen).toContain("guestbook-ui created\n");
+    const address = "https://github.com/octocat/Spoon-Knife";
+    expect(type(`git clone ${address}.git`).screen).toBe("Cloning into 'Spoon-Knife'...\n");
+    expect(type("ls Spoon-Knife").screen).toContain("index.html");
     expect(type(`git clone ${address}`)).toMatchObject({ code: 128 });
     const other = type("git clone https://github.com/somebody/else");
     expect(other.screen).toContain(`fatal: repository 'https://github.com/somebody/else' not found\n`);
@@ -45,13 +45,6 @@ describe("what exercises call now and then", () => {
     const pid = on("master-1", "lsof -t -i:10250").screen.trim();
     expect(on("master-1", "pidof kubelet").screen.trim()).toBe(pid);
     expect(on("master-1", "lsof -i :4")).toMatchObject({ screen: "", code: 1 });
-  });
-
-  it("masters have helm, and workers when somebody installs it", () => {
-    expect(on("master-1", "helm version")).toMatchObject({ code: 0 });
-    expect(on("worker-1", "helm version")).toMatchObject({ code: 127 });
-    const script = "https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4";
-    expect(on("worker-1", `curl -fsSL ${script} | bash && helm version --short`).screen).toMatch(/\nv\d/);
   });
 
   it("tcpdump says what helps instead", () => {

@@ -1,6 +1,8 @@
 import type { Cluster } from "../cluster/cluster";
+import type { ClusterConfig } from "../cluster/commands";
 import { SECOND } from "../kernel/time";
 import type { ShellInput } from "../terminal/terminal";
+import { World } from "./world";
 
 /** Columns of the terminal. */
 const WIDTH = 160;
@@ -85,4 +87,16 @@ export class TypedLine {
     this.until(ended, 60);
     return false;
   }
+}
+
+/** A small, empty cluster. @returns what types a line at its terminal, and gives what that has printed */
+export function smallTerminal(config: Partial<ClusterConfig> = {}): (line: string) => string {
+  const world = new World({ masters: 1, workers: 2, workload: "none", ...config });
+  world.run(40 * SECOND);
+  const terminal = new PageTerminal(world.cluster, "test");
+  return (line) => {
+    const typed = terminal.type(line);
+    typed.finish(400);
+    return typed.out + typed.err;
+  };
 }

@@ -1,5 +1,4 @@
-import { Cluster } from "../../late/whole";
-import type { ClusterOptions } from "../cluster/cluster";
+import { Cluster, type ClusterOptions } from "../cluster/cluster";
 import type { ClusterConfig, Command, HttpRequestSpec } from "../cluster/commands";
 import type { Answer } from "../cluster/workstation";
 import { MS, SECOND } from "../kernel/time";

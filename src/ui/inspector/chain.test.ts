@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import "../../late/whole";
 import { inspect } from "../../scene/inspect";
 import type { InspectTarget } from "../../scene/inspect-types";
 import { SceneBuilder } from "../../scene/scene-builder";

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import "../../late/whole";
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { CaptionView } from "../../scene/types";
 import { SECOND } from "../../sim/kernel/time";

@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { Cluster } from "../../late/whole";
-import { SECOND } from "../../sim/kernel/time";
-import { PageTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../sim/testing/page-terminal";
 
 const SITE = "https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml";
 const object = (kind: string, spec: string): string =>
@@ -9,22 +7,7 @@ const object = (kind: string, spec: string): string =>
   `namespace: metallb-system}, spec: ${spec}}\nEOF`;
 
 it("gives Services addresses of its pools, and answers for those that are announced", () => {
-  const cluster = new Cluster({
-    seed: 1,
-    masters: 1,
-    workers: 2,
-    cloud: false,
-    workload: "none",
-    traffic: 0,
-  });
-  cluster.boot();
-  cluster.kernel.runUntil(40 * SECOND);
-  const terminal = new PageTerminal(cluster, "test");
-  const ask = (line: string): string => {
-    const typed = terminal.type(line);
-    typed.finish(120);
-    return typed.out;
-  };
+  const ask = smallTerminal({ cloud: false });
   ask(`kubectl apply -f ${SITE}`);
   ask("kubectl wait -n metallb-system --for=condition=ready pod --selector=app=metallb --timeout=90s");
   ask(
@@ -33,7 +16,7 @@ it("gives Services addresses of its pools, and answers for those that are announ
   expect(ask("sleep 8; kubectl describe service web")).toContain("AllocationFailed");
   ask(object("IPAddressPool", "{addresses: [192.168.1.240/30]}"));
   expect(ask("sleep 6; kubectl get service web")).toContain("192.168.1.240");
-  expect(ask("curl -m 3 192.168.1.240")).toBe("");
+  expect(ask("curl -m 3 192.168.1.240")).toContain("timed out");
   ask(object("L2Advertisement", "{ipAddressPools: [a]}"));
   expect(ask("sleep 6; curl -m 3 192.168.1.240")).toContain("Welcome to nginx");
 });

@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { Cluster } from "../../late/whole";
-import { SECOND } from "../../sim/kernel/time";
-import { PageTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../sim/testing/page-terminal";
 import { CALICO_OPERATORS } from "../calico/operator";
 import { DATABASE_OPERATORS } from "./databases";
 import { MONITORING_KINDS } from "../prometheus/operator";
@@ -40,24 +38,12 @@ kind: Pod
 metadata: {name: ${name}}
 spec: {serviceAccountName: operator, containers: [{name: main, image: "${image}"}]}`;
 
-function terminal() {
-  const cluster = new Cluster({ seed: 1, masters: 1, workers: 3, cloud: true, workload: "none", traffic: 0 });
-  cluster.boot();
-  cluster.kernel.runUntil(40 * SECOND);
-  const page = new PageTerminal(cluster, "test");
-  return (line: string): string => {
-    const typed = page.type(line);
-    typed.finish(400);
-    return typed.out + typed.err;
-  };
-}
-
 const apply = (...texts: readonly string[]): string =>
   `kubectl apply -f - <<'EOF'\n${texts.join("\n---\n")}\nEOF`;
 const kindOf = (name: string): string => KINDS.find(({ kind }) => kind.includes(` ${name} `))?.kind ?? "";
 
 it("an operator makes the pods of its clusters, keeps their number, and says how they fare", () => {
-  const ask = terminal();
+  const ask = smallTerminal({ workers: 3 });
   const cluster = (instances: number): string =>
     "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, " +
     `spec: {instances: ${instances}, storage: {size: 2Gi}}}`;
@@ -78,7 +64,7 @@ it("an operator makes the pods of its clusters, keeps their number, and says how
 });
 
 it("numbers the nodes of Kafka over all pools", () => {
-  const ask = terminal();
+  const ask = smallTerminal({ workers: 3 });
   const pool = (name: string, replicas: number): string =>
     "{apiVersion: kafka.strimzi.io/v1, kind: KafkaNodePool, " +
     `metadata: {name: ${name}, labels: {strimzi.io/cluster: my}}, spec: {replicas: ${replicas}}}`;
@@ -90,7 +76,7 @@ it("numbers the nodes of Kafka over all pools", () => {
 });
 
 it("a Rollout replaces its pods, and a ScaledObject has its target scaled", () => {
-  const ask = terminal();
+  const ask = smallTerminal({ workers: 3 });
   const rollout = (image: string): string => `
 apiVersion: argoproj.io/v1alpha1
 kind: Rollout
@@ -125,7 +111,7 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 5, triggers: [{type: cpu, m
 });
 
 it("every kind has its operator, which makes pods of it that the API takes", () => {
-  const ask = terminal();
+  const ask = smallTerminal({ workers: 3 });
   const all = KINDS.filter((row) => !row.kind.startsWith("kafka.strimzi.io/v1beta2"));
   ask(apply(...all.map(({ kind }) => definition(kind))));
   const first = new Set(all.map(({ image }) => image.split(" ")[0]));

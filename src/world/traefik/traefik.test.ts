@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { Cluster } from "../../late/whole";
-import { SECOND } from "../../sim/kernel/time";
-import { PageTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../sim/testing/page-terminal";
 
 const route = (match: string, name: string): string => `
   - match: ${match}
@@ -9,15 +7,7 @@ const route = (match: string, name: string): string => `
     services: [{name: ${name}, port: 80}]`;
 
 it("Traefik passes requests on, as Ingresses and IngressRoutes say", () => {
-  const cluster = new Cluster({ seed: 1, masters: 1, workers: 2, cloud: true, workload: "none", traffic: 0 });
-  cluster.boot();
-  cluster.kernel.runUntil(40 * SECOND);
-  const terminal = new PageTerminal(cluster, "test");
-  const ask = (line: string): string => {
-    const typed = terminal.type(line);
-    typed.finish(400);
-    return typed.out;
-  };
+  const ask = smallTerminal();
   ask("helm repo add traefik https://traefik.github.io/charts; helm install traefik traefik/traefik --wait");
   for (const name of ["one", "two"])
     ask(

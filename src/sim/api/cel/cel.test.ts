@@ -1,5 +1,4 @@
 import { expect, it } from "vitest";
-import "../../../late/parts/expressions";
 import { celProblem, celValue } from "./cel";
 import { schemaRuleProblems } from "./rule-check";
 

@@ -1,4 +1,4 @@
-/** Who has an account on a machine: `useradd -m will`, `usermod -aG docker will`, `getent passwd will`. */
+/** Who has an account on a machine: `useradd -m will`, `usermod -aG docker will`. */
 import type { Task } from "../../kernel/task";
 import { secretOf } from "../../userland/accounts";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
@@ -197,19 +197,6 @@ const gpasswd: ShellProgram = function* gpasswd(io) {
   return 0;
 };
 
-/** `getent passwd NAME`, `getent group` */
-function* getent(io: ShellIo): Task<number> {
-  yield* [];
-  const [table = "", ...names] = io.args;
-  const rows = rowsOf(io, `/etc/${table}`);
-  const found =
-    names.length === 0
-      ? rows
-      : rows.filter((row) => names.includes(row[0] ?? "") || names.includes(row[2] ?? ""));
-  for (const row of found) io.out(`${row.join(":")}\n`);
-  return found.length === 0 ? 2 : 0;
-}
-
 function keepSecret(io: ShellIo, name: string, secret: string | undefined): void {
   const others = rowsOf(io, SECRETS).filter(([known]) => known !== name);
   const own = secret === undefined ? [] : [[name, secret, "20454", "0", "99999", "7", "", "", ""]];
@@ -272,5 +259,4 @@ export const accountTools: ReadonlyMap<string, ShellProgram> = new Map<string, S
   ["gpasswd", gpasswd],
   ["passwd", passwd],
   ["chpasswd", chpasswd],
-  ["getent", getent],
 ]);

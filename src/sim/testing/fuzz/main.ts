@@ -7,6 +7,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { isMainThread, Worker } from "node:worker_threads";
+import "../../../late/whole";
 import { serve, type Answer, type Order } from "./worker";
 
 const FOLDER = "reports/fuzz";

@@ -1,4 +1,4 @@
-import { Cluster } from "../../../late/whole";
+import { Cluster } from "../../cluster/cluster";
 import { horizontalPodAutoscalers } from "../../api/kinds/horizontal-pod-autoscaler";
 import type { ClusterConfig, HistoryEntry } from "../../cluster/commands";
 import { Rng } from "../../kernel/rng";

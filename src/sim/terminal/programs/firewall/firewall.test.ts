@@ -100,7 +100,7 @@ describe("on the machines of a cluster", () => {
     ask("ssh worker-1 iptables -A INPUT -p tcp --dport 10256 -j ACCEPT");
     expect(health()).toBe("0");
     ask("ssh worker-1 'ufw default deny outgoing; ufw allow out domain'");
-    expect(ask("ssh worker-1 nslookup kubernetes.io")).toContain("Name:");
+    expect(ask("ssh worker-1 nslookup example.com")).toContain("Name:");
     ask("ssh worker-1 ufw --force reset");
   });
 

@@ -1,73 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { Future } from "../../../../kernel/future";
 import { SECOND } from "../../../../kernel/time";
-import { idle, world } from "../../../../kernel/test-world";
-import type { ContainerContext } from "../../container-context";
-import { containerFiles } from "../../files/container-files";
 import { emptyPipe } from "../../../../userland/pipe";
-import { filled } from "../../../../userland/pipe";
 import { obstacle } from "./launch";
 import { runCommand, type Streams } from "./session";
 import { Terminal } from "./terminal";
-
-function machine(image = "busybox:1.37") {
-  const { kernel, a } = world();
-  const process = idle(a);
-  const sandbox = {
-    podUid: "u",
-    namespace: "default",
-    name: "web-1",
-    attempt: 0,
-    hostNetwork: false,
-    dns: { servers: ["10.96.0.10"], searches: ["default.svc.cluster.local"], ndots: 5 },
-  };
-  const container = {
-    name: "main",
-    image,
-    attempt: 0,
-    command: ["sh", "-c", "sleep 100"],
-    args: [],
-    env: [{ name: "GREETING", value: "hello world" }],
-    resources: { cpuRequest: 0, cpuLimit: 0, memoryRequest: 0, memoryLimit: 0 },
-    mounts: [],
-    stdin: false,
-    tty: false,
-    hash: "",
-    gracePeriod: 30,
-  };
-  const ip = "10.244.1.5";
-  const context: ContainerContext = {
-    host: a,
-    sandbox,
-    container,
-    ip,
-    isMain: false,
-    commandLine: "sh -c sleep 100",
-    files: containerFiles(a, { config: sandbox, ip }, container),
-    user: { uid: 0, gid: 0, groups: [] },
-    term: new Future(kernel),
-    input: emptyPipe(kernel),
-    terminal: undefined,
-    write: () => {},
-    log: () => {},
-  };
-  return { kernel, process, context };
-}
-
-/** Runs a command with an input; what it wrote and its exit code. */
-function run(words: readonly string[], { input = "", image = "busybox:1.37", files = {} } = {}) {
-  const { kernel, process, context } = machine(image);
-  for (const [name, text] of Object.entries(files)) context.files.write(name, String(text));
-  const written = { out: "", err: "" };
-  const streams: Streams = {
-    input: filled(kernel, input),
-    out: (text) => void (written.out += text),
-    err: (text) => void (written.err += text),
-  };
-  const thread = process.spawn("sh", runCommand(process, context, words, streams));
-  kernel.runUntil(60 * SECOND);
-  return { ...written, code: thread.done.value, files: context.files, term: context.term.settled };
-}
+import { machine, run } from "../../../../testing/container-command";
 
 const sh = (script: string, options = {}) => run(["sh", "-c", script], options);
 
@@ -127,12 +64,6 @@ it.each([
   ["dd if=/dev/zero of=/dev/null count=x", "invalid number"],
 ])("refuses what has no value: %s", (script, words) => {
   expect(run(["bash", "-c", script], { image: "ubuntu" }).err).toContain(words);
-});
-
-it("ends a program that is given more than there is room for", () => {
-  const words = ["python", "-c", "import sys; sys.stdin.read()"];
-  const { code, err } = run(words, { image: "python:3.13", input: "a\n".repeat(9_000_000) });
-  expect([code, err]).toEqual([1, "python: memory exhausted\n"]);
 });
 
 it("knows its whole name", () => {
@@ -306,7 +237,7 @@ describe("what an image has", () => {
   it.each([
     ["busybox:1.37", "which wget curl bash", "/bin/wget\n"],
     ["nginx:1.28", "which wget curl bash", "/usr/bin/curl\n/usr/bin/bash\n"],
-    ["redis:8", "which ps curl bash", "/usr/bin/bash\n"],
+    ["debian:13", "which ps curl bash", "/usr/bin/bash\n"],
     ["kubarium/web:v1", "which wget curl", "/bin/wget\n/bin/curl\n"],
   ])("%s: %s", (image, script, out) => {
     expect(sh(script, { image }).out).toBe(out);

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../sim/kernel/time";
-import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
-import { inspect } from "./inspect";
-import { SceneBuilder } from "./scene-builder";
+import { SECOND } from "../../sim/kernel/time";
+import { KubectlStation } from "../../sim/testing/kubectl";
+import { World } from "../../sim/testing/world";
+import { inspect } from "../../scene/inspect";
+import { SceneBuilder } from "../../scene/scene-builder";
 
 /** WordPress and its database as the documentation has them: each with a claim, one pod each. */
 const part = (name: string, image: string, folder: string, env: object[], port: number): object[] => [

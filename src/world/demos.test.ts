@@ -3,10 +3,10 @@
  * who asks their Services. Names of images, ports and Services are those of their manifests; the rest is told in short.
  */
 import { expect, it } from "vitest";
-import { inspect } from "../../scene/inspect";
-import type { Container, Deployment, Pod, PodSpec } from "../api/types";
-import { SECOND } from "../kernel/time";
-import { World } from "../testing/world";
+import { inspect } from "../scene/inspect";
+import type { Container, Deployment, Pod, PodSpec } from "../sim/api/types";
+import { SECOND } from "../sim/kernel/time";
+import { World } from "../sim/testing/world";
 
 interface Part {
   readonly image: string;

@@ -1,12 +1,12 @@
-import { PageTerminal } from "../sim/testing/page-terminal";
-import { wayViews } from "./way-views";
-import type { Recorded } from "../sim/cluster/recorded";
+import { PageTerminal } from "../../sim/testing/page-terminal";
+import { wayViews } from "../../scene/way-views";
+import type { Recorded } from "../../sim/cluster/recorded";
 import { expect, it } from "vitest";
-import { SECOND } from "../sim/kernel/time";
-import { KubectlStation } from "../sim/testing/kubectl";
-import { World } from "../sim/testing/world";
-import { inspect } from "./inspect";
-import { SceneBuilder } from "./scene-builder";
+import { SECOND } from "../../sim/kernel/time";
+import { KubectlStation } from "../../sim/testing/kubectl";
+import { World } from "../../sim/testing/world";
+import { inspect } from "../../scene/inspect";
+import { SceneBuilder } from "../../scene/scene-builder";
 
 const DEPLOY =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";

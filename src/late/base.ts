@@ -1,0 +1,22 @@
+/** The simulation without other products: the tests of the core begin with it. */
+import { world } from "../sim/world";
+import { IMAGES } from "../world/base/images";
+import { internetOf } from "../world/base/internet";
+import { registriesOf } from "../world/base/registries";
+import { RELEASES } from "../world/base/tools";
+
+import.meta.glob(["./parts/*.ts", "!./parts/{images,sites,tools}.ts"], { eager: true });
+
+const files = import.meta.glob<string>("../world/base/sites/**", {
+  eager: true,
+  query: "?raw",
+  import: "default",
+});
+const texts = Object.fromEntries(
+  Object.entries(files).map(([file, text]) => [file.replace("../world/base/sites/", ""), text]),
+);
+
+world.units.provide([]);
+world.tools.provide(new Map());
+world.images.provide(registriesOf([{ IMAGES }]));
+world.sites.provide(internetOf({ texts, releases: RELEASES, mirrors: [] }));

@@ -1,0 +1,32 @@
+import { expect, it } from "vitest";
+import { smallTerminal } from "../../sim/testing/page-terminal";
+
+const WEBHOOK = `
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: hooks}
+webhooks:
+- name: hook.example.com
+  admissionReviewVersions: [v1]
+  sideEffects: None
+  clientConfig: {service: {namespace: istio-system, name: istiod, path: /inject}}
+  rules: [{operations: [CREATE], apiGroups: [""], apiVersions: [v1], resources: [pods]}]
+  namespaceSelector: {matchLabels: {istio-injection: enabled}}`;
+
+it("Istio puts its proxy beside pods of the namespaces that want it", () => {
+  const ask = smallTerminal();
+  ask("kubectl create namespace istio-system");
+  ask(
+    "kubectl create deployment istiod -n istio-system --image=docker.io/istio/pilot:1.28.0 --port=15017 && " +
+      "kubectl expose deployment istiod -n istio-system --port=443 --target-port=15017 && " +
+      "kubectl rollout status deployment istiod -n istio-system",
+  );
+  ask(`kubectl apply -f - <<'EOF'${WEBHOOK}\nEOF`);
+  ask("kubectl create namespace mesh && kubectl label namespace mesh istio-injection=enabled");
+  ask("kubectl run web --image=nginx -n mesh; kubectl run web --image=nginx");
+  // This istiod tells its proxies nothing, so they wait.
+  expect(ask("sleep 20; kubectl get pod web -n mesh --no-headers")).toMatch(/^web +0\/2 +Init:1\/2 +0 /);
+  expect(ask("kubectl get pod web --no-headers")).toMatch(/^web +1\/1 +Running +0 /);
+  const image = "kubectl get pod web -n mesh -o jsonpath='{.spec.initContainers[1].image}'";
+  expect(ask(image)).toBe("docker.io/istio/proxyv2:1.28.0");
+});

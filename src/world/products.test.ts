@@ -1,0 +1,35 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import { products } from "../late/parts/tools";
+import { machinePrograms, programs, workshopPrograms } from "../sim/userland/programs";
+import { IMAGES } from "./base/images";
+import { registriesOf } from "./base/registries";
+import type { Product } from "./kit/product";
+
+const DECLARED = import.meta.glob<Product>("./*/product.ts", { eager: true, import: "PRODUCT" });
+const FOLDERS = readdirSync(import.meta.dirname).filter((name) => !name.includes(".") && name !== "kit");
+
+it.each(FOLDERS)("%s is declared, needs no more than it imports, and runs its exercises", (name) => {
+  const folder = `${import.meta.dirname}/${name}`;
+  const code = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((file) => /(?<!\.test)\.ts$/.test(file))
+    .map((file) => readFileSync(`${folder}/${file}`, "utf8"))
+    .join("");
+  const product = DECLARED[`./${name}/product.ts`];
+  expect(product).toBeDefined();
+  expect(product?.needs?.filter((other) => !code.includes(`../${other}/`)) ?? []).toEqual([]);
+  expect(existsSync(`${folder}/exercises.test.ts`)).toBe(existsSync(`${folder}/exercises`));
+});
+
+it("gives each name of a tool or an image to one product", () => {
+  const names = [
+    ...products.flatMap(({ TOOLS = {} }) => Object.keys(TOOLS)),
+    ...[programs.get().programs, machinePrograms.get(), workshopPrograms.get()].flatMap((some) => [
+      ...some.keys(),
+    ]),
+  ];
+  expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
+  expect(() => registriesOf([{ IMAGES }, { IMAGES: IMAGES.map((image) => ({ ...image })) }])).toThrow(
+    "two products have the image",
+  );
+});
