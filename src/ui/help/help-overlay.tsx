@@ -12,6 +12,7 @@ import { useFocusBack } from "../hooks/focus";
 import { simulated as inEnglish } from "../i18n/en/simulated";
 import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
+import { Simulated } from "./simulated";
 import { forgetSought, useSought, type HelpTab } from "./sought";
 import { TryList, tryWords } from "./try-list";
 import { WordList } from "./word-list";
@@ -65,25 +66,6 @@ function Keys(): ReactNode {
           <KeyList rows={presentingKeys()} />
         </>
       )}
-    </>
-  );
-}
-
-function Simulated(): ReactNode {
-  const simulated = foreign?.simulated ?? inEnglish;
-  return (
-    <>
-      <p className="mt-3 text-mut">{simulated.intro}</p>
-      {[simulated.real, simulated.different, simulated.missing].map(({ title, items }) => (
-        <section key={title}>
-          <h3 className="mb-1 mt-4 font-[600]">{title}</h3>
-          <ul className="m-0 list-disc space-y-1 pl-5">
-            {items.map((item) => (
-              <li key={item}>{item}</li>
-            ))}
-          </ul>
-        </section>
-      ))}
     </>
   );
 }

@@ -306,8 +306,10 @@ describe("German", () => {
   afterEach(() => speak("en"));
 
   it("says as much as English of what is simulated", () => {
-    for (const part of ["real", "different", "missing"] as const)
-      expect(german.simulated[part].items).toHaveLength(simulated[part].items.length);
+    for (const part of ["overview", "topics"] as const)
+      expect(Object.values(german.simulated[part]).map(({ length }) => length)).toEqual(
+        Object.values(simulated[part]).map(({ length }) => length),
+      );
   });
 
   it("is spoken from the moment when it was chosen until another is", async () => {

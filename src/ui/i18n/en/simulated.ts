@@ -2,269 +2,209 @@
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 
+/** Statements by their heading. What concerns another product stands in its `product.ts`. */
+type Sections = Readonly<Record<string, readonly string[]>>;
+
+const overview: Sections = {
+  "As in a real cluster": [
+    "etcd, the API server, the controllers and the scheduler decide as the real ones do.",
+    "Kubelets start, probe and restart containers. Requests travel through DNS, Services and NetworkPolicies.",
+  ],
+  "Know this before you teach": [
+    `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
+      that the real program may fail.`,
+    "Of rarer fields the API server checks the type but not every value: it may take what a real one refuses.",
+    "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
+    "Keys and certificates have their real forms, but their numbers are noise: nothing is encrypted.",
+    "Disks never fill up, so nodes know no DiskPressure. All clocks agree, whatever date -s says.",
+  ],
+};
+
+const topics: Sections = {
+  "What each component does": [
+    `etcd: Raft with pre-vote, check-quorum, snapshots and read-index; revisions, transactions, watches, leases,
+      compaction; durable only after fsync; snapshots that are restored on the masters’ own disks.`,
+    `kube-apiserver: authentication, RBAC and node authorization, priority and fairness, admission with the Pod
+      Security Standards, defaults, validation, conflicts, watches from a revision, graceful deletion, finalizers,
+      owner references.`,
+    `Controllers: Deployment, ReplicaSet, StatefulSet, DaemonSet, Job, CronJob, TTL after finished,
+      ReplicationController, Endpoints, EndpointSlice and its mirroring, namespace, garbage collector,
+      ServiceAccount and token, node lifecycle, taint eviction, node IPAM, pod garbage collector, disruption
+      budgets, ClusterRole aggregation, signing of certificate requests, HorizontalPodAutoscaler by what pods really
+      use; volumes: binding, protection, attaching, growing, reclaiming.`,
+    `kube-scheduler: queue, filters, scores with upstream’s weights, preemption; cloud-controller-manager: nodes,
+      load balancers, routes.`,
+    `kubelet, containerd and kube-proxy: probes, restarts with back-off, image pulls, graceful termination, static
+      pods, packet rules on each node at its own time; cluster DNS; users’ requests that really travel to a pod.`,
+    `Ingress controllers and those of the Gateway API, once they are installed: programs in pods that watch the API
+      with their own rights and pass requests on to pods, with TLS from Secrets.`,
+    `NetworkPolicies: each node’s firewall drops what they do not let in or out, by the pod’s address behind a
+      Service; the sender waits until it gives up.`,
+    `Files and surroundings of containers: emptyDir, hostPath, ConfigMap, Secret, projected and downward API
+      volumes, tokens, owners and modes, variables of Services. A pod waits for what is missing, and sees changes
+      late.`,
+    `Objects of these kinds, and of custom ones: ${KINDS.join(", ")}.`,
+  ],
+  "Limits of the API": [
+    `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
+    `APIServices pass requests on, but no watches; one with a stand-in behind it is not available. Namespaces do not
+      wait for such a one, and kubectl here does not complain of it. Kubernetes’ own kinds cannot be given to one. A
+      stand-in for a conversion webhook changes only apiVersion, with a warning.`,
+    `The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are not
+      modelled let everything pass.`,
+    `Custom kinds: patterns of more than some thousand parts are refused. Their rules in CEL are checked for unknown
+      fields and plain mistakes of type; costs are estimated too low.`,
+    "A refused change of a pod, a claim or a volume shows only the fields that differ, without numbers of lines.",
+    "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
+    `There is no plugin for a provider of the kind kms: writes through it fail. --runtime-config switches no alpha
+      or beta versions on, and a warning says so.`,
+  ],
+  "Control plane and etcd": [
+    "The cloud-controller-manager runs as a static pod; clouds install it as a DaemonSet.",
+    `The control plane’s own use of CPU and memory is a fixed figure. The control plane’s pods log only what
+      matters, in upstream’s words.`,
+    "All controllers share one identity; kubeadm gives each a ServiceAccount of its own.",
+    `The probes that kubeadm gives to the control plane’s own pods are left out: a crash is noticed by the kubelet,
+      a hang is not.`,
+    `pod-template-hash and the hashes of ControllerRevisions are stable, but other values than upstream’s; so is the
+      text of a few rare messages.`,
+    `CronJobs know the time zones that are used most, with the summer time of Europe and North America; others are
+      refused as unknown.`,
+    `Members of etcd have small numbers as ids. etcd takes a snapshot every 2000 entries instead of 10 000, to spare
+      the memory of the page; no quota, no alarms.`,
+    `A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; one
+      restored with another name or address keeps showing that.`,
+    "etcdctl still restores snapshots, as it did until 3.5. etcdctl shows values as JSON and knows no sizes.",
+  ],
+  "Images and stand-ins": [
+    `Machines boot in 5 s; sizes of images, speed of the registry and of disks, and what programs in containers do
+      are models. Pods do nothing but what their model says.`,
+    `Images without a model run, too: a stand-in fits its pod, listens on its ports, answers, and succeeds in Jobs
+      and init containers. Its card has a ≈. Registries know images by their names alone: one with “private” in it
+      wants a login, any will do; one a letter away from a known one does not exist, nor does “does-not-exist” or
+      what is at example.com.`,
+    `Unless somebody has pushed them, or their name says “private”, there are no images at hosts of private networks
+      (.local, .lan, a single word), or of accounts at Docker Hub with a hyphen. Old images of schema 1, such as
+      registry.k8s.io/busybox:latest, run here; containerd 2 refuses them. All other registries answer, also a
+      company’s own. A stand-in never fails for lack of a database or a custom kind.`,
+    `A stand-in passes runAsNonRoot, makes the file that its probe looks for, answers a mistyped path, and gives
+      Prometheus a valid empty page.`,
+    `A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. It makes
+      the log that a container beside it follows with tail, and leaves it empty.`,
+    "Images with a model have programs without one: a stand-in runs for these.",
+  ],
+  "Kubelet and containers": [
+    `Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod and
+      chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. containerd is
+      the only runtime that a kubelet can use.`,
+    `Of root’s capabilities in a container only CHOWN, NET_ADMIN and SYS_TIME change what it can do. Only containers
+      list devices in /dev, and no disks or links among them.`,
+    `Devices come from the example driver alone. Claims know selectors, counts, alternatives and matchAttribute; no
+      configuration, taints, parts or admin access. The API checks no ResourceSlices and DeviceClasses. The
+      controller of claims has no role of its own: its rights are in system:kube-controller-manager.`,
+    `CPUs that a container has to itself (cpuManagerPolicy: static) make it no faster. The policies for topology do
+      nothing. The memory manager knows one NUMA node and no huge pages, and only keeps its file.`,
+    `Credential providers of the kubelet are your own scripts, and get no tokens. Of its feature gates only
+      EventedPLEG changes anything. Machines list each pod’s pause process, but no shims.`,
+    `Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any amount
+      as it is.`,
+    `A container’s log keeps its newest 1000 lines, and counts for no limit. Files in memory do not count as a pod’s
+      memory.`,
+    `ctr imports images only into k8s.io. gVisor is on all machines already; its programs can be downloaded, but not
+      with apt.`,
+  ],
+  Network: [
+    "kube-proxy makes the rules of iptables in each of its modes.",
+    "On-premises, each node tells the routers where its pods are, as BGP plugins do. No pod does that.",
+    `On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. Other
+      nodes know a new pod only once its kubelet has reported its address, about a second after its start. An open
+      connection stays open when a new policy forbids it.`,
+    "A dead connection is noticed after 45 s without simulating each keepalive packet.",
+    `CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, log and
+      reload; it reads the others, and they do nothing.`,
+    "A node is Ready only with a configuration in /etc/cni/net.d. Few plugins change anything by it.",
+    "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
+    `The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words.
+      kubectl, curl and wget can fetch them, on machines and in pods.`,
+  ],
+  "Volumes and files": [
+    `The driver of the cloud’s disks (disk.csi.kubarium.dev) runs within the cloud-controller-manager, without pods
+      of its own, and shows itself (CSIDriver, CSINodes) with the first claim; the class standard orders disks from
+      it, and so do classes with the drivers of well-known clouds. On-premises that class makes folders on the node
+      of the first pod, as kind and k3s do, within the kube-controller-manager.`,
+    "There are no snapshots or clones of volumes. Volumes that are to be recycled fail.",
+    `Files in containers are texts, 16 million characters in all for each volume and each container. Those of
+      ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod
+      could look for it.`,
+    `Files that programs in containers write keep their time. Folders, and all on a machine’s disk, show that of the
+      machine’s start. The folder of a new file is made for it; only > and interpreted programs miss one, in /root
+      and /tmp of containers.`,
+  ],
+  "kubectl and other clients": [
+    `Clients from outside reach the API over plain HTTP on loopback with a token in the address; each is the
+      operator at the workstation. Through ports that they forward only HTTP passes, and no TLS; exec needs a
+      WebSocket, and integers beyond 2^53 are refused.`,
+    `Clients from outside are told the cluster’s times by the clock of their own machine, so that ages are right
+      whatever the pace; the page shows the cluster’s own, which begin in 2026. If the cluster forgets a list while
+      they read it page by page, they get the rest as it is now.`,
+    "Of proxies kubectl uses those of SOCKS alone, which ssh -D opens; other programs use none. There is no ssh -R.",
+    `In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl. vi in a pod opens the page’s
+      editor; your own kubectl has none. The help of kubectl is in our own words.`,
+    "The workstation’s browser runs no scripts and shows no pictures. So programs have plain pages of our own.",
+  ],
+  "Machines and kubeadm": [
+    `kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the
+      authority of the old one, Services at 10.96.0.0, and a network for pods from the start. Of a configuration
+      file, init reads the subnets, the version, the addresses, extra flags, variables and volumes, and the
+      kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a server certificate only with
+      serverTLSBootstrap, answer without it too, and do not renew it. kubeadm join asks for the one for the API, and
+      they renew that; the roles for this come with the first token. A cluster keeps its authority, whatever is
+      written over its files.`,
+    `On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as nginx,
+      vsftpd and cri-dockerd run and hold their port, but read no configuration; Apache reads its port. A changed
+      unit counts even without daemon-reload. Your own services run as root, in no order, and start again however
+      often they fail; there are no timers.`,
+    `iptables takes rules of your own in the table filter of a machine, by addresses, ports, links and states. It
+      lacks the tables mangle, raw and security. It counts and logs no packets; ufw limits no rates.`,
+    `ssh lets root in without a key of your own; others need a key or a password, which shows as it is typed. Of
+      sshd_config only PermitRootLogin, the ways to log in and the lists of users and groups count. sudo knows
+      programs by name, not by path. Rights of files and systemctl hold no user of a machine back.`,
+    `Machines have files of the control plane, logs and etcd’s data, and the services of packages; a shell there has
+      neither Tab nor history. strace shows the calls for files, programs and signals, without their results. lsof
+      lists sockets alone, and processes have no memory maps. The kernel’s log has OOM kills, and what is written to
+      /dev/kmsg.`,
+  ],
+  Shell: [
+    `One shell runs in the terminal and in containers. It knows no select, no >(…), no flock of a descriptor and no
+      halted jobs; a full pipe ends its writer instead of holding it up; machines have no Python; easyrsa asks for
+      no pass phrases; openssl’s keys are real in form alone. ulimit and umask change nothing. ip shows the network,
+      and adds dummy links.`,
+    `Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more than
+      16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.`,
+    `apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for
+      networks and processes. rsync, ipset and tc can be installed there, and say that they do nothing. Other
+      packages bring nothing, or are not known. bc has no statements, and inotifywait looks once a second for any
+      change. tar -z packs without compressing. socat knows TCP alone, and always forks.`,
+  ],
+};
+
 export const simulated = {
   tab: "What is simulated",
   intro:
     "Kubarium simulates Kubernetes v1.36. Nothing on the stage is scripted. Every component is a " +
     "process on a simulated machine. It knows only what reaches it over a simulated network, " +
     "and it follows the rules and figures of the real one.",
-  real: {
-    title: "As in a real cluster",
-    items: [
-      "etcd: Raft with pre-vote, check-quorum, snapshots and read-index; revisions, transactions, " +
-        "watches, leases, compaction; durable only after fsync; snapshots that are restored on the masters’ own disks.",
-      "kube-apiserver: authentication, RBAC and node authorization, priority and fairness, admission with the " +
-        "Pod Security Standards, defaults, " +
-        "validation, conflicts, watches from a revision, graceful deletion, finalizers, owner " +
-        "references.",
-      "Controllers: Deployment, ReplicaSet, StatefulSet, DaemonSet, Job, CronJob, TTL after finished, " +
-        "ReplicationController, Endpoints, EndpointSlice and its mirroring, " +
-        "namespace, garbage collector, ServiceAccount " +
-        "and token, node lifecycle, taint eviction, node IPAM, pod garbage collector, disruption budgets, " +
-        "ClusterRole aggregation, signing of certificate requests, " +
-        "HorizontalPodAutoscaler by what pods really use; volumes: binding, protection, attaching, " +
-        "growing, reclaiming.",
-      "kube-scheduler: queue, filters, scores with upstream’s weights, preemption; " +
-        "cloud-controller-manager: nodes, load balancers, routes.",
-      "kubelet, containerd and kube-proxy: probes, restarts with back-off, image pulls, graceful " +
-        "termination, static pods, packet rules on each node at its own time; cluster DNS; users’ " +
-        "requests that really travel to a pod.",
-      "Ingress controllers and those of the Gateway API, once they are installed: programs in pods that watch the " +
-        "API with their own rights and pass requests on to pods, with TLS from Secrets.",
-      "NetworkPolicies: each node’s firewall drops what they do not let in or out, by the pod’s address behind a " +
-        "Service; the sender waits until it gives up.",
-      "Files and surroundings of containers: emptyDir, hostPath, ConfigMap, Secret, projected and downward API " +
-        "volumes, tokens, owners and modes, variables of Services. A pod waits for what is missing, and sees changes " +
-        "late.",
-      `Objects of these kinds, and of custom ones: ${KINDS.join(", ")}.`,
-    ],
+  search: "Find a product or a limit",
+  found: (count: number): string => (count === 0 ? "Nothing found." : `${count} found.`),
+  details: "Kubernetes in detail",
+  products: "Other products",
+  imitations:
+    "These are small imitations, written by a language model. Few were compared with the real program.",
+  checkedAgainst: {
+    "real program": "Compared with the real program",
+    documentation: "Follows its documentation",
+    memory: "Written from memory",
   },
-  different: {
-    title: "Different, on purpose",
-    items: [
-      "The cloud-controller-manager runs as a static pod; clouds install it as a DaemonSet.",
-      "kube-proxy makes the rules of iptables in each of its modes.",
-      "metrics-server is installed from the start. The control plane’s own use of CPU and memory is a fixed " +
-        "figure.",
-      "APIServices pass requests on, but no watches; one with a stand-in behind it is not available. Namespaces " +
-        "do not wait for such a one, and kubectl here does not complain of it. Kubernetes’ own kinds cannot be " +
-        "given to one. sample-apiserver keeps its objects in memory. A stand-in for a conversion webhook changes " +
-        "only apiVersion, with a warning.",
-      "On-premises, each node tells the routers where its pods are, as BGP plugins do. No pod does that.",
-      "On each node the process policy-agent applies NetworkPolicies; real network plugins run pods for that. " +
-        "Other nodes know a new pod only once its kubelet has reported its address, about a second after its " +
-        "start. An open connection stays open when a new policy forbids it.",
-      "Calico and Cilium can be installed beside the network that is there, and add only their own policies. " +
-        "Calico’s are custom kinds here, all of one tier, and need its operator. Cilium’s know no names " +
-        "(toFQDNs, dns) and no Services, and look only at HTTP that comes in. Whisker and Hubble show no flows.",
-      "Flux applies what the simulated world has (podinfo, small charts). It cannot bootstrap, as nobody can write " +
-        "to GitHub, and knows no dependencies, alerts or updates of images.",
-      "The control plane’s pods log only what matters, in upstream’s words.",
-      "A refused change of a pod, a claim or a volume shows only the fields that differ, without numbers of lines.",
-      "All controllers share one identity; kubeadm gives each a ServiceAccount of its own.",
-      "Clients from outside reach the API over plain HTTP on loopback with a token in the address; each is the " +
-        "operator at the workstation. Through ports that they forward only HTTP passes, and no TLS; exec needs a " +
-        "WebSocket, and integers beyond 2^53 are refused.",
-      "Clients from outside are told the cluster’s times by the clock of their own machine, so that ages are right " +
-        "whatever the pace; the page shows the cluster’s own, which begin in 2026. If the cluster forgets a list " +
-        "while they read it page by page, they get the rest as it is now.",
-      "Keys and certificates have their real forms, but their numbers are noise: nothing is encrypted.",
-      "Of proxies kubectl uses those of SOCKS alone, which ssh -D opens; other programs use none. There is no ssh -R.",
-      "The probes that kubeadm gives to the control plane’s own pods are left out: a crash is " +
-        "noticed by the kubelet, a hang is not.",
-      "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
-      "Of rarer fields the API server checks the type but not every value: it may take what a real one refuses.",
-      "A dead connection is noticed after 45 s without simulating each keepalive packet.",
-      "pod-template-hash and the hashes of ControllerRevisions are stable, but other values than " +
-        "upstream’s; so is the text of a few rare messages.",
-      "The driver of the cloud’s disks (disk.csi.kubarium.dev) runs within the cloud-controller-manager, without " +
-        "pods of its own, and shows itself (CSIDriver, CSINodes) with the first claim; the class standard " +
-        "orders disks from it, and so do classes with the drivers of well-known clouds. On-premises that class " +
-        "makes folders on the node of the first pod, as kind and k3s " +
-        "do, within the kube-controller-manager.",
-      "CronJobs know the time zones that are used most, with the summer time of Europe and North " +
-        "America; others are refused as unknown.",
-      "CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, log and " +
-        "reload; it reads the others, and they do nothing.",
-      "ingress-nginx reads the annotations that tutorials use (rewriting, redirects, canaries, passwords, addresses, " +
-        "rates, cookies, CORS) and of its ConfigMap only the headers. It has no snippets and no admission webhook. " +
-        "Before version 1.3 its pods choose no leader. " +
-        "Envoy Gateway knows HTTPRoutes and GRPCRoutes with all filters but mirrors, and no other routes or kinds. " +
-        "Calls of gRPC travel as JSON. MetalLB answers for its pools on one node, and speaks no BGP. " +
-        "Argo CD syncs manifests, charts and kustomizations that the simulated world has (its own guestbook). " +
-        "cert-manager signs for Issuers of the types selfSigned and ca, also for Ingresses, " +
-        "without CertificateRequests or webhook. " +
-        "Traefik obeys Ingresses, and IngressRoutes without their middlewares. " +
-        "Of Contour there is its quickstart, for Ingresses: no HTTPProxies.",
-      "The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that " +
-        "are not modelled let everything pass. Gatekeeper refuses what its templates (Rego, CEL) forbid, and obeys " +
-        "Assign, AssignMetadata and ModifySet. Kyverno obeys ClusterPolicies, Policies, ValidatingPolicies and " +
-        "MutatingPolicies; it checks no images or Pod Security, and none of its other kinds.",
-      "Linkerd puts proxies beside pods, which changes no traffic. Istio’s proxies obey VirtualServices for " +
-        "HTTP, subsets, Gateways, HTTPRoutes, PeerAuthentications and AuthorizationPolicies. They know no tokens, " +
-        "mirrors or circuit breakers; a warning or a refusal says so. Probes and traffic to the internet go past " +
-        "them. Kiali shows its graph as a table.",
-      "Prometheus scrapes listed targets and those that it finds in the cluster, and keeps an hour of samples, " +
-        "in memory. It knows the common parts of PromQL and refuses the rest. It draws no graphs and sends alerts " +
-        "to nobody. In alerts only $value and $labels are filled in. Where another program would write its " +
-        "configuration, a stand-in runs. Its operator obeys ServiceMonitors, PodMonitors, ScrapeConfigs and " +
-        "PrometheusRules, without logins from Secrets; the stack’s chart brings no rules.",
-      "node-exporter (CPU, memory), kube-state-metrics (pods, Deployments, nodes) and kubelets have a few of " +
-        "their metrics; stand-ins have none. Grafana knows its administrator, data sources and queries to " +
-        "Prometheus. Dashboards come by its API, from files or from ConfigMaps, and show what their queries give " +
-        "now, as tables; variables keep their saved values. The stack brings two small ones of our own.",
-      "Argo CD’s page lists and syncs Applications. It knows admin alone, and has no API and no bcrypt; argocd " +
-        "works on the cluster without asking the server. OAuth2 Proxy checks its cookie secret and the name of a " +
-        "private issuer, and asks for no login.",
-      "Online Boutique has three products of our own and a cart, but no checkout. DockerCoins measures its speed " +
-        "every 10 seconds.",
-      "cilium-dbg lists endpoints and Cilium’s own policies. ctr imports images only into k8s.io. gVisor is on " +
-        "all machines already; its programs can be downloaded, but not with apt.",
-      "Elasticsearch without TLS keeps the newest 500 documents of each index, on its first node, and finds them " +
-        "by words. Filebeat sends lines of files, Fluentd’s DaemonSet those of containers; with other settings a " +
-        "stand-in runs. Kibana is one page that lists them.",
-      "Open Policy Agent serves policies and data, and kube-mgmt fills it from ConfigMaps and the cluster. " +
-        "It has no bundles, no eval and no with, and opa test only reads policies. " +
-        "It finds unsafe variables and unknown functions only when it is asked.",
-      "Operators of databases, queues and the like (CloudNativePG, Zalando, Percona, MySQL, MongoDB, CockroachDB, " +
-        "Strimzi, RabbitMQ, Elastic, Keycloak, Prometheus, Grafana) make the pods, Services and claims of their " +
-        "clusters and keep their number. They make no backups, and move no primary. " +
-        "Vault keeps secrets, and no token of it expires. " +
-        "Argo Rollouts runs no analyses. " +
-        "KEDA measures the triggers cpu, memory, cron, redis, rabbitmq and kubernetes-workload, " +
-        "and runs no ScaledJobs.",
-      "trivy and bom scan nothing: they give a teaching sample of some 40 vulnerabilities. For a few common images " +
-        "they guess system and findings from name and tag. All others are “not known”, and fail with --exit-code.",
-      "Cassandra keeps no data. nodetool status lists the addresses in DNS with made-up states and figures; its " +
-        "other commands do nothing.",
-      "The Node Problem Detector runs no plugins and has no metrics. The kernel’s log has OOM kills, and what is " +
-        "written to /dev/kmsg. ip-masq-agent hides addresses only between machines of the cluster.",
-      "The Vertical Pod Autoscaler goes by the samples of the last day, one a minute, and forgets them with its pod.",
-      "etcdctl still restores snapshots, as it did until 3.5.",
-      "kubeadm reset, init and join make a new cluster of blank machines: one master, and workers. It has the " +
-        "authority of the old one, Services at 10.96.0.0, and a network for pods from the start; the pods of " +
-        "Flannel and Weave add only their files to that, and Weave gives the bridge its name. Of a configuration " +
-        "file, init reads the subnets, the version, the addresses, extra flags, variables and volumes, and the " +
-        "kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a server certificate only with " +
-        "serverTLSBootstrap, answer without it too, and do not renew it. kubeadm join asks for the one for the " +
-        "API, and they renew that; the roles for this come with the first token. A cluster keeps its authority, " +
-        "whatever is written over its files.",
-      "Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod " +
-        "and chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. " +
-        "containerd is the only runtime that a kubelet can use.",
-      "Files that programs in containers write keep their time. Folders, and all on a machine’s disk, show that " +
-        "of the machine’s start. ulimit and umask change nothing. ip shows the network, and adds dummy links. " +
-        "A node is Ready only with a configuration in /etc/cni/net.d. If Weave’s is the first, new pods " +
-        "need its daemon; what others say changes nothing. The folder of a new file is made for it; only > " +
-        "and interpreted programs miss one, in /root and /tmp of containers.",
-      "Of root’s capabilities in a container only CHOWN, NET_ADMIN and SYS_TIME change what it can do. " +
-        "Only containers list devices in /dev, and no disks or links among them.",
-      "Members of etcd have small numbers as ids.",
-      "etcd takes a snapshot every 2000 entries instead of 10 000, to spare the memory of the page; " +
-        "no quota, no alarms.",
-      "Machines boot in 5 s; sizes of images, speed of the registry and of disks, and what programs " +
-        "in containers do are models. Pods do nothing but what their model says.",
-      "Images without a model run, too: a stand-in fits its pod, listens on its ports, answers, and succeeds in Jobs " +
-        "and init containers. Its card has a ≈. Registries know images by their names alone: one with “private” in " +
-        "it wants a login, any will do; one a letter away from a known one does not exist, nor does “does-not-exist” " +
-        "or what is at example.com.",
-      "Unless somebody has pushed them, or their name says “private”, there are no images at hosts of private " +
-        "networks (.local, .lan, a single word), or of accounts at Docker Hub with a hyphen. Old images of schema " +
-        "1, such as registry.k8s.io/busybox:latest, run here; containerd 2 refuses them. All other registries " +
-        "answer, also a company’s own. A stand-in never fails for lack of a database or a custom kind.",
-      "A stand-in passes checks that the real program may fail. It passes runAsNonRoot, makes the file that its " +
-        "probe looks for, answers a mistyped path, and gives Prometheus a valid empty page.",
-      "A stand-in answers every path with 200, but for those with words such as “not-found” or “wrong”: 404. " +
-        "It makes the log that a container beside it follows with tail, and leaves it empty.",
-      "Images with a model have programs without one, such as mongodump or redis-sentinel: a stand-in runs for these.",
-      "Consul knows its members and whether most servers are there; it keeps no keys and no services.",
-      "MySQL, MariaDB and PostgreSQL keep tables on their volumes and know the SQL of first exercises: no joins, " +
-        "groups or transactions. Rights go by database; a copy asks its source when somebody reads. redis knows " +
-        "texts, lists, HSET, HGETALL and PUBLISH; redis-cli cannot subscribe. nginx understands the parts of its " +
-        "configuration that tutorials use.",
-      "Small programs of your own run, in JavaScript (http, Express), Python (http.server, Flask) and Go: " +
-        "with the simplest loops alone, and no other packages. Pages of PHP run without loops, and can only log in " +
-        "to MySQL. For all else a stand-in runs.",
-      "In kubectl exec -it, Ctrl+C is for the pod; the third in a row ends kubectl. vi in a pod opens the " +
-        "page’s editor; your own kubectl has none.",
-      "Files in containers are texts, 16 million characters in all for each volume and each container. Those of " +
-        "ConfigMaps and the like have no links behind them, and a pod’s token is fetched when something in the pod " +
-        "could look for it.",
-      "docker and podman on the workstation build images, run them, save them, and push them to where the " +
-        "cluster finds them (a registry at the workstation’s address, too, without TLS); kind load brings them to " +
-        "its machines. Steps that call unknown programs are taken as done, and a stand-in runs for what they made.",
-      "Docker’s networks are bridges. Compose starts one container for each service, and names the fields that " +
-        "it passes over; nothing restarts a container. A registry on the workstation checks logins by htpasswd, " +
-        "but not those of nodes; others with a port take pushes without one. A model runs in place of the code of " +
-        "Docker’s workshop.",
-      "minikube and kind make no clusters: their commands work on the one that is there, and deleting takes only " +
-        "its name away. The extraMounts of kind are copied once; of its patches for kubeadm, node labels, " +
-        "the kubelets’ flags and the control plane’s extra flags and volumes count.",
-      "The workstation’s browser runs no scripts and shows no pictures. So programs have plain pages of our own: " +
-        "the dashboard lists, creates, scales and deletes, and has no graphs and no shell. " +
-        "WordPress keeps its title alone.",
-      "The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words. " +
-        "kubectl, curl and wget can fetch them, on machines and in pods.",
-      "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
-    ],
-  },
-  missing: {
-    title: "Not there yet",
-    items: [
-      "Devices come from the example driver alone, and its ResourceSlices stay when it goes. Claims know " +
-        "selectors, counts, alternatives and matchAttribute; no configuration, taints, parts or admin access. " +
-        "The API checks no ResourceSlices and DeviceClasses. The controller of claims has no role of its own: " +
-        "its rights are in system:kube-controller-manager.",
-      "CPUs that a container has to itself (cpuManagerPolicy: static) make it no faster. The policies for " +
-        "topology do nothing. The memory manager knows one NUMA node and no huge pages, and only keeps its file.",
-      "There is no plugin for a provider of the kind kms: writes through it fail. --runtime-config switches no " +
-        "alpha or beta versions on, and a warning says so.",
-      "Credential providers of the kubelet are your own scripts, and get no tokens. Of its feature gates only " +
-        "EventedPLEG changes anything. Tracee sees what strace sees, in the pods of its node. Machines list each " +
-        "pod’s pause process, but no shims.",
-      `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
-      "Prometheus’ adapter asks marked pods itself, and serves their metrics to autoscalers for pods and " +
-        "Services, by no rules of one’s own.",
-      "Snapshots and clones of volumes; volumes that are to be recycled fail.",
-      "Custom kinds: patterns of more than some thousand parts are refused. Their rules in CEL are checked for " +
-        "unknown fields and plain mistakes of type; costs are estimated too low.",
-      "The help of kubectl is in our own words.",
-      "Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any " +
-        "amount as it is.",
-      "Helm in the terminal knows charts on its disk and small ones in a few known repositories: " +
-        "not all of sprig’s functions, pushing only to a local registry, and of others’ plugins only " +
-        "diff. Your own Helm works with this cluster, too.",
-      "One shell runs in the terminal and in containers. It knows no select, no >(…), no flock of a descriptor " +
-        "and no halted jobs; a full pipe ends its writer instead of holding it up; machines have no Python; " +
-        "kustomize knows no plugins of others; kompose writes no Ingresses and nothing for OpenShift; easyrsa asks " +
-        "for no pass phrases; openssl’s keys are real in form alone. etcdctl shows values as JSON and knows no " +
-        "sizes.",
-      "Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more " +
-        "than 16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.",
-      "apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools " +
-        "for networks and processes. rsync, ipset and tc can be installed there, and say that they do nothing. " +
-        "Other packages bring nothing, or are not known. bc has no statements, and inotifywait looks once a second " +
-        "for any change. tar -z packs without compressing. socat knows TCP alone, and always forks.",
-      "On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as " +
-        "nginx, vsftpd and cri-dockerd run and hold their port, but read no configuration; Apache reads its port. " +
-        "A changed unit counts even without daemon-reload. Your own services run as root, in no order, and " +
-        "start again however often they fail; there are no timers.",
-      "iptables takes rules of your own in the table filter of a machine, by addresses, ports, links and states. " +
-        "It lacks the tables mangle, raw and security. It counts and logs no packets; ufw limits no rates.",
-      "ssh lets root in without a key of your own; others need a key or a password, which shows as it is typed. " +
-        "Of sshd_config only PermitRootLogin, the ways to log in and the lists of users and groups count. " +
-        "sudo knows programs by name, not by path. Rights of files and systemctl hold no user of a machine back.",
-      "Machines have files of the " +
-        "control plane, logs and etcd’s data, and the services of packages; a shell there has " +
-        "neither Tab nor history. Falco has five of its rules, and sees which programs containers start and which " +
-        "files they open; sysdig sees the same. strace shows the calls for files, programs and signals, " +
-        "without their results. lsof lists sockets alone, and processes have no memory maps.",
-      "A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; " +
-        "one restored with another name or address keeps showing that.",
-      "Volumes of the kind NFS can be mounted from servers that run in the cluster. There are no others.",
-      "Disks never fill up, so nodes know no DiskPressure. A container’s log keeps its newest 1000 lines, and " +
-        "counts for no limit. Files in memory do not count as a pod’s memory.",
-      "Machines have no clocks of their own: all clocks agree, whatever date -s says.",
-    ],
-  },
+  overview,
+  topics,
 };

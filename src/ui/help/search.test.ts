@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { searchProducts } from "./search";
+
+it.each([
+  [" ISTIOCTL ", "Istio"],
+  ["argo-cd", "Argo CD"],
+  ["certmanager", "cert-manager"],
+  ["redis", "Redis"],
+  ["(.*", undefined],
+])("finds for %j first %s", (query, name) => {
+  expect(searchProducts(query, "en")[0]?.name).toBe(name);
+});
+
+it("has help for each product in both languages", () => {
+  expect(searchProducts("", "de").filter(({ help }) => help.en === "" || help.de === "")).toEqual([]);
+});
