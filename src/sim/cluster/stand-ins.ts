@@ -2,7 +2,7 @@ import { compareText } from "../../shared/compare";
 import type { Pod } from "../api/types";
 import type { Cluster } from "./cluster";
 
-/** How a made-up name ends: five characters of the alphabet of `api/names.ts`. */
+/** How a made-up name ends: five characters of the alphabet of `api/notation/names.ts`. */
 const GENERATED = /^[a-z0-9][a-z0-9.-]*[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 const SUFFIX = 5;
 /** What comes before it in the names of a Deployment's pods: the Deployment, and a hash of its template. */
