@@ -2,9 +2,9 @@ import { expect, it } from "vitest";
 import { searchProducts } from "./search";
 
 it.each([
-  [" ISTIOCTL ", "Istio"],
-  ["argo-cd", "Argo CD"],
-  ["certmanager", "cert-manager"],
+  [" NODETOOL ", "Cassandra"],
+  ["weave-net", "Weave Net"],
+  ["kubebench", "kube-bench"],
   ["redis", "Redis"],
   ["(.*", undefined],
 ])("finds for %j first %s", (query, name) => {

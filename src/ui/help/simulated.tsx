@@ -25,7 +25,7 @@ export function Simulated(): ReactNode {
   const searching = query.trim() !== "";
   const search = (sections: typeof words.topics): { title: string; items: string[] }[] =>
     Object.entries(sections)
-      .map(([title, all]) => ({ title, items: all.filter((item) => matches(item, query)) }))
+      .map(([title, all]) => ({ title, items: all.filter((item) => matches(`${title} ${item}`, query)) }))
       .filter(({ items }) => items.length > 0);
   const overview = search(words.overview);
   const topics = search(words.topics);

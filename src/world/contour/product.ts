@@ -4,5 +4,8 @@ export const PRODUCT: Product = {
   name: "Contour",
   needs: ["envoy", "ingress-nginx", "traefik"],
   checkedAgainst: "memory",
-  help: { en: "For Ingresses alone: no HTTPProxies.", de: "Nur für Ingresses: keine HTTPProxies." },
+  help: {
+    en: "Its quickstart, for Ingresses: no HTTPProxies.",
+    de: "Sein Schnellstart, für Ingresses: keine HTTPProxies.",
+  },
 };

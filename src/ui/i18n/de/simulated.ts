@@ -30,7 +30,7 @@ export const simulated: Words["simulated"] = {
         besteht Prüfungen, an denen das echte Programm scheitern kann.`,
       `Bei seltenen Feldern prüft der API-Server den Typ, aber nicht jeden Wert: Er nimmt vielleicht, was ein echter
         ablehnt.`,
-      "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server gibt es von Anfang an.",
+      "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
       "Schlüssel und Zertifikate haben ihre echte Form, aber ihre Zahlen sind Rauschen: nichts ist verschlüsselt.",
       "Platten werden nie voll, also gibt es keinen DiskPressure. Alle Uhren gehen gleich, was date -s auch sagt.",
     ],
@@ -143,7 +143,7 @@ export const simulated: Words["simulated"] = {
       "Eine tote Verbindung fällt nach 45 s auf, ohne dass jedes Keepalive-Paket simuliert wird.",
       `CoreDNS tut, was sein Corefile sagt, mit den Plugins hosts, kubernetes, rewrite (von Namen), forward, log und
         reload; die anderen liest es, und sie tun nichts.`,
-      "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Nur wenige Plugins ändern damit etwas.",
+      "Ein Node ist nur mit einer Konfiguration in /etc/cni/net.d Ready. Ihr Inhalt zählt nur bei Weave.",
       "Große Cluster (über 200 Worker am Anfang) bekommen die Adressen der Pods aus 10.128.0.0/10.",
       `Vom Internet gibt es die Manifeste, die die Dokumentation nennt (k8s.io/examples/…), in unseren Worten, für
         kubectl, curl und wget auf Maschinen und in Pods.`,

@@ -122,7 +122,7 @@ const topics: Sections = {
     "A dead connection is noticed after 45 s without simulating each keepalive packet.",
     `CoreDNS does what its Corefile says with the plugins hosts, kubernetes, rewrite (of names), forward, log and
       reload; it reads the others, and they do nothing.`,
-    "A node is Ready only with a configuration in /etc/cni/net.d. Few plugins change anything by it.",
+    "A node is Ready only with a configuration in /etc/cni/net.d. What it says counts only for Weave.",
     "Large clusters (over 200 workers at the start) get pods’ addresses from 10.128.0.0/10.",
     `The internet has only the manifests that the documentation names (k8s.io/examples/…), in our own words.
       kubectl, curl and wget can fetch them, on machines and in pods.`,
