@@ -4,6 +4,7 @@ import { IMAGES } from "../world/base/images";
 import { internetOf } from "../world/base/internet";
 import { registriesOf } from "../world/base/registries";
 import { RELEASES } from "../world/base/tools";
+import { TRAITS } from "../world/base/traits";
 
 import.meta.glob(["./parts/*.ts", "!./parts/{images,sites,tools}.ts"], { eager: true });
 
@@ -16,6 +17,7 @@ const texts = Object.fromEntries(
   Object.entries(files).map(([file, text]) => [file.replace("../world/base/sites/", ""), text]),
 );
 
+world.traits.provide([TRAITS]);
 world.units.provide([]);
 world.tools.provide(new Map());
 world.images.provide(registriesOf([{ IMAGES }]));

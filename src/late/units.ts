@@ -1,9 +1,11 @@
-/** The services that products put onto nodes. A cluster boots with their names; their code comes late. */
-import { world, type InstalledUnit } from "../sim/world";
+/** What a cluster boots with: the traits of products, and the names of their services. Their code comes late. */
+import { world, type InstalledUnit, type Traits } from "../sim/world";
 
 const units = import.meta.glob<readonly InstalledUnit[]>("../world/*/units.ts", {
   eager: true,
   import: "UNITS",
 });
+const traits = import.meta.glob<Traits>("../world/*/traits.ts", { eager: true, import: "TRAITS" });
 
+world.traits.provide(Object.values(traits));
 world.units.provide(Object.values(units).flat());

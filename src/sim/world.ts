@@ -5,6 +5,7 @@ import type { Program } from "./kernel/process";
 import type { Registries } from "./node/runtime/image-catalog";
 import type { Sites } from "./sites/sites";
 import type { ShellProgram } from "./userland/shell-io";
+import { own } from "../shared/own";
 
 /** A program that people type. */
 export interface Tool {
@@ -29,9 +30,27 @@ export interface InstalledUnit {
   readonly files: Readonly<Record<string, () => string>>;
 }
 
+/** What the core looks up about products, by a name that it meets. */
+interface Trait {
+  /** By a program that packages bring: the image that has its model. */
+  readonly packaged: string;
+  /** By a plugin's file in /etc/cni/net.d: the process that gives addresses, and the error without it. */
+  readonly cniDaemons: { readonly process: string; readonly error: string };
+  /** By a RuntimeClass's handler: the kernel that it plays for its pods. */
+  readonly guestKernels: { readonly release: string; readonly log: readonly string[] };
+  /** By a user agent: what it gets from a program that would only say its name. */
+  readonly emptyPages: string;
+  /** By `spec.controller` of an IngressClass: it is modelled, and people reach it through such a Service. */
+  readonly ingressControllers: { readonly service?: RegExp };
+}
+
+/** A product's `traits.ts`: data alone. */
+export type Traits = { readonly [K in keyof Trait]?: Readonly<Record<string, Trait[K]>> };
+
 export const world = {
-  /** These alone are there before a cluster boots. */
+  /** These two alone are there before a cluster boots. */
   units: new Late<readonly InstalledUnit[]>("the services of other products"),
+  traits: new Late<readonly Traits[]>("the traits of other products"),
   images: new Late<Registries>("the images of the world"),
   tools: new Late<ReadonlyMap<string, Tool>>("the tools of other products"),
   sites: new Late<Sites>("the world outside"),
@@ -43,3 +62,8 @@ export const installedUnit = (name: string): InstalledUnit | undefined =>
 /** Is it a tool that a machine lacks until somebody installs it? */
 export const lacksTool = ({ kind }: Host, name: string): boolean =>
   world.tools.get().get(name)?.on?.includes(kind) === false;
+
+export function traitOf<K extends keyof Trait>(kind: K, name: string | undefined): Trait[K] | undefined {
+  if (name === undefined) return undefined;
+  return world.traits.get().find((one) => own(one[kind], name) !== undefined)?.[kind]?.[name];
+}

@@ -6,7 +6,7 @@ import { told } from "./reading/problem";
 import { grantAccess } from "./repair/access";
 import { Cluster, type Repair } from "./repair/cluster";
 import { unblockControlPlane } from "./repair/control-plane";
-import { deedsOf } from "./repair/deeds";
+import { behavioursOf } from "./repair/container-behaviour";
 import { withStandIns } from "./repair/stand-ins";
 import { makeNamed } from "./repair/named";
 import { makeNodes } from "./repair/made-nodes";
@@ -95,7 +95,7 @@ export function twinOf(dump: Dump, name: string): Twin {
   const newest = newestTime(cluster);
   if (newest !== undefined) mend(moveTimes(newest));
   for (const repair of BEFORE) mend(repair);
-  const deeds = withStandIns(cluster, deedsOf(cluster));
+  const deeds = withStandIns(cluster, behavioursOf(cluster));
   for (const repair of AFTER) mend(repair);
   return {
     name,

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { run } from "../sim/testing/container-command";
 import { ContainerMachine } from "../sim/testing/containers";
 import { PACKAGES, toolsIn } from "../sim/userland/tools/packages";
-import { LENDERS } from "../sim/node/runtime/programs/shell/commands";
+import { traitOf } from "../sim/world";
 
 const machine = new ContainerMachine();
 const env = ["POSTGRES_PASSWORD", "MYSQL_ROOT_PASSWORD"].map((name) => ({ name, value: "a" }));
@@ -77,7 +77,7 @@ it("packages bring programs without a model, which say so", () => {
 
 const packaged = Object.keys(PACKAGES)
   .flatMap(toolsIn)
-  .filter((tool) => tool in LENDERS);
+  .filter((tool) => traitOf("packaged", tool) !== undefined);
 
 it.each([...new Set(packaged)])("a package brings %s, which an image lends", (tool) => {
   const name = Object.keys(PACKAGES).find((one) => toolsIn(one).includes(tool));

@@ -187,10 +187,14 @@ it("perl reckons pi", () => {
 });
 
 it("something stands in for what nobody knows", () => {
-  const shop = machine.run("myteam/shop:7", { ports: [8080, 9090] });
+  const container = { name: "shop", ports: [{ containerPort: 8080 }, { containerPort: 9090 }] };
+  const shop = machine.run("myteam/shop:7", { spec: { container, pod: { containers: [container] } } });
   expect(shop.get(":9090/any")).toBe(`200 ${shop.name} myteam/shop:7\n`);
   expect(shop.exec("bin/check", "--all").exitCode).toBe(0);
-  const job = machine.run("myteam/migrate", { command: ["python", "migrate.py"], endsByItself: true });
+  const job = machine.run("myteam/migrate", {
+    command: ["python", "migrate.py"],
+    spec: { container: { name: "job" }, pod: { containers: [], restartPolicy: "Never" } },
+  });
   expect(job.exitCode).toBe(0);
 });
 
@@ -252,13 +256,19 @@ it("a program that may not write says so, and ends", () => {
 it("what stands in fits its pod", () => {
   const tight = machine.run("myteam/shop:7", {
     resources: { ...limits, memoryLimit: 8 * MIB },
-    nonRoot: true,
+    spec: { container: { name: "shop" }, pod: { containers: [], securityContext: { runAsNonRoot: true } } },
   });
   expect(tight.exitCode).toBeUndefined();
   expect(tight.exec("id", "-u").output).toBe("1000");
   // Nobody said where it listens.
   expect(tight.get(":3000/")).toBe(`200 ${tight.name} myteam/shop:7\n`);
-  expect(machine.run("myteam/shop:7", { ports: [] }).get(":3000/")).toContain("refused");
+  expect(
+    machine
+      .run("myteam/shop:7", {
+        spec: { container: { name: "shop" }, pod: { containers: [{ name: "other" }] } },
+      })
+      .get(":3000/"),
+  ).toContain("refused");
   // In the host's network it takes no port from others.
   const agents = ["a", "b"].map((name) => machine.run(`myteam/${name}:1`, {}, { hostNetwork: true }));
   expect(agents.map(({ exitCode }) => exitCode)).toEqual([undefined, undefined]);

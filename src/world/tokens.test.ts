@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { ContainerMachine } from "../sim/testing/containers";
 import { parseImageReference } from "../shared/image-reference";
-import { watchDeeds } from "../sim/node/runtime/cri/deeds";
+import { watchSyscalls } from "../sim/node/runtime/cri/syscalls";
 import { findImage } from "../sim/node/runtime/image-catalog";
 import type { Entry } from "./kit/entry";
 import { TOKEN } from "./kit/pod-client";
@@ -29,7 +29,7 @@ function readsToken(image: string): boolean {
   const machine = new ContainerMachine();
   machine.host.disk.write("/account/token", "token");
   let reads = false;
-  watchDeeds(machine.host, ({ path }) => void (reads ||= path === TOKEN));
+  watchSyscalls(machine.host, ({ path }) => void (reads ||= path === TOKEN));
   const container = machine.run(image, {
     env: [{ name: "KUBERNETES_SERVICE_HOST", value: "10.96.0.1" }],
     mounts: [{ hostPath: "/account", containerPath: TOKEN.replace("/token", "") }],

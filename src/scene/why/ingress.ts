@@ -3,15 +3,11 @@ import { INGRESS_CLASS_ANNOTATION } from "../../sim/api/kinds/ingress";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ApiObject, Ingress, IngressClass, Service } from "../../sim/api/types";
 import type { Gateway } from "../../sim/api/gateway-api";
-import {
-  classProblem,
-  CONTROLLER_NAMES,
-  startedControllers,
-  type ClassOptions,
-} from "../../sim/client/ingress-classes";
+import { classProblem, startedControllers, type ClassOptions } from "../../sim/client/ingress-classes";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
+import { traitOf } from "../../sim/world";
 
 export const whyWay = (source: Source, way: ApiObject): Why =>
   way.kind === "Gateway" ? whyGateway(source, way as Gateway) : whyIngress(source, way as Ingress);
@@ -46,7 +42,7 @@ function unserved(source: Source, ingress: Ingress): Reason | undefined {
   const controller = classOf(name)?.spec.controller;
   if (controller === undefined && running.length > 0)
     return name === "" ? because("no-class", {}) : because("unknown-class", { name });
-  const isForeign = controller !== undefined && !Object.values(CONTROLLER_NAMES).includes(controller);
+  const isForeign = controller !== undefined && traitOf("ingressControllers", controller) === undefined;
   // An address that no controller here has given comes from a real cluster.
   return isForeign || status.loadBalancer?.ingress?.[0] !== undefined
     ? because("unmodelled-controller", { name: controller ?? name })

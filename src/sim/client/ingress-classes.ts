@@ -3,13 +3,6 @@ import { INGRESS_CLASS_ANNOTATION } from "../api/kinds/ingress";
 import type { Ingress, IngressClass } from "../api/types";
 import type { Kernel } from "../kernel/kernel";
 
-/** The controllers that are modelled, as IngressClasses name them. */
-export const CONTROLLER_NAMES = {
-  nginx: "k8s.io/ingress-nginx",
-  traefik: "traefik.io/ingress-controller",
-  contour: "projectcontour.io/ingress-controller",
-};
-
 /** What a controller is told of itself. */
 export interface ClassOptions {
   /** Its name in IngressClasses. */

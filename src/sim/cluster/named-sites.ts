@@ -2,9 +2,13 @@
 import type { Ingress } from "../api/types";
 import type { Site } from "../node/traffic/users";
 import type { Recorded } from "./recorded";
+import { world } from "../world";
 
-/** The Service through which people reach the controller of Ingresses; a chart puts its release's name before it. */
-const DOOR = /ingress-nginx[\w-]*-controller$/;
+const isOfController = (name: string): boolean =>
+  world.traits
+    .get()
+    .flatMap(({ ingressControllers = {} }) => Object.values(ingressControllers))
+    .some(({ service }) => service?.test(name));
 
 interface Sought {
   readonly namespace: string;
@@ -23,9 +27,9 @@ function byIngress({ ingresses, services }: Recorded, { namespace, name }: Sough
     const place = ingress.metadata.namespace === namespace ? placeIn(ingress, name) : undefined;
     if (ip === undefined || place === undefined) continue;
     const isSafe = (ingress.spec.tls ?? []).length > 0;
-    // Without a cloud the address is a machine's, and the door one of its node ports.
-    const door = [...services.values()].find(({ metadata }) => DOOR.test(metadata.name))?.spec;
-    const ports = door?.type === "NodePort" ? door.ports : undefined;
+    // Without a cloud the address is a machine's, and the port a node port of the controller.
+    const spec = [...services.values()].find(({ metadata }) => isOfController(metadata.name))?.spec;
+    const ports = spec?.type === "NodePort" ? spec.ports : undefined;
     const port = isSafe ? 443 : 80;
     return { ip, port: ports?.find((p) => p.port === port)?.nodePort ?? port, ...place };
   }

@@ -88,7 +88,7 @@ export class Dial {
     else if (!incoming && this.#isStopped(here, target, false)) {
       this.#later(wait, () => this.#seek(to, false, 2 * wait));
     } else {
-      if (host !== here && (isMasked || here.masks?.(target.ip) === true))
+      if (host !== here && (isMasked || here.masquerade?.masks(target.ip) === true))
         this.#connection.seenFrom = this.#masquerade = here.ip;
       this.#hop(here, host, target, wait);
     }

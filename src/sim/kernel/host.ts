@@ -110,7 +110,7 @@ export class Host {
   /** As the packet rules. Who changes what it says tells the connections. */
   ownFilter: OwnFilter | undefined;
   /** As the packet rules. Does what leaves for this address get the machine's own as its source? */
-  masks: ((ip: string) => boolean) | undefined;
+  masquerade: { readonly masks: (ip: string) => boolean; readonly rules: readonly NatRule[] } | undefined;
   /** By the address of their network namespace, with which they go. */
   readonly diversions = new Map<string, Diversion>();
   /** CPU time of those processes that have ended. */
@@ -207,7 +207,7 @@ export class Host {
     this.forwards.clear();
     this.packetFilter = undefined;
     this.ownFilter = undefined;
-    this.masks = undefined;
+    this.masquerade = undefined;
     this.diversions.clear();
     this.disk.powerCut();
     this.kernel.network.hostChanged(this);
@@ -339,4 +339,13 @@ export const NO_PROGRAM = 203;
 export function endText(unit: string, code: number): string {
   const usual = code > 128 ? `killed, status=${code - 128}` : `exited, status=${code}`;
   return `${unit}.service: Main process exited, code=${code === NO_PROGRAM ? "exited, status=203/EXEC" : usual}`;
+}
+
+/** As iptables lists it. */
+interface NatRule {
+  readonly chain: string;
+  readonly destination?: string;
+  readonly comment: string;
+  readonly when?: string;
+  readonly jump: string;
 }

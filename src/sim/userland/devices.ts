@@ -36,7 +36,7 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
 
 /** Machines have that device, and their privileged containers. Each line is an entry; `<3>` before it is its level. */
 export function kernelLogOf({ process, system }: Place): Write | string | undefined {
-  if (system.machine !== undefined && (system.isPrivileged !== true || system.isSandboxed === true))
+  if (system.machine !== undefined && (system.isPrivileged !== true || system.guestKernel !== undefined))
     return undefined;
   if (system.user.uid !== 0) return "Permission denied";
   return (lines) => {

@@ -14,8 +14,8 @@ export interface System {
   readonly address: string;
   /** Of a container: the address of the machine that it runs on. */
   readonly machine?: string;
-  /** Does it run on a kernel that gVisor plays? */
-  readonly isSandboxed?: boolean;
+  /** The kernel that its sandbox plays, in place of the machine's. */
+  readonly guestKernel?: { readonly release: string; readonly log: readonly string[] } | undefined;
   /** May a container do what only the machine's own root may? */
   readonly isPrivileged?: boolean;
   /** Of a container: the millicores that it can have. */

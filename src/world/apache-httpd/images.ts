@@ -4,16 +4,15 @@ import { debian, ordinary, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import { APACHE } from "../kit/log-formats";
 import {
-  apacheVersion,
   behave,
   MIB,
-  NEWEST,
   type Answer,
   type Asked,
   type Behaviour,
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { apacheVersion, NEWEST } from "../kit/server-versions";
 import { FileError } from "../kit/shell";
 import { findPage, type Found } from "../kit/site";
 import { standIn } from "../kit/stand-in";

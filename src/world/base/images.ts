@@ -1,8 +1,14 @@
 import type { Entry } from "../kit/entry";
 import { ARTIFACT } from "./artifacts";
-import { CLIENTS } from "./kubectl";
-import { NGINXES } from "./nginx/images";
+import { KUBECTL_IMAGES } from "./kubectl";
+import { NGINX_IMAGES } from "./nginx/images";
 import { STRESS } from "./stress";
-import { SYSTEMS } from "./systems";
+import { LINUX_IMAGES } from "./linux-images";
 
-export const IMAGES: readonly Entry[] = [...SYSTEMS, ...NGINXES, ...STRESS, ...CLIENTS, ARTIFACT];
+export const IMAGES: readonly Entry[] = [
+  ...LINUX_IMAGES,
+  ...NGINX_IMAGES,
+  ...STRESS,
+  ...KUBECTL_IMAGES,
+  ARTIFACT,
+];

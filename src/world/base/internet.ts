@@ -4,7 +4,7 @@ import { own } from "../../shared/own";
 import { firstPart } from "../../shared/path";
 import { released, type Mirror, type Release } from "../kit/releases";
 import type { SiteAnswer, Sites } from "../kit/shell";
-import { served, SERVICE_HOSTS } from "./services";
+import { served, SERVICE_HOSTS } from "./echo-sites";
 
 /** Names that send to others. */
 const REDIRECTS: readonly (readonly [string, string])[] = [

@@ -4,7 +4,7 @@ import { MIB } from "../kit/runtime";
 
 const kubectl = { tags: "*", more: ["kubectl"], size: 20 * MIB } as const;
 
-export const CLIENTS: readonly Entry[] = [
+export const KUBECTL_IMAGES: readonly Entry[] = [
   {
     ...kubectl,
     // Beside a container that asks the API without a token of its own.

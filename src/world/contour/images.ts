@@ -4,7 +4,6 @@ import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
 import { plain } from "../kit/answers";
 import { selfSigned } from "../kit/certificates";
-import { CONTROLLER_NAMES } from "../kit/client";
 import { ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS } from "../kit/kernel";
@@ -12,6 +11,7 @@ import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Executable } from "../kit/runtime";
 import { certificate, withSecrets } from "../kit/secrets";
 import { publish, read } from "../traefik/images";
+import { CONTROLLER_NAME } from "./traits";
 
 const [HTTP, HTTPS, HEALTH] = [8080, 8443, 8002];
 
@@ -24,7 +24,7 @@ const envoy: Executable = (call) => {
     namespace,
     pod,
     uid,
-    controller: CONTROLLER_NAMES.contour,
+    controller: CONTROLLER_NAME,
     annotation: "contour",
     takesOthers: true,
     watchNamespace: undefined,

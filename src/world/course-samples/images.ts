@@ -1,6 +1,6 @@
 import type { Entry } from "../kit/entry";
 import { TUTORIALS } from "./tutorials";
 import { VIDEO_COURSES } from "./video-courses";
-import { COURSES } from "./workshops";
+import { WORKSHOPS } from "./workshops";
 
-export const IMAGES: readonly Entry[] = [...COURSES, ...TUTORIALS, ...VIDEO_COURSES];
+export const IMAGES: readonly Entry[] = [...WORKSHOPS, ...TUTORIALS, ...VIDEO_COURSES];

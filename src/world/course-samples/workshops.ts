@@ -121,7 +121,7 @@ const page = (title: string, text: string): string =>
 const INDEX = "/usr/share/nginx/html/index.html";
 const CONF = "/etc/nginx/conf.d/default.conf";
 
-export const COURSES: readonly Entry[] = [
+export const WORKSHOPS: readonly Entry[] = [
   hello(burr("myboot"), "*", { ...java, port: 8080, answer: myboot }),
   hello(burr("mynode"), "*", {
     port: 8000,

@@ -3,7 +3,15 @@ import { parseImageReference } from "../../shared/image-reference";
 import { resolvePath } from "../../shared/path";
 import { loadImage } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
-import { findImage, imageOf, layersOf, PATH, type Image, type ImageRecord } from "../kit/runtime";
+import {
+  buildScopeOf,
+  findImage,
+  imageOf,
+  layersOf,
+  PATH,
+  type Image,
+  type ImageRecord,
+} from "../kit/runtime";
 import { goOptions, type ShellIo } from "../kit/shell";
 import {
   argumentsIn,
@@ -83,7 +91,7 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
     const whole = local !== "" && !/^[^/]*[.:][^/]*\/|^localhost\//.test(name) ? local + name : name;
     if (parseImageReference(whole) === undefined)
       return fail(`invalid tag "${name}": invalid reference format`);
-    const record = made.record(whole);
+    const record = made.record(whole, io.process.kernel);
     records.push(record);
     loadImage(io.process.host, record);
     // After `eval $(minikube docker-env)` it is built where pods run.
@@ -236,7 +244,10 @@ function begun(io: ShellIo, from: string): Stage | string {
   const reference = parseImageReference(from);
   if (reference === undefined) return `failed to parse stage name "${from}": invalid reference format`;
   const runs = imageNamed(io.process.host, from)?.runs;
-  const image: Image | undefined = runs === undefined ? findImage(reference) : imageOf({ image: runs });
+  const image: Image | undefined =
+    runs === undefined
+      ? findImage(reference)
+      : imageOf({ image: runs, buildScope: buildScopeOf(io.process.kernel) });
   if (image === undefined)
     return `${from}: failed to resolve source metadata for ${reference.full}: ${reference.full}: not found`;
   const size = runs === undefined ? (layersOf(image, reference).at(-1)?.size ?? 0) : image.size;

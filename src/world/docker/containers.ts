@@ -4,7 +4,7 @@ import { writeTar, type TarEntry } from "../../shared/tar";
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
-import { containerFiles, shimsOf, type ContainerStatus } from "../kit/runtime";
+import { buildScopeOf, containerFiles, shimsOf, type ContainerStatus } from "../kit/runtime";
 import { goOptions, type Folders, type ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { configOf, portProblem, refreshPorts, removed, statusOf } from "./engine";
@@ -254,7 +254,10 @@ export function exported(io: ShellIo, args: readonly string[]): number {
   const { containers, sandboxes } = shimsOf(host);
   const sandbox = sandboxes.get(known.sandboxId);
   const runs = imageNamed(host, known.config?.image ?? "")?.runs;
-  const config = known.config && { ...known.config, ...(runs !== undefined && { runs }) };
+  const config = known.config && {
+    ...known.config,
+    ...(runs !== undefined && { runs, buildScope: buildScopeOf(host.kernel) }),
+  };
   const files =
     containers.get(known.id)?.files ?? (sandbox && config && containerFiles(host, sandbox, config));
   const path = given.value("o");

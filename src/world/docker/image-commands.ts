@@ -14,7 +14,14 @@ import {
   type CriClient,
 } from "../kit/containerd";
 import { SECOND, type Host, type Task } from "../kit/kernel";
-import { imageOf, PATH, type ContainerConfig, type Image, type ImageRecord } from "../kit/runtime";
+import {
+  buildScopeOf,
+  imageOf,
+  PATH,
+  type ContainerConfig,
+  type Image,
+  type ImageRecord,
+} from "../kit/runtime";
 import { credentials, goOptions, type ShellIo } from "../kit/shell";
 import { statusOf } from "./engine";
 import { filterOf } from "./filters";
@@ -51,7 +58,7 @@ export function isMadeOf(host: Host, name: string, other: string): boolean {
 
 /** An archive of images; what is in their layers stays here. */
 export function saveImages(
-  io: Pick<ShellIo, "files" | "cwd" | "out">,
+  io: Pick<ShellIo, "files" | "cwd" | "out" | "process">,
   path: string | undefined,
   images: readonly ImageRecord[],
 ): void {
@@ -62,7 +69,7 @@ export function saveImages(
     ...Object.fromEntries(
       listed.map((image) => [
         `blobs/sha256/${image.id.replace(/^.*sha256:/, "")}`,
-        JSON.stringify(inspected(image)),
+        JSON.stringify(inspected(io, image)),
       ]),
     ),
     "oci-layout": '{"imageLayoutVersion":"1.0.0"}',
@@ -335,10 +342,12 @@ export function settingsOf(image: Image | undefined, told?: ContainerConfig): ob
   };
 }
 
-export const inspected = (image: ImageRecord): object => ({
+export const inspected = (io: Pick<ShellIo, "process">, image: ImageRecord): object => ({
   Id: `sha256:${image.id.replace(/^.*sha256:/, "")}`,
   RepoTags: [shortName(image.reference)],
-  Config: settingsOf(imageOf({ ...image, image: image.reference })),
+  Config: settingsOf(
+    imageOf({ ...image, image: image.reference, buildScope: buildScopeOf(io.process.kernel) }),
+  ),
   Size: image.size,
   Architecture: "amd64",
   Os: "linux",

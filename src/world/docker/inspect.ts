@@ -87,7 +87,7 @@ export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): 
     const known = knownOn(host).find((one) => one.name === name || one.shown.startsWith(name));
     const image = imageNamed(host, name);
     if (known !== undefined) found.push(yield* container(io, cri, known));
-    else if (image !== undefined) found.push(inspected(image));
+    else if (image !== undefined) found.push(inspected(io, image));
     else return io.complain(`error: no such object: ${name}`);
   }
   return printFound(io, found, given.value("f"));

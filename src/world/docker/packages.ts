@@ -1,5 +1,5 @@
 /** Packages whose programs are modelled with an image: what they bring into one that is built. */
-import { imageOf, LENDERS, textsOf } from "../kit/runtime";
+import { imageOf, packagedImage, textsOf } from "../kit/runtime";
 import { toolsIn } from "../kit/shell";
 
 type Texts = Readonly<Record<string, string>>;
@@ -36,7 +36,7 @@ function nginxFiles({ [SITE]: site = "", ...texts }: Texts, isAlpine: boolean): 
 /** The programs of a package: its tools, or the one of its own name that an image lends. */
 export function programsIn(name: string): readonly string[] {
   if (name === "nginx") return [name, "service"];
-  return toolsIn(name).length === 0 && Object.hasOwn(LENDERS, name) ? [name] : toolsIn(name);
+  return toolsIn(name).length === 0 && packagedImage(name) !== undefined ? [name] : toolsIn(name);
 }
 
 export function filesIn(name: string, isAlpine: boolean): Texts {

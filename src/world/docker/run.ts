@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../shared/result";
 import type { CriClient } from "../kit/containerd";
 import type { Host, Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
-import { argvOf, imageOf, type ContainerConfig } from "../kit/runtime";
+import { argvOf, buildScopeOf, imageOf, type ContainerConfig } from "../kit/runtime";
 import { goOptions, type Options, type ShellIo } from "../kit/shell";
 import { isBuiltIn, linkTo } from "./bridges";
 import { pairsOf } from "./compose-file";
@@ -110,7 +110,10 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
       links,
       hostname: given.value("H"),
       labels: Object.fromEntries(pairsOf(given.all("l")).map(([key, value = ""]) => [key, value])),
-      command: argvOf(config, imageOf({ ...record, image: record.reference })).join(" "),
+      command: argvOf(
+        config,
+        imageOf({ ...record, image: record.reference, buildScope: buildScopeOf(io.process.kernel) }),
+      ).join(" "),
       passing: given.has("R") && given.has("d"),
     },
     starts,

@@ -1,7 +1,8 @@
 /** An image while it is built. */
 import { longHash } from "../../shared/hash";
 import { parseImageReference } from "../../shared/image-reference";
-import { imageOf, keepBuilt, textsOf, type Image, type ImageRecord } from "../kit/runtime";
+import type { Kernel } from "../kit/kernel";
+import { imageOf, keepBuilt, standInRecord, textsOf, type Image, type ImageRecord } from "../kit/runtime";
 import { filesIn, programsIn, withLinkedSite } from "./packages";
 
 /** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */
@@ -136,7 +137,7 @@ export class Stage {
   }
 
   /** The image under a name. */
-  record(name: string): ImageRecord {
+  record(name: string, kernel: Kernel): ImageRecord {
     const reference = parseImageReference(name)?.full ?? name;
     const image = this.#image();
     const made = JSON.stringify([this.from, this.isStrange, { ...image, programs: undefined }]);
@@ -148,9 +149,9 @@ export class Stage {
       id: `${reference.replace(/:[^/:]*$/, "")}@sha256:${id}`,
       size: layers.reduce((sum, layer) => sum + layer.size, 0),
       layers: layers.map((layer) => layer.id),
-      runs: keepBuilt(image, made, version),
+      runs: keepBuilt(kernel, image, made, version),
       ...(image.user !== undefined && { user: image.user }),
-      ...(image.anything !== undefined && { standsIn: true }),
+      ...(image.anything !== undefined && standInRecord(false)),
     };
   }
 }

@@ -72,7 +72,7 @@ export function* runStep(io: ShellIo, cri: CriClient, stage: Stage, text: string
     return 0;
   }
   const { host } = io.process;
-  const image = stage.record(`localhost/step-${host.kernel.now}:latest`);
+  const image = stage.record(`localhost/step-${host.kernel.now}:latest`, io.process.kernel);
   loadImage(host, image);
   const done = [...PEOPLE, ...INSTALLERS].map((name) => `${name}() { :; }\n`).join("");
   const command = ["/bin/sh", "-c", done + text];

@@ -1,10 +1,10 @@
-/** What a deed in a container is called in Falco's fields. */
+/** What a syscall in a container is called in Falco's fields. */
 import { baseName } from "../../shared/path";
-import type { Deed } from "../kit/runtime";
+import type { Syscall } from "../kit/runtime";
 import { dateText, unixTime } from "../kit/shell";
 
 export interface Seen {
-  readonly deed: Deed;
+  readonly syscall: Syscall;
   /** The container's, as crictl has it. */
   readonly id: string;
   readonly now: number;
@@ -14,30 +14,30 @@ export interface Seen {
 }
 
 /** `docker.io/library/nginx`, `latest` */
-function imageOf({ deed: { container } }: Seen): readonly [string, string] {
+function imageOf({ syscall: { container } }: Seen): readonly [string, string] {
   const [, name = "", tag = "latest"] = /^(.*?)(?::([^/:]+))?(?:@.*)?$/.exec(container.image) ?? [];
   const parts = name.split("/");
   if (parts.length === 1) return [`docker.io/library/${name}`, tag];
   return [/[.:]|^localhost$/.test(parts[0] ?? "") ? name : `docker.io/${name}`, tag];
 }
 
-const isFile = ({ deed }: Seen): boolean => deed.kind === "read" || deed.kind === "write";
+const isFile = ({ syscall }: Seen): boolean => syscall.kind === "read" || syscall.kind === "write";
 const programOf = ({ command }: Seen): string => baseName(command.split(" ")[0] ?? "");
 
 const FIELDS: Readonly<Record<string, (seen: Seen) => string | undefined>> = {
   "evt.num": () => "1",
-  "evt.type": (seen) => seen.deed.call ?? (isFile(seen) ? "openat" : "execve"),
+  "evt.type": (seen) => seen.syscall.call ?? (isFile(seen) ? "openat" : "execve"),
   "evt.dir": () => "<",
   "evt.time": ({ now }) =>
     `${dateText(unixTime(now), "%T")}.${String(Math.floor(now) % 1_000_000).padStart(6, "0")}000`,
   "evt.time.s": ({ now }) => dateText(unixTime(now), "%T"),
-  "evt.is_open_write": ({ deed }) => String(deed.kind === "write"),
-  "evt.is_open_read": ({ deed }) => String(deed.kind === "read"),
+  "evt.is_open_write": ({ syscall }) => String(syscall.kind === "write"),
+  "evt.is_open_read": ({ syscall }) => String(syscall.kind === "read"),
   "evt.arg.flags": () => undefined,
-  "fd.name": ({ deed }) => deed.path,
-  "fd.directory": ({ deed }) =>
-    deed.path === undefined ? undefined : deed.path.replace(/\/[^/]*$/, "") || "/",
-  "fd.filename": ({ deed }) => (deed.path === undefined ? undefined : baseName(deed.path)),
+  "fd.name": ({ syscall }) => syscall.path,
+  "fd.directory": ({ syscall }) =>
+    syscall.path === undefined ? undefined : syscall.path.replace(/\/[^/]*$/, "") || "/",
+  "fd.filename": ({ syscall }) => (syscall.path === undefined ? undefined : baseName(syscall.path)),
   "fd.typechar": (seen) => (isFile(seen) ? "f" : undefined),
   "fd.num": (seen) => (isFile(seen) ? "3" : undefined),
   "proc.name": programOf,
@@ -45,17 +45,17 @@ const FIELDS: Readonly<Record<string, (seen: Seen) => string | undefined>> = {
   "proc.exepath": (seen) => `/usr/bin/${programOf(seen)}`,
   "proc.pname": () => "containerd-shim",
   "proc.tty": ({ tty }) => (tty ? "34816" : "0"),
-  "user.name": ({ deed: { uid } }) => (uid === 0 ? "root" : undefined),
-  "user.uid": ({ deed: { uid } }) => String(uid),
+  "user.name": ({ syscall: { uid } }) => (uid === 0 ? "root" : undefined),
+  "user.uid": ({ syscall: { uid } }) => String(uid),
   "user.loginuid": () => "-1",
   "container.id": ({ id }) => id.slice(0, 12),
-  "container.name": ({ deed: { container } }) => container.name,
+  "container.name": ({ syscall: { container } }) => container.name,
   "container.image": (seen) => imageOf(seen).join(":"),
   "container.image.repository": (seen) => imageOf(seen)[0],
   "container.image.tag": (seen) => imageOf(seen)[1],
-  "container.privileged": ({ deed: { container } }) => String(container.privileged === true),
-  "k8s.pod.name": ({ deed: { sandbox } }) => sandbox.name,
-  "k8s.ns.name": ({ deed: { sandbox } }) => sandbox.namespace,
+  "container.privileged": ({ syscall: { container } }) => String(container.privileged === true),
+  "k8s.pod.name": ({ syscall: { sandbox } }) => sandbox.name,
+  "k8s.ns.name": ({ syscall: { sandbox } }) => sandbox.namespace,
 };
 
 export const FIELD_NAMES = Object.keys(FIELDS);

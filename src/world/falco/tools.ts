@@ -12,7 +12,7 @@ import {
   type Program,
   type Task,
 } from "../kit/kernel";
-import { watchDeeds, type Deed } from "../kit/runtime";
+import { watchSyscalls, type Syscall } from "../kit/runtime";
 import { diskFiles, misused, options, programs, type Files, type ShellIo, type Tool } from "../kit/shell";
 import { FIELD_NAMES, fieldOf, told, type Seen } from "./event";
 import { FALCO } from "./files";
@@ -65,7 +65,7 @@ class Judge {
   readonly #own: readonly string[] | undefined;
   readonly #say: Say;
   /** What was started in each container. */
-  readonly #running = new Map<string, readonly Deed[]>();
+  readonly #running = new Map<string, readonly Syscall[]>();
   #settings: Settings;
   #state: string;
   #rules: readonly Rule[] = [];
@@ -100,19 +100,19 @@ class Judge {
   }
 
   /** Who does it, at this instant: the newest program that still runs, else the container's own. */
-  see(deed: Deed, now: Micros): Seen {
-    const { sandbox, container } = deed;
+  see(syscall: Syscall, now: Micros): Seen {
+    const { sandbox, container } = syscall;
     const key = `${sandbox.podUid} ${container.name}`;
     const others = (this.#running.get(key) ?? []).filter(({ isOver }) => isOver?.() === false);
-    const all = deed.kind === "start" ? [...others, deed] : others;
+    const all = syscall.kind === "start" ? [...others, syscall] : others;
     this.#running.set(key, all);
     const { command = [...container.command, ...container.args].join(" "), tty = false } = all.at(-1) ?? {};
-    return { deed, now, id: "container", command, tty };
+    return { syscall, now, id: "container", command, tty };
   }
 
   /** The first rule that fits is told. */
   *look(seen: Seen): Task {
-    const { sandbox, container } = seen.deed;
+    const { sandbox, container } = seen.syscall;
     const rule = this.#rules.find(({ holds }) => holds((name) => fieldOf(seen, name)));
     if (rule === undefined) return;
     const pods = yield* this.#cri.call("ListPodSandbox", { podUids: [sandbox.podUid] });
@@ -144,15 +144,15 @@ function* watch(
   say("Enabled event sources: syscall");
   const arrived = new Signal(process.kernel);
   const waiting: Seen[] = [];
-  const stop = watchDeeds(process.host, (deed) => {
+  const stop = watchSyscalls(process.host, (syscall) => {
     // A file is opened once, however often it is written then.
-    const isAgain = ({ deed: one, now }: Seen): boolean =>
+    const isAgain = ({ syscall: one, now }: Seen): boolean =>
       now === process.now &&
-      one.container === deed.container &&
-      one.kind === deed.kind &&
-      one.path === deed.path;
-    if (deed.kind === "write" && waiting.slice(-2).some(isAgain)) return;
-    waiting.push(judge.see(deed, process.now));
+      one.container === syscall.container &&
+      one.kind === syscall.kind &&
+      one.path === syscall.path;
+    if (syscall.kind === "write" && waiting.slice(-2).some(isAgain)) return;
+    waiting.push(judge.see(syscall, process.now));
     arrived.notify();
   });
   const end = time === undefined ? Infinity : process.now + time;

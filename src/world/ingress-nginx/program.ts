@@ -4,7 +4,6 @@ import { errorPage } from "../base/nginx/routes";
 import { plain } from "../kit/answers";
 import { klog, klogS } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
-import { CONTROLLER_NAMES } from "../kit/client";
 import { ordinary } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND } from "../kit/kernel";
@@ -25,6 +24,7 @@ import { Controller, upstreamName } from "./controller";
 import { IngressProxy } from "./pass";
 import type { Location, Server } from "./servers";
 import { keepStatus } from "./status";
+import { CONTROLLER_NAME } from "./traits";
 
 const HTTP = 80;
 const HTTPS = 443;
@@ -59,7 +59,7 @@ export const ingressController: Executable = function* (call) {
     namespace,
     pod,
     uid: call.context.sandbox.podUid,
-    controller: flagOf(words, "controller-class") ?? CONTROLLER_NAMES.nginx,
+    controller: flagOf(words, "controller-class") ?? CONTROLLER_NAME,
     annotation: flagOf(words, "ingress-class") ?? "nginx",
     takesOthers: flagOf(words, "watch-ingress-without-class") === "true",
     watchNamespace: flagOf(words, "watch-namespace") || undefined,

@@ -1,11 +1,11 @@
 /** ip-masq-agent: reads its file again and again, and tells its machine from whom pods are not to be hidden. */
 import { at, isRecord, listIn, textIn } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
-import { addressBits, klogLine, parseCidr, parseGoDuration } from "../kit/api";
+import { addressBits, isWithin, klogLine, parseCidr, parseGoDuration } from "../kit/api";
 import { ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
-import { MINUTE, SECOND, type Micros, type Task } from "../kit/kernel";
-import { behave, isCapable, masquerade, MIB, versionOf, type Call } from "../kit/runtime";
+import { MINUTE, SECOND, type Host, type Micros, type Task } from "../kit/kernel";
+import { behave, isCapable, MIB, versionOf, type Call } from "../kit/runtime";
 import { programs } from "../kit/shell";
 
 const FILE = "/etc/config/ip-masq-agent";
@@ -47,6 +47,29 @@ function configOf({ files, words }: Call): Result<Config, string> {
   if (interval === undefined) return err(`time: invalid duration "${every}"`);
   const spared = given["masqLinkLocal"] === true ? cidrs : [LINK_LOCAL, ...cidrs];
   return ok({ spared, interval: Math.max(interval, SECOND) });
+}
+
+/** From now on new connections go by this chain. */
+function masquerade(host: Host, chain: string, spared: readonly string[]): void {
+  const blocks = spared.flatMap((cidr) => parseCidr(cidr) ?? []);
+  const masks = (ip: string): boolean => !blocks.some((block) => isWithin(addressBits(ip) ?? "", block));
+  const rule = (comment: string, jump: string) => ({ chain, comment: `ip-masq-agent: ${comment}`, jump });
+  const rules = [
+    {
+      ...rule(
+        `ensure nat POSTROUTING directs all non-LOCAL destination traffic to our custom ${chain} chain`,
+        chain,
+      ),
+      chain: "POSTROUTING",
+      when: "-m addrtype ! --dst-type LOCAL",
+    },
+    ...spared.map((destination) => ({
+      ...rule("local traffic is not subject to MASQUERADE", "RETURN"),
+      destination,
+    })),
+    rule("outbound traffic is subject to MASQUERADE (must be last in chain)", "MASQUERADE --random-fully"),
+  ];
+  host.masquerade = { masks, rules };
 }
 
 function* keep(call: Call): Task {

@@ -72,8 +72,13 @@ const image = (name: string, program: string, executable: Executable): Entry => 
 });
 
 export const IMAGES: readonly Entry[] = [
-  { ...image("pilot", "pilot-discovery", discovery), user: "1337:1337", asksApi: true },
-  image("proxyv2", "pilot-agent", agent),
+  {
+    ...image("pilot", "pilot-discovery", discovery),
+    user: "1337:1337",
+    asksApi: true,
+    gatewayLabel: "istio",
+  },
+  { ...image("proxyv2", "pilot-agent", agent), gatewayLabel: "istio" },
   ...BOOKINFO,
   KIALI,
 ];

@@ -2,12 +2,7 @@
 export { EventRecorder, objectRef } from "../../sim/client/event-recorder";
 export { Informer } from "../../sim/client/informer";
 export { InformerFactory } from "../../sim/client/informer-factory";
-export {
-  classProblem,
-  CONTROLLER_NAMES,
-  startedControllers,
-  type ClassOptions,
-} from "../../sim/client/ingress-classes";
+export { classProblem, startedControllers, type ClassOptions } from "../../sim/client/ingress-classes";
 export { LeaderElector } from "../../sim/client/leader-election";
 export { Provisioner, type Order, type VolumeMaker } from "../../sim/client/provisioner";
 export { resourcePath, RestClient } from "../../sim/client/rest-client";

@@ -1,7 +1,8 @@
 /** How well-known programs write their logs. */
 import { formatTime, MONTH_NAMES } from "./api";
 import type { Micros } from "./kernel";
-import { apacheVersion, nginxVersion, versionOf, type Answered, type Asked, type Voice } from "./runtime";
+import { versionOf, type Answered, type Asked, type Voice } from "./runtime";
+import { apacheVersion, nginxVersion } from "./server-versions";
 
 /** `2026/01/01 00:00:07`. */
 export function slashed(at: Micros): string {

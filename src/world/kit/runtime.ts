@@ -1,8 +1,7 @@
 /** Handed on from the core: what a program in a container has. */
 export type { ContainerContext } from "../../sim/node/runtime/container-context";
-export { watchDeeds, type Deed } from "../../sim/node/runtime/cri/deeds";
+export { watchSyscalls, type Syscall } from "../../sim/node/runtime/cri/syscalls";
 export { fileTree, nodeAt, volumeAt, type FileTree } from "../../sim/node/runtime/cri/file-tree";
-export { masquerade } from "../../sim/node/runtime/cri/masquerade";
 export { CNI_FOLDER } from "../../sim/node/runtime/cri/network";
 export { NFS_PORT, type NfsAnswer } from "../../sim/node/runtime/cri/nfs";
 export type { ContainerConfig, ContainerStatus, ImageRecord } from "../../sim/node/runtime/cri/types";
@@ -13,6 +12,7 @@ export { isCapable } from "../../sim/node/runtime/files/process-status";
 export { TreeFiles } from "../../sim/node/runtime/files/tree-files";
 export {
   askRegistry,
+  buildScopeOf,
   findImage,
   imageOf,
   imageOfCluster,
@@ -28,7 +28,7 @@ export {
   type Registries,
   type Tools,
 } from "../../sim/node/runtime/image-catalog";
-export { apacheVersion, NEWEST, nginxVersion, versionOf } from "../../sim/node/runtime/image-version";
+export { versionOf } from "../../sim/node/runtime/image-version";
 export type {
   Answer,
   Asked,
@@ -41,10 +41,17 @@ export { namesOf, PortableProgram, type Call, type Executable } from "../../sim/
 export { httpGuards } from "../../sim/node/runtime/programs/http-guard";
 export { behave } from "../../sim/node/runtime/programs/interpreter";
 export { PLAIN, type Answered, type Voice } from "../../sim/node/runtime/programs/log-lines";
-export { doesNothing, LENDERS } from "../../sim/node/runtime/programs/shell/commands";
+export { doesNothing, packagedImage } from "../../sim/node/runtime/programs/shell/commands";
 export { argvOf, PATH } from "../../sim/node/runtime/programs/shell/environment";
 export { shareOf, takeMemory, takeMore } from "../../sim/node/runtime/programs/usage";
 export { containersOn, shimsOf } from "../../sim/node/runtime/shims";
+export {
+  expectedFiles,
+  expectedPorts,
+  isExpectedToEnd,
+  standInRecord,
+} from "../../sim/node/runtime/stand-in";
+export type { Traits } from "../../sim/world";
 export { DRIVER_PORT, registrationOf, type DeviceAnswer } from "../../sim/wire/device-plugin";
 export { recordsOf, type DnsType } from "../../sim/wire/dns";
 export { EXPOSITION, family, type Row } from "../../sim/wire/exposition";

@@ -8,7 +8,10 @@ import {
   behave,
   containersOn,
   doesNothing,
+  expectedFiles,
+  expectedPorts,
   imageOf,
+  isExpectedToEnd,
   MIB,
   PLAIN,
   type Answer,
@@ -100,14 +103,14 @@ export function* standInThat(call: Call, answer?: Serving["answer"], facts: Fact
   if (!isMain || isTyped) return yield* doesNothing(call);
   const { memoryBytes = fitting(container) } = facts;
   const program = { ...PROGRAM, memoryBytes };
-  if (container.endsByItself === true)
+  if (isExpectedToEnd(container))
     return yield* behave({ ...program, startup: 0, ends: { after: RUN, code: 0 } }, call);
-  for (const path of container.sought ?? []) make(call.files, path);
+  for (const path of expectedFiles(container)) make(call.files, path);
   if (container.mounts.some(({ readOnly }) => readOnly !== true)) call.process.spawn("logs", makeLogs(call));
   const { exposes = [] } = imageOf(container) ?? {};
-  const named = facts.ports ?? [...new Set([...(container.ports ?? []), ...exposes])];
+  const named = facts.ports ?? [...new Set([...(expectedPorts(container) ?? []), ...exposes])];
   // A Service may ask it on a port that its pod does not speak of.
-  const isAlone = !call.context.sandbox.hostNetwork && container.ports === undefined;
+  const isAlone = !call.context.sandbox.hostNetwork && expectedPorts(container) === undefined;
   const ports = isAlone && named.length === 0 ? [ANY_PORT] : named;
   if (ports.length === 0) return yield* behave(program, call);
   const serving = {

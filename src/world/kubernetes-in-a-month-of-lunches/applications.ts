@@ -162,7 +162,7 @@ const timecheck: Executable = function* (call) {
 const TIMECHECK = { Application: { Version: "1.0", Environment: "DEV" }, Timer: { IntervalSeconds: "5" } };
 const vweb = nginxWith("kiamol/ch09-vweb", "=v1 v2 v3", {});
 
-export const LUNCHES: readonly Entry[] = [
+export const APPLICATIONS: readonly Entry[] = [
   {
     ...nginxWith("kiamol/ch02-hello-kiamol", "*", {
       [`${PAGES}/index.html`]: page("<h1>Hello from Chapter 2!</h1>"),

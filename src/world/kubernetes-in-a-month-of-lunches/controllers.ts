@@ -137,7 +137,7 @@ const users = controller(
   },
 );
 
-export const LUNCHES_CONTROLLERS: readonly Entry[] = [
+export const CONTROLLERS: readonly Entry[] = [
   dotnet("kiamol/ch20-timecheck-controller", "TimecheckController.dll", timechecks, { asksApi: true }),
   dotnet("kiamol/ch20-user-controller", "UserController.dll", users, { asksApi: true }),
 ];

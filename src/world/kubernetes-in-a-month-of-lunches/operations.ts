@@ -175,7 +175,7 @@ const SERVER_CERTIFICATE = [
 
 const SAN = ["hello", "vweb", "todo", "todo2", "pi"].map((name) => `DNS:${name}.kiamol.local`).join(",");
 
-export const LUNCHES_OPERATIONS: readonly Entry[] = [
+export const OPERATIONS: readonly Entry[] = [
   dotnet("kiamol/ch07-simple-proxy", "SimpleProxy.dll", simpleProxy),
   small("ch10-web-ping", webPing, { TARGET: "blog.sixeyed.com", METHOD: "HEAD", INTERVAL: "3000" }),
   small("ch12-memory-allocator", allocator),

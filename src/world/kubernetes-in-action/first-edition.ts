@@ -120,7 +120,7 @@ const cowsay: Executable = function* (call) {
   return 0;
 };
 
-export const BOOKS: readonly Entry[] = [
+export const FIRST_EDITION: readonly Entry[] = [
   kubia("luksa/kubia", versioned),
   kubia("luksa/kubia-unhealthy", (_, call) =>
     count(call) > 5 ? plain("I'm not well. Please restart me!", 500) : plain(`You've hit ${podOf(call)}\n`),

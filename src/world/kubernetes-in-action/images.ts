@@ -1,5 +1,5 @@
 import type { Entry } from "../kit/entry";
-import { BOOKS } from "./first-edition";
-import { KIADAS } from "./kiada";
+import { FIRST_EDITION } from "./first-edition";
+import { KIADA_IMAGES } from "./kiada";
 
-export const IMAGES: readonly Entry[] = [...BOOKS, ...KIADAS];
+export const IMAGES: readonly Entry[] = [...FIRST_EDITION, ...KIADA_IMAGES];

@@ -286,7 +286,7 @@ const small = (name: string, program: string, executable: Executable, layer = bu
   programs: { [program]: executable },
 });
 
-export const KIADAS: readonly Entry[] = [
+export const KIADA_IMAGES: readonly Entry[] = [
   {
     names: "luksa/kiada",
     tags: "*",

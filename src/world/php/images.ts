@@ -7,13 +7,13 @@ import { MS } from "../kit/kernel";
 import {
   behave,
   MIB,
-  NEWEST,
   type Answer,
   type Asked,
   type Call,
   type Executable,
   type Serving,
 } from "../kit/runtime";
+import { NEWEST } from "../kit/server-versions";
 import { findPage, SCRIPT_HEADER } from "../kit/site";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 import { answerOfPage, notModelled } from "./library";

@@ -5,7 +5,15 @@ import { deployments, milliValue, nodes, pods, type ApiObject } from "../kit/api
 import { follow } from "../kit/custom-kinds";
 import { SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
-import { EXPOSITION, family, namesOf, type Answer, type Executable, type Row } from "../kit/runtime";
+import {
+  expectedPorts,
+  EXPOSITION,
+  family,
+  namesOf,
+  type Answer,
+  type Executable,
+  type Row,
+} from "../kit/runtime";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn } from "../kit/stand-in";
 import { labelName, labelsIn, wordAt } from "./config";
@@ -23,7 +31,7 @@ export const nodeExporter: Executable = (call) => {
   const port = portOf(address, 9100);
   // A proxy beside it may have the same port at the pod's address. Here a port has one owner.
   const isBehind =
-    /^(?:127\.|localhost:)/.test(address) && call.context.container.ports?.includes(port) === false;
+    /^(?:127\.|localhost:)/.test(address) && expectedPorts(call.context.container)?.includes(port) === false;
   let idle = 0;
   return serve(call, isBehind ? [] : [port], 12, ({ path }) => {
     if (path !== (flagsOf(call, "web.telemetry-path")[0] ?? "/metrics")) return front("Node Exporter");

@@ -1,7 +1,8 @@
 /** mysqldump, pg_dump and their like: a database as the statements that make it. */
 import { formatTime } from "../kit/api";
 import type { Task } from "../kit/kernel";
-import { NEWEST, versionOf, type Call, type Executable } from "../kit/runtime";
+import { versionOf, type Call, type Executable } from "../kit/runtime";
+import { NEWEST } from "../kit/server-versions";
 import { options, type OptionRules } from "../kit/shell";
 import { loginToMysql } from "./mysql";
 import type { Reply } from "./place";

@@ -6,9 +6,9 @@ import { MS } from "../kit/kernel";
 import {
   containersOn,
   MIB,
-  watchDeeds,
+  watchSyscalls,
   type ContainerConfig,
-  type Deed,
+  type Syscall,
   type Executable,
 } from "../kit/runtime";
 import { goOptions } from "../kit/shell";
@@ -24,7 +24,13 @@ const row = (...cells: readonly string[]): string =>
     .join(" ")
     .trimEnd()}\n`;
 
-function eventOf({ kind, call = "", args, path, command = "" }: Deed): readonly [name: string, args: string] {
+function eventOf({
+  kind,
+  call = "",
+  args,
+  path,
+  command = "",
+}: Syscall): readonly [name: string, args: string] {
   if (kind === "start") return ["execve", `pathname: ${command.split(" ")[0]}, argv: [${command}]`];
   if (kind === "call") return [call, args ?? `pathname: ${path}`];
   return ["openat", `pathname: ${path}, flags: ${kind === "read" ? "O_RDONLY" : "O_WRONLY|O_CREAT"}`];
@@ -52,14 +58,14 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
   const allows = (scope: RegExp, name: string): boolean =>
     scopes.every((one) => !scope.test(one) || one.replace(scope, "").split(",").includes(name));
   /** Of each container: the program that was started last, and what it did last. */
-  const seen = new WeakMap<ContainerConfig, { readonly program: string; readonly deed: Deed }>();
+  const seen = new WeakMap<ContainerConfig, { readonly program: string; readonly syscall: Syscall }>();
   /** Lines are made later: a container's process has no number yet as it starts. */
   const lines: (() => string)[] = [];
   /** The newest first. Each says the end of its program if that has come. */
   let running: (() => boolean)[] = [];
   const noteEnds = (): void => void (running = running.filter((hasEnded) => !hasEnded()));
-  const stop = watchDeeds(host, (deed) => {
-    const { container, command, isOver, uid } = deed;
+  const stop = watchSyscalls(host, (syscall) => {
+    const { container, command, isOver, uid } = syscall;
     const shim = containersOn(host).find(({ config }) => config === container);
     if (shim === undefined || container === context.container) return;
     if (shim.startedAt < process.startedAt && scopes.includes("container=new")) return;
@@ -67,11 +73,11 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
     const program = command === undefined ? last?.program : baseName(command.split(" ")[0] ?? "");
     // What is read before its start and after its end, the runtime reads.
     if (program === undefined || shim.exit !== undefined) return;
-    seen.set(container, { program, deed });
+    seen.set(container, { program, syscall });
     // A call such as mkdir is told once more, as a write.
     if (
       !allows(/^comm=/, program) ||
-      (last?.deed.kind === "call" && last.deed.path === deed.path && deed.kind === "write")
+      (last?.syscall.kind === "call" && last.syscall.path === syscall.path && syscall.kind === "write")
     )
       return;
     const say = (event: string, args = ""): void => {
@@ -80,7 +86,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
         lines.push(() => row(time, String(uid), program, String(shim.process?.pid), event, args));
     };
     noteEnds();
-    say(...eventOf(deed));
+    say(...eventOf(syscall));
     if (isOver !== undefined)
       running.unshift(() => (isOver() || shim.exit !== undefined) && (say("sched_process_exit"), true));
   });

@@ -6,12 +6,13 @@ import { updateStatus } from "../ingress-nginx/status";
 import { plain } from "../kit/answers";
 import { defineResource, type ApiObject, type Ingress } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
-import { CONTROLLER_NAMES, Informer, type RestClient } from "../kit/client";
+import { Informer, type RestClient } from "../kit/client";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Call, type Executable } from "../kit/runtime";
+import { CONTROLLER_NAME } from "./traits";
 
 const STATUS_INTERVAL = 10 * SECOND;
 const TEXTS: Readonly<Record<number, string>> = {
@@ -101,7 +102,7 @@ const traefik: Executable = function* (call) {
       namespace,
       pod,
       uid,
-      controller: CONTROLLER_NAMES.traefik,
+      controller: CONTROLLER_NAME,
       annotation: "traefik",
       takesOthers: true,
       watchNamespace: undefined,

@@ -7,6 +7,7 @@ import type { Behaviour } from "../../node/runtime/programs/behaviour";
 import type { Call } from "../../node/runtime/programs/call";
 import { behave } from "../../node/runtime/programs/interpreter";
 import { PLAIN } from "../../node/runtime/programs/log-lines";
+import { expectedPorts, isExpectedToEnd } from "../../node/runtime/stand-in";
 
 export const STARTUP = 500 * MS;
 const MEMORY = 24 * MIB;
@@ -34,9 +35,9 @@ function partOf(deed: TwinDeed, stays: boolean, { container, host, ip }: Contain
     memoryBytes: memoryLimit === 0 ? wanted : Math.min(wanted, Math.floor(memoryLimit / 2)),
   };
   if (deed.does === "ends") return { ...part, ends: { after: 0, code: deed.exitCode ?? 0 } };
-  if (container.endsByItself === true && !stays) return { ...part, ends: { after: RUN, code: 0 } };
+  if (isExpectedToEnd(container) && !stays) return { ...part, ends: { after: RUN, code: 0 } };
   // In a real cluster some ports are somebody else's now and then, and programs know how to go without.
-  const ports = (container.ports ?? []).filter((port) => !host.isTaken(ip, port));
+  const ports = (expectedPorts(container) ?? []).filter((port) => !host.isTaken(ip, port));
   const serving = { ports, latency: [1 * MS, 4 * MS], cpuPerRequest: 1 * MS } as const;
   return { ...part, startup: STARTUP, ...(ports.length > 0 && { serving }) };
 }

@@ -6,6 +6,7 @@ import { kubeProxyProgram } from "../../node/kube-proxy/kube-proxy";
 import { metricsServerProgram } from "../../node/metrics-server/metrics-server";
 import type { Pod, Service } from "../../api/types";
 import { ADDRESSES, type ClusterNetwork } from "../topology";
+import { expectedPorts } from "../../node/runtime/stand-in";
 
 const DNS_PORTS = [53, 5353];
 
@@ -45,12 +46,12 @@ export function systemPart(
         clusterCidr: network.pods,
       });
   if (container === "metrics-server")
-    return ({ container: { ports = [] } }) => metricsServerProgram({ apiServer: api, port: ports[0] });
+    return (context) => metricsServerProgram({ apiServer: api, port: expectedPorts(context.container)?.[0] });
   if (container !== dnsContainer(pod, dns)) return undefined;
-  return ({ container: { ports = [] }, files }) =>
+  return ({ container: config, files }) =>
     corednsProgram({
       apiServer: api,
-      port: DNS_PORTS.find((port) => ports.includes(port)),
+      port: DNS_PORTS.find((port) => expectedPorts(config)?.includes(port)),
       corefile: () => {
         const text = files.read("/etc/coredns/Corefile");
         return text !== undefined && isUsable(text) ? text : COREFILE;

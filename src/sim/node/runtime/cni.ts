@@ -1,11 +1,11 @@
 import { compareText } from "../../../shared/compare";
 import type { Host } from "../../kernel/host";
 import { CNI_FOLDER } from "./cri/network";
+import { traitOf } from "../../world";
 
 /** Where the plugin has its block, as `10.244.3.`. */
 export const CNI_CONFIG = "cni/net.d/10-containerd-net.conflist";
 const BRIDGE = `${CNI_FOLDER}10-bridge.conflist`;
-const WEAVE = `${CNI_FOLDER}10-weave.conflist`;
 const IS_CONFIGURATION = /^[^/]+\.(?:conf|conflist|json)$/;
 const LAST = "cni/networks/last_reserved_ip";
 
@@ -46,14 +46,11 @@ export class Cni {
       .find((path) => IS_CONFIGURATION.test(path.slice(CNI_FOLDER.length)));
   }
 
-  /** Why a pod gets no address now; undefined: it can ask for one. Weave's plugin has each from its daemon. */
+  /** Why a pod gets no address now; undefined: it can ask for one. */
   get obstacle(): string | undefined {
     if (!this.isReady) return "cni plugin not initialized";
-    if (this.#file !== WEAVE || this.#host.processes.has("weave")) return undefined;
-    return (
-      'plugin type="weave-net" name="weave" failed (add): unable to allocate IP address: ' +
-      "dial tcp 127.0.0.1:6784: connect: connection refused"
-    );
+    const daemon = traitOf("cniDaemons", this.#file?.slice(CNI_FOLDER.length));
+    return daemon === undefined || this.#host.processes.has(daemon.process) ? undefined : daemon.error;
   }
 
   /** Writes the configuration; pods that run keep the addresses that they have. */

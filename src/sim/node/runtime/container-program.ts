@@ -6,7 +6,7 @@ import type { ContainerContext, ImageProgram, StopAction } from "./container-con
 import type { ContainerConfig } from "./cri/types";
 import { COMPONENT_STOP } from "./defaults";
 import { userOf } from "./files/container-user";
-import { findImage } from "./image-catalog";
+import { imageOf } from "./image-catalog";
 import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
@@ -34,7 +34,7 @@ export function entrypointOf(
   isCast = false,
 ): Result<Entrypoint, string> {
   const reference = parseImageReference(config.runs ?? config.image);
-  const image = reference && findImage(reference);
+  const image = imageOf(config);
   if (reference === undefined || image === undefined) return err(`image "${config.image}": not found`);
   const component = programs[originOf(reference.repository)];
   // Command lines of a dump are of programs that are not ours.

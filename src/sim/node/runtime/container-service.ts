@@ -15,11 +15,11 @@ import type {
   ContainerConfig,
   ContainerDetails,
   ContainerResources,
-  CriAttachRequest,
-  CriExecRequest,
   ContainerStats,
   ContainerStatus,
+  CriAttachRequest,
   CriError,
+  CriExecRequest,
   CriResult,
   ExecResult,
 } from "./cri/types";
@@ -34,6 +34,7 @@ import { userOf } from "./files/container-user";
 import { ContainerShim, shimsOf, type SandboxShim } from "./shims";
 import type { Folders } from "../../userland/files";
 import type { ContainerRecord, Store } from "./store";
+import { buildScopeOf } from "./image-catalog";
 
 const CANCELED = { code: "Unknown", message: "context canceled" } as const;
 
@@ -128,7 +129,8 @@ export class ContainerService {
     const problem = profileProblem(this.#process.host, config);
     if (problem !== undefined) return err({ code: "Unknown", message: problem });
     const { runs } = image;
-    const ran = runs === undefined ? config : { ...config, runs };
+    const ran =
+      runs === undefined ? config : { ...config, runs, buildScope: buildScopeOf(this.#process.kernel) };
     const status: ContainerStatus = {
       id: newId(this.#process.kernel, `${sandboxId} ${config.name}`),
       sandboxId,

@@ -12,6 +12,8 @@ import type { Behaviour, Serving } from "./programs/behaviour";
 import type { Executable } from "./programs/call";
 import { PLAIN } from "./programs/log-lines";
 import { world } from "../../world";
+import type { Kernel } from "../../kernel/kernel";
+import type { ContainerConfig } from "./cri/types";
 
 const KIB = 1024;
 export const MIB = 1024 * KIB;
@@ -62,8 +64,14 @@ export interface Image {
   /** Those of them that can be run. */
   readonly scripts?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  /** The variable that says its version, and the newest one: what a tag without a number has. */
-  readonly version?: { readonly variable: string; readonly newest: string };
+  /** The variable that says its version, the newest one, and the last patch of older releases. */
+  readonly version?: {
+    readonly variable: string;
+    readonly newest: string;
+    readonly patched?: (tag: string) => string;
+  };
+  /** In a pod with this label its program needs custom resources, and a twin has none. */
+  readonly gatewayLabel?: string;
   /** What `ps` shows of its own program; default: how it is called. */
   readonly title?: string;
   /** What that starts beside itself, and anew when it hears HUP: `nginx: worker process` of the user `101`. */
@@ -201,17 +209,26 @@ export function imageOfCluster(repository: string): Image | undefined {
 }
 
 const BUILT = "localhost/built/";
-/** Images that people have built here, by what they are made of: whoever builds the same has the same. */
-const built = new Map<string, Image>();
+const scopes = new WeakMap<Kernel, object>();
+/** Images that people have built, by their scope and by what they are made of. They go with their cluster. */
+const built = new WeakMap<object, Map<string, Image>>();
+
+/** Stands for a cluster's builds where its kernel cannot be kept: on a disk. */
+export function buildScopeOf(kernel: Kernel): object {
+  const scope = scopes.get(kernel) ?? {};
+  scopes.set(kernel, scope);
+  return scope;
+}
 
 /**
  * @param made all that it is made of
  * @param version the tag of the image that it was made from: what its programs say of themselves
  * @returns the name under which it can be run
  */
-export function keepBuilt(image: Image, made: string, version: string): string {
+export function keepBuilt(kernel: Kernel, image: Image, made: string, version: string): string {
   const repository = BUILT + longHash(made, 4);
-  built.set(repository, image);
+  const scope = buildScopeOf(kernel);
+  built.set(scope, (built.get(scope) ?? new Map<string, Image>()).set(repository, image));
   return `${repository}:${version}`;
 }
 
@@ -221,8 +238,6 @@ const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
 /** What the registries say of a reference. */
 export function askRegistry(reference: ImageReference): Image | Absent {
   const { repository, tag } = reference;
-  const made = built.get(repository);
-  if (made !== undefined) return made;
   const image = own(IMAGES, repository);
   if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";
   if (repository.startsWith(TEACHING)) return "no repository";
@@ -236,15 +251,12 @@ export function findImage(reference: ImageReference): Image | undefined {
 }
 
 /** The image of a container that was created. */
-export function imageOf({
-  image,
-  runs = image,
-}: {
-  readonly image: string;
-  readonly runs?: string;
-}): Image | undefined {
+export function imageOf(config: Pick<ContainerConfig, "image" | "runs" | "buildScope">): Image | undefined {
+  const { image, runs = image, buildScope } = config;
   const reference = parseImageReference(runs);
-  return reference && findImage(reference);
+  return (
+    reference && ((buildScope && built.get(buildScope)?.get(reference.repository)) ?? findImage(reference))
+  );
 }
 
 /** The layers of one tag of an image, lowest first. */

@@ -9,9 +9,10 @@ import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import type { Cast } from "./cast";
 import { PULL_BYTES_PER_SECOND, PULL_JITTER_PERCENT, TIMES } from "./defaults";
-import { askRegistry, imageOf, layersOf, MIB, type Absent, type Image } from "./image-catalog";
+import { askRegistry, buildScopeOf, imageOf, layersOf, MIB, type Absent, type Image } from "./image-catalog";
 import { parseImageReference, type ImageReference } from "../../../shared/image-reference";
 import type { CriCalls, CriError, CriResult, ImageRecord, RegistryLogin } from "./cri/types";
+import { standInRecord } from "./stand-in";
 
 const IMAGES = "containerd/images";
 
@@ -129,7 +130,8 @@ export class ImageStore {
   /** What registries say; a dump may know better. */
   #ask(reference: ImageReference): Image | Absent {
     const runs = this.#pushed(reference)?.runs;
-    if (runs !== undefined) return imageOf({ image: runs }) ?? "no tag";
+    if (runs !== undefined)
+      return imageOf({ image: runs, buildScope: buildScopeOf(this.#process.kernel) }) ?? "no tag";
     const has = this.#cast?.hasImage(reference.full);
     if (has === false) return "no tag";
     const found = askRegistry(reference);
@@ -231,9 +233,8 @@ function recordOf(catalog: Image, reference: ImageReference): ImageRecord {
     size: layers.reduce((sum, layer) => sum + layer.size, 0),
     layers: layers.map((layer) => layer.id),
     ...(catalog.user === undefined ? {} : { user: catalog.user }),
-    ...(catalog.anything === undefined ? {} : { standsIn: true }),
     ...(catalog.anything &&
-      catalog.programs?.[baseName(catalog.entrypoint?.[0] ?? "")] && { hasModel: true }),
+      standInRecord(baseName(catalog.entrypoint?.[0] ?? "") in (catalog.programs ?? {}))),
     ...(catalog.asksApi === true && { asksApi: true }),
   };
   if (records.size >= RECORDS_MAX) records.clear();

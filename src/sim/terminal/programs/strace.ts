@@ -4,7 +4,7 @@ import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MS } from "../../kernel/time";
 import { CriClient } from "../../node/runtime/cri/client";
-import { watchDeeds, type Deed } from "../../node/runtime/cri/deeds";
+import { watchSyscalls, type Syscall } from "../../node/runtime/cri/syscalls";
 import { interpreterOf, type Folders } from "../../userland/files";
 import type { ShellIo } from "../../userland/shell-io";
 import type { System } from "../../userland/system";
@@ -23,7 +23,7 @@ const started = (words: readonly string[]): string =>
 const opened = (path: string, how: string): string => `AT_FDCWD, ${quoted(path)}, ${how}`;
 const [READING, WRITING] = ["O_RDONLY", "O_WRONLY|O_CREAT"];
 
-function callOf({ kind, call = "", args, path = "", command = "" }: Deed): Parameters<Note> {
+function callOf({ kind, call = "", args, path = "", command = "" }: Syscall): Parameters<Note> {
   if (kind === "start") return ["execve", started(command.split(" "))];
   if (kind === "call") return [call, args ?? quoted(path)];
   return ["openat", opened(path, kind === "read" ? READING : WRITING)];
@@ -110,7 +110,10 @@ function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
   let isEnough = false;
   if (io.child !== undefined)
     io.child.onSignal = (signal) => (isEnough ||= signal === "INT" || signal === "TERM");
-  const stop = watchDeeds(host, (deed) => void (deed.container === config && note(...callOf(deed))));
+  const stop = watchSyscalls(
+    host,
+    (syscall) => void (syscall.container === config && note(...callOf(syscall))),
+  );
   try {
     while (process.alive && !isEnough) yield POLL;
   } finally {

@@ -194,11 +194,11 @@ function* envsubst(io: ShellIo): Task<number> {
 }
 
 function* uname(io: ShellIo): Task<number> {
-  const { hostname: name, isSandboxed } = io.place.system;
+  const { hostname: name, guestKernel } = io.place.system;
   const facts: readonly (readonly [string, string])[] = [
     ["s", "Linux"],
     ["n", name],
-    ["r", isSandboxed === true ? "4.4.0" : "6.12.48"],
+    ["r", guestKernel?.release ?? "6.12.48"],
     ["v", "#1 SMP"],
     ["m", "x86_64"],
     ["o", "GNU/Linux"],
@@ -216,12 +216,11 @@ const BOOT = [
   "EXT4-fs (vda1): mounted filesystem r/w with ordered data mode",
   "eth0: link becomes ready",
 ];
-const GVISOR = ["Starting gVisor...", "Creating process schedule...", "Setting up VFS...", "Ready!"];
 
 /** What the kernel has written since it began. */
 function* dmesg(io: ShellIo): Task<number> {
   yield* [];
-  const lines = io.place.system.isSandboxed === true ? GVISOR : BOOT;
+  const lines = io.place.system.guestKernel?.log ?? BOOT;
   // kernel.dmesg_restrict
   if (lines === BOOT && !isCapableOf(io, "SYSLOG")) return misused(io, "klogctl: Operation not permitted");
   const say = (seconds: number, line: string): void =>

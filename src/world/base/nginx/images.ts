@@ -1,7 +1,8 @@
 import { own } from "../../../shared/own";
 import { debian, type Entry } from "../../kit/entry";
 import { SECOND } from "../../kit/kernel";
-import { MIB, NEWEST, type Executable } from "../../kit/runtime";
+import { MIB, type Executable } from "../../kit/runtime";
+import { NEWEST, withNginxPatch } from "../../kit/server-versions";
 import { nginxFiles } from "./files";
 import { dockerEntrypoint, nginx } from "./program";
 
@@ -31,7 +32,7 @@ const image = {
   programs: { "docker-entrypoint.sh": dockerEntrypoint, nginx, "nginx-debug": nginx, service },
   more: ["envsubst"],
   files: nginxFiles(),
-  version: { variable: "NGINX_VERSION", newest: NEWEST.nginx },
+  version: { variable: "NGINX_VERSION", newest: NEWEST.nginx, patched: withNginxPatch },
   title: "nginx: master process nginx -g daemon off;",
   worker: { title: "nginx: worker process", user: "101" },
 } as const;
@@ -44,7 +45,7 @@ export const nginxWith = (names: string, tags: string, files: Readonly<Record<st
   files: { ...image.files, ...files },
 });
 
-export const NGINXES: readonly Entry[] = [
+export const NGINX_IMAGES: readonly Entry[] = [
   { ...image, names: "nginx public.ecr.aws/nginx/nginx", tags: "1.7-31/15" },
   { ...image, names: "bprashanth/nginxhttps ymqytw/nginxhttps", tags: "*", entrypoint: [] },
   { ...image, names: "registry.k8s.io/nginx-slim", tags: "0.1-27", entrypoint: [] },

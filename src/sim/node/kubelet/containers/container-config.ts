@@ -1,13 +1,13 @@
 /** What the runtime is asked to make of a pod and of its containers. */
 import { APPARMOR_CONTAINER } from "../../../../shared/profile-annotations";
-import type { Container, Pod, Probe } from "../../../api/types";
+import type { Container, Pod } from "../../../api/types";
 import { err, ok, type Result } from "../../../../shared/result";
 import type { ContainerConfig, DnsConfig, EnvVar, SandboxConfig } from "../../runtime/cri/types";
 import { wantedResources } from "./container-resources";
 import { expand, valuesOf } from "./expansion";
 import { containerHash } from "../pods/pod-actions";
 import { specGrace } from "../pods/pod-kind";
-import { isNonRoot, runAs } from "./run-as";
+import { runAs } from "./run-as";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { containerMounts } from "../volumes/volume-paths";
 
@@ -95,16 +95,11 @@ export function containerConfig(
   const extras: { -readonly [K in keyof ContainerConfig]?: ContainerConfig[K] } = {};
   const user = runAs(pod, container);
   if (user !== undefined) extras.user = user;
-  if (isNonRoot(pod, container)) extras.nonRoot = true;
   if (pod.spec.securityContext?.supplementalGroupsPolicy === "Strict") extras.strictGroups = true;
   const target = pod.spec.ephemeralContainers?.find(
     ({ name }) => name === container.name,
   )?.targetContainerName;
   if (target !== undefined && target !== "") extras.target = target;
-  const ports = portsOf(pod, container);
-  if (ports !== undefined) extras.ports = ports;
-  const sought = probesOf(container).flatMap((probe) => filesSought(probe.exec?.command ?? []));
-  if (sought.length > 0) extras.sought = sought;
   if (securityContext?.privileged === true) extras.privileged = true;
   if (securityContext?.allowPrivilegeEscalation === false) extras.noNewPrivileges = true;
   if (securityContext?.capabilities !== undefined) extras.capabilities = securityContext.capabilities;
@@ -134,20 +129,9 @@ export function containerConfig(
     tty: container.tty ?? false,
     hash: containerHash(container),
     gracePeriod: specGrace(pod),
-    endsByItself: endsByItself(pod, container),
+    spec: { container, pod: pod.spec, owners: pod.metadata.ownerReferences },
     ...extras,
   });
-}
-
-/**
- * The ports that a container is said to have, and those that its probes ask. Undefined: nobody speaks of any, and
- * there is no other container that could have them.
- */
-function portsOf({ spec }: Pod, container: Container): readonly number[] | undefined {
-  const ports = namedPorts(container);
-  return ports.length === 0 && spec.containers.length === 1 && spec.containers[0] === container
-    ? undefined
-    : ports;
 }
 
 /** The profile of its node that a container, or its pod, names; by an annotation, too, as older manifests do. */
@@ -160,36 +144,4 @@ function profileOf(
   if (profile !== undefined) return profile.type === "Localhost" ? profile.localhostProfile : undefined;
   const noted = kind === "appArmorProfile" ? metadata.annotations?.[APPARMOR_CONTAINER + name] : undefined;
   return noted?.startsWith("localhost/") === true ? noted.slice("localhost/".length) : undefined;
-}
-
-function probesOf({ livenessProbe, readinessProbe, startupProbe }: Container): readonly Probe[] {
-  return [livenessProbe, readinessProbe, startupProbe].filter((probe) => probe !== undefined);
-}
-
-/** Files that a command only wants to be there: `cat /tmp/ready`, `sh -c 'test -f /tmp/ready'`. */
-function filesSought(command: readonly string[]): readonly string[] {
-  const text = command.join(" ");
-  return [...text.matchAll(/(?:\b(?:cat|ls|stat|test -[ef])|\[ -[ef]) (\/[\w./-]+)/g)].map(
-    ([, path = ""]) => path,
-  );
-}
-
-function namedPorts(container: Container): readonly number[] {
-  const { ports = [] } = container;
-  const declared = ports.filter((p) => (p.protocol ?? "TCP") === "TCP").map((p) => p.containerPort);
-  const probed = probesOf(container)
-    .map((probe) => probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port)
-    .filter((port) => typeof port === "number");
-  return [...new Set([...declared, ...probed])];
-}
-
-/** Is a container to come to an end: one that prepares its pod, does a Job, or is told to do something once? */
-function endsByItself({ spec, metadata }: Pod, container: Container): boolean {
-  if (spec.initContainers?.includes(container) === true) return container.restartPolicy !== "Always";
-  if (metadata.ownerReferences?.some((owner) => owner.kind === "Job") === true) return true;
-  // Somebody who wants a program to run once, and says what it shall do.
-  const { command = [], args = [] } = container;
-  return (
-    spec.restartPolicy === "Never" && command.length + args.length > 0 && namedPorts(container).length === 0
-  );
 }

@@ -103,7 +103,7 @@ export class ImageManager {
     }
     const policy = container.imagePullPolicy ?? "IfNotPresent";
     if (present.value !== null && policy !== "Always") {
-      this.#event(pod, container, "Normal", "Pulled", alreadyPresent(image) + known(present.value));
+      this.#event(pod, container, "Normal", "Pulled", alreadyPresent(image) + (present.value.note ?? ""));
       return ok(present.value);
     }
     if (policy === "Never") {
@@ -156,7 +156,7 @@ export class ImageManager {
       const waited = goDuration(now - from);
       const message =
         `Successfully pulled image "${image}" in ${goDuration(took)} (${waited} including waiting). ` +
-        `Image size: ${result.value.size} bytes.${known(result.value)}`;
+        `Image size: ${result.value.size} bytes.${result.value.note ?? ""}`;
       this.#event(pod, container, "Normal", "Pulled", message);
       this.onPulled?.();
       return ok(result.value);
@@ -180,12 +180,6 @@ export class ImageManager {
     this.#recorder.event(ref, type, reason, message);
   }
 }
-
-/** Who reads of the image should know when what runs is not what is in it. */
-const known = ({ standsIn, hasModel }: ImageRecord): string =>
-  standsIn === true && hasModel !== true
-    ? " The simulation does not know its program: something stands in for it."
-    : "";
 
 function alreadyPresent(image: string): string {
   return `Container image "${image}" already present on machine and can be accessed by the pod`;

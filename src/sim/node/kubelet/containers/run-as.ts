@@ -4,12 +4,6 @@ import type { Task } from "../../../kernel/task";
 import type { CriClient } from "../../runtime/cri/client";
 import type { RunAs } from "../../runtime/cri/types";
 
-/** Must it not run as root, though nobody says as whom? */
-export function isNonRoot({ spec }: Pod, { securityContext: own }: Container): boolean {
-  const { runAsNonRoot, runAsUser } = { ...spec.securityContext, ...own };
-  return runAsNonRoot === true && runAsUser === undefined;
-}
-
 /** A container's own word counts before its pod's; undefined: all is as the image says. */
 export function runAs({ spec }: Pod, { securityContext: own }: Container): Partial<RunAs> | undefined {
   const { securityContext: common } = spec;
@@ -29,7 +23,11 @@ export function runAs({ spec }: Pod, { securityContext: own }: Container): Parti
  * Why a container that must not run as root cannot be started (`pkg/kubelet/kuberuntime/security_context.go`
  * verifyRunAsNonRoot); the image has to name its user by number.
  */
-export function* rootProblem(cri: CriClient, pod: Pod, container: Container): Task<string | undefined> {
+export function* verifyRunAsNonRoot(
+  cri: CriClient,
+  pod: Pod,
+  container: Container,
+): Task<string | undefined> {
   const common = pod.spec.securityContext;
   const own = container.securityContext;
   if ((own?.runAsNonRoot ?? common?.runAsNonRoot) !== true) return undefined;
@@ -40,8 +38,8 @@ export function* rootProblem(cri: CriClient, pod: Pod, container: Container): Ta
     return uid === 0 ? `container's runAsUser breaks non-root policy ${whose}` : undefined;
   }
   const image = yield* cri.call("ImageStatus", { image: container.image ?? "" });
-  if (image.ok && image.value?.standsIn === true) return undefined;
-  const [user = ""] = (image.ok ? image.value?.user : undefined)?.split(":") ?? [];
+  const [user = ""] =
+    (image.ok ? (image.value?.nonRootUser ?? image.value?.user) : undefined)?.split(":") ?? [];
   if (user === "" || Number(user) === 0)
     return `container has runAsNonRoot and image will run as root ${whose}`;
   if (/^\d+$/.test(user)) return undefined;

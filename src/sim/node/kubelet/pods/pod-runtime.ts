@@ -36,7 +36,7 @@ import { graceOf, type PodKiller } from "./pod-killer";
 import { ALL_RESTARTING } from "./restart-all";
 import { resizing } from "../resize/late";
 import type { ReasonCache } from "../containers/reason-cache";
-import { rootProblem } from "../containers/run-as";
+import { verifyRunAsNonRoot } from "../containers/run-as";
 import type { ServiceVariables } from "../containers/service-variables";
 import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { podRounds, type PodNote, type SyncStep } from "../pod-round";
@@ -247,7 +247,7 @@ export class PodRuntime {
   ): Task<Result<ContainerConfig, string>> {
     const { client, cri, place, process, services } = this.#parts;
     const { host } = process;
-    const refused = yield* rootProblem(cri, pod, container);
+    const refused = yield* verifyRunAsNonRoot(cri, pod, container);
     if (refused !== undefined) return err(refused);
     const context = { ...place, podIp: podIp === "" ? place.hostIp : podIp, client, host, pod };
     const env = yield* containerEnv(container, { ...context, services: yield* services.of(pod) });

@@ -5,6 +5,7 @@
  */
 import type { Result } from "../../../../shared/result";
 import type { Micros } from "../../../kernel/time";
+import type { Container, OwnerReference, PodSpec } from "../../../api/types";
 
 /** resolv.conf of a pod. */
 export interface DnsConfig {
@@ -95,6 +96,8 @@ export interface ContainerConfig {
   readonly image: string;
   /** The runtime's own: what that image is, if it was built here. */
   readonly runs?: string;
+  /** Among whose builds that name is found. */
+  readonly buildScope?: object;
   /** Restart count of this container when it was created. */
   readonly attempt: number;
   readonly command: readonly string[];
@@ -123,16 +126,14 @@ export interface ContainerConfig {
   readonly seccompDefault?: boolean;
   /** The file with its last words; default: none is read. */
   readonly terminationMessage?: { readonly path: string; readonly orLogs: boolean };
-  /** Ports that its pod speaks of: what the image of an unknown program listens on. Default: whatever is asked. */
-  readonly ports?: readonly number[];
-  /** Files that its probes want to be there: an unknown program makes them once it is well. */
-  readonly sought?: readonly string[];
-  /** It must not run as root, and nobody says as whom: an unknown program fits in. */
-  readonly nonRoot?: boolean;
   /** It has no groups but those that are said here: what its image says of its user does not count. */
   readonly strictGroups?: boolean;
-  /** Is its program to come to an end, as in a Job? */
-  readonly endsByItself?: boolean;
+  /** What it was made from; none: it is in no pod. */
+  readonly spec?: {
+    readonly container: Container;
+    readonly pod: Pick<PodSpec, "containers" | "initContainers" | "restartPolicy" | "securityContext">;
+    readonly owners?: readonly OwnerReference[] | undefined;
+  };
   /** Tells whether the container's part of the spec has changed (annotation io.kubernetes.container.hash). */
   readonly hash: string;
   /** Does it keep its standard input open, for whoever attaches? */
@@ -198,10 +199,10 @@ export interface ImageRecord {
   readonly layers: readonly string[];
   /** Whom its programs run as, by name or number; default: root. */
   readonly user?: string;
-  /** Nobody here knows what is in it: it fits whatever its pod asks for. */
-  readonly standsIn?: boolean;
-  /** Its entry point has a model all the same. */
-  readonly hasModel?: boolean;
+  /** Whom they run as instead where root is forbidden. */
+  readonly nonRootUser?: string;
+  /** What events add when they tell of it. */
+  readonly note?: string;
   /** Its program looks for its token, whatever its pod says. */
   readonly asksApi?: boolean;
   /** Of one that was built here: the name that says what is in it. */

@@ -6,7 +6,7 @@ import { diskFiles } from "../../../userland/disk-files";
 import { FileError, mayDo, type FileStat, type Folders } from "../../../userland/files";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
-import { tellOf, type Deed } from "../cri/deeds";
+import { reportSyscall, type Syscall } from "../cri/syscalls";
 import { ALL_DEVICES, USUAL_DEVICES } from "../cri/devices";
 import { fileTree, makeFolders, mountsOf, nodeAt, volumeAt, type FileTree } from "../cri/file-tree";
 import type { ContainerConfig, Mount, RunAs, SandboxConfig } from "../cri/types";
@@ -279,9 +279,16 @@ class ContainerFiles implements OwnFiles {
     if (!mayCall(this.#host, this.#config, call)) throw new FileError(path, "Operation not permitted");
   }
 
-  #tell(kind: Deed["kind"], path: string, call?: string): void {
+  #tell(kind: Syscall["kind"], path: string, call?: string): void {
     const { uid } = this.#user;
-    tellOf(this.#host, () => ({ kind, path, call, sandbox: this.#sandbox, container: this.#config, uid }));
+    reportSyscall(this.#host, () => ({
+      kind,
+      path,
+      call,
+      sandbox: this.#sandbox,
+      container: this.#config,
+      uid,
+    }));
   }
 
   /** A place where the user may write a file, new or not. */

@@ -1,5 +1,6 @@
 import type { ContainerConfig, RunAs } from "../cri/types";
 import { imageOf } from "../image-catalog";
+import { mustNotBeRoot, STAND_IN_USER } from "../stand-in";
 
 /** Whom a container runs as: its pod says so, or its image does. */
 export function userOf(config: ContainerConfig): RunAs {
@@ -33,12 +34,9 @@ function merged(config: ContainerConfig, uid: number, groups: readonly number[])
   return [...new Set([...groups, ...own.map(([, , id]) => Number(id))])];
 }
 
-/** Whom unknown programs run as that must not be root: the first user that somebody makes. */
-const SOMEBODY = 1000;
-
 function imageUser(config: ContainerConfig): number {
   const image = imageOf(config);
-  if (config.nonRoot === true && image?.anything !== undefined) return SOMEBODY;
+  if (mustNotBeRoot(config) && image?.anything !== undefined) return STAND_IN_USER;
   const [name = ""] = image?.user?.split(":") ?? [];
   if (/^\d+$/.test(name)) return Number(name);
   const line = image?.files?.["/etc/passwd"]?.split("\n").find((l) => l.startsWith(`${name}:`));

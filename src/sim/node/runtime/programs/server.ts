@@ -12,6 +12,7 @@ import type { Call } from "./call";
 import { httpGuards } from "./http-guard";
 import type { Try, Voice } from "./log-lines";
 import { cpuOf } from "./usage";
+import { traitOf } from "../../../world";
 
 /** A request that took part in a call chain gives up on the next one after this long. */
 const CALL_TIMEOUT: Micros = 2 * SECOND;
@@ -102,9 +103,8 @@ export class RequestServer {
   #answer(asked: Asked): Answer {
     try {
       const answer = this.#serving.answer?.(asked, this.#call) ?? this.#itself();
-      // A program that only says its name has no metrics: to Prometheus that is a comment.
-      const isBare = asked.headers["user-agent"] === "Prometheus" && answer.body === this.#itself().body;
-      return isBare ? { status: 200, body: "# No metrics are modelled.\n" } : answer;
+      const body = traitOf("emptyPages", asked.headers["user-agent"]);
+      return body !== undefined && answer.body === this.#itself().body ? { status: 200, body } : answer;
     } catch (e) {
       if (!(e instanceof FileError)) throw e;
       return { status: 500, body: `${e.path}: ${e.message}\n` };

@@ -8,7 +8,6 @@ import type { ShellIo } from "../../../userland/shell-io";
 import { misused } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
 import { tablesOn, type ChainRule } from "../../../node/kube-proxy/chains";
-import { masqueradeOn } from "../../../node/runtime/cri/masquerade";
 import { resolve } from "../../../userland/resolver";
 import { CHANGES, NO_CHAIN } from "./changes";
 import { chainsOn, enforce, FILTER_CHAINS } from "./own-rules";
@@ -37,7 +36,7 @@ function listedIn({ process: { host } }: ShellIo, name: Table): Listed {
     ours.flatMap(([chain, { rules, early }]) =>
       rules.filter((_, i) => i < early === isEarly).map((rule) => asListed(chain, rule)),
     );
-  const masking = name === "nat" ? masqueradeOn(host) : [];
+  const masking = name === "nat" ? (host.masquerade?.rules ?? []) : [];
   const named = ofProxy.flatMap(({ chain, jump }) => [chain, jump.replace(/ .*/, "")]);
   const others = [
     ...named.filter((chain) => chain.startsWith("KUBE-")),
@@ -152,7 +151,7 @@ export function* iptables(io: ShellIo): Task<number> {
   const { host } = io.process;
   if (table === "nat") {
     if (letter === "F" && /^(?:POSTROUTING|IP-MASQ-AGENT|)$/.test(words[at + 1] ?? ""))
-      host.masks = undefined;
+      host.masquerade = undefined;
     // A kube-proxy that runs writes them again at once.
     if (letter === "F" && !host.processes.has("kube-proxy")) host.packetRules = undefined;
     return "FXZ".includes(letter) ? 0 : misused(io, "kube-proxy alone writes the table nat here", 2);

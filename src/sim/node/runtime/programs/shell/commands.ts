@@ -8,6 +8,7 @@ import { imageOf } from "../../image-catalog";
 import type { Executable } from "../call";
 import { behave } from "../interpreter";
 import { toolsOf, type Contained } from "./families";
+import { traitOf } from "../../../../world";
 
 type Furnished = Pick<ContainerContext, "container" | "files">;
 
@@ -35,20 +36,6 @@ export function programOf({ container }: Contained, path: string): Executable | 
 export const isExecutable = (context: Furnished, path: string): boolean =>
   programOf(context, path) !== undefined || hasTool(context, baseName(path));
 
-/** Programs that packages bring, and that are modelled with an image: by that image. */
-export const LENDERS: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(["psql", "pg_isready", "pg_dump"].map((name) => [name, "postgres"])),
-  ...Object.fromEntries(["mysql", "mysqladmin", "mysqldump"].map((name) => [name, "mariadb"])),
-  "redis-cli": "redis",
-  stress: "polinux/stress",
-  "stress-ng": "polinux/stress",
-  // These come only with the packages of a build.
-  nginx: "nginx",
-  service: "nginx",
-  python: "python",
-  python3: "python",
-};
-
 /** What stands in for a program without a model, when it is called to do one thing. */
 export const doesNothing: Executable = function* ({ words, err }) {
   yield* [];
@@ -56,13 +43,15 @@ export const doesNothing: Executable = function* ({ words, err }) {
   return 0;
 };
 
+export const packagedImage = (program: string): string | undefined => traitOf("packaged", program);
+
 /** Programs that packages bring, and that nobody models. */
 const UNMODELLED = new Set(["ipset", "rsync", "tc"]);
 
-/** A program of either kind, where a container has it. */
+/** A program that a package brings, where a container has it. */
 export function borrowedIn(context: Furnished, name: string): Executable | undefined {
   if (UNMODELLED.has(name) && hasTool(context, name)) return doesNothing;
-  const image = own(LENDERS, name);
+  const image = packagedImage(name);
   if (image === undefined || !hasTool(context, name)) return undefined;
   const program = own(imageOf({ image })?.programs, name);
   return typeof program === "function" ? program : undefined;

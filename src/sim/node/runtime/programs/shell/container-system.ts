@@ -6,7 +6,7 @@ import type { ShellProgram } from "../../../../userland/shell-io";
 import { Child } from "../../../../userland/signals";
 import type { System } from "../../../../userland/system";
 import type { ContainerContext } from "../../container-context";
-import { tellOf } from "../../cri/deeds";
+import { reportSyscall } from "../../cri/syscalls";
 import { mayCall } from "../../files/confinement";
 import { hostnameOf } from "../../files/container-root";
 import { controlGroup } from "../../files/control-group";
@@ -17,7 +17,7 @@ import { borrowedIn, hasTool, programOf } from "./commands";
 import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
-import { world } from "../../../../world";
+import { traitOf, world } from "../../../../world";
 
 const CGROUP = "/sys/fs/cgroup";
 /** Tools that listen for Ctrl+C: it ends them also as the first process. */
@@ -178,7 +178,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     hostname: hostnameOf(context),
     address: ip,
     machine: host.ip,
-    isSandboxed: sandbox.runtimeHandler === "runsc",
+    guestKernel: traitOf("guestKernels", sandbox.runtimeHandler),
     isPrivileged: container.privileged === true,
     mostCpu: () => shareOf(context, Infinity),
     hold: (bytes) => takeMore(process, context, bytes),
@@ -190,7 +190,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     aliases: new Map(),
     console: context.write,
     tell: (call, args) =>
-      tellOf(host, () => ({
+      reportSyscall(host, () => ({
         kind: "call",
         call,
         args,
@@ -227,7 +227,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
       // For its profile's log: a container that may start nothing does not run.
       if (child !== main) mayCall(host, container, "execve", words[0]);
       const isOver = (): boolean => child.done.settled;
-      tellOf(host, () => ({ kind: "start", command, tty, isOver, sandbox, container, uid: user.uid }));
+      reportSyscall(host, () => ({ kind: "start", command, tty, isOver, sandbox, container, uid: user.uid }));
       const thread = process.spawn(
         words[0] ?? "",
         (function* run() {

@@ -57,8 +57,10 @@ export const PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
 
 /** The variable in which an image says its version: that of its tag. */
 function versionIn(context: Pick<ContainerContext, "container">): (readonly [string, string])[] {
-  const { variable, newest } = imageOf(context.container)?.version ?? {};
-  return variable === undefined || newest === undefined ? [] : [[variable, versionOf(context, newest)]];
+  const { variable, newest, patched = (tag: string) => tag } = imageOf(context.container)?.version ?? {};
+  return variable === undefined || newest === undefined
+    ? []
+    : [[variable, patched(versionOf(context, newest))]];
 }
 
 /** The variables that a container's programs begin with. */

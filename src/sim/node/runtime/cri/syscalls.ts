@@ -1,8 +1,8 @@
-/** What programs in containers do, for who watches them on their machine, as Falco does by the system's calls. */
+/** The system calls of programs in containers, for who traces them on their machine. */
 import type { Host } from "../../../kernel/host";
 import type { ContainerConfig, SandboxConfig } from "./types";
 
-export interface Deed {
+export interface Syscall {
   /** A program is started; a file is opened; the kernel is asked for something else. */
   readonly kind: "start" | "read" | "write" | "call";
   /** Of a call: its name, and its arguments if it is not about a file. */
@@ -21,20 +21,20 @@ export interface Deed {
   readonly uid: number;
 }
 
-type Watcher = (deed: Deed) => void;
+type Watcher = (syscall: Syscall) => void;
 
 const watchers = new WeakMap<Host, Set<Watcher>>();
 
 /** Tells who watches; nobody does on most machines. */
-export function tellOf(host: Host, deed: () => Deed): void {
+export function reportSyscall(host: Host, syscall: () => Syscall): void {
   const all = watchers.get(host);
   if (all === undefined || all.size === 0) return;
-  const told = deed();
+  const told = syscall();
   for (const watcher of all) watcher(told);
 }
 
 /** @returns how to stop watching */
-export function watchDeeds(host: Host, watcher: Watcher): () => void {
+export function watchSyscalls(host: Host, watcher: Watcher): () => void {
   const all = watchers.get(host) ?? new Set();
   watchers.set(host, all);
   all.add(watcher);

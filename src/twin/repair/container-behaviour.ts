@@ -8,6 +8,7 @@ import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
 import type { Cluster } from "./cluster";
 import { isModelled } from "./models";
 import { readsUnknown } from "./named";
+import { imageOf } from "../../sim/node/runtime/image-catalog";
 
 const NO_IMAGE = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
 
@@ -17,7 +18,7 @@ const HALF = 0.5;
 type Deed = Pick<TwinDeed, "does" | "exitCode">;
 
 /** Deeds of all pods that are to run. What most pods of a kind do is said once, and holds for those that come later. */
-export function deedsOf(cluster: Cluster): readonly TwinDeed[] {
+export function behavioursOf(cluster: Cluster): readonly TwinDeed[] {
   const shares = sharesOfProcessor(cluster);
   const alike = new Map<string, Done[]>();
   for (const pod of cluster.of(pods)) {
@@ -32,7 +33,7 @@ export function deedsOf(cluster: Cluster): readonly TwinDeed[] {
     for (const container of pod.spec.initContainers ?? []) note(container, firstDeed(pod, container));
     for (const container of pod.spec.containers) note(container, mainDeed(pod, container));
   }
-  return [...alike.values()].flatMap((group) => deedsOfGroup(cluster, group, shares));
+  return [...alike.values()].flatMap((group) => behavioursOfGroup(cluster, group, shares));
 }
 
 interface Done {
@@ -41,7 +42,7 @@ interface Done {
   readonly deed: Deed;
 }
 
-function deedsOfGroup(
+function behavioursOfGroup(
   cluster: Cluster,
   group: readonly Done[],
   shares: ReadonlyMap<string, number>,
@@ -60,8 +61,8 @@ function deedsOfGroup(
   ];
 }
 
-/** A twin has no Gateways and none of Istio's kinds: their proxies and istiod have such a label. */
-const OF_GATEWAY = /^(?:gateway\..*gateway-name|istio)$/;
+/** A twin has no Gateways: their proxies have such a label. */
+const OF_GATEWAY = /^gateway\..*gateway-name$/;
 
 /** Has a modelled program all that it had? Without its settings or its data it might fail where it did not. */
 function canRun(cluster: Cluster, { pod, container }: Done): boolean {
@@ -69,8 +70,9 @@ function canRun(cluster: Cluster, { pod, container }: Done): boolean {
     ({ name, persistentVolumeClaim: claim }) =>
       claim !== undefined && container.volumeMounts?.some((mount) => mount.name === name),
   );
-  if (hasData === true || Object.keys(pod.metadata.labels ?? {}).some((key) => OF_GATEWAY.test(key)))
-    return false;
+  const { gatewayLabel } = imageOf({ image: container.image ?? "" }) ?? {};
+  const labels = Object.keys(pod.metadata.labels ?? {});
+  if (hasData === true || labels.some((key) => key === gatewayLabel || OF_GATEWAY.test(key))) return false;
   return isModelled(container, pod.spec) && !readsUnknown(cluster, pod, container);
 }
 

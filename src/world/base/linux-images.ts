@@ -46,7 +46,7 @@ const gitSync: Executable = function* (call) {
   return yield* behave(ordinary({ memoryBytes: 10 * MIB }), call);
 };
 
-export const SYSTEMS: readonly Entry[] = [
+export const LINUX_IMAGES: readonly Entry[] = [
   {
     names: "busybox registry.k8s.io/busybox",
     tags: "1.29-38",

@@ -1,0 +1,54 @@
+/** A stand-in runs for a program that nobody here knows. What it has to do is read from its pod's spec, here alone. */
+import type { Container, Probe } from "../../api/types";
+import type { ContainerConfig, ImageRecord } from "./cri/types";
+
+/** Whom it runs as where it must not be root: the first user that somebody makes. */
+export const STAND_IN_USER = 1000;
+
+/** What the record of its image says. Who reads of the image should know when what runs is not what is in it. */
+export const standInRecord = (hasModel: boolean): Partial<ImageRecord> => ({
+  nonRootUser: String(STAND_IN_USER),
+  ...(!hasModel && { note: " The simulation does not know its program: something stands in for it." }),
+});
+
+export const mustNotBeRoot = ({ spec }: ContainerConfig): boolean =>
+  (spec?.container.securityContext?.runAsNonRoot ?? spec?.pod.securityContext?.runAsNonRoot) === true;
+
+/** Those that it is said to have or is probed on. Undefined: any, for none is named and it is alone in its pod. */
+export function expectedPorts({ spec, name }: ContainerConfig): readonly number[] | undefined {
+  if (spec === undefined) return undefined;
+  const ports = namedPorts(spec.container);
+  return ports.length === 0 && spec.pod.containers.every((one) => one.name === name) ? undefined : ports;
+}
+
+const FILE_TEST = /(?:\b(?:cat|ls|stat|test -[ef])|\[ -[ef]) (\/[\w./-]+)/g;
+
+/** Files that its probes only want to be there: `cat /tmp/ready`, `sh -c 'test -f /tmp/ready'`. */
+export const expectedFiles = ({ spec }: ContainerConfig): readonly string[] =>
+  (spec ? probesOf(spec.container) : [])
+    .flatMap(({ exec }) => [...(exec?.command ?? []).join(" ").matchAll(FILE_TEST)])
+    .map(([, path = ""]) => path);
+
+/** Is a container to come to an end: one that prepares its pod, does a Job, or is told to do something once? */
+export function isExpectedToEnd({ spec, name, command, args }: ContainerConfig): boolean {
+  if (spec === undefined) return false;
+  const { pod, container, owners = [] } = spec;
+  if (pod.initContainers?.some((one) => one.name === name)) return container.restartPolicy !== "Always";
+  if (owners.some(({ kind }) => kind === "Job")) return true;
+  return (
+    pod.restartPolicy === "Never" && command.length + args.length > 0 && namedPorts(container).length === 0
+  );
+}
+
+function probesOf({ livenessProbe, readinessProbe, startupProbe }: Container): readonly Probe[] {
+  return [livenessProbe, readinessProbe, startupProbe].filter((probe) => probe !== undefined);
+}
+
+function namedPorts(container: Container): readonly number[] {
+  const { ports = [] } = container;
+  const declared = ports.filter((p) => (p.protocol ?? "TCP") === "TCP").map((p) => p.containerPort);
+  const probed = probesOf(container)
+    .map((probe) => probe.httpGet?.port ?? probe.tcpSocket?.port ?? probe.grpc?.port)
+    .filter((port) => typeof port === "number");
+  return [...new Set([...declared, ...probed])];
+}

@@ -1,0 +1,26 @@
+import { imageOf, versionOf, type ContainerContext } from "./runtime";
+
+/** What `latest` is, of the servers that tell their version in more than one place. */
+export const NEWEST = {
+  apache: "2.4.66",
+  mariadb: "12.1.2",
+  mysql: "9.5.0",
+  nginx: "1.29.4",
+  postgres: "18.1",
+} as const;
+
+/** The last patch of each release of nginx, from 1.7 on. */
+const NGINX_PATCHES = "12 1 15 3 13 2 12 2 12 1 10 0 10 2 6 1 4 0 5 3 5 1".split(" ");
+
+export const withNginxPatch = (tag: string): string =>
+  /^1\.\d+$/.test(tag) ? `${tag}.${NGINX_PATCHES[Number(tag.slice(2)) - 7] ?? 0}` : tag;
+
+type Contained = Pick<ContainerContext, "container">;
+
+/** How the web servers call themselves. */
+export function nginxVersion(context: Contained): string {
+  // The tag of a system says nothing of its packages.
+  const isPackage = imageOf(context.container)?.more?.includes("nginx") === true;
+  return `nginx/${isPackage ? NEWEST.nginx : withNginxPatch(versionOf(context, NEWEST.nginx))}`;
+}
+export const apacheVersion = (context: Contained): string => `Apache/${versionOf(context, NEWEST.apache)}`;

@@ -1,0 +1,4 @@
+import type { Traits } from "../kit/runtime";
+
+export const CONTROLLER_NAME = "traefik.io/ingress-controller";
+export const TRAITS: Traits = { ingressControllers: { [CONTROLLER_NAME]: {} } };
