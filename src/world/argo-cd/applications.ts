@@ -5,11 +5,13 @@ import { formatTime, namespaces, resources, type ApiObject, type ResourceDefinit
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
 import { healthOf, type Health } from "../kit/health";
-import { isSaid } from "../kit/is-subset";
-import { MINUTE, SECOND, type Task } from "../kit/kernel";
+import { MINUTE, SECOND, type Micros, type Task } from "../kit/kernel";
+import { isUpToDate, patchObject } from "../kit/objects";
 import type { Custom } from "../kit/operands";
+import { reconcile } from "../kit/reconcile";
 import { manifestsOf, type Source } from "../kit/repository";
 import type { Call } from "../kit/runtime";
+import { hasSubset } from "../kit/subset";
 
 export const APPLICATIONS = definitionOf("argoproj.io/v1alpha1", "Application", "applications", true);
 const TRACKING = "argocd.argoproj.io/tracking-id";
@@ -41,40 +43,35 @@ export class Applications {
   readonly #client: RestClient;
   readonly #call: Call;
   readonly #repositories = new Map<string, Known>();
-  readonly #written = new Map<string, string>();
 
   constructor(client: RestClient, call: Call) {
     this.#client = client;
     this.#call = call;
   }
 
-  *run(): Task {
-    for (;;) {
-      const found = yield* this.#client.list(APPLICATIONS, this.#call.context.sandbox.namespace, {
-        quiet: true,
-      });
-      for (const app of found.ok ? found.value.items : []) yield* this.#tend(app);
-      yield INTERVAL;
-    }
+  start(): void {
+    reconcile(this.#client, this.#call, { for: APPLICATIONS, reconcile: (app) => this.#reconcile(app) });
   }
 
-  *#tend(app: Custom): Task {
+  *#reconcile(app: Custom): Task<Micros | void> {
     const { metadata, spec } = app;
+    if (metadata.namespace !== this.#call.context.sandbox.namespace) return;
     if (metadata.deletionTimestamp !== undefined) {
-      yield* this.#dismiss(app, recordsIn(at(app, "status.resources")));
-      return yield* this.#change(app, { metadata: { finalizers: null } });
+      yield* this.#prune(app, recordsIn(at(app, "status.resources")));
+      return yield* patchObject(this.#client, APPLICATIONS, app, { metadata: { finalizers: null } });
     }
     const source = sourceOf(app);
     const isAsked = metadata.annotations?.[REFRESH] !== undefined;
-    if (isAsked) yield* this.#change(app, { metadata: { annotations: { [REFRESH]: null } } });
+    if (isAsked)
+      yield* patchObject(this.#client, APPLICATIONS, app, { metadata: { annotations: { [REFRESH]: null } } });
     const wanted = yield* this.#manifests(app, source, isAsked);
     const revision = longHash(JSON.stringify(wanted), 5);
     const comparedTo = { source: at(spec, "source") ?? recordsIn(at(spec, "sources"))[0] };
     if (typeof wanted === "string") {
       const condition = { type: "ComparisonError", message: `Failed to load target state: ${wanted}` };
       const sync = { status: "Unknown", comparedTo };
-      yield* this.#report(app, { sync, health: { status: "Healthy" }, conditions: [condition] });
-      return;
+      yield* this.#updateStatus(app, { sync, health: { status: "Healthy" }, conditions: [condition] });
+      return INTERVAL;
     }
     const parts = yield* this.#compare(app, wanted);
     const operation = at(app, "operation");
@@ -98,7 +95,7 @@ export class Applications {
     const images = wanted.flatMap((object) =>
       recordsIn(at(object, "spec.template.spec.containers")).map((one) => textIn(one, "image")),
     );
-    yield* this.#report(app, {
+    yield* this.#updateStatus(app, {
       sync: {
         status: now.every((part) => part.isSynced) ? "Synced" : "OutOfSync",
         revision,
@@ -110,6 +107,7 @@ export class Applications {
       conditions: null,
       ...(operationState && { operationState }),
     });
+    return INTERVAL;
   }
 
   *#manifests({ metadata }: Custom, source: Source, fresh: boolean): Task<readonly ApiObject[] | string> {
@@ -143,7 +141,7 @@ export class Applications {
         namespace,
         name,
         isSynced:
-          live !== undefined && isSaid(live, { ...body, apiVersion: live.apiVersion, kind: live.kind }),
+          live !== undefined && hasSubset(live, { ...body, apiVersion: live.apiVersion, kind: live.kind }),
         health: live === undefined ? "Missing" : healthOf(def.kind, live),
       });
     }
@@ -174,12 +172,11 @@ export class Applications {
     );
     const prunes =
       at(app, "operation.sync.prune") === true || at(app.spec, "syncPolicy.automated.prune") === true;
-    if (prunes) yield* this.#dismiss(app, gone);
+    if (prunes) yield* this.#prune(app, gone);
     const isWell = failures.length === 0;
     const said = isWell
       ? "successfully synced (all tasks run)"
       : `one or more objects failed to apply, reason: ${failures.join(", ")}`;
-    if (at(app, "operation") !== undefined) yield* this.#change(app, { operation: null });
     return {
       phase: isWell ? "Succeeded" : "Failed",
       message: said,
@@ -190,7 +187,7 @@ export class Applications {
     };
   }
 
-  *#dismiss(app: Custom, listed: readonly Readonly<Record<string, unknown>>[]): Task {
+  *#prune(app: Custom, listed: readonly Readonly<Record<string, unknown>>[]): Task {
     if (app.metadata.deletionTimestamp !== undefined && !(app.metadata.finalizers ?? []).includes(FINALIZER))
       return;
     for (const one of listed) {
@@ -200,16 +197,12 @@ export class Applications {
     }
   }
 
-  *#report(app: Custom, status: object): Task {
-    const text = JSON.stringify(status);
-    if (this.#written.get(app.metadata.uid) === text) return;
-    this.#written.set(app.metadata.uid, text);
+  *#updateStatus(app: Custom, status: object): Task {
+    // The request for a sync goes in the same write that says how it went.
+    const done = "operationState" in status && at(app, "operation") !== undefined && { operation: null };
+    if (isUpToDate(app, { ...done, status })) return;
     const reconciledAt = formatTime(this.#client.process.kernel.now);
-    yield* this.#change(app, { status: { ...status, reconciledAt } });
-  }
-
-  *#change({ metadata: { namespace, name } }: Custom, body: object): Task {
-    yield* this.#client.patch(APPLICATIONS, namespace, name, { type: "merge", body });
+    yield* patchObject(this.#client, APPLICATIONS, app, { ...done, status: { ...status, reconciledAt } });
   }
 }
 

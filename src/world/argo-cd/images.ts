@@ -13,7 +13,7 @@ const applications: Executable = function* (call) {
   if (own !== undefined) return yield* argocdServer(own, call);
   const isController = call.words.some((word) => word.endsWith("argocd-application-controller"));
   const client = isController ? podClient(call, "argocd-application-controller") : undefined;
-  if (client !== undefined) call.process.spawn("applications", new Applications(client, call).run());
+  if (client !== undefined) new Applications(client, call).start();
   return yield* standIn(call);
 };
 

@@ -2,27 +2,27 @@
 import { longHash } from "../../shared/hash";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import {
-  controllerRef,
   formatTime,
   goText,
+  isControlledBy,
   parseGoDuration,
   parseTime,
   replicaSets,
   services,
-  type ApiObject,
   type ReplicaSet,
 } from "../kit/api";
 import type { RestClient } from "../kit/client";
-import { definitionOf } from "../kit/custom-kinds";
-import { SECOND, type Task } from "../kit/kernel";
+import type { Controller } from "../kit/controller-image";
+import { SECOND, type Micros, type Task } from "../kit/kernel";
+import { getObject, orRetry, ownedBy, patchObject, patchStatus } from "../kit/objects";
 import { numberAt, textAt, type Custom } from "../kit/operands";
+import { kindIn } from "../kit/operator";
+import { reconcile } from "../kit/reconcile";
 
 export const ROLLOUT = "argoproj.io/v1alpha1 Rollout rollouts";
-const [API = "", KIND = "", RESOURCE = ""] = ROLLOUT.split(" ");
-const ROLLOUTS = definitionOf(API, KIND, RESOURCE, true);
+const ROLLOUTS = kindIn(ROLLOUT);
 const HASH = "rollouts-pod-template-hash";
 const REVISION = "rollout.argoproj.io/revision";
-const INTERVAL = 1 * SECOND;
 
 type Step = Readonly<Record<string, unknown>>;
 
@@ -33,14 +33,14 @@ function durationOf(step: Step): number | undefined {
   return length === undefined || length < 0 ? undefined : length - (length % SECOND);
 }
 
-export function* rollOut(client: RestClient): Task {
-  for (;;) {
-    const found = yield* client.list(ROLLOUTS, undefined, { quiet: true });
-    for (const one of found.ok ? found.value.items : [])
-      if (one.metadata.deletionTimestamp === undefined) yield* new Rollout(client, one).tend();
-    yield INTERVAL;
-  }
-}
+export const rollOut: Controller = (client, call) =>
+  reconcile(client, call, {
+    for: ROLLOUTS,
+    owns: [replicaSets],
+    watches: [services],
+    watchesStatus: true,
+    reconcile: (one) => new Rollout(client, one).reconcile(),
+  });
 
 class Rollout {
   readonly #client: RestClient;
@@ -57,18 +57,27 @@ class Rollout {
     this.#hash = longHash(JSON.stringify(at(it.spec, "template") ?? {}), 2).slice(0, 10);
   }
 
-  *tend(): Task {
-    const { namespace, uid } = this.#it.metadata;
-    const found = yield* this.#client.list(replicaSets, namespace, { quiet: true });
-    const sets = (found.ok ? found.value.items : []).filter(
-      ({ metadata }) => metadata.ownerReferences?.some((owner) => owner.uid === uid) === true,
+  *reconcile(): Task<Micros | void> {
+    const { namespace, deletionTimestamp } = this.#it.metadata;
+    if (deletionTimestamp !== undefined) return;
+    const found = orRetry(yield* this.#client.list(replicaSets, namespace, { quiet: true }));
+    const sets = found?.items.filter((set) => isControlledBy(set, this.#it)) ?? [];
+    const stableHash = textIn(this.#status, "stableRS") || this.#hash;
+    const [own, stable] = [this.#hash, stableHash].map((hash) =>
+      sets.find(({ metadata }) => metadata.labels?.[HASH] === hash),
     );
-    const byHash = new Map(sets.map((set) => [set.metadata.labels?.[HASH] ?? "", set]));
-    const stable = textIn(this.#status, "stableRS") || this.#hash;
-    const own = byHash.get(this.#hash);
-    if (own === undefined) yield* this.#create(sets, stable === this.#hash ? this.#wanted : 0);
-    else if (stable === this.#hash) yield* this.#settle(byHash, own, own);
-    else yield* this.#advance(byHash, own, byHash.get(stable));
+    if (own === undefined) return yield* this.#create(sets, stableHash === this.#hash ? this.#wanted : 0);
+    const sum = (field: string): number => sets.reduce((all, set) => all + numberAt(set.status, field, 0), 0);
+    yield* patchStatus(this.#client, ROLLOUTS, this.#it, {
+      replicas: sum("replicas"),
+      updatedReplicas: own.status.replicas ?? 0,
+      readyReplicas: sum("readyReplicas"),
+      availableReplicas: sum("availableReplicas"),
+      currentPodHash: this.#hash,
+      stableRS: stable === undefined ? this.#hash : stableHash,
+      ...(yield* own === stable ? this.#settle(sets, own) : this.#advance(own, stable)),
+    });
+    if (textIn(this.#status, "phase") === "Paused") return SECOND;
   }
 
   *#create(sets: readonly ReplicaSet[], replicas: number): Task {
@@ -83,42 +92,36 @@ class Rollout {
       selector: { matchLabels: labels },
       template: { metadata: { labels }, spec: at(template, "spec") },
     };
-    const ownerReferences = [controllerRef(this.#it)];
-    const metadata = { name: `${name}-${this.#hash}`, namespace, labels, annotations, ownerReferences };
-    const body: ApiObject = { apiVersion: "apps/v1", kind: "ReplicaSet", metadata, ...{ spec } };
-    yield* this.#client.create(replicaSets, namespace, body);
-    yield* this.#client.patch(ROLLOUTS, namespace, name, {
-      type: "merge",
-      body: { metadata: { annotations } },
-    });
+    const metadata = { name: `${name}-${this.#hash}`, labels, annotations };
+    yield* patchObject(this.#client, ROLLOUTS, this.#it, { metadata: { annotations } });
+    orRetry(
+      yield* this.#client.create(replicaSets, namespace, ownedBy(this.#it, replicaSets, metadata, { spec })),
+    );
   }
 
   *#scale(set: ReplicaSet | undefined, replicas: number): Task {
-    if (set === undefined || set.spec.replicas === replicas) return;
-    const { namespace, name } = set.metadata;
-    yield* this.#client.patch(replicaSets, namespace, name, { type: "merge", body: { spec: { replicas } } });
+    if (set !== undefined) yield* patchObject(this.#client, replicaSets, set, { spec: { replicas } });
   }
 
-  /** All pods are of the version that is wanted. */
-  *#settle(sets: ReadonlyMap<string, ReplicaSet>, own: ReplicaSet, stable: ReplicaSet): Task {
+  /** All pods are of the version that is wanted. @returns its status */
+  *#settle(sets: readonly ReplicaSet[], own: ReplicaSet): Task<object> {
     yield* this.#scale(own, this.#wanted);
     const isReady = (own.status.availableReplicas ?? 0) >= this.#wanted;
-    if (isReady) for (const set of sets.values()) if (set !== own) yield* this.#scale(set, 0);
-    yield* this.#lead();
+    if (isReady) for (const set of sets) if (set !== own) yield* this.#scale(set, 0);
+    yield* this.#switchService();
     const steps = recordsIn(at(this.#it.spec, "strategy.canary.steps"));
-    yield* this.#tell(sets, own, stable, {
+    return {
       phase: isReady ? "Healthy" : "Progressing",
       message: isReady ? null : "more replicas need to be updated",
-      stableRS: this.#hash,
       currentStepIndex: steps.length,
       pauseConditions: null,
       abort: null,
       promoteFull: null,
-    });
+    };
   }
 
-  /** Goes on by one step, if that is done which came before. */
-  *#advance(sets: ReadonlyMap<string, ReplicaSet>, own: ReplicaSet, stable: ReplicaSet | undefined): Task {
+  /** Goes on by one step, if that is done which came before. @returns its status */
+  *#advance(own: ReplicaSet, stable: ReplicaSet | undefined): Task<object> {
     const isNew = textIn(this.#status, "currentPodHash") !== this.#hash;
     const steps: readonly Step[] =
       at(this.#it.spec, "strategy.blueGreen.autoPromotionEnabled") === false
@@ -131,13 +134,7 @@ class Rollout {
       yield* this.#scale(own, 0);
       const revision = own.metadata.annotations?.[REVISION] ?? "";
       const message = `RolloutAborted: Rollout aborted update to revision ${revision}`;
-      yield* this.#tell(sets, own, stable, {
-        phase: "Degraded",
-        message,
-        currentStepIndex: 0,
-        pauseConditions: null,
-      });
-      return;
+      return { phase: "Degraded", message, currentStepIndex: 0, pauseConditions: null };
     }
     const isLast = index >= steps.length || at(this.#status, "promoteFull") === true;
     const weights = steps
@@ -148,75 +145,35 @@ class Rollout {
     yield* this.#scale(own, few);
     const isThere = (own.status.availableReplicas ?? 0) >= few && own.spec.replicas === few;
     if (isThere && !isBlueGreen) yield* this.#scale(stable, this.#wanted - few);
-    const going = {
-      phase: "Progressing",
-      message: "more replicas need to be updated",
-      stableRS: stable?.metadata.labels?.[HASH],
-    };
+    const going = { phase: "Progressing", message: "more replicas need to be updated" };
     const begun = isNew
       ? { ...going, currentStepIndex: 0, pauseConditions: null, abort: null, controllerPause: null }
       : going;
-    if (!isThere || isNew) return yield* this.#tell(sets, own, stable, begun);
+    if (!isThere || isNew) return begun;
     if (isLast) {
       // From now on it is the stable one, and the other goes.
-      return yield* this.#tell(sets, own, own, {
-        ...going,
-        stableRS: this.#hash,
-        currentStepIndex: steps.length,
-      });
+      return { ...going, stableRS: this.#hash, currentStepIndex: steps.length };
     }
     const next = { ...going, currentStepIndex: index + 1, pauseConditions: null, controllerPause: null };
     const step = steps[index] ?? {};
-    if (!("pause" in step)) return yield* this.#tell(sets, own, stable, next);
+    if (!("pause" in step)) return next;
     const { now } = this.#client.process.kernel;
     const [pause] = recordsIn(at(this.#status, "pauseConditions"));
-    if (pause === undefined && at(this.#status, "controllerPause") === true)
-      return yield* this.#tell(sets, own, stable, next);
+    if (pause === undefined && at(this.#status, "controllerPause") === true) return next;
     const reason = isBlueGreen ? "BlueGreenPause" : "CanaryPauseStep";
     const startTime = textAt(pause, "startTime", formatTime(now));
     const length = durationOf(step);
-    if (length !== undefined && now >= parseTime(startTime) + length)
-      return yield* this.#tell(sets, own, stable, next);
+    if (length !== undefined && now >= parseTime(startTime) + length) return next;
     const pauseConditions = [{ reason, startTime }];
-    yield* this.#tell(sets, own, stable, {
-      phase: "Paused",
-      message: reason,
-      pauseConditions,
-      controllerPause: true,
-    });
+    return { phase: "Paused", message: reason, pauseConditions, controllerPause: true };
   }
 
   /** Where there are two Services, the active one leads to the stable pods. */
-  *#lead(): Task {
+  *#switchService(): Task {
     const name = textAt(this.#it.spec, "strategy.blueGreen.activeService", "");
     if (name === "") return;
     const body = { spec: { selector: { [HASH]: this.#hash } } };
-    yield* this.#client.patch(services, this.#it.metadata.namespace, name, { type: "merge", body });
-  }
-
-  *#tell(
-    sets: ReadonlyMap<string, ReplicaSet>,
-    own: ReplicaSet,
-    stable: ReplicaSet | undefined,
-    more: Readonly<Record<string, unknown>>,
-  ): Task {
-    const sum = (count: (set: ReplicaSet) => number | undefined): number =>
-      [...sets.values()].reduce((total, set) => total + (count(set) ?? 0), 0);
-    const status: Readonly<Record<string, unknown>> = {
-      replicas: sum((set) => set.status.replicas),
-      updatedReplicas: own.status.replicas ?? 0,
-      readyReplicas: sum((set) => set.status.readyReplicas),
-      availableReplicas: sum((set) => set.status.availableReplicas),
-      currentPodHash: this.#hash,
-      stableRS: stable?.metadata.labels?.[HASH] ?? this.#hash,
-      ...more,
-    };
-    const isSaid = Object.entries(status).every(
-      ([key, value]) => JSON.stringify(at(this.#status, key) ?? null) === JSON.stringify(value ?? null),
-    );
-    if (isSaid) return;
-    const { namespace, name } = this.#it.metadata;
-    const patch = { type: "merge", body: { status }, subresource: "status" } as const;
-    yield* this.#client.patch(ROLLOUTS, namespace, name, patch);
+    const service = yield* getObject(this.#client, services, this.#it.metadata.namespace, name);
+    if (service !== undefined) yield* patchObject(this.#client, services, service, body);
   }
 }

@@ -1,48 +1,36 @@
 /** Argo Workflows: each template with a container becomes a pod, in the order of steps or of what depends on what. */
 import { longHash } from "../../shared/hash";
 import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
-import { controllerRef, formatTime, goText, pods, type ApiObject } from "../kit/api";
+import { formatTime, goText, pods } from "../kit/api";
 import type { RestClient } from "../kit/client";
+import type { Controller } from "../kit/controller-image";
 import { definitionOf } from "../kit/custom-kinds";
-import { SECOND, type Task } from "../kit/kernel";
+import type { Task } from "../kit/kernel";
+import { getObject, ownedBy, patchObject } from "../kit/objects";
 import type { Custom } from "../kit/operands";
+import { substitute, valuesOf, type Values } from "../kit/parameters";
+import { reconcile } from "../kit/reconcile";
 
 const KIND = definitionOf("argoproj.io/v1alpha1", "Workflow", "workflows", true);
 
-type Values = Readonly<Record<string, string>>;
 type Template = Readonly<Record<string, unknown>>;
 type Phase = "Pending" | "Running" | "Succeeded" | "Failed";
 
-const valuesOf = (parameters: unknown): Values =>
-  Object.fromEntries(recordsIn(parameters).map((one) => [textIn(one, "name"), goText(one["value"] ?? "")]));
-
-/** Puts values where `{{inputs.parameters.NAME}}` and `{{workflow.parameters.NAME}}` stand. */
-function filled(part: unknown, inputs: Values, workflow: Values): unknown {
-  if (typeof part === "string")
-    return part.replaceAll(
-      /\{\{(inputs|workflow)\.parameters\.([\w-]+)\}\}/g,
-      (whole, of: string, name: string) => (of === "inputs" ? inputs : workflow)[name] ?? whole,
-    );
-  if (Array.isArray(part)) return part.map((one: unknown) => filled(one, inputs, workflow));
-  if (!isRecord(part)) return part;
-  return Object.fromEntries(
-    Object.entries(part).map(([key, value]) => [key, filled(value, inputs, workflow)]),
-  );
-}
+const INPUT = /\{\{inputs\.parameters\.([\w-]+)\}\}/g;
+const GLOBAL = /\{\{workflow\.parameters\.([\w-]+)\}\}/g;
+const filled = (part: unknown, inputs: Values, workflow: Values): unknown =>
+  substitute(substitute(part, INPUT, inputs), GLOBAL, workflow);
 
 /** How all of several are, if one after the other or side by side. */
 const together = (all: readonly Phase[]): Phase =>
   all.includes("Failed") ? "Failed" : all.every((one) => one === "Succeeded") ? "Succeeded" : "Running";
 
-export function* flow(client: RestClient): Task {
-  for (;;) {
-    const found = yield* client.list(KIND, undefined, { quiet: true });
-    for (const one of found.ok ? found.value.items : [])
-      if (!["Succeeded", "Failed"].includes(textIn(at(one, "status"), "phase")))
-        yield* new Workflow(client, one).tend();
-    yield 1 * SECOND;
-  }
-}
+export const flow: Controller = (client, call) =>
+  reconcile(client, call, {
+    for: KIND,
+    owns: [pods],
+    reconcile: (one) => new Workflow(client, one).reconcile(),
+  });
 
 class Workflow {
   readonly #client: RestClient;
@@ -55,16 +43,15 @@ class Workflow {
     this.#values = valuesOf(at(it.spec, "arguments.parameters"));
   }
 
-  *tend(): Task {
-    const { namespace, name } = this.#it.metadata;
-    const phase = yield* this.#run(textIn(this.#it.spec, "entrypoint"), name, this.#values);
+  *reconcile(): Task {
     const before = at(this.#it, "status");
-    if (textIn(before, "phase") === phase) return;
+    if (["Succeeded", "Failed"].includes(textIn(before, "phase"))) return;
+    const phase = yield* this.#run(textIn(this.#it.spec, "entrypoint"), this.#it.metadata.name, this.#values);
     const now = formatTime(this.#client.process.kernel.now);
     const isOver = phase === "Succeeded" || phase === "Failed";
     const startedAt = textIn(before, "startedAt") || now;
     const body = { status: { phase, startedAt, ...(isOver && { finishedAt: now }) } };
-    yield* this.#client.patch(KIND, namespace, name, { type: "merge", body });
+    yield* patchObject(this.#client, KIND, this.#it, body);
   }
 
   *#run(name: string, path: string, given: Values): Task<Phase> {
@@ -104,25 +91,14 @@ class Workflow {
   *#pod(template: Template, path: string, inputs: Values): Task<Phase> {
     const { namespace = "", name } = this.#it.metadata;
     const own = path === name ? name : `${name}-${textIn(template, "name")}-${longHash(path, 2).slice(0, 9)}`;
-    const known = yield* this.#client.get(pods, namespace, own, { quiet: true });
-    if (known.ok) {
-      const { phase } = known.value.status;
-      return phase === "Succeeded" || phase === "Failed" ? phase : "Running";
-    }
+    const phase = (yield* getObject(this.#client, pods, namespace, own))?.status.phase;
+    if (phase !== undefined) return phase === "Succeeded" || phase === "Failed" ? phase : "Running";
     const written = filled(template["container"] ?? template["script"], inputs, this.#values);
     const { source, ...container } = isRecord(written) ? written : { source: undefined };
     const args = source === undefined ? {} : { args: ["-c", goText(source)] };
-    const pod: ApiObject & { readonly spec: object } = {
-      apiVersion: "v1",
-      kind: "Pod",
-      metadata: {
-        name: own,
-        namespace,
-        labels: { "workflows.argoproj.io/workflow": name, "workflows.argoproj.io/completed": "false" },
-        ownerReferences: [controllerRef(this.#it)],
-      },
-      spec: { restartPolicy: "Never", containers: [{ ...container, ...args, name: "main" }] },
-    };
+    const labels = { "workflows.argoproj.io/workflow": name, "workflows.argoproj.io/completed": "false" };
+    const spec = { restartPolicy: "Never", containers: [{ ...container, ...args, name: "main" }] };
+    const pod = ownedBy(this.#it, pods, { name: own, labels }, { spec });
     const made = yield* this.#client.create(pods, namespace, pod);
     return made.ok ? "Running" : "Failed";
   }

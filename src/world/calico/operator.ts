@@ -1,11 +1,20 @@
 /** What Tigera's operator makes of an installation of Calico. */
+import { at } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { define, definitionOf } from "../kit/custom-kinds";
 import type { Task } from "../kit/kernel";
-import { textAt, type Crew, type Made, type Member } from "../kit/operands";
-import { kindIn, Operator, type Grown } from "../kit/operator";
+import { getObject, orRetry, patchStatus } from "../kit/objects";
+import {
+  textAt,
+  type Custom,
+  type DesiredContainer,
+  type DesiredState,
+  type Workload,
+} from "../kit/operands";
+import { kindIn, operatorOf, type ManagedKind } from "../kit/operator";
 import { CNI_FOLDER, type Call } from "../kit/runtime";
+import { hasSubset } from "../kit/subset";
 import { CALICO } from "./policies";
 
 const HOME = "calico-system";
@@ -16,16 +25,21 @@ const CONDITIONS = ["Available", "Progressing", "Degraded"];
 const VERSION = "v3.31.2";
 const image = (name: string): string => `quay.io/calico/${name}:${VERSION}`;
 
-const crew = (kind: Crew["kind"], name: string, replicas: number, ...members: readonly Member[]): Crew => ({
+const workload = (
+  kind: Workload["kind"],
+  name: string,
+  replicas: number,
+  ...containers: readonly DesiredContainer[]
+): Workload => ({
   kind,
   name,
   replicas,
   labels: { "k8s-app": name, "app.kubernetes.io/name": name },
-  members,
+  containers,
 });
 
 /** What the pod on each node may read. */
-const RIGHTS: Made["others"] = [
+const RIGHTS: DesiredState["others"] = [
   ["v1", "ServiceAccount", "calico-node", {}],
   [
     `${RBAC}/v1`,
@@ -64,28 +78,28 @@ const INSTALLER = {
   ],
 };
 
-const installed = (kind: string, crews: readonly Crew[], more: Made = {}): Grown => ({
+const installed = (kind: string, workloads: readonly Workload[], more: DesiredState = {}): ManagedKind => ({
   image: "quay.io/tigera/operator",
   kind: `operator.tigera.io/v1 ${kind} cluster`,
-  makes: () => ({ home: HOME, crews, ...more }),
+  desired: () => ({ home: HOME, workloads, ...more }),
   status: (custom) => ({ computed: {}, variant: textAt(custom.spec, "variant", "Calico") }),
 });
 
-export const CALICO_OPERATORS: readonly Grown[] = [
+export const CALICO_OPERATORS: readonly ManagedKind[] = [
   installed(
     "Installation installations",
     [
       {
-        ...crew("DaemonSet", "calico-node", 1, ["calico-node", image("node")]),
+        ...workload("DaemonSet", "calico-node", 1, ["calico-node", image("node")]),
         account: "calico-node",
         more: INSTALLER,
       },
-      crew("Deployment", "calico-typha", 1, ["calico-typha", image("typha"), 5473]),
-      crew("Deployment", "calico-kube-controllers", 1, [
+      workload("Deployment", "calico-typha", 1, ["calico-typha", image("typha"), 5473]),
+      workload("Deployment", "calico-kube-controllers", 1, [
         "calico-kube-controllers",
         image("kube-controllers"),
       ]),
-      crew(
+      workload(
         "DaemonSet",
         "csi-node-driver",
         1,
@@ -96,13 +110,15 @@ export const CALICO_OPERATORS: readonly Grown[] = [
     { others: RIGHTS },
   ),
   installed("APIServer apiservers", [
-    crew("Deployment", "calico-apiserver", 2, ["calico-apiserver", image("apiserver"), 5443]),
+    workload("Deployment", "calico-apiserver", 2, ["calico-apiserver", image("apiserver"), 5443]),
   ]),
-  installed("Goldmane goldmanes", [crew("Deployment", "goldmane", 1, ["goldmane", image("goldmane"), 7443])]),
+  installed("Goldmane goldmanes", [
+    workload("Deployment", "goldmane", 1, ["goldmane", image("goldmane"), 7443]),
+  ]),
   installed(
     "Whisker whiskers",
     [
-      crew(
+      workload(
         "Deployment",
         "whisker",
         1,
@@ -110,12 +126,12 @@ export const CALICO_OPERATORS: readonly Grown[] = [
         ["whisker-backend", image("whisker-backend")],
       ),
     ],
-    { doors: [["whisker", 8081, { "k8s-app": "whisker" }]] },
+    { services: [["whisker", 8081, { "k8s-app": "whisker" }]] },
   ),
 ];
 
 /** Defines Calico's kinds, installs what their objects ask for, and says of each part whether it is there. */
-export function* tigera(client: RestClient, { process, context, err }: Call): Task {
+export function* tigera(client: RestClient, call: Call): Task {
   const column = (name: string, type: string, field: string, of = name) => ({
     name,
     type,
@@ -128,30 +144,16 @@ export function* tigera(client: RestClient, { process, context, err }: Call): Ta
   yield* define(client, STATUSES, { columns });
   for (const def of [...CALICO_OPERATORS.map(({ kind }) => kindIn(kind)), ...CALICO.kinds])
     yield* define(client, def);
-  const told = new Map<string, boolean>();
-  const tell = function* (name: string, isUp: boolean): Task {
-    const { apiVersion, kind } = STATUSES;
-    yield* client.create(STATUSES, undefined, { apiVersion, kind, metadata: { name } });
-    const lastTransitionTime = formatTime(process.now);
-    const conditions = CONDITIONS.map((type) => {
-      const isSo = type === (isUp ? "Available" : "Progressing");
-      return { type, status: isSo ? "True" : "False", lastTransitionTime };
-    });
-    yield* client.patch(STATUSES, undefined, name, {
-      type: "merge",
-      body: { status: { conditions } },
-      subresource: "status",
-    });
-  };
-  const rows = CALICO_OPERATORS.map((row): Grown => ({
-    ...row,
-    status(custom, ready, wanted) {
-      const name = custom.kind === "Installation" ? "calico" : (custom.kind ?? "").toLowerCase();
-      const isUp = ready >= wanted;
-      if (told.get(name) !== isUp) process.spawn(`status of ${name}`, tell(name, isUp));
-      told.set(name, isUp);
-      return row.status?.(custom, ready, wanted) ?? {};
-    },
-  }));
-  yield* new Operator(client, (line) => err(`${line}\n`)).run(rows, context.sandbox.namespace);
+  function* report(custom: Custom, isUp: boolean): Task {
+    const name = custom.kind === "Installation" ? "calico" : custom.kind.toLowerCase();
+    const empty = { apiVersion: STATUSES.apiVersion, kind: STATUSES.kind, metadata: { name } };
+    const known = yield* getObject(client, STATUSES, undefined, name);
+    if (known === undefined) orRetry(yield* client.create(STATUSES, undefined, empty));
+    const state = isUp ? "Available" : "Progressing";
+    const wanted = CONDITIONS.map((type) => ({ type, status: type === state ? "True" : "False" }));
+    if (hasSubset(at(known, "status.conditions"), wanted)) return;
+    const conditions = wanted.map((one) => ({ ...one, lastTransitionTime: formatTime(call.process.now) }));
+    yield* patchStatus(client, STATUSES, empty, { conditions });
+  }
+  operatorOf(CALICO_OPERATORS.map((row) => ({ ...row, report })))(client, call);
 }

@@ -1,13 +1,13 @@
 /** cert-manager's controller: makes the certificates that are asked for, where an Issuer can sign here. */
 import { own } from "../../shared/own";
 import {
-  copyWith,
   decodeBase64,
   defineResource,
   encodeBase64,
   EPOCH_SECONDS,
   findCondition,
   formatTime,
+  ingresses,
   keyText,
   newKey,
   parseGoDuration,
@@ -19,16 +19,19 @@ import {
   writeCertificate,
   type ApiObject,
   type ConditionLike,
+  type Ingress,
   type KeyKind,
+  type ResourceDefinition,
   type StoredMeta,
   type Subject,
 } from "../kit/api";
 import { EventRecorder, type RestClient } from "../kit/client";
-import { SECOND, type Kernel, type Task } from "../kit/kernel";
-import { keepForIngresses } from "./ingresses";
+import { SECOND, type Micros, type Task } from "../kit/kernel";
+import { getObject, isUpToDate, orRetry, patchObject } from "../kit/objects";
+import { reconcile } from "../kit/reconcile";
+import type { Call } from "../kit/runtime";
+import { syncIngress } from "./ingresses";
 
-/** How often it looks for what has changed. */
-const INTERVAL = 2 * SECOND;
 const HOUR = 3600;
 const QUARTER = 90 * 24 * HOUR;
 
@@ -58,7 +61,7 @@ interface Spec {
     annotations?: Record<string, string>;
   };
 }
-type Asked = ApiObject & {
+type Certificate = ApiObject & {
   metadata: StoredMeta;
   spec?: Spec;
   status?: {
@@ -67,13 +70,13 @@ type Asked = ApiObject & {
     readonly revision?: number;
   };
 };
-type Wanted = Asked & { spec: Spec };
+type Wanted = Certificate & { spec: Spec };
 
 /** Who has installed the kind says whether it needs a `spec`. */
-const isComplete = (asked: Asked): asked is Wanted => asked.spec !== undefined;
+const isComplete = (asked: Certificate): asked is Wanted => asked.spec !== undefined;
 
 const CUSTOM = { group: "cert-manager.io", version: "v1" } as const;
-const CERTIFICATES = defineResource<Asked>({
+const CERTIFICATES = defineResource<Certificate>({
   ...CUSTOM,
   namespaced: true,
   kind: "Certificate",
@@ -127,72 +130,58 @@ type Signer = { readonly authority: string | undefined } | undefined;
 
 export class CertManager {
   readonly #client: RestClient;
-  readonly #kernel: Kernel;
-  readonly #namespace: string;
+  readonly #call: Call;
   readonly #recorder: EventRecorder;
 
-  constructor(client: RestClient, kernel: Kernel, namespace: string) {
+  constructor(client: RestClient, call: Call) {
     this.#client = client;
-    this.#kernel = kernel;
-    this.#namespace = namespace;
+    this.#call = call;
     this.#recorder = new EventRecorder(client, "cert-manager");
   }
 
-  *run(): Task {
-    for (;;) {
-      const signers = new Map<string, Signer>();
-      for (const def of ISSUERS) {
-        const found = yield* this.#client.list(def, undefined);
-        for (const issuer of found.ok ? found.value.items : []) {
-          const { namespace = "", name } = issuer.metadata;
-          signers.set(`${def.kind}/${namespace}/${name}`, yield* this.#verify(def, issuer));
-        }
-      }
-      const found = yield* this.#client.list(CERTIFICATES, undefined);
-      if (found.ok) yield* keepForIngresses(this.#client, CERTIFICATES, found.value.items);
-      for (const wanted of found.ok ? found.value.items.filter(isComplete) : []) {
-        const { name, kind = "Issuer" } = wanted.spec.issuerRef;
-        const from = kind === "Issuer" ? (wanted.metadata.namespace ?? "") : "";
-        yield* this.#keep(wanted, signers.get(`${kind}/${from}/${name}`));
-      }
-      yield INTERVAL;
-    }
+  start(): void {
+    const [client, call] = [this.#client, this.#call];
+    for (const def of ISSUERS)
+      reconcile(client, call, { for: def, watches: [secrets], reconcile: (one) => this.#verify(def, one) });
+    const watches = [...ISSUERS, secrets];
+    reconcile(client, call, {
+      for: CERTIFICATES,
+      watches,
+      watchesStatus: true,
+      reconcile: (one) => this.#issue(one),
+    });
+    const shim = (ingress: Ingress): Task => syncIngress(client, CERTIFICATES, ingress);
+    reconcile(client, call, { for: ingresses, owns: [CERTIFICATES], reconcile: shim });
   }
 
   /** Says of an Issuer whether it can sign. */
-  *#verify(def: (typeof ISSUERS)[number], issuer: Issuer): Task<Signer> {
-    const { spec = {}, metadata, status } = issuer;
-    let signer: Signer;
-    let says: readonly [reason: string, message?: string];
-    if (spec.selfSigned !== undefined) {
-      signer = { authority: undefined };
-      says = ["IsReady"];
-    } else if (spec.ca === undefined) {
-      says = ["NotSimulated", "here only selfSigned and ca can sign"];
-    } else {
-      const secret = yield* this.#client.get(
-        secrets,
-        metadata.namespace ?? this.#namespace,
-        spec.ca.secretName,
-      );
-      const authority = (secret.ok ? decodeBase64(secret.value.data?.["tls.crt"] ?? "") : undefined) ?? "";
-      if (readCertificate(authority)?.isAuthority === true) {
-        signer = { authority };
-        says = ["KeyPairVerified", "Signing CA verified"];
-      } else if (secret.ok)
-        says = ["ErrInvalidKeyPair", "Error getting keypair for CA issuer: certificate is not a CA"];
-      else says = ["ErrGetKeyPair", `Error getting keypair for CA issuer: ${secret.error.message}`];
-    }
-    const conditions = setCondition(status?.conditions, this.#ready(issuer, signer !== undefined, ...says));
-    if (conditions !== status?.conditions)
-      yield* this.#client.update(def, copyWith(issuer, { status: { ...status, conditions } }), {
-        subresource: "status",
-      });
-    return signer;
+  *#verify(def: (typeof ISSUERS)[number], issuer: Issuer): Task {
+    const [signer, ...why] = yield* this.#signerOf(issuer);
+    const conditions = setCondition(issuer.status?.conditions, this.#ready(issuer, !!signer, ...why));
+    yield* this.#updateStatus(def, issuer, { conditions });
+  }
+
+  *#updateStatus(def: ResourceDefinition, object: Issuer | Wanted, changes: object): Task {
+    if (isUpToDate(object.status, changes)) return;
+    const next = { ...object, status: { ...object.status, ...changes } };
+    orRetry(yield* this.#client.update(def, next, { subresource: "status" }));
+  }
+
+  *#signerOf({ spec = {}, metadata }: Issuer): Task<[signer: Signer, reason: string, message?: string]> {
+    if (spec.selfSigned !== undefined) return [{ authority: undefined }, "IsReady"];
+    if (spec.ca === undefined) return [undefined, "NotSimulated", "here only selfSigned and ca can sign"];
+    const namespace = metadata.namespace ?? this.#call.context.sandbox.namespace;
+    const secret = yield* this.#client.get(secrets, namespace, spec.ca.secretName, { quiet: true });
+    const authority = decodeBase64(orRetry(secret)?.data?.["tls.crt"] ?? "") ?? "";
+    const failed = "Error getting keypair for CA issuer";
+    if (!secret.ok) return [undefined, "ErrGetKeyPair", `${failed}: ${secret.error.message}`];
+    return readCertificate(authority)?.isAuthority === true
+      ? [{ authority }, "KeyPairVerified", "Signing CA verified"]
+      : [undefined, "ErrInvalidKeyPair", `${failed}: certificate is not a CA`];
   }
 
   #ready({ metadata }: Issuer | Wanted, isReady: boolean, reason: string, message?: string): Condition {
-    const lastTransitionTime = formatTime(this.#kernel.now);
+    const lastTransitionTime = formatTime(this.#call.process.now);
     const status = isReady ? "True" : "False";
     const said = {
       type: "Ready",
@@ -205,26 +194,27 @@ export class CertManager {
   }
 
   /** Sees to it that there is a certificate, of what is asked for now, and with time left. */
-  *#keep(wanted: Wanted, signer: Signer): Task {
+  *#issue(wanted: Certificate): Task<Micros | void> {
+    if (!isComplete(wanted)) return;
     const { metadata, spec, status = {} } = wanted;
-    const known = yield* this.#client.get(secrets, metadata.namespace, spec.secretName);
+    const known = yield* getObject(this.#client, secrets, metadata.namespace, spec.secretName);
     const ready = findCondition(status.conditions, "Ready");
     const isNew = ready?.status === "True" && ready.observedGeneration === metadata.generation;
-    if (known.ok && isNew && this.#kernel.now < parseTime(status.renewalTime ?? "")) return;
-    const update = (changes: object): Task<unknown> =>
-      this.#client.update(CERTIFICATES, copyWith(wanted, { status: { ...status, ...changes } }), {
-        subresource: "status",
-      });
+    const left = parseTime(status.renewalTime ?? "") - this.#call.process.now;
+    if (known && isNew && left > 0) return left;
+    const def = ISSUERS.find(({ kind }) => kind === (spec.issuerRef.kind ?? "Issuer"));
+    const home = def?.namespaced ? metadata.namespace : undefined;
+    const issuer = def && (yield* getObject(this.#client, def, home, spec.issuerRef.name));
+    const [signer] = issuer ? yield* this.#signerOf(issuer) : [];
     if (signer === undefined) {
       const why = "Issuing certificate as Secret does not exist";
       const conditions = setCondition(status.conditions, this.#ready(wanted, false, "DoesNotExist", why));
-      if (conditions !== status.conditions) yield* update({ conditions });
-      return;
+      return yield* this.#updateStatus(CERTIFICATES, wanted, { conditions });
     }
     const revision = (status.revision ?? 0) + 1;
-    const from = EPOCH_SECONDS + Math.floor(this.#kernel.now / SECOND);
+    const from = EPOCH_SECONDS + Math.floor(this.#call.process.now / SECOND);
     const lasts = spec.duration === undefined ? QUARTER : Math.max(HOUR, secondsIn(spec.duration));
-    const data = made(wanted, signer, `${metadata.uid} ${revision}`, from, from + lasts);
+    const data = secretData(wanted, signer, `${metadata.uid} ${revision}`, from, from + lasts);
     const { labels, annotations } = spec.secretTemplate ?? {};
     const about = {
       "cert-manager.io/certificate-name": metadata.name,
@@ -247,16 +237,11 @@ export class CertManager {
       type: "kubernetes.io/tls",
       data,
     };
-    const written = known.ok
-      ? yield* this.#client.patch(secrets, metadata.namespace, spec.secretName, {
-          type: "merge",
-          body: secret,
-        })
-      : yield* this.#client.create(secrets, metadata.namespace, secret);
-    if (!written.ok) return;
+    if (known) yield* patchObject(this.#client, secrets, known, secret);
+    else orRetry(yield* this.#client.create(secrets, metadata.namespace, secret));
     const message = "Certificate is up to date and has not expired";
     const at = (seconds: number): string => formatTime((seconds - EPOCH_SECONDS) * SECOND);
-    yield* update({
+    yield* this.#updateStatus(CERTIFICATES, wanted, {
       conditions: setCondition(status.conditions, this.#ready(wanted, true, "Ready", message)),
       notBefore: at(from),
       notAfter: at(from + lasts),
@@ -268,7 +253,7 @@ export class CertManager {
 }
 
 /** What the Secret holds. */
-function made(
+function secretData(
   { spec }: Wanted,
   { authority }: NonNullable<Signer>,
   seed: string,

@@ -12,7 +12,7 @@ import { textAt, type Custom } from "../kit/operands";
 import { fetched, KUSTOMIZATIONS, objectsIn, printed } from "../kit/repository";
 import { namesOf, type Call } from "../kit/runtime";
 import { download } from "../kit/shell";
-import { durationAt, failure, reconcile, type Outcome } from "./reconcile";
+import { durationAt, failure, startReconciler, type Outcome } from "./reconcile";
 
 const GIT = definitionOf("source.toolkit.fluxcd.io/v1", "GitRepository", "gitrepositories", true);
 const CHARTS = definitionOf("source.toolkit.fluxcd.io/v1", "HelmRepository", "helmrepositories", true);
@@ -234,21 +234,21 @@ function releaseOf({ spec, metadata }: Custom): readonly [name: string, namespac
 }
 
 /** The controller that an image has. */
-export function fluxController(client: RestClient, call: Call): Task {
+export function fluxController(client: RestClient, call: Call): void {
   const flux = new Flux(client, call);
   const { image } = call.context.container;
   if (image.includes("helm-controller"))
-    return reconcile(client, {
+    return startReconciler(client, call, {
       def: RELEASE,
-      look: (one) => flux.release(one),
-      leave: (one) => flux.uninstall(one),
+      sync: (one) => flux.release(one),
+      finalize: (one) => flux.uninstall(one),
     });
   if (image.includes("kustomize-controller"))
-    return reconcile(client, {
+    return startReconciler(client, call, {
       def: KUSTOMIZATION,
-      look: (one, since) => flux.kustomize(one, since),
-      leave: (one) => flux.prune(one),
+      sync: (one, since) => flux.kustomize(one, since),
+      finalize: (one) => flux.prune(one),
     });
-  call.process.spawn("charts", reconcile(client, { def: CHARTS, look: (one) => flux.charts(one) }));
-  return reconcile(client, { def: GIT, look: (one) => flux.git(one) });
+  startReconciler(client, call, { def: CHARTS, sync: (one) => flux.charts(one) });
+  return startReconciler(client, call, { def: GIT, sync: (one) => flux.git(one) });
 }

@@ -16,9 +16,11 @@ import {
 } from "../kit/api";
 import { isAlreadyExists, type Informer, type RestClient } from "../kit/client";
 import { definitionOf, follow } from "../kit/custom-kinds";
-import { SECOND, type Task } from "../kit/kernel";
+import { SECOND, type Micros, type Task } from "../kit/kernel";
+import { patchStatus } from "../kit/objects";
 import type { Custom } from "../kit/operands";
-import { definedAs, isAmong, reviewOf, type Guard } from "../kit/policy-engine";
+import { definedAs, isAmong, reviewOf, type PolicyEngine } from "../kit/policy-engine";
+import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
 import { isAbout, readTemplate, violationsOf, type Template } from "./constraints";
 import { mutated } from "./mutators";
@@ -54,7 +56,7 @@ interface Violation {
   readonly message: string;
 }
 
-export class Gatekeeper implements Guard {
+export class Gatekeeper implements PolicyEngine {
   readonly #client: RestClient;
   readonly #call: Call;
   readonly #templates: Informer<Custom>;
@@ -81,9 +83,12 @@ export class Gatekeeper implements Guard {
     const { words, process } = this.#call;
     const audits =
       words.includes("--operation=audit") || !words.some((word) => word.startsWith("--operation="));
+    const { def } = this.#templates;
+    if (audits)
+      reconcile(this.#client, this.#call, { for: def, reconcile: (one) => this.#updateStatus(one) });
     let next = process.kernel.now + AUDIT;
     for (;;) {
-      for (const template of this.#templates.list()) yield* this.#keep(template, audits);
+      for (const template of this.#templates.list()) yield* this.#load(template);
       for (const [name, { constraints }] of this.#kinds)
         if (!this.#templates.list().some(({ metadata }) => metadata.name === name)) {
           constraints.stop();
@@ -100,7 +105,7 @@ export class Gatekeeper implements Guard {
   }
 
   /** Has a template in force as it is now. */
-  *#keep(template: Custom, reports: boolean): Task {
+  *#load(template: Custom): Task {
     const { name, uid, generation } = template.metadata;
     const made = `${uid}/${generation}`;
     const known = this.#kinds.get(name);
@@ -124,14 +129,14 @@ export class Gatekeeper implements Guard {
       def,
       constraints: known?.constraints ?? follow(this.#client, def),
     });
-    if (!reports) return;
+  }
+
+  /** Says of a template that it is in force, as soon as it is. */
+  *#updateStatus(template: Custom): Task<Micros | void> {
+    const { name, uid, generation } = template.metadata;
+    if (this.#kinds.get(name)?.made !== `${uid}/${generation}`) return INTERVAL;
     const byPod = [{ id: this.#call.context.sandbox.name, observedGeneration: generation, templateUID: uid }];
-    const body = { status: { byPod, created: true } };
-    yield* this.#client.patch(this.#templates.def, undefined, name, {
-      type: "merge",
-      body,
-      subresource: "status",
-    });
+    return yield* patchStatus(this.#client, this.#templates.def, template, { byPod, created: true });
   }
 
   /** Follows what its configuration has it know. */

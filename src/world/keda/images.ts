@@ -16,7 +16,6 @@ const kedaOperator: Executable = function* (call) {
   const client = call.context.isMain ? podClient(call, "keda") : undefined;
   if (client === undefined) return yield* standIn(call);
   const keda = new Keda(client, call);
-  call.process.spawn("operator", keda.run());
   return yield* standInThat(call, (asked) => keda.answer(asked));
 };
 

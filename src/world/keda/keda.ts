@@ -14,18 +14,17 @@ import {
 import { EventRecorder, objectRef, type RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
-import { numberAt, textAt, type Custom, type Made } from "../kit/operands";
-import { Operator } from "../kit/operator";
+import { numberAt, textAt, type Custom, type DesiredState } from "../kit/operands";
+import { kindIn, Operator } from "../kit/operator";
+import { reconcile } from "../kit/reconcile";
 import type { Answer, Asked, Call } from "../kit/runtime";
 import { TRIGGERS, type Settings } from "./triggers";
 
 export const EXTERNAL = "external.metrics.k8s.io/v1beta1";
 export const SCALED_OBJECT = "keda.sh/v1alpha1 ScaledObject scaledobjects";
-const SCALED = definitionOf("keda.sh/v1alpha1", "ScaledObject", "scaledobjects", true);
+const SCALED = kindIn(SCALED_OBJECT);
 const LOGINS = definitionOf("keda.sh/v1alpha1", "TriggerAuthentication", "triggerauthentications", true);
 const LABEL = "scaledobject.keda.sh/name";
-/** How old the values are, at most, that autoscalers get. */
-const INTERVAL = 5 * SECOND;
 
 type Given = Readonly<Record<string, unknown>>;
 
@@ -56,7 +55,7 @@ function targetOf({ spec }: Custom): Record<"apiVersion" | "kind" | "name", stri
   return { apiVersion: of("apiVersion", "apps/v1"), kind: of("kind", "Deployment"), name: of("name", "") };
 }
 
-function autoscalerOf(scaled: Custom): Made {
+function autoscalerOf(scaled: Custom): DesiredState {
   const { metadata, spec } = scaled;
   const metrics = triggersOf(scaled).map((trigger, i) => {
     const settings = settingsOf(trigger);
@@ -90,31 +89,22 @@ export class Keda {
   readonly #client: RestClient;
   readonly #call: Call;
   readonly #recorder: EventRecorder;
-  #readings = new Map<string, Reading>();
+  readonly #operator: Operator;
+  readonly #readings = new Map<string, Reading>();
 
   constructor(client: RestClient, call: Call) {
     this.#client = client;
     this.#call = call;
     this.#recorder = new EventRecorder(client, "keda-operator");
+    this.#operator = new Operator(client, call);
+    const onDelete = (key: string): void => void this.#readings.delete(key);
+    reconcile(client, call, { for: SCALED, reconcile: (scaled) => this.#reconcile(scaled), onDelete });
   }
 
-  *run(): Task {
-    const { process, context, err: log } = this.#call;
-    const row = {
-      image: "",
-      kind: SCALED_OBJECT,
-      makes: autoscalerOf,
-      status: (one: Custom) => this.#status(one),
-    };
-    const operator = new Operator(this.#client, (line) => log(`${line}\n`));
-    process.spawn("autoscalers", operator.run([row], context.sandbox.namespace));
-    for (; ; yield INTERVAL) {
-      const found = yield* this.#client.list(SCALED, undefined, { quiet: true });
-      if (!found.ok) continue;
-      const readings = new Map<string, Reading>();
-      for (const scaled of found.value.items) readings.set(objectKey(scaled), yield* this.#read(scaled));
-      this.#readings = readings;
-    }
+  *#reconcile(scaled: Custom): Task<Micros> {
+    this.#readings.set(objectKey(scaled), yield* this.#read(scaled));
+    const row = { desired: autoscalerOf, status: () => this.#status(scaled) };
+    return yield* this.#operator.reconcile(row, SCALED, scaled);
   }
 
   /** What its server of metrics asks for. */

@@ -6,12 +6,13 @@ import { podClient } from "./pod-client";
 import { MIB, type Call, type Executable } from "./runtime";
 import { standIn, UNKNOWN } from "./stand-in";
 
-/** What a controller does, in the name of its pod's account. */
-export type Controller = (client: RestClient, call: Call) => Task;
+/** What a controller does, in the name of its pod's account. A task that it returns is run. */
+export type Controller = (client: RestClient, call: Call) => Task | void;
 
-export function startController(call: Call, controller: Controller): void {
-  const client = call.context.isMain ? podClient(call, "operator") : undefined;
-  if (client !== undefined) call.process.spawn("operator", controller(client, call));
+export function startController(call: Call, controller: Controller, userAgent = "operator"): void {
+  const client = call.context.isMain ? podClient(call, userAgent) : undefined;
+  const task = client && controller(client, call);
+  if (task) call.process.spawn("operator", task);
 }
 
 /** An image that runs one program, by whatever name it is called. */
@@ -24,10 +25,13 @@ export const imageRunning = (names: string, mebibytes: number, anything: Executa
   anything,
 });
 
-export const controllerImage = (names: string, controller: Controller, mebibytes = 40): Entry => ({
-  ...imageRunning(names, mebibytes, function* run(call) {
-    startController(call, controller);
+export const controllerProgram = (controller: Controller, userAgent?: string): Executable =>
+  function* run(call) {
+    startController(call, controller, userAgent);
     return yield* standIn(call);
-  }),
+  };
+
+export const controllerImage = (names: string, controller: Controller, mebibytes = 40): Entry => ({
+  ...imageRunning(names, mebibytes, controllerProgram(controller)),
   asksApi: true,
 });

@@ -1,7 +1,8 @@
 /** What operators make of their objects: pods of a kind with what leads to them, as data. */
 import { longHash } from "../../shared/hash";
 import { at } from "../../shared/record";
-import { controllerRef, encodeBase64, type ApiObject, type StoredMeta } from "./api";
+import { encodeBase64, type ApiObject, type StoredMeta } from "./api";
+import { ownedBy } from "./objects";
 
 /** An object of a kind that somebody has installed: nobody here knows more of it than what it says. */
 export type Custom = ApiObject & { readonly metadata: StoredMeta; readonly spec?: unknown };
@@ -12,10 +13,10 @@ export type Read = ReadonlyMap<string, readonly Custom[]>;
 export type Labels = Readonly<Record<string, string>>;
 
 /** A container: its name, image, and the ports that it listens on. */
-export type Member = readonly [name: string, image: string, ...ports: readonly number[]];
+export type DesiredContainer = readonly [name: string, image: string, ...ports: readonly number[]];
 
 /** Pods that are alike. */
-export interface Crew {
+export interface Workload {
   /** `Pod`: the operator makes them one by one, numbered from `first`. `DaemonSet`: in the nodes' own network. */
   readonly kind: "StatefulSet" | "Deployment" | "DaemonSet" | "Pod";
   readonly name: string;
@@ -24,7 +25,7 @@ export interface Crew {
   readonly labels: Labels;
   /** What the first of those that are made one by one has beside these, and what the others. */
   readonly roles?: readonly [Labels, Labels];
-  readonly members: readonly Member[];
+  readonly containers: readonly DesiredContainer[];
   readonly resources?: unknown;
   readonly account?: unknown;
   /** What else the spec of its pods says. */
@@ -34,19 +35,17 @@ export interface Crew {
 }
 
 /** A Service: its name, port, and whom it leads to. */
-export type Door = readonly [name: string, port: number, to: Labels, headless?: "headless"];
+export type DesiredService = readonly [name: string, port: number, to: Labels, headless?: "headless"];
 
-export interface Made {
+export interface DesiredState {
   /** The namespace that all of it is in, made for that; default: that of the object. */
   readonly home?: string;
-  readonly crews?: readonly Crew[];
+  readonly workloads?: readonly Workload[];
   /** Other objects: their kind, with its group and version, their name, and what is in them. */
   readonly others?: readonly (readonly [apiVersion: string, kind: string, name: string, rest: object])[];
-  /** Of the ReplicaSets that it has made, the newest alone has pods. */
-  readonly newestOnly?: boolean;
   /** What the operator writes into its log, once. */
-  readonly complaints?: readonly string[];
-  readonly doors?: readonly Door[];
+  readonly warnings?: readonly string[];
+  readonly services?: readonly DesiredService[];
   /** Secrets with a password under one key, and what stands beside it. */
   readonly secrets?: readonly (readonly [name: string, key: string, beside?: Labels])[];
 }
@@ -66,19 +65,11 @@ const claimOf = (size: string): object => ({
   resources: { requests: { storage: size } },
 });
 
-/** Objects of these names and kinds belong to the one that they were made for, and go with it. */
-function owned(of: Custom, apiVersion: string, kind: string, name: string, labels: Labels, rest: object) {
-  const { namespace = "" } = of.metadata;
-  return {
-    apiVersion,
-    kind,
-    metadata: { name, namespace, labels, ownerReferences: [controllerRef(of)] },
-    ...rest,
-  };
-}
+const owned = (of: Custom, apiVersion: string, kind: string, name: string, labels: Labels, rest: object) =>
+  ownedBy(of, { apiVersion, kind }, { name, labels }, rest);
 
-function podOf({ members, resources, account, disk, more }: Crew, claim?: string): object {
-  const containers = members.map(([name, image, ...ports], i) => ({
+function podOf({ containers, resources, account, disk, more }: Workload, claim?: string): object {
+  const specs = containers.map(([name, image, ...ports], i) => ({
     name,
     image,
     ports: ports.map((containerPort) => ({ containerPort })),
@@ -90,7 +81,7 @@ function podOf({ members, resources, account, disk, more }: Crew, claim?: string
       ? {}
       : { volumes: [{ name: disk[0], persistentVolumeClaim: { claimName: claim } }] };
   return {
-    containers,
+    containers: specs,
     ...volumes,
     ...more,
     ...(account === undefined ? {} : { serviceAccountName: account }),
@@ -98,9 +89,9 @@ function podOf({ members, resources, account, disk, more }: Crew, claim?: string
 }
 
 /** All objects that are to be there for one. */
-export function objectsOf(of: Custom, made: Made): readonly ApiObject[] {
-  const { home } = made;
-  const all = objectsIn(of, made);
+export function objectsOf(of: Custom, desired: DesiredState): readonly ApiObject[] {
+  const { home } = desired;
+  const all = objectsIn(of, desired);
   if (home === undefined) return all;
   const namespace: ApiObject = { apiVersion: "v1", kind: "Namespace", metadata: { name: home } };
   return [
@@ -111,7 +102,7 @@ export function objectsOf(of: Custom, made: Made): readonly ApiObject[] {
 
 function objectsIn(
   of: Custom,
-  { crews = [], doors = [], secrets = [], others = [] }: Made,
+  { workloads = [], services = [], secrets = [], others = [] }: DesiredState,
 ): readonly ApiObject[] {
   return [
     ...secrets.map(([name, key, beside = {}]) => {
@@ -119,40 +110,42 @@ function objectsIn(
       const coded = Object.entries(data).map(([k, text]) => [k, encodeBase64(text)]);
       return owned(of, "v1", "Secret", name, {}, { data: Object.fromEntries(coded) });
     }),
-    ...doors.map(([name, port, selector, headless]) => {
+    ...services.map(([name, port, selector, headless]) => {
       const spec = { selector, ports: [{ port }], ...(headless === undefined ? {} : { clusterIP: "None" }) };
       return owned(of, "v1", "Service", name, selector, { spec });
     }),
     ...others.map(([apiVersion, kind, name, rest]) => owned(of, apiVersion, kind, name, {}, rest)),
-    ...crews.flatMap((crew) => (crew.kind === "Pod" ? single(of, crew) : [workload(of, crew, doors)])),
+    ...workloads.flatMap((workload) =>
+      workload.kind === "Pod" ? podsOf(of, workload) : [workloadObject(of, workload, services)],
+    ),
   ];
 }
 
-function workload(of: Custom, crew: Crew, doors: readonly Door[]): ApiObject {
-  const { kind, name, replicas, labels, disk } = crew;
-  const template = { metadata: { labels }, spec: podOf(crew) };
+function workloadObject(of: Custom, workload: Workload, services: readonly DesiredService[]): ApiObject {
+  const { kind, name, replicas, labels, disk } = workload;
+  const template = { metadata: { labels }, spec: podOf(workload) };
   const spec = { replicas, selector: { matchLabels: labels }, template };
   if (kind === "DaemonSet") {
-    const everywhere = { hostNetwork: true, tolerations: [{ operator: "Exists" }], ...podOf(crew) };
+    const everywhere = { hostNetwork: true, tolerations: [{ operator: "Exists" }], ...podOf(workload) };
     const set = { selector: spec.selector, template: { metadata: { labels }, spec: everywhere } };
     return owned(of, "apps/v1", kind, name, labels, { spec: set });
   }
   if (kind === "Deployment") return owned(of, "apps/v1", kind, name, labels, { spec });
-  const [serviceName = name] = doors.find(([, , , headless]) => headless !== undefined) ?? [];
+  const [serviceName = name] = services.find(([, , , headless]) => headless !== undefined) ?? [];
   const claims = disk === undefined ? [] : [{ metadata: { name: disk[0] }, spec: claimOf(disk[1]) }];
   const whole = { ...spec, serviceName, podManagementPolicy: "Parallel", volumeClaimTemplates: claims };
   return owned(of, "apps/v1", kind, name, labels, { spec: whole });
 }
 
 /** Pods that an operator makes itself, with their claims. */
-function single(of: Custom, crew: Crew): readonly ApiObject[] {
-  const { replicas, first = 0, disk, roles = [{}, {}] } = crew;
+function podsOf(of: Custom, workload: Workload): readonly ApiObject[] {
+  const { replicas, first = 0, disk, roles = [{}, {}] } = workload;
   return Array.from({ length: replicas }, (_, i) => {
-    const name = `${crew.name}-${first + i}`;
-    const labels = { ...crew.labels, ...roles[i === 0 ? 0 : 1] };
+    const name = `${workload.name}-${first + i}`;
+    const labels = { ...workload.labels, ...roles[i === 0 ? 0 : 1] };
     const claim =
-      disk && owned(of, "v1", "PersistentVolumeClaim", name, crew.labels, { spec: claimOf(disk[1]) });
-    const pod = owned(of, "v1", "Pod", name, labels, { spec: { hostname: name, ...podOf(crew, name) } });
+      disk && owned(of, "v1", "PersistentVolumeClaim", name, workload.labels, { spec: claimOf(disk[1]) });
+    const pod = owned(of, "v1", "Pod", name, labels, { spec: { hostname: name, ...podOf(workload, name) } });
     return claim === undefined ? [pod] : [claim, pod];
   }).flat();
 }

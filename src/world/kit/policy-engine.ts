@@ -11,7 +11,7 @@ import { podClient } from "./pod-client";
 import type { Call } from "./runtime";
 import { standIn, standInThat } from "./stand-in";
 
-export interface Guard {
+export interface PolicyEngine {
   /** What it does beside answering. */
   run(): Task;
   /** @param path which of its webhooks is asked */
@@ -44,7 +44,10 @@ export function reviewOf({ group, version, kind, resource }: ResourceDefinition,
   };
 }
 
-export const engineImage = (names: string, Engine: new (client: RestClient, call: Call) => Guard): Entry => ({
+export const engineImage = (
+  names: string,
+  Engine: new (client: RestClient, call: Call) => PolicyEngine,
+): Entry => ({
   ...imageRunning(names, 30, function* run(call) {
     const client = call.context.isMain ? podClient(call, call.words[0] ?? "") : undefined;
     if (client === undefined) return yield* standIn(call);

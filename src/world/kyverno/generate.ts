@@ -2,7 +2,7 @@
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Namespace } from "../kit/api";
 import type { Informer, RestClient } from "../kit/client";
-import { isSaid } from "../kit/is-subset";
+import { hasSubset } from "../kit/subset";
 import type { Task } from "../kit/kernel";
 import type { Custom } from "../kit/operands";
 import { definedAs, reviewOf } from "../kit/policy-engine";
@@ -85,6 +85,6 @@ function* make(
   };
   const known = yield* client.get(def, namespace, name, { quiet: true });
   if (!known.ok) yield* client.create(def, namespace, body);
-  else if (generate["synchronize"] === true && !isSaid(known.value, body))
+  else if (generate["synchronize"] === true && !hasSubset(known.value, body))
     yield* client.patch(def, namespace, name, { type: "merge", body });
 }

@@ -14,11 +14,11 @@ import {
   type Namespace,
   type ResourceDefinition,
 } from "../kit/api";
-import type { Informer, RestClient } from "../kit/client";
+import { isNotFound, type Informer, type RestClient } from "../kit/client";
 import { definitionOf, follow } from "../kit/custom-kinds";
 import { SECOND, type Task } from "../kit/kernel";
 import { condition, type Custom } from "../kit/operands";
-import { definedAs, type Guard } from "../kit/policy-engine";
+import { definedAs, type PolicyEngine } from "../kit/policy-engine";
 import type { Call } from "../kit/runtime";
 import { generateFor } from "./generate";
 import { CONTROLLERS, kindsIn } from "./match";
@@ -36,14 +36,14 @@ const INTERVAL = SECOND;
 
 type Hook = readonly [configuration: string, name: string, path: string, kinds: readonly string[]];
 
-export class Kyverno implements Guard {
+export class Kyverno implements PolicyEngine {
   readonly #client: RestClient;
   readonly #call: Call;
   readonly #rules: readonly Informer<Custom>[];
   readonly #validating: Informer<Custom>;
   readonly #mutating: Informer<Custom>;
   readonly #namespaces: Informer<Namespace>;
-  readonly #told = new Map<string, unknown>();
+  readonly #written = new Map<string, unknown>();
   /** Objects that expressions know as `params`, by their kinds. */
   readonly #params = new Map<string, Informer<ApiObject>>();
 
@@ -129,8 +129,7 @@ export class Kyverno implements Guard {
     for (const informer of [...this.#rules, this.#validating, this.#mutating])
       for (const { metadata, spec } of informer.list()) {
         const { namespace, name, uid, generation } = metadata;
-        if (this.#told.get(uid) === generation) continue;
-        this.#told.set(uid, generation);
+        if (this.#written.get(uid) === generation) continue;
         const count = (part: string): number =>
           recordsIn(at(spec, "rules")).filter((rule) => rule[part] !== undefined).length;
         const ready = { ...condition("Ready", true), reason: "Succeeded", message: "Ready" };
@@ -145,12 +144,13 @@ export class Kyverno implements Guard {
             ? { conditionStatus: { ready: true } }
             : { conditions: [ready], rulecount };
         const patch = { type: "merge", body: { status }, subresource: "status" } as const;
-        yield* this.#client.patch(informer.def, namespace, name, patch);
+        const written = yield* this.#client.patch(informer.def, namespace, name, patch);
+        if (written.ok || isNotFound(written.error)) this.#written.set(uid, generation);
       }
   }
 
   *#register(def: ResourceDefinition, name: string, hooks: readonly Hook[]): Task {
-    if (deepEqual(this.#told.get(name), hooks)) return;
+    if (deepEqual(this.#written.get(name), hooks)) return;
     const home = this.#call.context.sandbox.namespace;
     // What it has registered goes with its rights.
     const role = yield* this.#client.get(clusterRoles, undefined, "kyverno:admission-controller", {
@@ -183,7 +183,7 @@ export class Kyverno implements Guard {
     };
     const patch = { type: "apply", manager: "kyverno", body: object } as const;
     const written = yield* this.#client.patch(def, undefined, name, patch);
-    if (written.ok) this.#told.set(name, hooks);
+    if (written.ok) this.#written.set(name, hooks);
     else this.#call.err(`failed to update ${name}: ${written.error.message}\n`);
   }
 

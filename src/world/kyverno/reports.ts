@@ -50,7 +50,6 @@ export class Reports {
   *#report(def: ResourceDefinition, { uid, namespace, name }: Review, findings: readonly Finding[]): Task {
     const text = `${namespace}\n${JSON.stringify(findings)}`;
     if (this.#written.get(uid) === text) return;
-    this.#written.set(uid, text);
     const { apiVersion, kind } = def;
     const seconds = EPOCH_SECONDS + Math.floor(this.#client.process.kernel.now / SECOND);
     const report = namespace === "" ? CLUSTER_REPORTS : REPORTS;
@@ -78,6 +77,7 @@ export class Reports {
       ),
     };
     const options = { type: "apply", manager: "kyverno", body, quiet: true } as const;
-    yield* this.#client.patch(report, namespace || undefined, uid, options);
+    if ((yield* this.#client.patch(report, namespace || undefined, uid, options)).ok)
+      this.#written.set(uid, text);
   }
 }

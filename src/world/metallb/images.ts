@@ -13,12 +13,12 @@ import {
   type StoredMeta,
 } from "../kit/api";
 import { EventRecorder, type RestClient } from "../kit/client";
+import { controllerProgram } from "../kit/controller-image";
 import { debian, type Entry } from "../kit/entry";
-import { SECOND, type Host, type Task } from "../kit/kernel";
-import { podClient } from "../kit/pod-client";
-import { MIB, type Executable } from "../kit/runtime";
+import { SECOND, type Task } from "../kit/kernel";
+import { MIB, type Call } from "../kit/runtime";
 import { password, withSecrets } from "../kit/secrets";
-import { standIn, UNKNOWN } from "../kit/stand-in";
+import { UNKNOWN } from "../kit/stand-in";
 
 /** How often both look for what has changed. */
 const INTERVAL = 2 * SECOND;
@@ -106,10 +106,10 @@ function* assign(client: RestClient): Task {
 const prefixOf = (ip: string): string => ip.slice(0, ip.lastIndexOf(".") + 1);
 
 /** Of all nodes whose speaker is well, the first answers for the addresses that are to be announced. */
-function* announce(client: RestClient, host: Host, namespace: string): Task {
+function* announce(client: RestClient, { context: { host, sandbox } }: Call): Task {
   const own = new Set<string>();
   for (;;) {
-    const speakers = yield* client.list(pods, namespace, { labelSelector: "component=speaker" });
+    const speakers = yield* client.list(pods, sandbox.namespace, { labelSelector: "component=speaker" });
     const told = yield* client.list(ADVERTISEMENTS, undefined);
     const pools = yield* client.list(POOLS, undefined);
     const [leader] = (speakers.ok ? speakers.value.items : [])
@@ -135,19 +135,6 @@ function* announce(client: RestClient, host: Host, namespace: string): Task {
   }
 }
 
-const program = (
-  name: string,
-  run: (client: RestClient, host: Host, namespace: string) => Task,
-): Executable =>
-  function* metallb(call) {
-    const client = call.context.isMain ? podClient(call, `metallb-${name}`) : undefined;
-    const { host, sandbox } = call.context;
-    if (client !== undefined) call.process.spawn(name, run(client, host, sandbox.namespace));
-    return yield* standIn(call);
-  };
-
-export const metallbController = program("controller", assign);
-
 export const IMAGES: readonly Entry[] = [
   {
     ...UNKNOWN,
@@ -156,13 +143,13 @@ export const IMAGES: readonly Entry[] = [
     tags: "*",
     base: [debian],
     size: 25 * MIB,
-    anything: program("speaker", announce),
+    anything: controllerProgram(announce, "metallb-speaker"),
   },
   {
     ...withSecrets({
       names: "quay.io/metallb/controller",
       makes: { "": { memberlist: password("secretkey") } },
-      program: metallbController,
+      program: controllerProgram(assign, "metallb-controller"),
     }),
     asksApi: true,
   },

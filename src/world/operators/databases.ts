@@ -1,7 +1,7 @@
 /** What operators of databases make of their clusters. */
 import { at, recordsIn } from "../../shared/record";
-import { condition, numberAt, textAt, type Crew, type Custom, type Labels } from "../kit/operands";
-import type { Grown } from "../kit/operator";
+import { condition, numberAt, textAt, type Workload, type Custom, type Labels } from "../kit/operands";
+import type { ManagedKind } from "../kit/operator";
 
 const nameOf = ({ metadata }: Custom): string => metadata.name;
 const state = (ready: number, wanted: number, yes: string, no: string): string => (ready < wanted ? no : yes);
@@ -11,7 +11,7 @@ const sizeAt = (value: unknown, path: string): string =>
   textAt(value, `${path}.resources.requests.storage`, "1Gi");
 
 /** The pods of a replica set of Percona's MongoDB. */
-function replicaSet(custom: Custom, set: unknown, name: string, component: string): Crew {
+function replicaSet(custom: Custom, set: unknown, name: string, component: string): Workload {
   return {
     kind: "StatefulSet",
     name: `${nameOf(custom)}-${name}`,
@@ -21,24 +21,24 @@ function replicaSet(custom: Custom, set: unknown, name: string, component: strin
       "app.kubernetes.io/component": component,
       "app.kubernetes.io/replset": name,
     },
-    members: [["mongod", textAt(custom.spec, "image", "percona/percona-server-mongodb:8.0"), 27_017]],
+    containers: [["mongod", textAt(custom.spec, "image", "percona/percona-server-mongodb:8.0"), 27_017]],
     resources: at(set, "resources"),
     disk: ["mongod-data", sizeAt(set, "volumeSpec.persistentVolumeClaim")],
   };
 }
 
-export const DATABASE_OPERATORS: readonly Grown[] = [
+export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "ghcr.io/cloudnative-pg/cloudnative-pg",
     kind: "postgresql.cnpg.io/v1 Cluster clusters",
-    makes(custom) {
+    desired(custom) {
       const name = nameOf(custom);
       const cluster = { "cnpg.io/cluster": name };
       const role = (text: string): Labels => ({ "cnpg.io/instanceRole": text, role: text });
       const replicas = numberAt(custom.spec, "instances", 1);
       const image = textAt(custom.spec, "imageName", "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie");
       return {
-        crews: [
+        workloads: [
           {
             kind: "Pod",
             name,
@@ -46,12 +46,12 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
             first: 1,
             labels: { ...cluster, "cnpg.io/podRole": "instance" },
             roles: [role("primary"), role("replica")],
-            members: [["postgres", image, 5432, 9187, 8000]],
+            containers: [["postgres", image, 5432, 9187, 8000]],
             resources: at(custom.spec, "resources"),
             disk: ["pgdata", textAt(custom.spec, "storage.size", "1Gi")],
           },
         ],
-        doors: [
+        services: [
           [`${name}-rw`, 5432, { ...cluster, ...role("primary") }],
           [`${name}-ro`, 5432, { ...cluster, ...role("replica") }],
           [`${name}-r`, 5432, cluster],
@@ -72,25 +72,25 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "ghcr.io/zalando/postgres-operator registry.opensource.zalan.do/acid/postgres-operator",
     kind: "acid.zalan.do/v1 postgresql postgresqls",
-    makes(custom) {
+    desired(custom) {
       const name = nameOf(custom);
       const labels = { application: "spilo", "cluster-name": name };
       const first = { ...labels, "statefulset.kubernetes.io/pod-name": `${name}-0` };
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name,
             replicas: numberAt(custom.spec, "numberOfInstances", 1),
             labels,
-            members: [
+            containers: [
               ["postgres", textAt(custom.spec, "dockerImage", "ghcr.io/zalando/spilo-18:4.1-p1"), 8008, 5432],
             ],
             resources: at(custom.spec, "resources"),
             disk: ["pgdata", textAt(custom.spec, "volume.size", "1Gi")],
           },
         ],
-        doors: [
+        services: [
           [name, 5432, first],
           [`${name}-repl`, 5432, labels],
         ],
@@ -108,7 +108,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "container-registry.oracle.com/mysql/community-operator mysql/mysql-operator",
     kind: "mysql.oracle.com/v2 InnoDBCluster innodbclusters",
-    makes(custom) {
+    desired(custom) {
       const name = nameOf(custom);
       const instance = { "mysql.oracle.com/cluster": name };
       const version = textAt(custom.spec, "version", "9.5.0");
@@ -116,13 +116,13 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
       const labels = { ...instance, component: "mysqld" };
       const router = { ...instance, component: "mysqlrouter" };
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name,
             replicas: numberAt(custom.spec, "instances", 1),
             labels,
-            members: [
+            containers: [
               ["sidecar", `${from}-operator:${version}-2.2.6`],
               ["mysql", `${from}-server:${version}`, 3306, 33_060, 33_061],
             ],
@@ -133,10 +133,10 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
             name: `${name}-router`,
             replicas: numberAt(custom.spec, "router.instances", 0),
             labels: router,
-            members: [["router", `${from}-router:${version}`, 6446, 6447, 8443]],
+            containers: [["router", `${from}-router:${version}`, 6446, 6447, 8443]],
           },
         ],
-        doors: [
+        services: [
           [`${name}-instances`, 3306, labels, "headless"],
           [name, 3306, router],
         ],
@@ -150,7 +150,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "percona/percona-server-mongodb-operator perconalab/percona-server-mongodb-operator",
     kind: "psmdb.percona.com/v1 PerconaServerMongoDB perconaservermongodbs",
-    makes(custom) {
+    desired(custom) {
       const sets = recordsIn(at(custom.spec, "replsets")).map((set) =>
         replicaSet(custom, set, textAt(set, "name", "rs0"), "mongod"),
       );
@@ -162,8 +162,8 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
               { ...replicaSet(custom, at(sharding, "mongos"), "mongos", "mongos"), disk: undefined },
             ]
           : [];
-      const crews = [...sets, ...shards];
-      return { crews, doors: crews.map(({ name, labels }) => [name, 27_017, labels, "headless"]) };
+      const workloads = [...sets, ...shards];
+      return { workloads, services: workloads.map(({ name, labels }) => [name, 27_017, labels, "headless"]) };
     },
     status: (custom, ready, wanted) => ({
       ready,
@@ -175,11 +175,11 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "percona/percona-xtradb-cluster-operator perconalab/percona-xtradb-cluster-operator",
     kind: "pxc.percona.com/v1 PerconaXtraDBCluster perconaxtradbclusters",
-    makes(custom) {
+    desired(custom) {
       const name = nameOf(custom);
-      const crews = ["pxc", "haproxy", "proxysql"]
+      const workloads = ["pxc", "haproxy", "proxysql"]
         .filter((part) => part === "pxc" || at(custom.spec, `${part}.enabled`) === true)
-        .map((part): Crew => {
+        .map((part): Workload => {
           const labels = { "app.kubernetes.io/instance": name, "app.kubernetes.io/component": part };
           const image = textAt(custom.spec, `${part}.image`, `percona/${part}:latest`);
           return {
@@ -187,7 +187,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
             name: `${name}-${part}`,
             replicas: numberAt(custom.spec, `${part}.size`, 3),
             labels,
-            members: [[part, image, 3306]],
+            containers: [[part, image, 3306]],
             resources: at(custom.spec, `${part}.resources`),
             disk:
               part === "haproxy"
@@ -195,7 +195,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
                 : ["datadir", sizeAt(custom.spec, `${part}.volumeSpec.persistentVolumeClaim`)],
           };
         });
-      return { crews, doors: crews.map((crew) => [crew.name, 3306, crew.labels]) };
+      return { workloads, services: workloads.map((workload) => [workload.name, 3306, workload.labels]) };
     },
     status: (custom, ready, wanted) => ({
       ready,
@@ -207,24 +207,24 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "quay.io/mongodb/mongodb-kubernetes-operator quay.io/mongodb/mongodb-kubernetes",
     kind: "mongodbcommunity.mongodb.com/v1 MongoDBCommunity mongodbcommunity",
-    makes(custom) {
+    desired(custom) {
       const labels = { app: `${nameOf(custom)}-svc` };
       const version = textAt(custom.spec, "version", "8.0.0");
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name: nameOf(custom),
             replicas: numberAt(custom.spec, "members", 3),
             labels,
-            members: [
+            containers: [
               ["mongod", `docker.io/mongodb/mongodb-community-server:${version}-ubi8`, 27_017],
               ["mongodb-agent", "quay.io/mongodb/mongodb-agent:108.0.6.8796-1"],
             ],
             disk: ["data-volume", "10G"],
           },
         ],
-        doors: [[labels.app, 27_017, labels, "headless"]],
+        services: [[labels.app, 27_017, labels, "headless"]],
       };
     },
     status: (custom, ready, wanted) => ({
@@ -238,17 +238,17 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "cockroachdb/cockroach-operator",
     kind: "crdb.cockroachlabs.com/v1alpha1 CrdbCluster crdbclusters",
-    makes(custom) {
+    desired(custom) {
       const name = nameOf(custom);
       const labels = { "app.kubernetes.io/name": "cockroachdb", "app.kubernetes.io/instance": name };
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name,
             replicas: numberAt(custom.spec, "nodes", 3),
             labels,
-            members: [
+            containers: [
               [
                 "db",
                 textAt(custom.spec, "image.name", "cockroachdb/cockroach:v25.4.1"),
@@ -261,7 +261,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
             disk: ["datadir", sizeAt(custom.spec, "dataStore.pvc.spec")],
           },
         ],
-        doors: [
+        services: [
           [name, 26_258, labels, "headless"],
           [`${name}-public`, 26_257, labels],
         ],
@@ -272,16 +272,16 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
   {
     image: "quay.io/opstree/redis-operator ghcr.io/ot-container-kit/redis-operator/redis-operator",
     kind: "redis.redis.opstreelabs.in/v1beta2 Redis redis",
-    makes(custom) {
+    desired(custom) {
       const labels = { app: nameOf(custom), redis_setup_type: "standalone", role: "standalone" };
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name: nameOf(custom),
             replicas: 1,
             labels,
-            members: [
+            containers: [
               [
                 nameOf(custom),
                 textAt(custom.spec, "kubernetesConfig.image", "quay.io/opstree/redis:v7.0.15"),
@@ -291,7 +291,7 @@ export const DATABASE_OPERATORS: readonly Grown[] = [
             disk: [nameOf(custom), sizeAt(custom.spec, "storage.volumeClaimTemplate.spec")],
           },
         ],
-        doors: [[nameOf(custom), 6379, labels]],
+        services: [[nameOf(custom), 6379, labels]],
       };
     },
   },

@@ -131,3 +131,25 @@ it("every kind has its operator, which makes pods of it that the API takes", () 
   expect(all.filter((_, i) => !owners.split(" ").includes(`c${i}`)).map(({ kind }) => kind)).toEqual([]);
   expect(ask("for p in $(kubectl get pods -o name); do kubectl logs $p; done")).not.toContain("error");
 });
+
+it.each([
+  ["ghcr.io/cloudnative-pg/cloudnative-pg:1.28.0", kindOf("Cluster")],
+  ["bitnami/sealed-secrets-controller:0.33.1", "bitnami.com/v1alpha1 SealedSecret sealedsecrets"],
+  ["ghcr.io/fluxcd/source-controller:v1.7.4", "source.toolkit.fluxcd.io/v1 GitRepository gitrepositories"],
+])("%s retries a refused status, with a late kind, one namespace and no right to watch", (image, text) => {
+  const ask = terminal();
+  const [api, kind, plural] = text.split(" ");
+  const role = (resources: string): string =>
+    "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: own}, " +
+    `rules: [{apiGroups: ["*"], resources: [${resources}], verbs: [get, list, create, patch]}]}`;
+  ask(apply(role(`${plural}, secrets, services, pods, persistentvolumeclaims`)));
+  ask("kubectl create rolebinding own --role=own --serviceaccount=default:default");
+  ask(`kubectl run operator --image=${image}; sleep 40; ${apply(definition(text))}`);
+  const spec = "{instances: 1, interval: 1h}";
+  ask(`sleep 2; ${apply(`{apiVersion: ${api}, kind: ${kind}, metadata: {name: one}, spec: ${spec}}`)}`);
+  const status = `kubectl get ${plural} one -o jsonpath='{.status}'`;
+  expect(ask(`sleep 60; ${status}`)).toBe("");
+  ask(apply(role('"*"')));
+  expect(ask(`sleep 15; ${status}`)).toContain("conditions");
+  expect(ask("kubectl logs operator")).toMatch(/Reconciler error: .*forbidden/);
+});

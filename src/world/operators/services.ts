@@ -2,7 +2,7 @@
 import { baseName } from "../../shared/path";
 import { at, recordsIn } from "../../shared/record";
 import { condition, numberAt, textAt, type Custom } from "../kit/operands";
-import type { Grown } from "../kit/operator";
+import type { ManagedKind } from "../kit/operator";
 import { AMQP_PORT } from "../rabbitmq/tools";
 
 const KAFKA = "quay.io/strimzi/kafka:0.49.1-kafka-4.1.1";
@@ -12,15 +12,17 @@ const page = (
   kind: string,
   suffix: string,
   [name, image, port]: readonly [string, string, number],
-): Grown => ({
+): ManagedKind => ({
   image: operator,
   kind,
-  makes(custom) {
+  desired(custom) {
     const labels = { app: custom.metadata.name, "app.kubernetes.io/managed-by": baseName(operator) };
     const whole = `${custom.metadata.name}${suffix}`;
     return {
-      crews: [{ kind: "Deployment", name: whole, replicas: 1, labels, members: [[name, image, port]] }],
-      doors: [[`${custom.metadata.name}-${name === "jaeger" ? "query" : "service"}`, port, labels]],
+      workloads: [
+        { kind: "Deployment", name: whole, replicas: 1, labels, containers: [[name, image, port]] },
+      ],
+      services: [[`${custom.metadata.name}-${name === "jaeger" ? "query" : "service"}`, port, labels]],
     };
   },
 });
@@ -35,7 +37,7 @@ function firstId(custom: Custom, all: readonly Custom[]): number {
 
 const clusterOf = ({ metadata }: Custom): string => metadata.labels?.["strimzi.io/cluster"] ?? "";
 
-export const OTHER_OPERATORS: readonly Grown[] = [
+export const OTHER_OPERATORS: readonly ManagedKind[] = [
   page("jaegertracing/jaeger-operator", "jaegertracing.io/v1 Jaeger jaegers", "", [
     "jaeger",
     "jaegertracing/all-in-one:1.76.0",
@@ -47,15 +49,15 @@ export const OTHER_OPERATORS: readonly Grown[] = [
     "-deployment",
     ["grafana", "docker.io/grafana/grafana:12.3.0", 3000],
   ),
-  ...["v1", "v1beta2"].flatMap((version): Grown[] => [
+  ...["v1", "v1beta2"].flatMap((version): ManagedKind[] => [
     {
       image: "quay.io/strimzi/operator",
       kind: `kafka.strimzi.io/${version} KafkaNodePool kafkanodepools`,
-      makes(custom, all) {
+      desired(custom, all) {
         const cluster = clusterOf(custom);
         const [disk = at(custom.spec, "storage")] = recordsIn(at(custom.spec, "storage.volumes"));
         return {
-          crews: [
+          workloads: [
             {
               kind: "Pod",
               name: `${cluster}-${custom.metadata.name}`,
@@ -66,7 +68,7 @@ export const OTHER_OPERATORS: readonly Grown[] = [
                 "strimzi.io/name": `${cluster}-kafka`,
                 "strimzi.io/kind": "Kafka",
               },
-              members: [["kafka", KAFKA, 9090, 9091, 9092, 9093]],
+              containers: [["kafka", KAFKA, 9090, 9091, 9092, 9093]],
               resources: at(custom.spec, "resources"),
               disk:
                 at(disk, "type") === "persistent-claim" ? ["data-0", textAt(disk, "size", "1Gi")] : undefined,
@@ -78,25 +80,25 @@ export const OTHER_OPERATORS: readonly Grown[] = [
     {
       image: "quay.io/strimzi/operator",
       kind: `kafka.strimzi.io/${version} Kafka kafkas`,
-      makes(custom) {
+      desired(custom) {
         const { name } = custom.metadata;
         const brokers = { "strimzi.io/cluster": name, "strimzi.io/name": `${name}-kafka` };
         const labels = { "strimzi.io/cluster": name, "strimzi.io/name": `${name}-entity-operator` };
         const operator = "quay.io/strimzi/operator:0.49.1";
         return {
-          crews: [
+          workloads: [
             {
               kind: "Deployment",
               name: labels["strimzi.io/name"],
               replicas: at(custom.spec, "entityOperator") === undefined ? 0 : 1,
               labels,
-              members: [
+              containers: [
                 ["topic-operator", operator],
                 ["user-operator", operator],
               ],
             },
           ],
-          doors: [
+          services: [
             [`${name}-kafka-bootstrap`, 9092, brokers],
             [`${name}-kafka-brokers`, 9092, brokers, "headless"],
           ],
@@ -108,17 +110,17 @@ export const OTHER_OPERATORS: readonly Grown[] = [
   {
     image: "rabbitmqoperator/cluster-operator quay.io/rabbitmqoperator/cluster-operator",
     kind: "rabbitmq.com/v1beta1 RabbitmqCluster rabbitmqclusters",
-    makes(custom) {
+    desired(custom) {
       const { name } = custom.metadata;
       const labels = { "app.kubernetes.io/name": name, "app.kubernetes.io/component": "rabbitmq" };
       return {
-        crews: [
+        workloads: [
           {
             kind: "StatefulSet",
             name: `${name}-server`,
             replicas: numberAt(custom.spec, "replicas", 1),
             labels,
-            members: [
+            containers: [
               [
                 "rabbitmq",
                 textAt(custom.spec, "image", "rabbitmq:4.1.3-management"),
@@ -131,7 +133,7 @@ export const OTHER_OPERATORS: readonly Grown[] = [
             disk: ["persistence", textAt(custom.spec, "persistence.storage", "10Gi")],
           },
         ],
-        doors: [
+        services: [
           [`${name}-nodes`, 4369, labels, "headless"],
           [name, AMQP_PORT, labels],
         ],
@@ -154,23 +156,23 @@ export const OTHER_OPERATORS: readonly Grown[] = [
   {
     image: "docker.elastic.co/eck/eck-operator",
     kind: "elasticsearch.k8s.elastic.co/v1 Elasticsearch elasticsearches",
-    makes(custom) {
+    desired(custom) {
       const { name } = custom.metadata;
       const cluster = { "elasticsearch.k8s.elastic.co/cluster-name": name };
       const image = `docker.elastic.co/elasticsearch/elasticsearch:${textAt(custom.spec, "version", "9.2.2")}`;
       return {
-        crews: recordsIn(at(custom.spec, "nodeSets")).map((set) => {
+        workloads: recordsIn(at(custom.spec, "nodeSets")).map((set) => {
           const whole = `${name}-es-${textAt(set, "name", "default")}`;
           return {
             kind: "StatefulSet",
             name: whole,
             replicas: numberAt(set, "count", 1),
             labels: { ...cluster, "elasticsearch.k8s.elastic.co/statefulset-name": whole },
-            members: [["elasticsearch", textAt(custom.spec, "image", image), 9200, 9300]],
+            containers: [["elasticsearch", textAt(custom.spec, "image", image), 9200, 9300]],
             disk: ["elasticsearch-data", "1Gi"],
           };
         }),
-        doors: [
+        services: [
           [`${name}-es-http`, 9200, cluster],
           [`${name}-es-transport`, 9300, cluster, "headless"],
         ],
@@ -187,16 +189,16 @@ export const OTHER_OPERATORS: readonly Grown[] = [
   {
     image: "docker.elastic.co/eck/eck-operator",
     kind: "kibana.k8s.elastic.co/v1 Kibana kibanas",
-    makes(custom) {
+    desired(custom) {
       const { name } = custom.metadata;
       const labels = { "common.k8s.elastic.co/type": "kibana", "kibana.k8s.elastic.co/name": name };
       const image = `docker.elastic.co/kibana/kibana:${textAt(custom.spec, "version", "9.2.2")}`;
       const replicas = numberAt(custom.spec, "count", 0);
       return {
-        crews: [
-          { kind: "Deployment", name: `${name}-kb`, replicas, labels, members: [["kibana", image, 5601]] },
+        workloads: [
+          { kind: "Deployment", name: `${name}-kb`, replicas, labels, containers: [["kibana", image, 5601]] },
         ],
-        doors: [[`${name}-kb-http`, 5601, labels]],
+        services: [[`${name}-kb-http`, 5601, labels]],
       };
     },
     status: (custom, ready, wanted) => ({
@@ -209,16 +211,22 @@ export const OTHER_OPERATORS: readonly Grown[] = [
   {
     image: "quay.io/keycloak/keycloak-operator",
     kind: "k8s.keycloak.org/v2alpha1 Keycloak keycloaks",
-    makes(custom) {
+    desired(custom) {
       const { name } = custom.metadata;
       const labels = { app: "keycloak", "app.kubernetes.io/instance": name };
       const image = textAt(custom.spec, "image", "quay.io/keycloak/keycloak:26.4.7");
       const replicas = numberAt(custom.spec, "instances", 1);
       return {
-        crews: [
-          { kind: "StatefulSet", name, replicas, labels, members: [["keycloak", image, 8443, 8080, 9000]] },
+        workloads: [
+          {
+            kind: "StatefulSet",
+            name,
+            replicas,
+            labels,
+            containers: [["keycloak", image, 8443, 8080, 9000]],
+          },
         ],
-        doors: [[`${name}-service`, 8443, labels]],
+        services: [[`${name}-service`, 8443, labels]],
         secrets: [[`${name}-initial-admin`, "password", { username: "temp-admin" }]],
       };
     },

@@ -2,7 +2,7 @@
 import { at, isRecord, listIn, recordsIn, textsIn } from "../../shared/record";
 import { remembered } from "../../shared/remembered";
 import { compileLabelSelector, decodeBase64, encodeBase64, readYaml, SelectorError } from "../kit/api";
-import { textAt, type Custom, type Made, type Read } from "../kit/operands";
+import { textAt, type Custom, type DesiredState, type Read } from "../kit/operands";
 import { labelName, readConfig } from "./config";
 import { readRules } from "./rules";
 import { Refusal } from "./store";
@@ -182,14 +182,14 @@ const faultOf = remembered(200, (text: string): string => {
 });
 
 /** The Secret with its configuration, and the ConfigMap with its rules. What is wrong is left out. */
-export function filesOf(custom: Custom, read: Read): Made {
+export function filesOf(custom: Custom, read: Read): DesiredState {
   const { spec, metadata } = custom;
   const interval = textAt(spec, "scrapeInterval", "30s");
-  const complaints: string[] = [];
+  const warnings: string[] = [];
   const isRight = ({ kind, metadata: { namespace, name } }: Custom, file: object): boolean => {
     const fault = faultOf(JSON.stringify(file));
     if (fault !== "")
-      complaints.push(
+      warnings.push(
         `level=warn msg="skipping object" ${kind}=${namespace}/${name} error=${JSON.stringify(fault)}`,
       );
     return fault === "";
@@ -223,7 +223,7 @@ export function filesOf(custom: Custom, read: Read): Made {
     ["v1", "Secret", `prometheus-${metadata.name}`, { data }],
     ["v1", "ConfigMap", `prometheus-${metadata.name}-rulefiles-0`, { data: Object.fromEntries(rules) }],
   ] as const;
-  return { others, complaints };
+  return { others, warnings };
 }
 
 /** The containers and volumes of its pods. */

@@ -4,7 +4,7 @@ import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { condition, numberAt, textAt } from "../kit/operands";
-import { operatorOf, type Grown } from "../kit/operator";
+import { operatorOf, type ManagedKind } from "../kit/operator";
 import { keepKubelets } from "./kubelets";
 import { filesOf, kindsFor, podOf } from "./monitors";
 
@@ -12,11 +12,11 @@ const IMAGE = "quay.io/prometheus-operator/prometheus-operator";
 const RELOADER = "quay.io/prometheus-operator/prometheus-config-reloader:v0.93.1";
 
 /** Prometheus and Alertmanager are kept alike; the first has a configuration. */
-const monitoring = (kind: string, name: string, port: number): Grown => ({
+const monitoring = (kind: string, name: string, port: number): ManagedKind => ({
   image: IMAGE,
   kind: `monitoring.coreos.com/v1 ${kind} ${name}${name.endsWith("s") ? "es" : "s"}`,
   ...(kind === "Prometheus" && { reads: kindsFor }),
-  makes(custom, _all, read) {
+  desired(custom, _all, read) {
     const image = textAt(custom.spec, "image", `quay.io/prometheus/${name}`);
     const labels = {
       "app.kubernetes.io/name": name,
@@ -25,13 +25,13 @@ const monitoring = (kind: string, name: string, port: number): Grown => ({
       [name]: custom.metadata.name,
     };
     return {
-      crews: [
+      workloads: [
         {
           kind: "StatefulSet",
           name: `${name}-${custom.metadata.name}`,
           replicas: numberAt(custom.spec, "replicas", 1),
           labels,
-          members: [
+          containers: [
             [name, image, port],
             ["config-reloader", RELOADER],
           ],
@@ -41,7 +41,7 @@ const monitoring = (kind: string, name: string, port: number): Grown => ({
         },
       ],
       ...(kind === "Prometheus" && filesOf(custom, read)),
-      doors: [[`${name}-operated`, port, { "app.kubernetes.io/name": name }, "headless"]],
+      services: [[`${name}-operated`, port, { "app.kubernetes.io/name": name }, "headless"]],
     };
   },
   status: (_custom, ready, wanted) => ({
@@ -54,13 +54,13 @@ const monitoring = (kind: string, name: string, port: number): Grown => ({
   }),
 });
 
-export const MONITORING_KINDS: readonly Grown[] = [
+export const MONITORING_KINDS: readonly ManagedKind[] = [
   monitoring("Prometheus", "prometheus", 9090),
   monitoring("Alertmanager", "alertmanager", 9093),
 ];
 
-export const OPERATOR: Entry = controllerImage(IMAGE, function* run(client, call) {
+export const OPERATOR: Entry = controllerImage(IMAGE, (client, call) => {
   const place = flagOf(call.words, "kubelet-service");
   if (place !== undefined) call.process.spawn("kubelets", keepKubelets(client, place));
-  yield* operatorOf(MONITORING_KINDS)(client, call);
+  operatorOf(MONITORING_KINDS)(client, call);
 });

@@ -2,20 +2,22 @@
 import { at, isRecord, textIn } from "../../shared/record";
 import { plain } from "../kit/answers";
 import {
-  controllerRef,
   decodeBase64,
   encodeBase64,
   isControlledBy,
   issue,
   makeAuthority,
   secrets,
+  type ApiObject,
 } from "../kit/api";
 import { EventRecorder, objectRef, type RestClient } from "../kit/client";
-import { definitionOf, follow } from "../kit/custom-kinds";
+import { definitionOf } from "../kit/custom-kinds";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
+import { getObject, isUpToDate, ownedBy, patchStatus } from "../kit/objects";
 import type { Custom } from "../kit/operands";
 import { podClient } from "../kit/pod-client";
+import { reconcile } from "../kit/reconcile";
 import { MIB, type Executable } from "../kit/runtime";
 import { standIn, standInThat, UNKNOWN } from "../kit/stand-in";
 import { SEALED, unseal } from "./sealed";
@@ -39,7 +41,12 @@ function* keysIn(client: RestClient, namespace: string, seed: string): Task<read
 }
 
 /** @returns why there is no Secret of it */
-function* open(client: RestClient, sealed: Custom, keys: readonly string[]): Task<string | undefined> {
+function* open(
+  client: RestClient,
+  sealed: Custom,
+  keys: readonly string[],
+  known?: ApiObject,
+): Task<string | undefined> {
   const { namespace, name } = sealed.metadata;
   const given = at(sealed.spec, "encryptedData");
   const values = Object.keys(isRecord(given) ? given : {}).map((key) => [
@@ -48,18 +55,15 @@ function* open(client: RestClient, sealed: Custom, keys: readonly string[]): Tas
   ]);
   const shut = values.filter(([, value]) => value === undefined).map(([key]) => key);
   if (shut.length > 0) return `no key could decrypt secret (${shut.join(", ")})`;
-  const known = yield* client.get(secrets, namespace, name, { quiet: true });
-  if (known.ok && !isControlledBy(known.value, sealed))
+  if (known !== undefined && !isControlledBy(known, sealed))
     return `failed update: Resource "${name}" already exists and is not managed by SealedSecret`;
   const [labels, annotations] = ["labels", "annotations"].map((field) =>
     at(sealed.spec, `template.metadata.${field}`),
   );
-  const metadata = { name, namespace, labels, annotations, ownerReferences: [controllerRef(sealed)] };
+  const owned = ownedBy(sealed, secrets, { name }, { type: at(sealed.spec, "template.type") });
   const body = {
-    apiVersion: "v1",
-    kind: "Secret",
-    metadata,
-    type: at(sealed.spec, "template.type"),
+    ...owned,
+    metadata: { ...owned.metadata, labels, annotations },
     data: Object.fromEntries(values),
   };
   const written = yield* client.patch(secrets, namespace, name, {
@@ -70,30 +74,17 @@ function* open(client: RestClient, sealed: Custom, keys: readonly string[]): Tas
   return written.ok ? undefined : (written.error.message ?? "");
 }
 
-function* tend(client: RestClient, keys: readonly string[]): Task {
-  const recorder = new EventRecorder(client, "sealed-secrets");
-  const [all, made] = [follow(client, KIND), follow(client, secrets)];
-  const seen = new Map<string, number | undefined>();
-  made.addHandler({ onDelete: ({ metadata }) => void seen.delete(metadata.ownerReferences?.[0]?.uid ?? "") });
-  for (; ; yield SECOND)
-    for (const sealed of all.list()) {
-      const { namespace, name, uid, generation } = sealed.metadata;
-      if (seen.get(uid) === generation) continue;
-      seen.set(uid, generation);
-      const problem = yield* open(client, sealed, keys);
-      if (problem === undefined)
-        recorder.event(objectRef(sealed), "Normal", "Unsealed", "SealedSecret unsealed successfully");
-      else recorder.event(objectRef(sealed), "Warning", "ErrUnsealFailed", `Failed to unseal: ${problem}`);
-      const conditions = [
-        {
-          type: "Synced",
-          status: problem === undefined ? "True" : "False",
-          ...(problem && { message: problem }),
-        },
-      ];
-      const body = { status: { conditions, observedGeneration: generation } };
-      yield* client.patch(KIND, namespace, name, { type: "merge", body, subresource: "status" });
-    }
+function* sync(client: RestClient, recorder: EventRecorder, sealed: Custom, keys: readonly string[]): Task {
+  const { namespace, name, generation } = sealed.metadata;
+  const known = yield* getObject(client, secrets, namespace, name);
+  const synced = { conditions: [{ type: "Synced", status: "True" }], observedGeneration: generation };
+  if (known !== undefined && isUpToDate(sealed, { status: synced })) return;
+  const problem = yield* open(client, sealed, keys, known);
+  if (problem === undefined)
+    recorder.event(objectRef(sealed), "Normal", "Unsealed", "SealedSecret unsealed successfully");
+  else recorder.event(objectRef(sealed), "Warning", "ErrUnsealFailed", `Failed to unseal: ${problem}`);
+  const failed = { ...synced, conditions: [{ type: "Synced", status: "False", message: problem }] };
+  yield* patchStatus(client, KIND, sealed, problem === undefined ? synced : failed);
 }
 
 const controller: Executable = function* (call) {
@@ -101,7 +92,12 @@ const controller: Executable = function* (call) {
   const client = isMain ? podClient(call, "controller") : undefined;
   if (client === undefined) return yield* standIn(call);
   const keys = yield* keysIn(client, sandbox.namespace, sandbox.podUid);
-  call.process.spawn("unseal", tend(client, keys));
+  const recorder = new EventRecorder(client, "sealed-secrets");
+  reconcile(client, call, {
+    for: KIND,
+    owns: [secrets],
+    reconcile: (one) => sync(client, recorder, one, keys),
+  });
   return yield* standInThat(call, ({ path }) =>
     plain(path === "/v1/cert.pem" ? (keys.at(-1) ?? "") : "ok\n"),
   );

@@ -1,0 +1,19 @@
+/** Parameters of templates, as workflows and pipelines have them. */
+import { own } from "../../shared/own";
+import { isRecord, recordsIn, textIn } from "../../shared/record";
+import { goText } from "./api";
+
+export type Values = Readonly<Record<string, string>>;
+
+/** One field of each parameter in a list, by its name. */
+export const valuesOf = (parameters: unknown, field = "value"): Values =>
+  Object.fromEntries(recordsIn(parameters).map((one) => [textIn(one, "name"), goText(one[field] ?? "")]));
+
+/** Puts values wherever a pattern stands, whose group is a parameter's name. */
+export function substitute(part: unknown, pattern: RegExp, values: Values): unknown {
+  if (typeof part === "string")
+    return part.replaceAll(pattern, (whole, name: string) => own(values, name) ?? whole);
+  const within = (one: unknown): unknown => substitute(one, pattern, values);
+  if (Array.isArray(part)) return part.map(within);
+  return isRecord(part) ? Object.fromEntries(Object.entries(part).map(([k, v]) => [k, within(v)])) : part;
+}
