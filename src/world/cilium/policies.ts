@@ -90,21 +90,21 @@ function peersOf(rule: Given, word: string, home: string | undefined, world: Wor
 }
 
 function rulesOf(rule: Given, allows: boolean, peers: Addresses[] | undefined, world: World): PluginRule[] {
-  const doors = recordsIn(rule["toPorts"]);
+  const toPorts = recordsIn(rule["toPorts"]);
   if ("icmps" in rule) {
     const types = recordsIn(rule["icmps"]).flatMap(({ fields }) => recordsIn(fields).map(({ type }) => type));
     const isPing = types.some((type) => type === 8 || type === "EchoRequest");
     return isPing ? [{ allows, peers, ports: [[ECHO_PORT, ECHO_PORT]] }] : [];
   }
   // An empty rule allows nothing: it is there to isolate.
-  if (doors.length === 0) return peers === undefined ? [] : [{ allows, peers }];
-  return doors.flatMap((door) => {
-    const requests = recordsIn(at(door, "rules.http"));
+  if (toPorts.length === 0) return peers === undefined ? [] : [{ allows, peers }];
+  return toPorts.flatMap((portRule) => {
+    const requests = recordsIn(at(portRule, "rules.http"));
     const http = requests.map((one) => ({
       method: textIn(one, "method") || ".*",
       path: textIn(one, "path") || ".*",
     }));
-    return recordsIn(door["ports"]).map(({ port = "0", endPort = port, protocol = "ANY" }) => ({
+    return recordsIn(portRule["ports"]).map(({ port = "0", endPort = port, protocol = "ANY" }) => ({
       allows,
       peers,
       protocol: protocol === "ANY" ? undefined : String(protocol),

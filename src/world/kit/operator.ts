@@ -9,7 +9,7 @@ import {
   type ApiObject,
   type ResourceDefinition,
 } from "./api";
-import { isNotFound, type RestClient } from "./client";
+import { isAlreadyExists, isNotFound, type RestClient } from "./client";
 import { definitionOf } from "./custom-kinds";
 import { SECOND, type Micros, type Task } from "./kernel";
 import { listPermitted, orRetry, patchStatus } from "./objects";
@@ -109,7 +109,8 @@ export class Operator {
     const patch = this.#isNew(key, object) && patchFor(object, follows);
     if (!known.ok) {
       const created = yield* this.#client.create(def, namespace, object);
-      if (!created.ok) this.#call.err(`Reconciler error: ${created.error.message}\n`);
+      if (!created.ok && !isAlreadyExists(created.error))
+        this.#call.err(`Reconciler error: ${created.error.message}\n`);
       return 0;
     }
     if (patch && !(yield* this.#client.patch(def, namespace, name, patch)).ok) this.#written.delete(key);

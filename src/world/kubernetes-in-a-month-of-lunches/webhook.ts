@@ -17,9 +17,9 @@ function answer(asked: Asked): Answer {
     const isGood = at(review.object, "spec.automountServiceAccountToken") === false;
     return answerTo(review, isGood ? {} : { refused: { message: MESSAGE, reason: MESSAGE, code: 400 } });
   }
-  const isSaid = at(review.object, "spec.securityContext.runAsNonRoot") !== undefined;
+  const isSet = at(review.object, "spec.securityContext.runAsNonRoot") !== undefined;
   const change = { op: "add", path: "/spec/securityContext/runAsNonRoot", value: true } as const;
-  return answerTo(review, { changes: isSaid ? [] : [change] });
+  return answerTo(review, { changes: isSet ? [] : [change] });
 }
 
 const node: Executable = function* (call) {

@@ -82,15 +82,15 @@ function ofData(store: Store, method: string, path: readonly string[], sent: unk
 
 export function answer(store: Store, { method = "GET", path = "/", body = "" }: Partial<ApiRequest>): Said {
   const [version = "", what = "", ...rest] = path.replace(/\?.*/s, "").match(/[^/]+/g) ?? [];
-  const [door, text] = [`${version}/${what}`, textOrJson(body)];
-  if (door === "health/" || (door === "/" && method === "GET")) return [200, {}];
-  if (door === "v1/policies") return ofPolicies(store, method, rest.join("/"), text);
-  if ((door !== "v1/data" && door !== "/") || rest.length > DEEPEST) return [404, "404 page not found\n"];
+  const [route, text] = [`${version}/${what}`, textOrJson(body)];
+  if (route === "health/" || (route === "/" && method === "GET")) return [200, {}];
+  if (route === "v1/policies") return ofPolicies(store, method, rest.join("/"), text);
+  if ((route !== "v1/data" && route !== "/") || rest.length > DEEPEST) return [404, "404 page not found\n"];
   const sent = readJson(text);
   if (sent === undefined ? text !== "" || method === "PUT" : isTooLarge(sent))
     return [400, { code: "invalid_parameter", message: "body contains malformed input document" }];
   try {
-    if (door === "v1/data") return ofData(store, method, rest, sent);
+    if (route === "v1/data") return ofData(store, method, rest, sent);
     // For webhooks: what is sent is the input, and the document is the answer.
     const main = documentAt(store, ["system", "main"], sent);
     const message = "document missing or undefined: data.system.main";

@@ -31,12 +31,11 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "ghcr.io/cloudnative-pg/cloudnative-pg",
     kind: "postgresql.cnpg.io/v1 Cluster clusters",
-    desired(custom) {
-      const name = nameOf(custom);
+    desired({ metadata: { name }, spec }) {
       const cluster = { "cnpg.io/cluster": name };
       const role = (text: string): Labels => ({ "cnpg.io/instanceRole": text, role: text });
-      const replicas = numberAt(custom.spec, "instances", 1);
-      const image = textAt(custom.spec, "imageName", "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie");
+      const replicas = numberAt(spec, "instances", 1);
+      const image = textAt(spec, "imageName", "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie");
       return {
         workloads: [
           {
@@ -47,8 +46,8 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
             labels: { ...cluster, "cnpg.io/podRole": "instance" },
             roles: [role("primary"), role("replica")],
             containers: [["postgres", image, 5432, 9187, 8000]],
-            resources: at(custom.spec, "resources"),
-            disk: ["pgdata", textAt(custom.spec, "storage.size", "1Gi")],
+            resources: at(spec, "resources"),
+            disk: ["pgdata", textAt(spec, "storage.size", "1Gi")],
           },
         ],
         services: [
@@ -72,8 +71,7 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "ghcr.io/zalando/postgres-operator registry.opensource.zalan.do/acid/postgres-operator",
     kind: "acid.zalan.do/v1 postgresql postgresqls",
-    desired(custom) {
-      const name = nameOf(custom);
+    desired({ metadata: { name }, spec }) {
       const labels = { application: "spilo", "cluster-name": name };
       const first = { ...labels, "statefulset.kubernetes.io/pod-name": `${name}-0` };
       return {
@@ -81,13 +79,13 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
           {
             kind: "StatefulSet",
             name,
-            replicas: numberAt(custom.spec, "numberOfInstances", 1),
+            replicas: numberAt(spec, "numberOfInstances", 1),
             labels,
             containers: [
-              ["postgres", textAt(custom.spec, "dockerImage", "ghcr.io/zalando/spilo-18:4.1-p1"), 8008, 5432],
+              ["postgres", textAt(spec, "dockerImage", "ghcr.io/zalando/spilo-18:4.1-p1"), 8008, 5432],
             ],
-            resources: at(custom.spec, "resources"),
-            disk: ["pgdata", textAt(custom.spec, "volume.size", "1Gi")],
+            resources: at(spec, "resources"),
+            disk: ["pgdata", textAt(spec, "volume.size", "1Gi")],
           },
         ],
         services: [
@@ -108,10 +106,9 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "container-registry.oracle.com/mysql/community-operator mysql/mysql-operator",
     kind: "mysql.oracle.com/v2 InnoDBCluster innodbclusters",
-    desired(custom) {
-      const name = nameOf(custom);
+    desired({ metadata: { name }, spec }) {
       const instance = { "mysql.oracle.com/cluster": name };
-      const version = textAt(custom.spec, "version", "9.5.0");
+      const version = textAt(spec, "version", "9.5.0");
       const from = "container-registry.oracle.com/mysql/community";
       const labels = { ...instance, component: "mysqld" };
       const router = { ...instance, component: "mysqlrouter" };
@@ -120,18 +117,18 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
           {
             kind: "StatefulSet",
             name,
-            replicas: numberAt(custom.spec, "instances", 1),
+            replicas: numberAt(spec, "instances", 1),
             labels,
             containers: [
               ["sidecar", `${from}-operator:${version}-2.2.6`],
               ["mysql", `${from}-server:${version}`, 3306, 33_060, 33_061],
             ],
-            disk: ["datadir", sizeAt(custom.spec, "datadirVolumeClaimTemplate")],
+            disk: ["datadir", sizeAt(spec, "datadirVolumeClaimTemplate")],
           },
           {
             kind: "Deployment",
             name: `${name}-router`,
-            replicas: numberAt(custom.spec, "router.instances", 0),
+            replicas: numberAt(spec, "router.instances", 0),
             labels: router,
             containers: [["router", `${from}-router:${version}`, 6446, 6447, 8443]],
           },
@@ -175,24 +172,23 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "percona/percona-xtradb-cluster-operator perconalab/percona-xtradb-cluster-operator",
     kind: "pxc.percona.com/v1 PerconaXtraDBCluster perconaxtradbclusters",
-    desired(custom) {
-      const name = nameOf(custom);
+    desired({ metadata: { name }, spec }) {
       const workloads = ["pxc", "haproxy", "proxysql"]
-        .filter((part) => part === "pxc" || at(custom.spec, `${part}.enabled`) === true)
+        .filter((part) => part === "pxc" || at(spec, `${part}.enabled`) === true)
         .map((part): Workload => {
           const labels = { "app.kubernetes.io/instance": name, "app.kubernetes.io/component": part };
-          const image = textAt(custom.spec, `${part}.image`, `percona/${part}:latest`);
+          const image = textAt(spec, `${part}.image`, `percona/${part}:latest`);
           return {
             kind: "StatefulSet",
             name: `${name}-${part}`,
-            replicas: numberAt(custom.spec, `${part}.size`, 3),
+            replicas: numberAt(spec, `${part}.size`, 3),
             labels,
             containers: [[part, image, 3306]],
-            resources: at(custom.spec, `${part}.resources`),
+            resources: at(spec, `${part}.resources`),
             disk:
               part === "haproxy"
                 ? undefined
-                : ["datadir", sizeAt(custom.spec, `${part}.volumeSpec.persistentVolumeClaim`)],
+                : ["datadir", sizeAt(spec, `${part}.volumeSpec.persistentVolumeClaim`)],
           };
         });
       return { workloads, services: workloads.map((workload) => [workload.name, 3306, workload.labels]) };
@@ -207,15 +203,15 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "quay.io/mongodb/mongodb-kubernetes-operator quay.io/mongodb/mongodb-kubernetes",
     kind: "mongodbcommunity.mongodb.com/v1 MongoDBCommunity mongodbcommunity",
-    desired(custom) {
-      const labels = { app: `${nameOf(custom)}-svc` };
-      const version = textAt(custom.spec, "version", "8.0.0");
+    desired({ metadata: { name }, spec }) {
+      const labels = { app: `${name}-svc` };
+      const version = textAt(spec, "version", "8.0.0");
       return {
         workloads: [
           {
             kind: "StatefulSet",
-            name: nameOf(custom),
-            replicas: numberAt(custom.spec, "members", 3),
+            name,
+            replicas: numberAt(spec, "members", 3),
             labels,
             containers: [
               ["mongod", `docker.io/mongodb/mongodb-community-server:${version}-ubi8`, 27_017],
@@ -238,27 +234,20 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "cockroachdb/cockroach-operator",
     kind: "crdb.cockroachlabs.com/v1alpha1 CrdbCluster crdbclusters",
-    desired(custom) {
-      const name = nameOf(custom);
+    desired({ metadata: { name }, spec }) {
       const labels = { "app.kubernetes.io/name": "cockroachdb", "app.kubernetes.io/instance": name };
       return {
         workloads: [
           {
             kind: "StatefulSet",
             name,
-            replicas: numberAt(custom.spec, "nodes", 3),
+            replicas: numberAt(spec, "nodes", 3),
             labels,
             containers: [
-              [
-                "db",
-                textAt(custom.spec, "image.name", "cockroachdb/cockroach:v25.4.1"),
-                26_258,
-                8080,
-                26_257,
-              ],
+              ["db", textAt(spec, "image.name", "cockroachdb/cockroach:v25.4.1"), 26_258, 8080, 26_257],
             ],
-            resources: at(custom.spec, "resources"),
-            disk: ["datadir", sizeAt(custom.spec, "dataStore.pvc.spec")],
+            resources: at(spec, "resources"),
+            disk: ["datadir", sizeAt(spec, "dataStore.pvc.spec")],
           },
         ],
         services: [
@@ -272,26 +261,22 @@ export const DATABASE_OPERATORS: readonly ManagedKind[] = [
   {
     image: "quay.io/opstree/redis-operator ghcr.io/ot-container-kit/redis-operator/redis-operator",
     kind: "redis.redis.opstreelabs.in/v1beta2 Redis redis",
-    desired(custom) {
-      const labels = { app: nameOf(custom), redis_setup_type: "standalone", role: "standalone" };
+    desired({ metadata: { name }, spec }) {
+      const labels = { app: name, redis_setup_type: "standalone", role: "standalone" };
       return {
         workloads: [
           {
             kind: "StatefulSet",
-            name: nameOf(custom),
+            name,
             replicas: 1,
             labels,
             containers: [
-              [
-                nameOf(custom),
-                textAt(custom.spec, "kubernetesConfig.image", "quay.io/opstree/redis:v7.0.15"),
-                6379,
-              ],
+              [name, textAt(spec, "kubernetesConfig.image", "quay.io/opstree/redis:v7.0.15"), 6379],
             ],
-            disk: [nameOf(custom), sizeAt(custom.spec, "storage.volumeClaimTemplate.spec")],
+            disk: [name, sizeAt(spec, "storage.volumeClaimTemplate.spec")],
           },
         ],
-        services: [[nameOf(custom), 6379, labels]],
+        services: [[name, 6379, labels]],
       };
     },
   },

@@ -80,8 +80,7 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
     {
       image: "quay.io/strimzi/operator",
       kind: `kafka.strimzi.io/${version} Kafka kafkas`,
-      desired(custom) {
-        const { name } = custom.metadata;
+      desired({ metadata: { name }, spec }) {
         const brokers = { "strimzi.io/cluster": name, "strimzi.io/name": `${name}-kafka` };
         const labels = { "strimzi.io/cluster": name, "strimzi.io/name": `${name}-entity-operator` };
         const operator = "quay.io/strimzi/operator:0.49.1";
@@ -90,7 +89,7 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
             {
               kind: "Deployment",
               name: labels["strimzi.io/name"],
-              replicas: at(custom.spec, "entityOperator") === undefined ? 0 : 1,
+              replicas: at(spec, "entityOperator") === undefined ? 0 : 1,
               labels,
               containers: [
                 ["topic-operator", operator],
@@ -110,27 +109,20 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
   {
     image: "rabbitmqoperator/cluster-operator quay.io/rabbitmqoperator/cluster-operator",
     kind: "rabbitmq.com/v1beta1 RabbitmqCluster rabbitmqclusters",
-    desired(custom) {
-      const { name } = custom.metadata;
+    desired({ metadata: { name }, spec }) {
       const labels = { "app.kubernetes.io/name": name, "app.kubernetes.io/component": "rabbitmq" };
       return {
         workloads: [
           {
             kind: "StatefulSet",
             name: `${name}-server`,
-            replicas: numberAt(custom.spec, "replicas", 1),
+            replicas: numberAt(spec, "replicas", 1),
             labels,
             containers: [
-              [
-                "rabbitmq",
-                textAt(custom.spec, "image", "rabbitmq:4.1.3-management"),
-                AMQP_PORT,
-                15_672,
-                15_692,
-              ],
+              ["rabbitmq", textAt(spec, "image", "rabbitmq:4.1.3-management"), AMQP_PORT, 15_672, 15_692],
             ],
-            resources: at(custom.spec, "resources"),
-            disk: ["persistence", textAt(custom.spec, "persistence.storage", "10Gi")],
+            resources: at(spec, "resources"),
+            disk: ["persistence", textAt(spec, "persistence.storage", "10Gi")],
           },
         ],
         services: [
@@ -156,19 +148,18 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
   {
     image: "docker.elastic.co/eck/eck-operator",
     kind: "elasticsearch.k8s.elastic.co/v1 Elasticsearch elasticsearches",
-    desired(custom) {
-      const { name } = custom.metadata;
+    desired({ metadata: { name }, spec }) {
       const cluster = { "elasticsearch.k8s.elastic.co/cluster-name": name };
-      const image = `docker.elastic.co/elasticsearch/elasticsearch:${textAt(custom.spec, "version", "9.2.2")}`;
+      const image = `docker.elastic.co/elasticsearch/elasticsearch:${textAt(spec, "version", "9.2.2")}`;
       return {
-        workloads: recordsIn(at(custom.spec, "nodeSets")).map((set) => {
+        workloads: recordsIn(at(spec, "nodeSets")).map((set) => {
           const whole = `${name}-es-${textAt(set, "name", "default")}`;
           return {
             kind: "StatefulSet",
             name: whole,
             replicas: numberAt(set, "count", 1),
             labels: { ...cluster, "elasticsearch.k8s.elastic.co/statefulset-name": whole },
-            containers: [["elasticsearch", textAt(custom.spec, "image", image), 9200, 9300]],
+            containers: [["elasticsearch", textAt(spec, "image", image), 9200, 9300]],
             disk: ["elasticsearch-data", "1Gi"],
           };
         }),
@@ -189,11 +180,10 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
   {
     image: "docker.elastic.co/eck/eck-operator",
     kind: "kibana.k8s.elastic.co/v1 Kibana kibanas",
-    desired(custom) {
-      const { name } = custom.metadata;
+    desired({ metadata: { name }, spec }) {
       const labels = { "common.k8s.elastic.co/type": "kibana", "kibana.k8s.elastic.co/name": name };
-      const image = `docker.elastic.co/kibana/kibana:${textAt(custom.spec, "version", "9.2.2")}`;
-      const replicas = numberAt(custom.spec, "count", 0);
+      const image = `docker.elastic.co/kibana/kibana:${textAt(spec, "version", "9.2.2")}`;
+      const replicas = numberAt(spec, "count", 0);
       return {
         workloads: [
           { kind: "Deployment", name: `${name}-kb`, replicas, labels, containers: [["kibana", image, 5601]] },
@@ -211,11 +201,10 @@ export const OTHER_OPERATORS: readonly ManagedKind[] = [
   {
     image: "quay.io/keycloak/keycloak-operator",
     kind: "k8s.keycloak.org/v2alpha1 Keycloak keycloaks",
-    desired(custom) {
-      const { name } = custom.metadata;
+    desired({ metadata: { name }, spec }) {
       const labels = { app: "keycloak", "app.kubernetes.io/instance": name };
-      const image = textAt(custom.spec, "image", "quay.io/keycloak/keycloak:26.4.7");
-      const replicas = numberAt(custom.spec, "instances", 1);
+      const image = textAt(spec, "image", "quay.io/keycloak/keycloak:26.4.7");
+      const replicas = numberAt(spec, "instances", 1);
       return {
         workloads: [
           {

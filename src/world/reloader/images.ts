@@ -12,58 +12,53 @@ import {
   type ResourceDefinition,
 } from "../kit/api";
 import type { RestClient } from "../kit/client";
-import { controllerImage } from "../kit/controller-image";
+import { controllerImage, type Controller } from "../kit/controller-image";
 import { follow } from "../kit/custom-kinds";
 import type { Entry } from "../kit/entry";
-import { SECOND, type Task } from "../kit/kernel";
+import type { Task } from "../kit/kernel";
+import { orRetry } from "../kit/objects";
+import { reconcile } from "../kit/reconcile";
 
 const PREFIX = "reloader.stakater.com";
-const INTERVAL = 1 * SECOND;
 const SOURCES = [
   ["configmap", configMaps],
   ["secret", secrets],
 ] as const;
 const WORKLOADS: readonly ResourceDefinition[] = [deployments, statefulSets, daemonSets];
 
-export function* reload(client: RestClient, log: (line: string) => void): Task {
-  const sources = SOURCES.map(([word, def]) => ({ word, informer: follow(client, def) }));
+const reload: Controller = (client, call) => {
   const workloads = WORKLOADS.map((def) => follow(client, def));
   const known = new Map<string, string>();
-  for (;;) {
-    for (const { word, informer } of sources)
-      for (const source of informer.list()) {
-        const hash = longHash(JSON.stringify([at(source, "data"), at(source, "binaryData")]), 5);
-        const key = `${word}/${objectKey(source)}`;
-        const before = known.get(key);
-        known.set(key, hash);
-        if (before === undefined || before === hash) continue;
-        for (const all of workloads)
-          for (const workload of all.list()) {
-            if (!uses(workload, word, source)) continue;
-            const { namespace, name = "" } = workload.metadata;
-            const what = `'${source.metadata.name}' of type '${word.toUpperCase()}' in namespace '${namespace}'`;
-            log(`Changes detected in ${what}; updated '${name}' of type '${all.def.kind}'`);
-            yield* roll(client, all.def, workload, word, source, hash);
-          }
-      }
-    yield INTERVAL;
+  function* sync(word: string, source: ApiObject): Task {
+    const hash = longHash(JSON.stringify([at(source, "data"), at(source, "binaryData")]), 5);
+    const key = `${word}/${objectKey(source)}`;
+    const { namespace, name = "" } = source.metadata;
+    const variable = `STAKATER_${name.replaceAll(/[^a-z0-9]+/g, "_")}_${word}`.toUpperCase();
+    const what = `'${name}' of type '${word.toUpperCase()}' in namespace '${namespace}'`;
+    if (known.has(key) && known.get(key) !== hash)
+      for (const all of workloads)
+        for (const workload of all.list().filter((one) => uses(one, word, source))) {
+          yield* roll(client, all.def, workload, [{ name: variable, value: hash }]);
+          call.out(
+            `Changes detected in ${what}; updated '${workload.metadata.name}' of type '${all.def.kind}'\n`,
+          );
+        }
+    known.set(key, hash);
   }
-}
+  for (const [word, def] of SOURCES)
+    reconcile<ApiObject>(client, call, { for: def, reconcile: (source) => sync(word, source) });
+};
 
 /** By its annotations a workload says whether it goes by all that it uses, or by some that it names. */
-function uses(
-  { metadata, spec }: ApiObject & { readonly spec?: unknown },
-  word: string,
-  source: ApiObject,
-): boolean {
+function uses(workload: ApiObject, word: string, source: ApiObject): boolean {
   const { name = "", namespace } = source.metadata;
-  if (metadata.namespace !== namespace) return false;
-  const annotations = metadata.annotations ?? {};
+  if (workload.metadata.namespace !== namespace) return false;
+  const annotations = workload.metadata.annotations ?? {};
   const named = annotations[`${word}.${PREFIX}/reload`]?.split(",").map((one) => one.trim());
   if (named?.includes(name) === true) return true;
   if (annotations[`${PREFIX}/auto`] !== "true" && annotations[`${word}.${PREFIX}/auto`] !== "true")
     return false;
-  const pod = at(spec, "template.spec");
+  const pod = at(workload, "spec.template.spec");
   const containers = [...recordsIn(at(pod, "containers")), ...recordsIn(at(pod, "initContainers"))];
   const [volume, key] =
     word === "secret" ? ["secret.secretName", "secretRef"] : ["configMap.name", "configMapRef"];
@@ -79,24 +74,13 @@ function uses(
 }
 
 /** A variable that says the new content makes another template of it. */
-function* roll(
-  client: RestClient,
-  def: ResourceDefinition,
-  workload: ApiObject & { readonly spec?: unknown },
-  word: string,
-  source: ApiObject,
-  hash: string,
-): Task {
-  const [container] = recordsIn(at(workload.spec, "template.spec.containers"));
-  const called = (source.metadata.name ?? "").toUpperCase().replaceAll(/[^A-Z0-9]+/g, "_");
-  const env = [{ name: `STAKATER_${called}_${word.toUpperCase()}`, value: hash }];
+function* roll(client: RestClient, def: ResourceDefinition, workload: ApiObject, env: object[]): Task {
+  const [container] = recordsIn(at(workload, "spec.template.spec.containers"));
   const spec = { template: { spec: { containers: [{ name: textIn(container, "name"), env }] } } };
   const { namespace, name = "" } = workload.metadata;
-  yield* client.patch(def, namespace, name, { type: "strategic", body: { spec } });
+  orRetry(yield* client.patch(def, namespace, name, { type: "strategic", body: { spec } }));
 }
 
 export const IMAGES: readonly Entry[] = [
-  controllerImage("ghcr.io/stakater/reloader stakater/reloader", (client, { out }) =>
-    reload(client, (line) => out(`${line}\n`)),
-  ),
+  controllerImage("ghcr.io/stakater/reloader stakater/reloader", reload),
 ];
