@@ -137,7 +137,7 @@ it.each([
   ["bitnami/sealed-secrets-controller:0.33.1", "bitnami.com/v1alpha1 SealedSecret sealedsecrets"],
   ["ghcr.io/fluxcd/source-controller:v1.7.4", "source.toolkit.fluxcd.io/v1 GitRepository gitrepositories"],
 ])("%s retries a refused status, with a late kind, one namespace and no right to watch", (image, text) => {
-  const ask = terminal();
+  const ask = smallTerminal({ workers: 3 });
   const [api, kind, plural] = text.split(" ");
   const role = (resources: string): string =>
     "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: own}, " +
