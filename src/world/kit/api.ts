@@ -29,7 +29,6 @@ export {
   type RouteRule,
 } from "../../sim/api/gateway-api";
 export { clusterRoles } from "../../sim/api/kinds/cluster-role";
-export { clusterRoleBindings } from "../../sim/api/kinds/cluster-role-binding";
 export { configMaps } from "../../sim/api/kinds/config-map";
 export { customResourceDefinitions } from "../../sim/api/kinds/custom-resource-definition";
 export { daemonSets } from "../../sim/api/kinds/daemon-set";
@@ -37,13 +36,11 @@ export { deployments } from "../../sim/api/kinds/deployment";
 export { resourceSlices } from "../../sim/api/kinds/device";
 export { endpointSlices, serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 export { endpoints } from "../../sim/api/kinds/endpoints";
-export { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 export { ingresses } from "../../sim/api/kinds/ingress";
 export { ingressClasses } from "../../sim/api/kinds/ingress-class";
 export { namespaces } from "../../sim/api/kinds/namespace";
 export { networkPolicies } from "../../sim/api/kinds/network-policy";
 export { nodes } from "../../sim/api/kinds/node";
-export { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 export { pods } from "../../sim/api/kinds/pod";
 export { replicaSets } from "../../sim/api/kinds/replica-set";
 export { secrets } from "../../sim/api/kinds/secret";
