@@ -5,7 +5,10 @@ import { slipIn, type Slip } from "../../lessons/judge/slips";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import type { LiveScene } from "../store/fold";
+import { knownHistory } from "../store/session";
 import { answerOf, forgetAnswers, printedLast } from "./answers";
+
+const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl ").split(/\s+/, 2).join(" ");
 
 export class StepWatch {
   readonly step: Step;
@@ -36,7 +39,16 @@ export class StepWatch {
   /** When the learner began to act; where nothing is to be done, that is when the step began. */
   get since(): number | undefined {
     if (this.step.moves.length === 0) return this.begin.time;
-    return this.deeds[0]?.at;
+    return this.deeds[0]?.at ?? this.#typedAt;
+  }
+
+  /** When the command was typed that ends a step without checks. One that only reads, as `kubectl get`, is no deed. */
+  get #typedAt(): number | undefined {
+    const last = this.step.moves.findLast((move) => move.kind === "typed" || move.kind === "done");
+    if (this.step.checks.length > 0 || last?.kind !== "typed") return undefined;
+    const wanted = commandIn(last.line);
+    const entries = knownHistory().slice(this.done);
+    return entries.find(({ command }) => command.type === "shell" && commandIn(command.line) === wanted)?.at;
   }
 
   /** All that was done to the cluster since the step began. */
