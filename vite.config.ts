@@ -27,7 +27,18 @@ const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", 
 /** They run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("server/clients");
 /** What the page teaches: each lesson is played. */
-const LESSONS = testsIn("lessons");
+const LESSONS = [...testsIn("lessons"), "src/ui/testing/play.test.ts"];
+
+/** V8 optimizes code and collects garbage on cores that it takes to be idle. Tests leave none idle. */
+const V8_FLAGS = [
+  "--single-threaded-gc",
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--initial-old-space-size=500",
+  "--max-inlined-bytecode-size-cumulative=100",
+  // Later versions do not know it.
+  ...(process.version.startsWith("v20.") ? ["--interrupt-budget=700000"] : []),
+];
 
 /**
  * Tests that run clusters. Many clusters live in one program anyway and share nothing, so files share the loaded
@@ -79,6 +90,7 @@ export default defineConfig({
     hookTimeout: 240_000,
     expect: { poll: { timeout: 60_000 } },
     maxWorkers: "100%",
+    execArgv: V8_FLAGS,
     sequence: { sequencer: LongestFirst },
     projects: [
       simulated("core", CORE),
@@ -86,12 +98,10 @@ export default defineConfig({
       simulated("clients", CLIENTS),
       simulated("lessons", LESSONS),
       // Each file has modules of its own here: the page keeps its state in them, and tests put others in their place.
-      // A thread for each takes less of the processor than a process.
       {
         extends: true,
         test: {
           name: "page",
-          pool: "threads",
           include: ["src/**/*.test.ts", ".ci/**/*.test.ts"],
           exclude: [...CORE, ...SIMULATION, ...LESSONS],
         },

@@ -9,7 +9,8 @@ import path from "node:path";
 export const LONG = [
   "src/sim/testing/swarm/swarm.test.ts",
   ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/exercises/${name}/exercises.test.ts`),
-  "src/lessons/testing/play.test.ts",
+  "src/ui/testing/play.test.ts",
+  "src/sim/testing/swarm/swarm-even.test.ts",
 ];
 
 /** @typedef {import("vitest/node").TestSpecification} File */

@@ -1,4 +1,4 @@
-/** Somebody who does a lesson as it says: for tests, which play every lesson to its end. */
+/** Somebody who does a lesson as it says, without the page. */
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Scene } from "../../scene/types";
 import { Cluster } from "../../late/whole";

@@ -44,6 +44,8 @@ async function beat(): Promise<void> {
   isBeating = false;
 }
 
+export const clusterNow = (): Session["cluster"] => session?.cluster;
+
 export function connect(given: ClientHandlers): void {
   handlers = given;
   session = new Session(() => wall, post);

@@ -1,0 +1,9 @@
+/** Half of the known seeds: a file runs on one core. */
+import { expect, it } from "vitest";
+import { problemsOf } from "../fuzz/worker";
+import { KNOWN_SEEDS } from "./seeds";
+import { swarm } from "./swarm";
+
+it.each(KNOWN_SEEDS.filter((seed) => seed % 2 === 0))("seed %i keeps every promise and gets well", (seed) => {
+  expect(problemsOf(swarm(seed))).toEqual([]);
+});

@@ -1,0 +1,128 @@
+/** Each lesson is played as the page plays it. "Show me" solves each step, whatever a learner did before. */
+import { expect, it, onTestFinished, vi } from "vitest";
+import type { Step } from "../../lessons/format/lesson";
+import template from "../../lessons/template.md?raw";
+import { keepRun } from "../../lessons/testing/kept-runs";
+import { ToldRun } from "../../sim/testing/told-run";
+import { carryOut } from "../lessons/moves";
+import { openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
+import { usePlayer } from "../lessons/player-state";
+import { allLessons, readOwn, type Shelved } from "../lessons/shelf";
+import { currentScene, useCluster } from "../store/cluster-store";
+import { send, startSession } from "../store/session";
+import { clusterNow } from "./same-thread";
+
+vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../lessons/moves", { spy: true });
+/** Nobody reads what the stage tells. */
+vi.mock("../lessons/after-story", () => ({
+  afterStory: (then: () => void) => {
+    then();
+    return () => undefined;
+  },
+}));
+// As on a phone: no second cluster is kept ready, which takes as long as all that is asked of the first.
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+const SECOND = 1_000_000;
+
+const type = (line: string): Promise<unknown> => send({ t: "shell", session: "page", line, width: 100 });
+
+const typedIn = (step: Step | undefined): readonly string[] =>
+  step?.moves.flatMap((move) => (move.kind === "typed" ? [move.line] : [])) ?? [];
+
+/** Two letters in each other's place, at the end: `--image=nginx` becomes `--image=ngixn`. */
+const withTypo = (line: string): string => line.replace(/(\w)(\w)(\W*)$/, "$2$1$3");
+
+/** Lets time pass until the step is solved. @returns whether it was */
+async function solved(seconds = 20 * 60, run?: ToldRun): Promise<boolean> {
+  const end = useCluster.getState().clock.time + seconds * SECOND;
+  while (usePlayer.getState().phase !== "why") {
+    const { time } = useCluster.getState().clock;
+    if (time >= end) return false;
+    await send({ t: "run-until", time: time + (run ? 1 : 5) * SECOND });
+    run?.look(clusterNow()!);
+  }
+  return true;
+}
+
+async function play(shelved: Shelved): Promise<void> {
+  const { cluster, steps } = shelved.lesson;
+  const run = new ToldRun(`${shelved.id}.md`, cluster);
+  vi.mocked(carryOut).mockClear();
+  await startSession(cluster);
+  await openLesson(shelved);
+  const slips = new Set<unknown>();
+  onTestFinished(usePlayer.subscribe(({ slip }) => slip && slips.add(slip)));
+  for (const [at, { title, question, moves, wait }] of steps.entries()) {
+    if (at > 0) await toStep(at);
+    if (question !== undefined) predict(0);
+    expect(await solved(20, run), `${title}: solved by doing nothing`).toBe(false);
+    if (moves.length > 0) await showMe();
+    run.look(clusterNow()!);
+    const isSolved = await solved(wait?.isMost ? wait.seconds : undefined, run);
+    const { mishaps, verdicts } = usePlayer.getState();
+    expect([...mishaps, ...verdicts.filter(({ met }) => !met), ...slips], title).toEqual([]);
+    expect(isSolved, title).toBe(true);
+  }
+  // Not by what the player says: when a move fails, it goes back and tries again.
+  expect(vi.mocked(carryOut).mock.settledResults.flatMap(({ value }) => value.mishaps)).toEqual([]);
+  keepRun(run);
+}
+
+it.each(allLessons())("$id is solved by its own solution, and not by waiting", play);
+
+it("solves what authors begin with", async () => {
+  const own = readOwn("template.md", template);
+  expect(own).toMatchObject({ id: "template" });
+  if ("lesson" in own) await play(own);
+});
+
+it("keeps what the learner did before", async () => {
+  const shelved = allLessons().find(({ id }) => id === "03-who-told-whom")!;
+  await startSession(shelved.lesson.cluster);
+  await openLesson(shelved);
+  predict(0);
+  await type("kubectl create deployment hello --image=ngnix");
+  await showMe();
+  expect(await solved()).toBe(true);
+  await takeUp();
+  expect(usePlayer.getState()).toMatchObject({ phase: "work", astray: false });
+  const hello = Object.values(currentScene()?.workloads ?? {}).find(({ name }) => name === "hello");
+  expect(hello?.images).toEqual(["ngnix"]);
+});
+
+/** The parts of the format that a lesson uses. */
+const featuresOf = ({ lesson }: Shelved): readonly string[] =>
+  lesson.steps.flatMap(({ setup, moves, checks, wait }, at) => [
+    ...setup.map(({ kind }) => `setup ${kind} ${at > 0}`),
+    ...moves.map(({ kind }) => `do ${kind} ${at > 0}`),
+    ...checks.map(({ condition }) => `check ${condition.left.kind}`),
+    `wait ${wait?.isMost}`,
+  ]);
+
+/** The way back from a learner's mistakes is the same in all lessons. These are the first to use some part. */
+const SAMPLES = allLessons().filter((one, at, all) => {
+  const known = new Set(all.slice(0, at).flatMap(featuresOf));
+  return featuresOf(one).some((feature) => !known.has(feature));
+});
+
+it.each(SAMPLES)("$id is shown after mistakes", async (shelved) => {
+  const { cluster, steps } = shelved.lesson;
+  await startSession(cluster);
+  await openLesson(shelved);
+  for (const [at, step] of steps.entries()) {
+    if (at > 0) await toStep(at);
+    if (step.question !== undefined) predict(0);
+    if (step.moves.length > 0) {
+      for (const line of typedIn(step)) await type(withTypo(line));
+      await type("kubectl scale deployment web --replicas=0");
+      await showMe();
+    }
+    expect([step.title, await solved(), usePlayer.getState().mishaps]).toEqual([step.title, true, []]);
+    // Whoever is ahead of the lesson is in its way.
+    for (const line of typedIn(steps[at + 1])) await type(line);
+  }
+});
