@@ -6,10 +6,8 @@ import {
   countPlaywright,
   countVitest,
   playwrightFailures,
-  playwrightFindings,
   playwrightTimes,
   vitestFailures,
-  vitestFindings,
   vitestTimes,
 } from "./summary.mjs";
 
@@ -23,7 +21,6 @@ export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.m
  * @property {string} file
  * @property {(report: any) => import("./summary.mjs").Count} count
  * @property {(report: any) => string[]} failures
- * @property {(report: any) => string[]} [findings]
  * @property {(report: any) => import("./summary.mjs").Timed[]} times
  *
  * @typedef {object} Check
@@ -38,22 +35,27 @@ export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.m
  */
 
 /**
- * @param {string} name @param {string[]} projects of vite.config.ts
+ * @param {string} name @param {string[]} chosen projects of vite.config.ts, or folders
  * @returns {Pick<Check, "command" | "args" | "report">}
  */
-function vitest(name, ...projects) {
+function vitest(name, ...chosen) {
   const file = `reports/${name}.json`;
-  const chosen = projects.map((project) => `--project=${project}`);
   return {
     command: "vitest",
     args: ["run", "--reporter=default", "--reporter=json", `--outputFile.json=${file}`, ...chosen],
-    report: {
-      file,
-      count: countVitest,
-      failures: vitestFailures,
-      findings: vitestFindings,
-      times: vitestTimes,
-    },
+    report: { file, count: countVitest, failures: vitestFailures, times: vitestTimes },
+  };
+}
+
+/** @param {string[]} folders each like `src/sim/` @returns {Check} a step that runs the tests in them */
+export function testsIn(folders) {
+  const clients = "src/server/clients/";
+  const hasClients = folders.some((folder) => folder.startsWith(clients) || clients.startsWith(folder));
+  return {
+    name: folders.join(" "),
+    about: "the tests of folders",
+    needs: hasClients ? ["clients", "nats"] : [],
+    ...vitest("folders", ...folders),
   };
 }
 
@@ -82,11 +84,11 @@ export const CHECKS = [
     command: process.execPath,
     args: [".ci/size.mjs"],
   },
-  { name: "lessons", about: "plays each lesson", ...vitest("lessons", "lessons") },
+  { name: "lessons", about: "plays each lesson", ...vitest("lessons", "--project=lessons") },
   {
     name: "unit",
     about: "the simulation and the page's parts",
-    ...vitest("unit", "core", "simulation", "page"),
+    ...vitest("unit", "--project=core", "--project=simulation", "--project=page"),
   },
   {
     name: "clients",
@@ -94,7 +96,7 @@ export const CHECKS = [
     // Both have work for all cores. The lessons are one long file: the step above goes on beside them.
     after: ["unit"],
     needs: ["clients", "nats"],
-    ...vitest("clients", "clients"),
+    ...vitest("clients", "--project=clients"),
   },
   {
     name: "e2e",
@@ -109,7 +111,6 @@ export const CHECKS = [
       file: E2E_REPORT,
       count: countPlaywright,
       failures: playwrightFailures,
-      findings: playwrightFindings,
       times: playwrightTimes,
     },
   },

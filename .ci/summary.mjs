@@ -21,7 +21,7 @@ export function countVitest(report) {
 /** @param {any} report Playwright's JSON report @returns {Count} */
 export function countPlaywright(report) {
   const { expected, flaky, unexpected, skipped } = report.stats;
-  return { passed: expected + flaky, failed: unexpected, skipped };
+  return { passed: expected, failed: unexpected + flaky, skipped };
 }
 
 /**
@@ -39,13 +39,6 @@ export function vitestFailures(report) {
   });
 }
 
-/** @param {any} report vitest's JSON report @returns {string[]} what tests have found that fails nobody's change */
-export function vitestFindings(report) {
-  return report.testResults.flatMap((/** @type {any} */ file) =>
-    file.assertionResults.flatMap((/** @type {any} */ test) => test.meta?.finding ?? []),
-  );
-}
-
 /** @param {any} suite of Playwright's JSON report @returns {any[]} all tests in it */
 const specsIn = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsIn)];
 
@@ -58,19 +51,6 @@ export function playwrightFailures(report) {
     ),
     ...report.errors.map((/** @type {any} */ e) => failure("", e.message)),
   ];
-}
-
-/** @param {any} report Playwright's JSON report @returns {string[]} tests that failed once and then passed */
-export function playwrightFindings(report) {
-  const flaky = report.suites
-    .flatMap(specsIn)
-    .filter((/** @type {any} */ { tests }) => tests.some((/** @type {any} */ t) => t.status === "flaky"));
-  return flaky.map((/** @type {any} */ spec) =>
-    failure(
-      `${spec.file}:${spec.line} › ${spec.title} passed only the second time`,
-      spec.tests[0].results[0].error?.message,
-    ),
-  );
 }
 
 /** @param {any} report vitest's JSON report @returns {Timed[]} what each file took */

@@ -4,14 +4,12 @@ import {
   countPlaywright,
   countVitest,
   playwrightFailures,
-  playwrightFindings,
   playwrightTimes,
   slowest,
   summaryLine,
   timeLines,
   total,
   vitestFailures,
-  vitestFindings,
   vitestTimes,
 } from "./summary.mjs";
 
@@ -25,7 +23,7 @@ it("adds up checks and reports", () => {
     { name: "unit", ok: false, count: countVitest(vitest) },
     { name: "e2e", ok: false, count: countPlaywright(playwright) },
   ];
-  expect(summaryLine(total(steps))).toBe("16 passed, 4 failed, 6 skipped");
+  expect(summaryLine(total(steps))).toBe("15 passed, 5 failed, 6 skipped");
 });
 
 it("counts a step that failed without a failed test", () => {
@@ -77,17 +75,4 @@ it("names the files that took longest", () => {
   };
   const files = slowest([...vitestTimes({ testResults }), ...playwrightTimes(browser)], 2);
   expect(timeLines(files)).toEqual(["    24.0 s  e2e/a.spec.ts", "     1.5 s  src/a.test.ts"]);
-});
-
-it("tells what was found beside the tests", () => {
-  const found = { status: "skipped", meta: { finding: "seed 5 fails" } };
-  expect(vitestFindings({ testResults: [{ assertionResults: [{ status: "passed" }, found] }] })).toEqual([
-    "seed 5 fails",
-  ]);
-  const results = [{ error: { message: "too late" } }, {}];
-  const flaky = { file: "a.spec.ts", line: 3, title: "opens", tests: [{ status: "flaky", results }] };
-  const sound = { ...flaky, tests: [{ status: "expected", results: [{}] }] };
-  expect(playwrightFindings({ suites: [{ specs: [sound, flaky] }] })).toEqual([
-    "a.spec.ts:3 › opens passed only the second time\n    too late",
-  ]);
 });

@@ -3,15 +3,15 @@
 /**
  * `npm test`: every check there is, two at a time, going on after a failing one. Says what took how long, and ends with
  * the plain line `N passed, N failed, N skipped`; exit code 0 only when nothing failed.
- * `npm test -- unit e2e` runs some steps, `npm test -- help` lists them. It runs before anything is installed: it needs
- * Node alone.
+ * `npm test -- unit e2e` runs some steps, `npm test -- sim/etcd` the tests of a folder, `npm test -- help` lists the
+ * steps. It runs before anything is installed: it needs Node alone.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
-import { CHECKS, NEEDS } from "./steps.mjs";
+import { CHECKS, NEEDS, testsIn } from "./steps.mjs";
 import { slowest, summaryLine, timeLines, total } from "./summary.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
@@ -53,7 +53,6 @@ async function run({ name, command, args, report, env }, alone) {
     seconds,
     count: told && report?.count(told),
     failed: (told && report?.failures(told)) ?? [],
-    found: (told && report?.findings?.(told)) ?? [],
     files: (told && report?.times(told)) ?? [],
   };
 }
@@ -104,19 +103,25 @@ async function test(checks) {
   const broken = steps.filter((step) => !step.ok).map((step) => step.name);
   console.log(broken.length > 0 ? `\nfailed: ${broken.join(", ")}` : "\nall steps ok");
   for (const failed of steps.flatMap((step) => step.failed)) console.log(`  ${failed}`);
-  for (const found of steps.flatMap((step) => step.found)) console.log(`\nfound, beside the tests: ${found}`);
   console.log(summaryLine(sum));
   return sum.failed > 0 || sum.passed === 0 ? 1 : 0;
 }
 
 const wanted = process.argv.slice(2);
-const list = CHECKS.map(({ name, about }) => `  ${name.padEnd(12)}${about}`).join("\n");
-const unknown = wanted.filter((name) => !CHECKS.some((check) => check.name === name));
+const list = [...CHECKS, { name: "FOLDER", about: "only the tests of a folder below src, such as sim/etcd" }]
+  .map(({ name, about }) => `  ${name.padEnd(12)}${about}`)
+  .join("\n");
+/** @param {string} word with or without `src/` */
+const folderOf = (word) =>
+  path.posix.join("src", word.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/");
+const others = wanted.filter((name) => !CHECKS.some((check) => check.name === name));
+const unknown = others.filter((word) => !existsSync(folderOf(word)));
 if (wanted.some((word) => HELP.has(word))) {
   console.log(`npm test runs all of these steps, npm test -- unit e2e some of them:\n${list}`);
 } else if (unknown.length > 0) {
   console.error(`No such step: ${unknown.join(", ")}. There are:\n${list}`);
   process.exitCode = 2;
 } else {
-  process.exitCode = await test(CHECKS.filter(({ name }) => wanted.length === 0 || wanted.includes(name)));
+  const checks = CHECKS.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
+  process.exitCode = await test(others.length > 0 ? [...checks, testsIn(others.map(folderOf))] : checks);
 }

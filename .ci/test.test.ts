@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { CHECKS } from "./steps.mjs";
+import { CHECKS, testsIn } from "./steps.mjs";
 
 let folder = "";
 beforeEach(() => {
@@ -39,7 +39,7 @@ it("runs steps beside each other, prints each in one piece, and goes on after a 
     step("second", "process.exitCode = 3"),
     step("third", 'fs.writeFileSync("done", "")', ["second"]),
   ];
-  const text = `export const NEEDS = {};\nexport const CHECKS = ${JSON.stringify(steps)};`;
+  const text = `export const NEEDS = {}, testsIn = null;\nexport const CHECKS = ${JSON.stringify(steps)};`;
   writeFileSync(path.join(folder, ".ci/steps.mjs"), text);
   writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
   const { status, stdout } = run();
@@ -49,6 +49,16 @@ it("runs steps beside each other, prints each in one piece, and goes on after a 
     /Steps:\n.*first\n.*second\n.*third\n\nfailed: second\n2 passed, 1 failed, 0 skipped\n$/,
   );
   expect(status).toBe(1);
+});
+
+it("runs the tests of folders, and fetches clients only for those that need them", () => {
+  for (const name of ["src/a/b", "src/c", "node_modules/.bin"])
+    mkdirSync(path.join(folder, name), { recursive: true });
+  writeFileSync(path.join(folder, "node_modules/.bin/vitest"), '#!/bin/sh\necho got "$@"', { mode: 0o755 });
+  writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
+  expect(run("a/b", "src/c/").stdout).toMatch(/^got run .* src\/a\/b\/ src\/c\/$[^]*^1 passed, 0 failed/m);
+  expect(run("a/c").status).toBe(2);
+  expect(testsIn(["src/server/"]).needs).toContain("clients");
 });
 
 it("begins no step before those that it comes after", () => {
