@@ -3,6 +3,15 @@ import { launchOptions } from "../.ci/chromium.mjs";
 
 const CI = process.env["CI"] !== undefined;
 
+/** V8 optimizes code and collects garbage on cores that it takes to be idle. Tests leave none idle. */
+const V8_FLAGS = [
+  "--single-threaded-gc",
+  "--min-semi-space-size=16",
+  "--invocation-count-for-maglev=4000",
+  "--invocation-count-for-turbofan=40000",
+];
+const launch = launchOptions();
+
 export default defineConfig({
   testDir: ".",
   outputDir: "../test-results",
@@ -10,8 +19,6 @@ export default defineConfig({
   globalSetup: "./fixtures/serve.ts",
   fullyParallel: true,
   forbidOnly: CI,
-  // What passes only the second time is told as a finding. It stops nobody's change.
-  retries: CI ? 1 : 0,
   // Most tests wait for something now and then.
   workers: 3,
   reporter: "list",
@@ -29,6 +36,6 @@ export default defineConfig({
     contextOptions: { reducedMotion: "reduce" },
     // Each test has a browser that knows nothing: it would fetch the whole build to keep it.
     serviceWorkers: "block",
-    launchOptions: launchOptions(),
+    launchOptions: { ...launch, args: [...launch.args, `--js-flags=${V8_FLAGS.join(" ")}`] },
   },
 });

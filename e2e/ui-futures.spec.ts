@@ -1,5 +1,6 @@
 /** A number is asked: first a guess, then what each value does, and then one of them on the stage. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
+import { test } from "./fixtures/tab";
 
 test("whoever asks a number guesses the end, sees all values, and opens one", async ({ page }) => {
   await page.goto("/");

@@ -1,6 +1,7 @@
 /** Somebody's own cluster, from the file in which kubectl wrote it. */
-import { expect, test, type Page } from "@playwright/test";
+import { expect, test as cold, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
 
 const WORKERS = ["ip-10-0-1-17.eu-west-1.compute.internal", "ip-10-0-2-8.eu-west-1.compute.internal"];
 
@@ -77,55 +78,57 @@ async function openDump(page: Page, items: readonly object[]): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-test("a cluster that kubectl wrote into a file stands on the stage, each pod where it was", async ({
-  page,
-}) => {
-  await openDump(page, items);
-  const mark = page.locator("[data-twin]");
-  const places = () =>
-    page.evaluate(() => Object.values(window.kubarium.scene().pods).map((one) => [one.name, one.node]));
-  const placed = await places();
-  expect(placed).toEqual(
-    expect.arrayContaining([
-      ["cart-0", WORKERS[1]],
-      ["cart-1", WORKERS[1]],
-      ["search-0", WORKERS[0]],
-    ]),
-  );
-  // Names as people say them, and the zones that the file names.
-  await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
-  await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
-  await mark.click();
-  await expect(page.getByText("Nothing leaves this tab.")).toBeVisible();
-  expect(await faults(page, "[role=dialog]")).toEqual([]);
-  await page.keyboard.press("Escape");
+// With a worker that has no late part yet.
+cold(
+  "a cluster that kubectl wrote into a file stands on the stage, each pod where it was",
+  async ({ page }) => {
+    await openDump(page, items);
+    const mark = page.locator("[data-twin]");
+    const places = () =>
+      page.evaluate(() => Object.values(window.kubarium.scene().pods).map((one) => [one.name, one.node]));
+    const placed = await places();
+    expect(placed).toEqual(
+      expect.arrayContaining([
+        ["cart-0", WORKERS[1]],
+        ["cart-1", WORKERS[1]],
+        ["search-0", WORKERS[0]],
+      ]),
+    );
+    // Names as people say them, and the zones that the file names.
+    await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
+    await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
+    await mark.click();
+    await expect(page.getByText("Nothing leaves this tab.")).toBeVisible();
+    expect(await faults(page, "[role=dialog]")).toEqual([]);
+    await page.keyboard.press("Escape");
 
-  // What if each machine died? The worst comes first, and its worst moment can be entered.
-  await page.getByRole("button", { name: "What if…" }).click();
-  const worst = page.locator("[data-future]").first();
-  await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
-  await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
-  await expect(worst).toContainText("cart-0 and another one are gone");
-  expect(await faults(page, ".futures")).toEqual([]);
-  // A time stands above its place on the strips.
-  const strip = await worst.locator(".future-strip").boundingBox();
-  const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
-  const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
-  expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
-  await worst.locator(".future-strip").press("Enter");
-  const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
-  await expect(machine).toHaveAttribute("data-actual", "off");
-  await expect(page.locator(".caption")).toContainText("10-0-2-8 lost its power.");
-  await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
-  await expect(machine).toHaveAttribute("data-actual", "on");
+    // What if each machine died? The worst comes first, and its worst moment can be entered.
+    await page.getByRole("button", { name: "What if…" }).click();
+    const worst = page.locator("[data-future]").first();
+    await expect(page.locator(".futures:not([data-busy])")).toContainText("2 runs simulated in");
+    await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
+    await expect(worst).toContainText("cart-0 and another one are gone");
+    expect(await faults(page, ".futures")).toEqual([]);
+    // A time stands above its place on the strips.
+    const strip = await worst.locator(".future-strip").boundingBox();
+    const eight = await page.locator(".hours i", { hasText: "8 min" }).boundingBox();
+    const middle = (eight?.x ?? 0) + (eight?.width ?? 0) / 2;
+    expect((middle - (strip?.x ?? 0)) / (strip?.width ?? 0)).toBeCloseTo(0.8, 2);
+    await worst.locator(".future-strip").press("Enter");
+    const machine = page.locator(`section[data-host="${WORKERS[1]}"]`);
+    await expect(machine).toHaveAttribute("data-actual", "off");
+    await expect(page.locator(".caption")).toContainText("10-0-2-8 lost its power.");
+    await page.evaluate((host) => window.kubarium.run({ type: "power-on", host }), WORKERS[1] ?? "");
+    await expect(machine).toHaveAttribute("data-actual", "on");
 
-  // And back to what it was before anything was lost.
-  for (const deed of ["power on", "power off"])
-    await page.getByRole("button", { name: new RegExp(`^Undo .*${deed}`) }).click();
-  await expect(page.getByRole("button", { name: /^Undo the last action/ })).toBeDisabled();
-  expect(await places()).toEqual(placed);
-  await expect(page.locator(".caption")).not.toContainText("lost its power");
-});
+    // And back to what it was before anything was lost.
+    for (const deed of ["power on", "power off"])
+      await page.getByRole("button", { name: new RegExp(`^Undo .*${deed}`) }).click();
+    await expect(page.getByRole("button", { name: /^Undo the last action/ })).toBeDisabled();
+    expect(await places()).toEqual(placed);
+    await expect(page.locator(".caption")).not.toContainText("lost its power");
+  },
+);
 
 test("the keyboard alone finds the worst moment of a twin, and gives its machine power", async ({ page }) => {
   const more = Array.from({ length: 12 }, (_, at) => `more-${at}`);

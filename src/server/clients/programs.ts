@@ -46,6 +46,9 @@ export class ClientHome {
       KUBECTL_KUBERC: "false",
       // What ends at once gains nothing from more processors, and takes up to a quarter more of them.
       GOMAXPROCS: "1",
+      // Nor from collecting garbage.
+      GOGC: "off",
+      GOMEMLIMIT: "500MiB",
       HELM_CACHE_HOME: at("helm-cache"),
       HELM_CONFIG_HOME: at("helm-config"),
       HELM_DATA_HOME: at("helm-data"),
