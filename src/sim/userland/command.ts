@@ -1,4 +1,5 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
+import { FlagError } from "../../shared/go-flags";
 import { devicesOf } from "./devices";
 import { edited } from "./editing";
 import { filled } from "./pipe";
@@ -18,7 +19,6 @@ import { refusal } from "./dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "./files";
 import type { Interpreter, Shadowed } from "./interpreter";
 import type { ObjectRef } from "./io";
-import { UnknownFlag } from "./tools/options";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";
 import { putBack, setArray } from "./shell-state";
 import { BROKEN_PIPE, INTERRUPTED, type Child } from "./signals";
@@ -244,7 +244,8 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       return io.complain(refusal(name, io.args, typed, e.message));
     }
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
-    if (e instanceof UnknownFlag || e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
+    if (e instanceof FlagError) return io.complain(`Error: ${e.message}`);
+    if (e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
     // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.
     io.process.kernel.fault(e, `${io.process.host.name}/${name}`);
     shell.streams.err(`panic: ${FAULT}\n`);

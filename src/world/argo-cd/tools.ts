@@ -1,11 +1,40 @@
 /** argocd, which speaks with Argo CD's server; here it reads and writes the Applications itself. */
+import { goFlags, KUBECONFIG_FLAGS, type GoFlags } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { decodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
-import { inColumns, misused, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
+import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 import { refusal, SECRET, withPassword } from "./admin-password";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `account= allow-empty annotation= annotations= app-namespace,N= apply-out-of-sync-only argocd-context=
+  assumeYes async auth-token= auto-prune aws-cluster-name= aws-profile= aws-role-arn= callback= cascade client
+  client-crt-key= client-crt= cluster,c= cluster-endpoint= cluster-resources config-management-plugin= config=
+  controller-name= core current-password= degraded delete dest-name= dest-namespace= dest-server=
+  directory-disable-extension-filter directory-exclude= directory-include= directory-recurse dry-run dry-source-path=
+  dry-source-repo= dry-source-revision= env= exec-command-api-version= exec-command-args= exec-command-env=
+  exec-command-install-hint= exec-command= file,f= force grpc-web grpc-web-root-path= hard-refresh header,H= health
+  helm-api-versions= helm-chart= helm-kube-version= helm-namespace= helm-pass-credentials helm-set-file=
+  helm-set-string= helm-set= helm-skip-crds helm-skip-schema-validation helm-skip-tests helm-version= http-retry-max=
+  hydrate-to-branch= hydrated ignore-missing-components ignore-missing-value-files
+  ignore-normalizer-jq-execution-timeout= in-cluster info= insecure jsonnet-ext-var-code= jsonnet-ext-var-str=
+  jsonnet-libs= jsonnet-tla-code= jsonnet-tla-str= kube-context= kustomize-api-versions= kustomize-common-annotation=
+  kustomize-common-label= kustomize-force-common-annotation kustomize-force-common-label kustomize-image=
+  kustomize-kube-version= kustomize-label-include-templates kustomize-label-without-selector kustomize-namespace=
+  kustomize-replica= kustomize-version= label,l= local-repo-root= local= logformat= loglevel= name= nameprefix=
+  namesuffix= new-password= operation output,o= parameter,p= path,P= plaintext plugin-env= port-forward
+  port-forward-namespace= preview-changes project= prompts-enabled propagation-policy= prune redis-compress=
+  redis-haproxy-name= redis-name= ref= refresh release-name= replace repo,r= repo-server-name= resource=
+  retry-backoff-duration= retry-backoff-factor= retry-backoff-max-duration= retry-limit= retry-refresh
+  revision-history-limit= revision= revisions= selector= self-heal server-crt= server-name= server-proxy-url=
+  server-side server-side-diff-concurrency= server-side-diff-max-batch-kb= service-account= set-finalizer shard=
+  short show-operation show-params skip-test-tls source-name= source-names= source-position= source-positions= sso
+  sso-launch-browser sso-port= strategy= suspended sync sync-option= sync-policy= sync-retry-backoff-duration=
+  sync-retry-backoff-factor= sync-retry-backoff-max-duration= sync-retry-limit= sync-retry-refresh
+  sync-source-branch= sync-source-path= system-namespace= tag-prefix= timeout= upsert validate values-literal-file=
+  values= wait yes,y ${KUBECONFIG_FLAGS}`;
 
 const HOME = "argocd";
 const wordAt = (value: unknown, path: string): string => {
@@ -13,64 +42,22 @@ const wordAt = (value: unknown, path: string): string => {
   return typeof found === "string" ? found : "";
 };
 
-interface Words {
-  readonly flags: ReadonlyMap<string, string>;
-  readonly rest: readonly string[];
-}
-
-const SWITCHES = new Set([
-  "insecure",
-  "core",
-  "plaintext",
-  "grpc-web",
-  "yes",
-  "y",
-  "cascade",
-  "prune",
-  "dry-run",
-  "auto-prune",
-  "self-heal",
-  "upsert",
-  "refresh",
-  "hard-refresh",
-  "skip-test-tls",
-]);
-
-/** What can be said several times. */
-const LISTS = new Set(["helm-set", "parameter", "p", "values"]);
-
 /** What Helm is to be told, from `--helm-set replicaCount=2 --values values-production.yaml`. */
-function helmOf(flags: ReadonlyMap<string, string>): object {
+function helmOf(flags: GoFlags): object {
   const listed = (...names: readonly string[]): readonly string[] =>
-    names.flatMap((name) => flags.get(name)?.split(",") ?? []);
-  const parameters = listed("helm-set", "parameter", "p").map((pair) => {
+    names.flatMap((name) => flags.all(name)).flatMap((list) => list.split(","));
+  const parameters = listed("helm-set", "parameter").map((pair) => {
     const [name = "", ...value] = pair.split("=");
     return { name, value: value.join("=") };
   });
   const valueFiles = listed("values");
-  const releaseName = flags.get("release-name");
+  const releaseName = flags.value("release-name");
   const helm = {
     ...(parameters.length > 0 && { parameters }),
     ...(valueFiles.length > 0 && { valueFiles }),
     ...(releaseName !== undefined && { releaseName }),
   };
   return Object.keys(helm).length === 0 ? {} : { helm };
-}
-
-/** `--repo URL` and `--repo=URL` alike. */
-function wordsOf(args: readonly string[]): Words {
-  const flags = new Map<string, string>();
-  const rest: string[] = [];
-  for (let i = 0; i < args.length; i++) {
-    const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(args[i] ?? "") ?? [];
-    if (name === undefined) rest.push(args[i] ?? "");
-    else {
-      const given = value ?? (SWITCHES.has(name) ? "true" : (args[++i] ?? ""));
-      const before = LISTS.has(name) ? flags.get(name) : undefined;
-      flags.set(name, before === undefined ? given : `${before},${given}`);
-    }
-  }
-  return { flags, rest };
 }
 
 function* applicationsIn(io: ShellIo): Task<readonly Readonly<Record<string, unknown>>[]> {
@@ -147,34 +134,36 @@ function* settle(io: ShellIo, name: string, isDone: (app: unknown) => boolean): 
   return 20;
 }
 
-const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
-  *create(io, { flags, rest }) {
-    const [name = ""] = rest;
+type Command = (io: ShellIo, flags: GoFlags) => Task<number>;
+
+const APP: Readonly<Record<string, Command>> = {
+  *create(io, flags) {
+    const [name = ""] = flags.rest;
     if (name === "" || !flags.has("repo") || !(flags.has("path") || flags.has("helm-chart")))
       return misused(
         io,
         `Here: argocd app create NAME --repo URL --path FOLDER --dest-server URL --dest-namespace NAMESPACE`,
       );
     const automated =
-      flags.get("sync-policy")?.startsWith("auto") === true
+      flags.value("sync-policy")?.startsWith("auto") === true
         ? { automated: { prune: flags.has("auto-prune"), selfHeal: flags.has("self-heal") } }
         : {};
-    const syncOptions = flags.has("sync-option") ? { syncOptions: [flags.get("sync-option")] } : {};
+    const syncOptions = flags.has("sync-option") ? { syncOptions: [flags.value("sync-option")] } : {};
     const body = {
       apiVersion: "argoproj.io/v1alpha1",
       kind: "Application",
       metadata: { name, namespace: HOME },
       spec: {
-        project: flags.get("project") ?? "default",
+        project: flags.value("project") ?? "default",
         source: {
-          repoURL: flags.get("repo"),
-          ...(flags.has("helm-chart") ? { chart: flags.get("helm-chart") } : { path: flags.get("path") }),
-          targetRevision: flags.get("revision") ?? "",
+          repoURL: flags.value("repo"),
+          ...(flags.has("helm-chart") ? { chart: flags.value("helm-chart") } : { path: flags.value("path") }),
+          targetRevision: flags.value("revision") ?? "",
           ...helmOf(flags),
         },
         destination: {
-          server: flags.get("dest-server") ?? "https://kubernetes.default.svc",
-          namespace: flags.get("dest-namespace") ?? "default",
+          server: flags.value("dest-server") ?? "https://kubernetes.default.svc",
+          namespace: flags.value("dest-namespace") ?? "default",
         },
         syncPolicy: { ...automated, ...syncOptions },
       },
@@ -209,17 +198,18 @@ const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>>
     if (app !== undefined) show(io, app);
     return app === undefined ? 20 : 0;
   },
-  *sync(io, { flags, rest: [name = ""] }) {
+  *sync(io, flags) {
+    const [name = ""] = flags.rest;
     const app = yield* application(io, name);
     if (app === undefined) return 20;
     const trouble = recordsIn(at(app, "status.conditions")).find(({ type }) => type === "ComparisonError");
     if (trouble !== undefined) return fatal(io, "FailedPrecondition", textIn(trouble, "message"));
-    if (flags.get("dry-run") === "true") {
+    if (flags.has("dry-run")) {
       show(io, app);
       return 0;
     }
     const before = textIn(at(app, "status.operationState"), "startedAt");
-    const code = yield* patch(io, name, { operation: { sync: { prune: flags.get("prune") === "true" } } });
+    const code = yield* patch(io, name, { operation: { sync: { prune: flags.has("prune") } } });
     if (code !== 0) return code;
     return yield* settle(
       io,
@@ -236,8 +226,9 @@ const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>>
       (app) => at(app, "status.health.status") === "Healthy" && at(app, "status.sync.status") === "Synced",
     );
   },
-  *set(io, { flags, rest: [name = ""] }) {
-    const policy = flags.get("sync-policy");
+  *set(io, flags) {
+    const [name = ""] = flags.rest;
+    const policy = flags.value("sync-policy");
     const automated =
       policy === undefined
         ? {}
@@ -250,14 +241,15 @@ const APP: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>>
             },
           };
     const source = {
-      ...(flags.has("path") && { path: flags.get("path") }),
-      ...(flags.has("revision") && { targetRevision: flags.get("revision") }),
+      ...(flags.has("path") && { path: flags.value("path") }),
+      ...(flags.has("revision") && { targetRevision: flags.value("revision") }),
       ...helmOf(flags),
     };
     return yield* patch(io, name, { spec: { ...automated, source } });
   },
-  *delete(io, { flags, rest: [name = ""] }) {
-    const finalizers = flags.get("cascade") === "false" ? [] : ["resources-finalizer.argocd.argoproj.io"];
+  *delete(io, flags) {
+    const [name = ""] = flags.rest;
+    const finalizers = flags.value("cascade") === "false" ? [] : ["resources-finalizer.argocd.argoproj.io"];
     yield* patch(io, name, { metadata: { finalizers } });
     const code = yield* change(io, "delete", name);
     if (code === 0) io.out(`application '${name}' deleted\n`);
@@ -276,16 +268,16 @@ function* typed(io: ShellIo, question: string): Task<string> {
   return (yield* io.input.line()) ?? "";
 }
 
-const COMMANDS: Readonly<Record<string, ShellProgram>> = {
-  *app(io) {
-    const [verb = "", ...args] = io.args;
+const COMMANDS: Readonly<Record<string, Command>> = {
+  *app(io, flags) {
+    const [verb = "", ...rest] = flags.rest;
     const command = Object.hasOwn(APP, verb) ? APP[verb] : undefined;
     if (command === undefined) return misused(io, `Here: argocd app ${Object.keys(APP).join(", ")}`);
-    return yield* command(io, wordsOf(args));
+    return yield* command(io, { ...flags, rest });
   },
-  *admin(io) {
+  *admin(io, flags) {
     const password = decodeBase64(yield* io.output(secret)) ?? "";
-    if (io.args[0] !== "initial-password" || password === "")
+    if (flags.rest[0] !== "initial-password" || password === "")
       return misused(io, "Here: argocd admin initial-password -n argocd");
     io.out(
       `${password}\n\n This password must be only used for first time login. We strongly recommend you update the ` +
@@ -293,28 +285,24 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     );
     return 0;
   },
-  *login(io) {
-    const {
-      flags,
-      rest: [server = "kubernetes"],
-    } = wordsOf(io.args);
+  *login(io, flags) {
+    const [server = "kubernetes"] = flags.rest;
     if (!flags.has("core")) {
-      const user = flags.get("username") ?? (yield* typed(io, "Username"));
-      const password = flags.get("password") ?? (yield* typed(io, "Password"));
+      const user = flags.value("username") ?? (yield* typed(io, "Username"));
+      const password = flags.value("password") ?? (yield* typed(io, "Password"));
       const why = refusal(yield* kept(io), user, password);
       if (why !== undefined) return fatal(io, "Unauthenticated", why);
     }
     io.out(`'admin:login' logged in successfully\nContext '${server}' updated\n`);
     return 0;
   },
-  *account(io) {
-    const { flags, rest } = wordsOf(io.args);
-    if (rest[0] !== "update-password" || (flags.get("account") ?? "admin") !== "admin")
+  *account(io, flags) {
+    if (flags.rest[0] !== "update-password" || (flags.value("account") ?? "admin") !== "admin")
       return misused(io, "Here: argocd account update-password, for admin");
     const old =
-      flags.get("current-password") ??
+      flags.value("current-password") ??
       (yield* typed(io, "*** Enter password of currently logged in user (admin)"));
-    const next = flags.get("new-password") ?? (yield* typed(io, "*** Enter new password for user admin"));
+    const next = flags.value("new-password") ?? (yield* typed(io, "*** Enter new password for user admin"));
     if (!flags.has("new-password") && next !== (yield* typed(io, "*** Confirm new password for user admin")))
       return io.complain("Passwords do not match", 20);
     if (refusal(yield* kept(io), "admin", old) !== undefined)
@@ -326,9 +314,9 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     if (code === 0) io.out("Password updated\n");
     return code;
   },
-  *cluster(io) {
+  *cluster(io, flags) {
     yield* [];
-    if (io.args[0] !== "list") io.out("Here: this cluster is known as https://kubernetes.default.svc\n");
+    if (flags.rest[0] !== "list") io.out("Here: this cluster is known as https://kubernetes.default.svc\n");
     io.out(
       table([
         ["SERVER", "NAME", "STATUS"],
@@ -345,10 +333,11 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
 };
 
 export function* argocd(io: ShellIo): Task<number> {
-  const [verb = "", ...args] = io.args;
+  const flags = goFlags(io.args, FLAGS);
+  const [verb = "", ...rest] = flags.rest;
   const command = Object.hasOwn(COMMANDS, verb) ? COMMANDS[verb] : undefined;
   if (command === undefined) return misused(io, `Here: argocd ${Object.keys(COMMANDS).join(", ")}`);
-  return yield* command({ ...io, args });
+  return yield* command(io, { ...flags, rest });
 }
 
 export const TOOLS: Readonly<Record<string, Tool>> = {

@@ -1,9 +1,15 @@
 /** `kubectl argo rollouts`: shows how far a Rollout is, and has it go on. */
+import { goFlags, KUBECONFIG_FLAGS } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
+import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all-namespaces,A cache-dir= full kloglevel,v= loglevel= name= no-color server,s= short
+  timeout-seconds= timestamps to-revision= watch,w ${KUBECONFIG_FLAGS}`;
 
 const HASH = "rollouts-pod-template-hash";
 const REVISION = "rollout.argoproj.io/revision";
@@ -147,12 +153,11 @@ function* patched(io: ShellIo, name: string, where: string, body: object, said: 
 }
 
 /** The template of the version before, or of the revision that is named. */
-function* undone(io: ShellIo, name: string, where: string): Task<number> {
+function* undone(io: ShellIo, name: string, where: string, wanted?: string): Task<number> {
   const rollout = yield* read(io, `rollout ${name}${where}`);
   const sets = recordsIn((yield* read(io, `replicasets${where}`))["items"])
     .filter((set) => isOf(set, rollout))
     .sort((a, b) => revisionOf(b) - revisionOf(a));
-  const wanted = /--to-revision[= ](\d+)/.exec(io.args.join(" "))?.[1];
   const set = wanted === undefined ? sets[1] : sets.find((one) => revisionOf(one) === Number(wanted));
   if (set === undefined) return misused(io, `no revision found for rollout "${name}"`);
   return yield* patched(
@@ -166,29 +171,25 @@ function* undone(io: ShellIo, name: string, where: string): Task<number> {
 
 export function* rollouts(io: ShellIo): Task<number> {
   const args = io.args[0] === "rollouts" ? io.args.slice(1) : io.args;
-  const space = /(?:^| )(?:-n|--namespace)[= ]([\w-]+)/.exec(args.join(" "))?.[1];
-  const where = space === undefined ? "" : ` -n ${space}`;
-  const words = args.filter(
-    (arg, i) => !arg.startsWith("-") && !/^(?:-n|--namespace|--to-revision)$/.test(args[i - 1] ?? ""),
-  );
-  const [verb = "", ...rest] = words;
+  const flags = goFlags(args, FLAGS);
+  const where = namespaceOption(flags);
+  const [verb = "", ...rest] = flags.rest;
   const safe = rest
     .filter((word) => !/^(?:rollouts?|ro|image)$/.test(word))
     .map((word) => word.replaceAll(/[^\w./:=@-]/g, ""));
   const [name = ""] = safe;
-  const isOngoing = args.some((arg) => arg === "-w" || arg === "--watch");
   if (verb === "version") io.out("kubectl-argo-rollouts: v1.8.3\n");
-  else if (verb === "get" && isOngoing)
+  else if (verb === "get" && flags.has("watch"))
     return yield* io.run(["watch", "-t", "-n", "1", `kubectl argo rollouts get rollout ${name}${where}`]);
   else if (verb === "get") return yield* show(io, name, where);
   else if (verb === "list") return yield* io.runLine(`kubectl get rollouts${where}`);
   else if (verb === "promote") {
-    const full = args.includes("--full");
+    const full = flags.has("full");
     const status = full ? { promoteFull: true, pauseConditions: null } : { pauseConditions: null };
     return yield* patched(io, name, where, { status }, full ? "fully promoted" : "promoted");
   } else if (verb === "abort") return yield* patched(io, name, where, { status: { abort: true } }, "aborted");
   else if (verb === "retry") return yield* patched(io, name, where, { status: { abort: null } }, "retried");
-  else if (verb === "undo") return yield* undone(io, name, where);
+  else if (verb === "undo") return yield* undone(io, name, where, flags.value("to-revision"));
   else if (verb === "set") {
     const rollout = yield* read(io, `rollout ${name}${where}`);
     const [container = "", image = ""] = (safe[1] ?? "").split("=");

@@ -1,8 +1,18 @@
 /** argo: submits workflows, and shows how they fare and what they have written. */
+import { goFlags, KUBECONFIG_FLAGS } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
+import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all all-namespaces,A argo-base-href= argo-http1 argo-server,s= chunk-size= completed container,c=
+  dry-run entrypoint= field-selector= force from= generate-name= gloglevel= grep= header,H= insecure-skip-verify,k
+  instanceid= labels,l= log log-format= loglevel= name= no-color no-headers no-utf8 node-field-selector= older=
+  output,o= parameter,p= parameter-file,f= prefix= priority= query-chunk-size= resubmitted running scheduled-time=
+  secure,e selector= server-dry-run serviceaccount= short since-time= since= status= strict tail= timestamps
+  verbose,v wait,w watch ${KUBECONFIG_FLAGS}`;
 
 const SIGNS: Readonly<Record<string, string>> = { Succeeded: "✔", Failed: "✖", Running: "●" };
 
@@ -24,12 +34,9 @@ function* show(io: ShellIo, name: string, where: string): Task<number> {
 }
 
 export function* argo(io: ShellIo): Task<number> {
-  const space = /(?:^| )(?:-n|--namespace)[= ]([\w-]+)/.exec(io.args.join(" "))?.[1];
-  const where = space === undefined ? "" : ` -n ${space}`;
-  const words = io.args.filter(
-    (arg, i) => !arg.startsWith("-") && !/^(?:-n|--namespace|-p)$/.test(io.args[i - 1] ?? ""),
-  );
-  const [verb = "", given = ""] = words;
+  const flags = goFlags(io.args, io.args.includes("logs") ? `follow,f previous,p ${FLAGS}` : FLAGS);
+  const where = namespaceOption(flags);
+  const [verb = "", given = ""] = flags.rest;
   const newest = `kubectl get workflows${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;
   const name = given === "@latest" ? (yield* io.output(newest)).trim() : given.replaceAll(/[^\w.:/-]/g, "");
   if (verb === "version") io.out("argo: v3.7.4\n");
@@ -42,7 +49,7 @@ export function* argo(io: ShellIo): Task<number> {
   } else if (verb === "submit") {
     const made = (yield* io.output(`kubectl create -f ${name}${where} -o name`)).trim().replace(/^.*\//, "");
     if (made === "") return 1;
-    if (io.args.some((arg) => /^--?(?:watch|wait|log|w)$/.test(arg)))
+    if (["watch", "wait", "log"].some(flags.has))
       yield* io.runLine(`kubectl wait ${FINISHED} workflow/${made}${where} --timeout=300s > /dev/null`);
     return yield* show(io, made, where);
   } else return misused(io, "Here: argo submit, list, get, logs, delete, version");

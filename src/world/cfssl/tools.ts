@@ -1,4 +1,5 @@
 /** `cfssl` and `cfssljson`: an authority for certificates whose papers are JSON. */
+import { goFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { parseJson } from "../../shared/read-json";
 import { isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
@@ -23,6 +24,14 @@ import { SECOND, type Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
 
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `address= aki= authkey= ca-bundle= ca-key= ca= cert= cn= config= crl= csr= csv= db-config= disable=
+  domain= expiry= family= flavor= hostname= initca int-bundle= int-dir= intermediates= interval= ip= key= label= list
+  loglevel= max-hosts= metadata= min-tls-version= mutual-tls-ca= mutual-tls-client-cert= mutual-tls-client-key=
+  mutual-tls-cn= num-workers= password= path= pgp-name= pgp-private= port= profile= reason= remote= renewca
+  responder-key= responder= responses= revoked-at= scanner= serial= status= timeout= tls-cert= tls-key=
+  tls-remote-ca= usage=`;
+
 type Fields = Readonly<Record<string, unknown>>;
 
 const HOUR = 3600;
@@ -38,17 +47,11 @@ class Refusal extends Error {}
 
 class Paper {
   readonly io: ShellIo;
-  readonly flags = new Map<string, string>();
-  readonly rest: string[] = [];
+  readonly flags: GoFlags;
 
   constructor(io: ShellIo) {
     this.io = io;
-    for (let i = 1; i < io.args.length; i++) {
-      const arg = io.args[i] ?? "";
-      const [, name = "", value] = /^--?([a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-      if (name === "") this.rest.push(arg);
-      else this.flags.set(name, value ?? (name === "initca" ? "true" : (io.args[++i] ?? "")));
-    }
+    this.flags = goFlags(io.args.slice(1), FLAGS, { oneDash: true });
   }
 
   note(text: string): void {
@@ -119,10 +122,10 @@ interface Profile {
 
 /** What a configuration says of how to sign. */
 function* profileOf(paper: Paper): Task<Profile> {
-  const file = paper.flags.get("config");
+  const file = paper.flags.value("config");
   const { signing } = file === undefined ? {} : yield* paper.json(file);
   const { default: usual, profiles } = isRecord(signing) ? signing : {};
-  const name = paper.flags.get("profile");
+  const name = paper.flags.value("profile");
   const own = name === undefined || !isRecord(profiles) ? undefined : profiles[name];
   if (name !== undefined && file !== undefined && !isRecord(own))
     throw new Refusal(`{"code":5200,"message":"Invalid or unknown policy"}`);
@@ -139,12 +142,12 @@ function* profileOf(paper: Paper): Task<Profile> {
 function* signed(paper: Paper, csr: string): Task<string> {
   const request = readRequest(csr);
   if (request === undefined) throw new Refusal("failed to decode the certificate request");
-  const authority = readCertificate(yield* paper.read(paper.flags.get("ca") ?? "ca.pem"));
-  const key = readKey(yield* paper.read(paper.flags.get("ca-key") ?? "ca-key.pem"));
+  const authority = readCertificate(yield* paper.read(paper.flags.value("ca") ?? "ca.pem"));
+  const key = readKey(yield* paper.read(paper.flags.value("ca-key") ?? "ca-key.pem"));
   if (authority === undefined || key === undefined)
     throw new Refusal("failed to load the authority's certificate or key");
   const { usages, seconds, isAuthority } = yield* profileOf(paper);
-  const hosts = paper.flags.get("hostname")?.split(",");
+  const hosts = paper.flags.value("hostname")?.split(",");
   return write(paper, { ...request, names: hosts === undefined ? request.names : namesOf(hosts) }, key, {
     issuer: authority.subject,
     usages: usages.map((usage) => (usage === "signing" ? "digital signature" : usage)),
@@ -172,7 +175,7 @@ function write(
 }
 
 function* genkey(paper: Paper): Task<number> {
-  const asked = yield* paper.json(paper.rest[0]);
+  const asked = yield* paper.json(paper.flags.rest[0]);
   paper.note("generate received request");
   const key = makeKey(paper, asked);
   const csr = requestText({ subject: subjectOf(asked), names: namesOf(textsIn(asked["hosts"])) }, key);
@@ -181,7 +184,7 @@ function* genkey(paper: Paper): Task<number> {
 }
 
 function* gencert(paper: Paper): Task<number> {
-  const asked = yield* paper.json(paper.rest[0]);
+  const asked = yield* paper.json(paper.flags.rest[0]);
   const isFirst = paper.flags.has("initca");
   if (isFirst) paper.note("generating a new CA key and certificate from CSR");
   paper.note("generate received request");
@@ -200,7 +203,7 @@ function* gencert(paper: Paper): Task<number> {
 }
 
 function* sign(paper: Paper): Task<number> {
-  const csr = yield* paper.read(paper.rest[0]);
+  const csr = yield* paper.read(paper.flags.rest[0]);
   return paper.answer({ cert: yield* signed(paper, csr), csr });
 }
 
@@ -226,7 +229,7 @@ const COMMANDS: Readonly<Record<string, (paper: Paper) => Task<number>>> = {
   sign,
   *"print-defaults"(paper) {
     yield* [];
-    const shown = { config: SIGNING, csr: REQUEST }[paper.rest[0] ?? ""];
+    const shown = { config: SIGNING, csr: REQUEST }[paper.flags.rest[0] ?? ""];
     paper.io.out(
       shown === undefined ? "Default configurations: config, csr\n" : `${JSON.stringify(shown, null, 4)}\n`,
     );
@@ -257,7 +260,7 @@ export const cfssl: ShellProgram = function* cfssl(io) {
 
 /** `cfssljson -bare server`: what is piped in becomes files. */
 export const cfssljson: ShellProgram = function* cfssljson(io) {
-  const name = io.args.findLast((arg) => !arg.startsWith("-")) ?? "cert";
+  const name = goFlags(io.args, "bare f= stdout version", { oneDash: true }).rest.at(-1) ?? "cert";
   const text = yield* io.input.rest();
   let parts: unknown;
   try {

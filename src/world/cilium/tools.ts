@@ -1,9 +1,14 @@
 /** cilium: installs the chart, as the real one does, and says how its pods fare. */
+import { goFlags } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { misused, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Those of `install` go to Helm. */
+const FLAGS = `as= as-group= client context= helm-release-name= ignore-warnings interactive kubeconfig= namespace,n=
+  output,o= test-namespace= timeout= verbose wait wait-duration= worker-count=`;
 
 const CLI = "v0.18.9";
 const PARTS = [
@@ -33,8 +38,8 @@ function* partOf(io: ShellIo, kind: string, name: string): Task<Part | undefined
 const isWell = (part: Part | undefined): boolean =>
   part !== undefined && part.wanted > 0 && part.ready >= part.wanted;
 
-function* status(io: ShellIo): Task<number> {
-  const end = io.process.now + (io.args.includes("--wait") ? 5 * MINUTE : 0);
+function* status(io: ShellIo, waits: boolean): Task<number> {
+  const end = io.process.now + (waits ? 5 * MINUTE : 0);
   const parts: (Part | undefined)[] = [];
   for (; ; yield 2 * SECOND) {
     for (const [i, [, kind, name]] of PARTS.entries()) parts[i] = yield* partOf(io, kind, name);
@@ -53,7 +58,8 @@ function* status(io: ShellIo): Task<number> {
 
 export function* cilium(io: ShellIo): Task<number> {
   const [verb, ...rest] = io.args;
-  if (verb === "status") return yield* status(io);
+  const flags = goFlags(/^(?:status|uninstall|version)$/.test(verb ?? "") ? rest : [], FLAGS);
+  if (verb === "status") return yield* status(io, flags.has("wait"));
   if (verb === "uninstall") return yield* io.runLine("helm uninstall cilium -n kube-system >/dev/null");
   if (verb !== "install" && verb !== "version")
     return misused(io, "Here: cilium install, status, uninstall, version");
@@ -74,7 +80,7 @@ export function* cilium(io: ShellIo): Task<number> {
   if (verb === "install") io.out(`ℹ️  Using Cilium version ${running}\n`);
   else
     io.out(
-      `cilium-cli: ${CLI}\n${rest.includes("--client") ? "" : `cilium image (running): ${running ?? "unknown"}\n`}`,
+      `cilium-cli: ${CLI}\n${flags.has("client") ? "" : `cilium image (running): ${running ?? "unknown"}\n`}`,
     );
   return 0;
 }

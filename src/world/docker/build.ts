@@ -1,4 +1,5 @@
 /** `docker build`: an image from a Dockerfile and a folder. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { parseImageReference } from "../../shared/image-reference";
 import { resolvePath } from "../../shared/path";
 import { loadImage } from "../kit/containerd";
@@ -12,7 +13,7 @@ import {
   type Image,
   type ImageRecord,
 } from "../kit/runtime";
-import { goOptions, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import {
   argumentsIn,
   commandIn,
@@ -29,28 +30,11 @@ import { filesOfContext, filesOfStage, nothing, type Source } from "./sources";
 import { Stage } from "./stage";
 import { copyStep, runStep } from "./steps";
 
-const LONG = {
-  tag: "t",
-  file: "f",
-  "build-arg": "b",
-  target: "T",
-  output: "o",
-  platform: "p",
-  progress: "p",
-  label: "p",
-  "log-level": "p",
-  format: "p",
-  network: "p",
-  "no-cache": "0",
-  pull: "0",
-  quiet: "q",
-  load: "0",
-  push: "P",
-  rm: "0",
-};
+const FLAGS = `tag,t= file,f= build-arg= target= output,o= platform= progress= label= log-level= format= network=
+  no-cache pull? quiet,q load push rm`;
 
 export function* build(io: ShellIo, args: readonly string[]): Task<number> {
-  const given = goOptions(args, { flags: "qP0", values: "tfbTop", long: LONG });
+  const given = tryGoFlags(args, FLAGS);
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [place] = given.rest;
   if (place === undefined) {
@@ -62,7 +46,7 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
     io.err(io.name === "podman" ? `Error: ${why}\n` : `ERROR: failed to build: failed to solve: ${why}\n`);
     return 1;
   };
-  const named = place === "-" ? "-" : given.value("f");
+  const named = place === "-" ? "-" : given.value("file");
   const file = [
     named === undefined ? [] : resolvePath(io.cwd, named),
     `${context}/Dockerfile`,
@@ -76,15 +60,21 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
   const instructions = readDockerfile(text);
   if (typeof instructions === "string")
     return fail(`dockerfile parse error: unknown instruction: ${instructions.split(/\s/)[0]}`);
-  const said = given.all("b").map((pair) => {
+  const said = given.all("build-arg").map((pair) => {
     const [name = "", ...value] = pair.split("=");
     return [name, value.length > 0 ? value.join("=") : (io.env.get(name) ?? "")] as const;
   });
-  const told = given.has("q") ? { ...io, err: () => undefined } : io;
+  const told = given.has("quiet") ? { ...io, err: () => undefined } : io;
   const files = place === "-" ? nothing() : filesOfContext(io.files, context);
-  const made = yield* follow(told, instructions, { files, folder: context }, new Map(said), given.value("T"));
+  const made = yield* follow(
+    told,
+    instructions,
+    { files, folder: context },
+    new Map(said),
+    given.value("target"),
+  );
   if (typeof made === "string") return fail(made);
-  const names = given.all("t");
+  const names = given.all("tag");
   const local = io.name === "podman" ? "localhost/" : "";
   const records: ImageRecord[] = [];
   for (const name of names.length > 0 ? names : [`${local || "docker.io/library/"}${UNNAMED}`]) {
@@ -102,11 +92,11 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
         : ` => => naming to ${record.reference}\n`,
     );
   }
-  const destination = /dest=([^,]+)/.exec(given.value("o") ?? "")?.[1];
+  const destination = /dest=([^,]+)/.exec(given.value("output") ?? "")?.[1];
   if (destination !== undefined) saveImages(io, destination, records);
   const id = records[0]?.id.replace(/^.*sha256:/, "") ?? "";
   if (io.name === "podman") io.out(`${id}\n`);
-  else if (given.has("q")) io.out(`sha256:${id}\n`);
+  else if (given.has("quiet")) io.out(`sha256:${id}\n`);
   if (made.isStrange)
     io.err(
       "Some steps call programs that are not modelled here: they were taken as done, and stand-ins run for them.\n",

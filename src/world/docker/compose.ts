@@ -1,12 +1,13 @@
 /** `docker compose`: the containers, networks and volumes of a project, made with the engine's other commands. */
 import { compareText } from "../../shared/compare";
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { longHash } from "../../shared/hash";
 import { own } from "../../shared/own";
 import { at, textIn } from "../../shared/record";
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Future, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
-import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import { isRunning } from "./bridges";
 import { build } from "./build";
 import { readCompose, wordsOf } from "./compose-file";
@@ -31,7 +32,7 @@ interface Job {
   readonly quiet: ShellIo;
   readonly cri: CriClient;
   readonly project: plan.Project;
-  readonly given: Options;
+  readonly given: GoFlags;
 }
 
 const fail = (io: ShellIo, why: string): number => (io.err(`${why}\n`), 1);
@@ -57,7 +58,7 @@ function* built({ quiet, project, given }: Job, names: readonly string[], always
   for (const name of names) {
     const args = plan.buildArguments(project, name);
     const isThere = imageNamed(quiet.process.host, plan.imageFor(project, name)) !== undefined;
-    if (args !== undefined && (always || given.has("b") || !isThere) && (yield* build(quiet, args)) !== 0)
+    if (args !== undefined && (always || given.has("build") || !isThere) && (yield* build(quiet, args)) !== 0)
       return 1;
   }
   return 0;
@@ -100,7 +101,7 @@ function* begun(job: Job, name: string): Task<number> {
   const made = "build" in service ? imageNamed(host, plan.imageFor(project, name))?.id : "";
   const hash = longHash(JSON.stringify([args, made]), 2);
   const [old] = containersOf(job, [name]);
-  const isKept = old?.labels[HASH] === hash && !given.has("R");
+  const isKept = old?.labels[HASH] === hash && !given.has("force-recreate");
   const state = isKept && isRunning(host, old) ? "Running" : "Started";
   if (old !== undefined && !isKept) yield* gone(job, old, "Recreated");
   const code = isKept
@@ -116,7 +117,7 @@ function* up(job: Job): Task<number> {
   const names = plan.ordered(project, given.rest);
   if (typeof names === "string") return fail(io, names);
   if (names.length === 0) return fail(io, "no service selected");
-  for (const known of given.has("O") ? containersOf(job, []) : [])
+  for (const known of given.has("remove-orphans") ? containersOf(job, []) : [])
     if (isOrphan(job, known)) yield* gone(job, known, "Removed");
   if ((yield* built(job, names, false)) !== 0) return 1;
   // All images are there before the first container starts: it may not wait long for the next.
@@ -138,7 +139,7 @@ function* up(job: Job): Task<number> {
     io.err(` Volume ${name}  Created\n`);
   }
   for (const name of names) if ((yield* begun(job, name)) !== 0) return 1;
-  if (given.has("d")) return 0;
+  if (given.has("detach")) return 0;
   const stops: Future<number>[] = [];
   io.onInterrupt(() => void stops.push(io.process.spawn("stop", turning("stop", "Stopped")(job)).done));
   yield* logs(job, true);
@@ -146,11 +147,11 @@ function* up(job: Job): Task<number> {
   return stops.length > 0 ? 130 : 0;
 }
 
-function* logs(job: Job, follows = job.given.has("f")): Task<number> {
+function* logs(job: Job, follows = job.given.has("follow")): Task<number> {
   const { io, project, given } = job;
   const { host } = io.process;
   const labelOf = ({ name }: Known): string => name.replace(`${project.name}-`, "");
-  const tail = Number(given.value("n") ?? Infinity);
+  const tail = Number(given.value("tail") ?? Infinity);
   const seen = new Map<string, number>();
   for (; ; yield 100 * MS) {
     const all = containersOf(job);
@@ -176,8 +177,10 @@ function* down(job: Job): Task<number> {
   const { io, quiet, project, given } = job;
   const { host } = io.process;
   for (const known of containersOf(job).toReversed())
-    if (given.has("O") || !isOrphan(job, known)) yield* gone(job, known, "Removed");
-  for (const { name, isExternal } of given.has("v") ? sharedBy(job, "volumes", project.services.keys()) : [])
+    if (given.has("remove-orphans") || !isOrphan(job, known)) yield* gone(job, known, "Removed");
+  for (const { name, isExternal } of given.has("volumes")
+    ? sharedBy(job, "volumes", project.services.keys())
+    : [])
     if (!isExternal && io.files.isFolder(pathOfVolume(name)) && volume(quiet, ["rm", name]) === 0)
       io.err(` Volume ${name}  Removed\n`);
   for (const { name, isExternal } of sharedBy(job, "networks", project.services.keys())) {
@@ -195,12 +198,12 @@ function* ps(job: Job): Task<number> {
   const rows: string[][] = [];
   for (const known of containersOf(job).toSorted((a, b) => compareText(a.name, b.name))) {
     const status = yield* statusOf(cri, known);
-    if (status === undefined || (status.state !== "RUNNING" && !given.has("a"))) continue;
+    if (status === undefined || (status.state !== "RUNNING" && !given.has("all"))) continue;
     const [id = "", image = "", command = "", ...rest] = rowOf(known, status, io.process.now);
-    if (given.has("q")) io.out(`${id}\n`);
+    if (given.has("quiet")) io.out(`${id}\n`);
     rows.push([known.name, image, command, known.labels[plan.SERVICE] ?? "", ...rest.slice(0, -1)]);
   }
-  if (!given.has("q"))
+  if (!given.has("quiet"))
     printTable(io, ["Name", "Image", "Command", "Service", "RunningFor", "Status", "Ports"], rows);
   return 0;
 }
@@ -219,18 +222,18 @@ function* inside(job: Job): Task<number> {
   const [name = "", ...command] = given.rest;
   const known = containersOf(job, [name]).find((one) => isRunning(io.process.host, one));
   if (known === undefined) return fail(io, `service "${name}" is not running`);
-  return yield* exec(io, cri, [given.has("T") || !io.isTerminal ? "-i" : "-it", known.name, ...command]);
+  return yield* exec(io, cri, [given.has("no-tty") || !io.isTerminal ? "-i" : "-it", known.name, ...command]);
 }
 
-/** Each with the letters of its flags. */
+/** Each with its flags. */
 const VERBS: Readonly<Record<string, readonly [string, (job: Job) => Task<number>]>> = {
-  up: ["dbRO", up],
-  down: ["vO", down],
-  ps: ["aq", ps],
-  logs: ["f", logs],
-  exec: ["itT", inside],
+  up: ["detach,d build force-recreate remove-orphans", up],
+  down: ["volumes,v remove-orphans", down],
+  ps: ["all,a quiet,q", ps],
+  logs: ["follow,f tail,n=", logs],
+  exec: ["interactive,i tty,t no-tty,T detach", inside],
   build: [
-    "",
+    "quiet",
     (job) => built(job, job.given.rest.length > 0 ? job.given.rest : [...job.project.services.keys()], true),
   ],
   start: ["", turning("start", "Started")],
@@ -238,42 +241,20 @@ const VERBS: Readonly<Record<string, readonly [string, (job: Job) => Task<number
   restart: ["", turning("restart", "Started")],
 };
 
-const LONG = {
-  detach: "d",
-  build: "b",
-  "force-recreate": "R",
-  "remove-orphans": "O",
-  volumes: "v",
-  all: "a",
-  quiet: "q",
-  follow: "f",
-  tail: "n",
-};
-
 export function* compose(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const first = goOptions(args, {
-    flags: "",
-    values: "fp",
-    strict: true,
-    long: { file: "f", "project-name": "p" },
-  });
+  const first = tryGoFlags(args, "file,f= project-name,p=", { stopsAtFirstArgument: true });
   const [verb = "", ...rest] = first.rest;
   if (verb === "version" || args[0] === "--version") return (io.out("Docker Compose version v2.40.3\n"), 0);
   const [flags = "", act] = own(VERBS, verb) ?? [];
   if (act === undefined)
     return fail(io, `Here: ${io.name} compose [-f FILE] [-p NAME] ${Object.keys(VERBS).join(", ")}`);
-  const given = goOptions(rest, {
-    flags,
-    values: verb === "logs" ? "n" : "",
-    strict: verb === "exec",
-    long: LONG,
-  });
+  const given = tryGoFlags(rest, flags, { stopsAtFirstArgument: verb === "exec" });
   const problem = first.problem ?? given.problem;
   if (problem !== undefined) return fail(io, `Kubarium's compose ${verb}: ${problem}`);
-  const file = readCompose(io, first.all("f")) ?? "no configuration file provided: not found";
+  const file = readCompose(io, first.all("file")) ?? "no configuration file provided: not found";
   if (typeof file === "string") return fail(io, file);
   const odd = given.rest.slice(0, verb === "exec" ? 1 : undefined).find((name) => !file.services.has(name));
   if (odd !== undefined) return fail(io, `no such service: ${odd}`);
-  const project = plan.projectOf(file, first.value("p") ?? io.env.get("COMPOSE_PROJECT_NAME"));
+  const project = plan.projectOf(file, first.value("project-name") ?? io.env.get("COMPOSE_PROJECT_NAME"));
   return yield* act({ io, quiet: { ...io, cwd: file.folder, out: () => undefined }, cri, project, given });
 }

@@ -1,11 +1,12 @@
 /** Containers on the workstation: listed, looked into, ended. */
+import { goFlags, tryGoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { writeTar, type TarEntry } from "../../shared/tar";
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
 import { buildScopeOf, containerFiles, shimsOf, type ContainerStatus } from "../kit/runtime";
-import { goOptions, type Folders, type ShellIo } from "../kit/shell";
+import type { Folders, ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { configOf, portProblem, refreshPorts, removed, statusOf } from "./engine";
 import { filterOf } from "./filters";
@@ -14,12 +15,13 @@ import { idOf, kindNodesOf, NODE_IMAGE } from "./kind-nodes";
 import { keepKnown, knownOn, type Known } from "./known";
 import { printTable } from "./table";
 
-const SESSION = {
-  flags: "dit",
-  values: "euw",
-  strict: true,
-  long: { detach: "d", interactive: "i", tty: "t", env: "e", user: "u", workdir: "w" },
-} as const;
+/** What docker or podman take. */
+const PS_FLAGS = `all,a external filter,f= format= last,n= latest,l namespace,ns no-trunc noheading pod,p quiet,q
+  size,s sort= sync watch,w=`;
+const LOGS_FLAGS = "color details follow,f latest,l names since= tail,n= timestamps,t until=";
+const STOP_FLAGS = `all,a attach checkpoint= checkpoint-dir= cidfile= detach-keys= filter,f= ignore interactive,i
+  latest,l running sig-proxy signal,s= timeout,time,t=`;
+const RM_FLAGS = "all,a cidfile= depend filter= force,f ignore,i latest link,l time,t= volumes,v";
 
 /** The container that a name or an id stands for. */
 export function knownNamed(io: ShellIo, name: string): Known | undefined {
@@ -55,7 +57,9 @@ export function* shown(io: ShellIo, cri: CriClient, known: Known): Task<number> 
 }
 
 export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = goOptions(args, SESSION);
+  const given = tryGoFlags(args, "detach,d interactive,i tty,t env,e= user,u= workdir,w=", {
+    stopsAtFirstArgument: true,
+  });
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [name = "", ...command] = given.rest;
   const known = knownNamed(io, name);
@@ -64,19 +68,15 @@ export function* exec(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
     io.err(`Error response from daemon: container ${known.shown} is not running\n`);
     return 1;
   }
-  const [stdin, tty] = [given.has("i"), given.has("t") && !io.input.piped];
+  const [stdin, tty] = [given.has("interactive"), given.has("tty") && !io.input.piped];
   const session = cri.session({ method: "Exec", containerId: known.id, command, stdin, tty });
   return yield* conversed(io, session, { stdin, tty });
 }
 
 export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = goOptions(args, {
-    flags: "aql",
-    values: "fFn",
-    long: { all: "a", quiet: "q", latest: "l", last: "n", filter: "f", format: "F", "no-trunc": "T" },
-  });
+  const given = goFlags(args, PS_FLAGS);
   const { host } = io.process;
-  const filters = given.all("f");
+  const filters = given.all("filter");
   const isShown = filterOf<readonly [Known, ContainerStatus]>(filters, {
     name: ([{ name }], wanted) => name.includes(wanted.replace(/^\^?\/?|\$$/g, "")),
     id: ([{ shown }], wanted) => shown.startsWith(wanted),
@@ -90,25 +90,25 @@ export function* list(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
     io.err(`Error response from daemon: ${isShown}\n`);
     return 1;
   }
-  const last = given.has("l") ? 1 : Number(given.value("n") ?? Infinity);
-  const isAll = given.has("a") || last < Infinity || filters.some((filter) => filter.startsWith("status="));
+  const last = given.has("latest") ? 1 : Number(given.value("last") ?? Infinity);
+  const isAll = given.has("all") || last < Infinity || filters.some((filter) => filter.startsWith("status="));
   const rows: string[][] = [];
   for (const known of knownOn(host).toReversed().slice(0, last)) {
     const status = yield* statusOf(cri, known);
     if (status === undefined || (!isAll && status.state !== "RUNNING") || !isShown([known, status])) continue;
-    if (given.has("q")) {
+    if (given.has("quiet")) {
       io.out(`${known.shown.slice(0, 12)}\n`);
       continue;
     }
     rows.push(rowOf(known, status, io.process.now));
   }
   const isNamed = (name: string): boolean => filters.every((one) => name.includes(one.replace(/^name=/, "")));
-  for (const node of given.has("q") ? [] : kindNodesOf(host).filter(({ name }) => isNamed(name))) {
+  for (const node of given.has("quiet") ? [] : kindNodesOf(host).filter(({ name }) => isNamed(name))) {
     const age = since(io.process.now - node.since);
     rows.push([idOf(node), NODE_IMAGE, '"/usr/local/bin/entr…"', `${age} ago`, `Up ${age}`, "", node.name]);
   }
   const names = ["ContainerID", "Image", "Command", "RunningFor", "Status", "Ports", "Names"];
-  if (!given.has("q")) printTable(io, names, rows, given.value("F"));
+  if (!given.has("quiet")) printTable(io, names, rows, given.value("format"));
   return 0;
 }
 
@@ -144,22 +144,18 @@ function since(time: number): string {
 }
 
 export function* logs(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = goOptions(args, {
-    flags: "ft",
-    values: "n",
-    long: { follow: "f", tail: "n", timestamps: "t" },
-  });
+  const given = goFlags(args, LOGS_FLAGS);
   const known = knownNamed(io, given.rest[0] ?? "");
   if (known === undefined) return 1;
   const log = shimsOf(io.process.host).containers.get(known.id)?.logFile;
-  const count = Number(given.value("n") ?? Infinity);
+  const count = Number(given.value("tail") ?? Infinity);
   const first = Number.isFinite(count) && log !== undefined ? log.end - count : 0;
-  return yield* written(io, cri, known, first, given.has("f"));
+  return yield* written(io, cri, known, first, given.has("follow"));
 }
 
 /** `stop`, `start`, `restart`, `kill`: each container that is named. */
 export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly string[]): Task<number> {
-  const given = goOptions(args, { flags: "", values: "ts", long: { time: "t", timeout: "t", signal: "s" } });
+  const given = goFlags(args, STOP_FLAGS);
   let code = 0;
   for (const name of given.rest) {
     const known = knownNamed(io, name);
@@ -168,7 +164,7 @@ export function* turn(io: ShellIo, cri: CriClient, verb: string, args: readonly 
       continue;
     }
     if (verb !== "start") {
-      const timeout = verb === "kill" ? 0 : Number(given.value("t") ?? 10) * SECOND;
+      const timeout = verb === "kill" ? 0 : Number(given.value("timeout") ?? 10) * SECOND;
       yield* cri.call("StopContainer", { containerId: known.id, timeout });
     }
     const problem = verb === "start" || verb === "restart" ? yield* again(io, cri, known) : undefined;
@@ -209,12 +205,12 @@ function* again(io: ShellIo, cri: CriClient, known: Known): Task<string | undefi
 }
 
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const given = goOptions(args, { flags: "afv", long: { all: "a", force: "f", volumes: "v" } });
+  const given = goFlags(args, RM_FLAGS);
   let code = 0;
-  for (const name of given.has("a") ? knownOn(io.process.host).map((one) => one.name) : given.rest) {
+  for (const name of given.has("all") ? knownOn(io.process.host).map((one) => one.name) : given.rest) {
     const known = knownNamed(io, name);
     const isBusy =
-      known !== undefined && !given.has("f") && (yield* statusOf(cri, known))?.state === "RUNNING";
+      known !== undefined && !given.has("force") && (yield* statusOf(cri, known))?.state === "RUNNING";
     if (known === undefined || isBusy) {
       if (isBusy)
         io.err(
@@ -247,7 +243,7 @@ function entriesIn(files: Folders, folder: string): TarEntry[] {
 
 /** `docker export`: the files of a container, as an archive. */
 export function exported(io: ShellIo, args: readonly string[]): number {
-  const given = goOptions(args, { flags: "", values: "o", long: { output: "o" } });
+  const given = goFlags(args, "output,o=");
   const known = knownNamed(io, given.rest[0] ?? "");
   if (known === undefined) return 1;
   const { host } = io.process;
@@ -260,7 +256,7 @@ export function exported(io: ShellIo, args: readonly string[]): number {
   };
   const files =
     containers.get(known.id)?.files ?? (sandbox && config && containerFiles(host, sandbox, config));
-  const path = given.value("o");
+  const path = given.value("output");
   if (path === undefined && io.isTerminal)
     return io.complain("cowardly refusing to save to a terminal. Use the -o flag or redirect");
   const archive = writeTar(files === undefined ? [] : entriesIn(files, ""));

@@ -1,4 +1,5 @@
 /** Images of the workstation: listed, named, saved, pulled, and pushed to where clusters pull them from. */
+import { goFlags } from "../../shared/go-flags";
 import { longHash } from "../../shared/hash";
 import { parseImageReference } from "../../shared/image-reference";
 import { resolvePath } from "../../shared/path";
@@ -22,13 +23,22 @@ import {
   type Image,
   type ImageRecord,
 } from "../kit/runtime";
-import { credentials, goOptions, type ShellIo } from "../kit/shell";
+import { credentials, type ShellIo } from "../kit/shell";
 import { statusOf } from "./engine";
 import { filterOf } from "./filters";
 import { knownOn, type Known } from "./known";
 import { askLocal, isLocal, isLoopback, refusalAt } from "./local-registry";
 import { keepLogin, loginAt } from "./logins";
 import { printTable } from "./table";
+
+/** What docker or podman take. */
+const LIST_FLAGS = "all,a digests filter,f= format= history no-trunc noheading,n quiet,q sort= tree";
+const LOGIN_FLAGS = `authfile= cert-dir= compat-auth-file= get-login password,p= password-stdin secret= tls-verify
+  username,u= verbose,v`;
+const PULL_PUSH_FLAGS = `all-tags,a arch= authfile= cert-dir= compress compression-format= compression-level= creds=
+  decryption-key= digestfile= disable-content-trust encrypt-layer= encryption-key= force-compression format,f= os=
+  platform= policy= quiet,q remove-signatures retry-delay= retry= sign-by-sigstore-private-key= sign-by-sigstore=
+  sign-by-sq-fingerprint= sign-by= sign-passphrase-file= tls-verify variant=`;
 
 /** What an image is called that was built without a name. */
 export const UNNAMED = "untagged";
@@ -86,15 +96,11 @@ const unknown = (io: ShellIo, name: string): number => {
 };
 
 export function list(io: ShellIo, args: readonly string[]): number {
-  const given = goOptions(args, {
-    flags: "aq",
-    values: "fF",
-    long: { all: "a", quiet: "q", filter: "f", format: "F" },
-  });
+  const given = goFlags(args, LIST_FLAGS);
   const { host } = io.process;
   const [wanted] = given.rest;
   const nameOf = ({ reference }: ImageRecord): string => shortName(reference).replace(/^localhost\//, "");
-  const isShown = filterOf<ImageRecord>(given.all("f"), {
+  const isShown = filterOf<ImageRecord>(given.all("filter"), {
     dangling: (image, value) => String(isDangling(image)) === value,
     reference: (image, value) =>
       [nameOf(image), nameOf(image).replace(/:[^:]*$/, "")].some((name) =>
@@ -108,7 +114,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
   const shown = imagesOn(host).filter(
     (image) => (wanted === undefined || nameOf(image).startsWith(wanted)) && isShown(image),
   );
-  if (given.has("q")) {
+  if (given.has("quiet")) {
     for (const image of shown) io.out(`${shortId(image)}\n`);
     return 0;
   }
@@ -117,7 +123,7 @@ export function list(io: ShellIo, args: readonly string[]): number {
     const colon = name.lastIndexOf(":");
     return [name.slice(0, colon), name.slice(colon + 1), shortId(image), "just now", sizeText(image.size)];
   });
-  printTable(io, ["Repository", "Tag", "ID", "CreatedSince", "Size"], rows, given.value("F"));
+  printTable(io, ["Repository", "Tag", "ID", "CreatedSince", "Size"], rows, given.value("format"));
   return 0;
 }
 
@@ -167,11 +173,11 @@ export function* userOf(
 }
 
 export function* remove(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const isForced = args.includes("-f") || args.includes("--force");
+  const given = goFlags(args, "all,a force,f ignore,i no-prune platform=");
+  const isForced = given.has("force");
   let code = 0;
-  const isAll = args.some((arg) => /^(?:--all|-f?af?)$/.test(arg));
-  const names = isAll ? imagesOn(io.process.host).map(({ reference }) => reference) : args;
-  for (const name of names.filter((arg) => !arg.startsWith("-"))) {
+  const names = given.has("all") ? imagesOn(io.process.host).map(({ reference }) => reference) : given.rest;
+  for (const name of names) {
     const image = imageNamed(io.process.host, name);
     if (image === undefined) {
       code = unknown(io, name);
@@ -207,7 +213,7 @@ export function* pulled(io: ShellIo, cri: CriClient, name: string): Task<ImageRe
 }
 
 export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
-  const name = args.find((arg) => !arg.startsWith("-")) ?? "";
+  const [name = ""] = goFlags(args, PULL_PUSH_FLAGS).rest;
   const image = yield* pulled(io, cri, name);
   if (typeof image === "string") {
     io.err(`Error response from daemon: ${image}\n`);
@@ -219,7 +225,7 @@ export function* pull(io: ShellIo, cri: CriClient, args: readonly string[]): Tas
 
 /** Who is logged in may push; a registry on the machine itself says whether it wants a login. */
 export function* push(io: ShellIo, args: readonly string[]): Task<number> {
-  const name = args.find((arg) => !arg.startsWith("-")) ?? "";
+  const [name = ""] = goFlags(args, PULL_PUSH_FLAGS).rest;
   const { host } = io.process;
   const image = imageNamed(host, name);
   if (image === undefined) return unknown(io, name);
@@ -248,20 +254,16 @@ export function* push(io: ShellIo, args: readonly string[]): Task<number> {
 }
 
 export function* login(io: ShellIo, args: readonly string[]): Task<number> {
-  const given = goOptions(args, {
-    flags: "s",
-    values: "up",
-    long: { username: "u", password: "p", "password-stdin": "s" },
-  });
+  const given = goFlags(args, LOGIN_FLAGS);
   const registry = given.rest[0] ?? "docker.io";
-  let user = given.value("u");
+  let user = given.value("username");
   if (user === undefined) {
     io.out("Username: ");
     user = (yield* io.input.line()) ?? "";
   }
-  let password = given.value("p");
+  let password = given.value("password");
   if (password === undefined) {
-    if (!given.has("s")) io.out("Password: ");
+    if (!given.has("password-stdin")) io.out("Password: ");
     password = (yield* io.input.line()) ?? "";
   }
   if (user === "") {
@@ -280,11 +282,14 @@ export function* login(io: ShellIo, args: readonly string[]): Task<number> {
 }
 
 export function save(io: ShellIo, args: readonly string[]): number {
-  const given = goOptions(args, { flags: "q", values: "of", long: { output: "o", format: "f", quiet: "q" } });
+  const given = goFlags(
+    args,
+    "compress format= multi-image-archive,m output,o= platform= quiet,q uncompressed",
+  );
   const images = given.rest.map((name) => imageNamed(io.process.host, name));
   const missing = images.indexOf(undefined);
   if (missing >= 0) return unknown(io, given.rest[missing] ?? "");
-  const path = given.value("o");
+  const path = given.value("output");
   if (path === undefined && io.isTerminal) {
     io.err("cowardly refusing to save to a terminal. Use the -o flag or redirect\n");
     return 1;
@@ -294,8 +299,8 @@ export function save(io: ShellIo, args: readonly string[]): number {
 }
 
 export function load(io: ShellIo, args: readonly string[]): number {
-  const given = goOptions(args, { flags: "q", values: "i", long: { input: "i", quiet: "q" } });
-  const path = given.value("i") ?? "";
+  const given = goFlags(args, "input,i= platform= quiet,q");
+  const path = given.value("input") ?? "";
   const archive = io.files.read(resolvePath(io.cwd, path));
   const images = imagesIn(archive ?? "");
   if (images.length === 0) {

@@ -1,9 +1,10 @@
 /** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
+import { goFlags } from "../../shared/go-flags";
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError, type Fn } from "../kit/kubectl";
 import { imageOf } from "../kit/runtime";
-import { goOptions, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import { stateOf } from "./containers";
 import { configOf, statusOf, volumeAt } from "./engine";
 import { imageNamed, inspected, settingsOf, shortName } from "./image-commands";
@@ -81,7 +82,7 @@ function* container(io: ShellIo, cri: CriClient, known: Known): Task<object> {
 
 export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): Task<number> {
   const found: object[] = [];
-  const given = goOptions(args, { flags: "", values: "ft", long: { format: "f", type: "t" } });
+  const given = goFlags(args, "format,f= latest,l platform= size,s type,t=");
   const { host } = io.process;
   for (const name of given.rest) {
     const known = knownOn(host).find((one) => one.name === name || one.shown.startsWith(name));
@@ -90,5 +91,5 @@ export function* inspect(io: ShellIo, cri: CriClient, args: readonly string[]): 
     else if (image !== undefined) found.push(inspected(io, image));
     else return io.complain(`error: no such object: ${name}`);
   }
-  return printFound(io, found, given.value("f"));
+  return printFound(io, found, given.value("format"));
 }

@@ -1,9 +1,10 @@
 /** kind's nodes are containers to docker. Here their names stand for machines, and ssh does what docker is asked. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { longHash } from "../../shared/hash";
 import { baseName, resolvePath } from "../../shared/path";
 import { isRecord } from "../../shared/record";
 import type { Host, Task } from "../kit/kernel";
-import { goOptions, quotedForShell, type ShellIo } from "../kit/shell";
+import { quotedForShell, type ShellIo } from "../kit/shell";
 
 const KEPT = "docker/kind";
 export const NODE_IMAGE = "kindest/node";
@@ -48,8 +49,7 @@ export function* copyTo(io: ShellIo, from: string, machine: string, to: string):
 
 /** `docker exec` and `docker cp` for a node; undefined: none is meant. */
 export function* atNode(io: ShellIo, verb: string, args: readonly string[]): Task<number | undefined> {
-  const long = { interactive: "i", tty: "t", privileged: "i" };
-  const [first = "", ...rest] = goOptions(args, { flags: "it", long, strict: true }).rest;
+  const [first = "", ...rest] = tryGoFlags(args, "interactive,i tty,t", { stopsAtFirstArgument: true }).rest;
   if (verb === "exec") {
     const machine = machineOf(io, first);
     const isShell = rest.length === 1 && /^(?:\/bin\/)?(?:ba)?sh$/.test(rest[0] ?? "");

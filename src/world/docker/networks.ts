@@ -1,10 +1,11 @@
 /** `docker network`: bridges of one's own, and who is connected to them. */
 import { compareText } from "../../shared/compare";
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { longHash } from "../../shared/hash";
 import { ipNumber, ipText } from "../../shared/ipv4";
 import type { Host } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
-import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import {
   addressIn,
   bridgesOn,
@@ -128,8 +129,8 @@ function inspected(host: Host, bridge: Bridge): object {
 const refuse = (io: ShellIo, why: string | undefined): number =>
   why === undefined ? 0 : (io.err(`Error response from daemon: ${why}\n`), 1);
 
-function list(io: ShellIo, given: Options): number {
-  const isShown = filterOf<Bridge>(given.all("f"), {
+function list(io: ShellIo, given: GoFlags): number {
+  const isShown = filterOf<Bridge>(given.all("filter"), {
     name: ({ name }, wanted) => name.includes(wanted),
     driver: ({ driver }, wanted) => driver === wanted,
   });
@@ -140,26 +141,14 @@ function list(io: ShellIo, given: Options): number {
     io,
     ["NetworkID", "Name", "Driver", "Scope"],
     rows,
-    given.has("q") ? "{{.ID}}" : given.value("F"),
+    given.has("quiet") ? "{{.ID}}" : given.value("format"),
   );
   return 0;
 }
 
 export function network(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
-  const given = goOptions(args, {
-    flags: "qiA",
-    values: "fFdsa",
-    long: {
-      quiet: "q",
-      filter: "f",
-      format: "F",
-      driver: "d",
-      subnet: "s",
-      alias: "a",
-      internal: "i",
-      attachable: "A",
-    },
-  });
+  const own = verb === "inspect" ? "format,f=" : "filter,f= format=";
+  const given = tryGoFlags(args, `${own} quiet,q driver,d= subnet= alias= internal attachable`);
   if (given.problem !== undefined) return io.complain(given.problem, 125);
   if (verb === "ls" || verb === "list") return list(io, given);
   const { host } = io.process;
@@ -169,8 +158,9 @@ export function network(io: ShellIo, [verb = "", ...args]: readonly string[]): n
       `Here: ${io.name} network ls, prune; create, inspect, rm NAME; connect, disconnect NAME CONTAINER`,
     );
   if (verb === "create") {
-    if ((given.value("d") ?? "bridge") !== "bridge") return refuse(io, "Kubarium has only the driver bridge");
-    const why = createBridge(host, name, given.has("i"), given.value("s"));
+    if ((given.value("driver") ?? "bridge") !== "bridge")
+      return refuse(io, "Kubarium has only the driver bridge");
+    const why = createBridge(host, name, given.has("internal"), given.value("subnet"));
     if (why === undefined) io.out(`${longHash(`network ${name}`, 8)}\n`);
     return refuse(io, why);
   }
@@ -182,14 +172,14 @@ export function network(io: ShellIo, [verb = "", ...args]: readonly string[]): n
     return printFound(
       io,
       bridges.map((one) => inspected(host, one)),
-      given.value("f") ?? given.value("F"),
+      given.value("format"),
     );
   const codes = bridges.map((bridge) => {
     if (!verb.endsWith("connect"))
       return refuse(io, removeBridge(host, bridge)) || (io.out(`${bridge.name}\n`), 0);
     const known = knownNamed(io, container ?? "");
     if (known === undefined) return 1;
-    return refuse(io, connect(host, bridge, known, verb === "connect" ? given.all("a") : undefined));
+    return refuse(io, connect(host, bridge, known, verb === "connect" ? given.all("alias") : undefined));
   });
   return Math.max(...codes);
 }

@@ -1,8 +1,9 @@
 /** `docker system prune`, and that of each kind: what nobody uses goes. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { own } from "../../shared/own";
 import { imagesOn, type CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
-import { goOptions, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { removed, statusOf } from "./engine";
 import { isDangling, shortName, sizeText, userOf } from "./image-commands";
@@ -51,11 +52,11 @@ function* images(io: ShellIo, cri: CriClient, all: boolean): Task<number> {
 }
 
 export function* prune(io: ShellIo, cri: CriClient, what: string, args: readonly string[]): Task<number> {
-  const given = goOptions(args, { flags: "afV", long: { all: "a", force: "f", volumes: "V" } });
+  const given = tryGoFlags(args, "all,a force,f volumes");
   if (given.problem !== undefined)
     return io.complain(`${io.name}: ${given.problem}. Here: --all, --force, --volumes`, 125);
-  if (!given.has("f")) {
-    const taken = own(TAKEN, what)?.(given.has("a")) ?? [];
+  if (!given.has("force")) {
+    const taken = own(TAKEN, what)?.(given.has("all")) ?? [];
     const list =
       taken.length === 1 ? ` ${taken.join("")}.` : `:${taken.map((one) => `\n  - ${one}`).join("")}\n`;
     io.out(`WARNING! This will remove${list}\nAre you sure you want to continue? [y/N] `);
@@ -68,7 +69,7 @@ export function* prune(io: ShellIo, cri: CriClient, what: string, args: readonly
     if (gone.length > 0) io.out(`Deleted Networks:\n${gone.map(({ name }) => `${name}\n`).join("")}\n`);
     if (what === "network") return 0;
   }
-  const freed = what === "system" || what === "image" ? yield* images(io, cri, given.has("a")) : 0;
+  const freed = what === "system" || what === "image" ? yield* images(io, cri, given.has("all")) : 0;
   io.out(`Total reclaimed space: ${freed === 0 ? "0B" : sizeText(freed)}\n`);
   return 0;
 }

@@ -1,11 +1,12 @@
 /** `docker run`: a container from an image, as its flags say. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { err, ok, type Result } from "../../shared/result";
 import type { CriClient } from "../kit/containerd";
 import type { Host, Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
 import { argvOf, buildScopeOf, imageOf, type ContainerConfig } from "../kit/runtime";
-import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import { isBuiltIn, linkTo } from "./bridges";
 import { pairsOf } from "./compose-file";
 import { shown } from "./containers";
@@ -14,53 +15,10 @@ import { imageNamed, pulled } from "./image-commands";
 import { knownOn, type Link, type Port } from "./known";
 import { bridgeNamed } from "./networks";
 
-const RUN = {
-  flags: "dPitRrI",
-  values: "peEvnuwmxHNMWAl",
-  strict: true,
-  long: {
-    detach: "d",
-    "publish-all": "P",
-    interactive: "i",
-    tty: "t",
-    rm: "R",
-    "read-only": "r",
-    publish: "p",
-    env: "e",
-    "env-file": "E",
-    volume: "v",
-    mount: "M",
-    name: "n",
-    user: "u",
-    workdir: "w",
-    memory: "m",
-    entrypoint: "x",
-    hostname: "H",
-    restart: "N",
-    network: "W",
-    net: "W",
-    "network-alias": "A",
-    "net-alias": "A",
-    label: "l",
-    pull: "N",
-    cpus: "N",
-    platform: "N",
-    "cap-add": "N",
-    device: "N",
-    dns: "N",
-    expose: "N",
-    gpus: "N",
-    init: "I",
-    ipc: "N",
-    "log-driver": "N",
-    pid: "N",
-    privileged: "I",
-    "shm-size": "N",
-    ulimit: "N",
-    "cap-drop": "N",
-    "security-opt": "N",
-  },
-} as const;
+const FLAGS = `detach,d publish-all,P interactive,i tty,t rm read-only publish,p= env,e= env-file= volume,v= mount=
+  name= user,u= workdir,w= memory,m= entrypoint= hostname,h= restart= network,net= network-alias,net-alias= label,l=
+  pull= cpus= platform= cap-add= device= dns= expose= gpus= init ipc= log-driver= pid= privileged shm-size= ulimit=
+  cap-drop= security-opt=`;
 
 const UNITS: Readonly<Record<string, number>> = { k: 1024, m: 1024 * 1024, g: 1024 * 1024 * 1024 };
 const NAMES =
@@ -70,7 +28,7 @@ const NAMES =
 
 /** @param starts false: `docker create` */
 export function* run(io: ShellIo, cri: CriClient, args: readonly string[], starts = true): Task<number> {
-  const given = goOptions(args, RUN);
+  const given = tryGoFlags(args, FLAGS, { stopsAtFirstArgument: true });
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const [image = "", ...words] = given.rest;
   const { host } = io.process;
@@ -81,13 +39,14 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
     return 125;
   };
   const all = knownOn(host);
-  const name = given.value("n") ?? freeName(new Set(all.map((one) => one.name)));
+  const name = given.value("name") ?? freeName(new Set(all.map((one) => one.name)));
   if (all.some((one) => one.name === name))
     return refuse(
       `Conflict. The container name "/${name}" is already in use. You have to remove (or rename) that container.`,
     );
   const ports: Port[] = [];
-  for (const text of given.all("p")) ports.push(portIn(text, [...all.flatMap((one) => one.ports), ...ports]));
+  for (const text of given.all("publish"))
+    ports.push(portIn(text, [...all.flatMap((one) => one.ports), ...ports]));
   const problem = yield* portProblem(cri, host, ports);
   if (problem !== undefined) return refuse(problem);
   let record = imageNamed(host, image);
@@ -108,32 +67,32 @@ export function* run(io: ShellIo, cri: CriClient, args: readonly string[], start
     {
       ports: links[0]?.ip === "" ? [] : ports,
       links,
-      hostname: given.value("H"),
-      labels: Object.fromEntries(pairsOf(given.all("l")).map(([key, value = ""]) => [key, value])),
+      hostname: given.value("hostname"),
+      labels: Object.fromEntries(pairsOf(given.all("label")).map(([key, value = ""]) => [key, value])),
       command: argvOf(
         config,
         imageOf({ ...record, image: record.reference, buildScope: buildScopeOf(io.process.kernel) }),
       ).join(" "),
-      passing: given.has("R") && given.has("d"),
+      passing: given.has("rm") && given.has("detach"),
     },
     starts,
   );
   yield* refreshPorts(io, cri);
   if (typeof known === "string") return refuse(known) + 2;
-  if (given.has("d") || !starts) {
+  if (given.has("detach") || !starts) {
     io.out(`${known.shown}\n`);
     return 0;
   }
-  const isRead = given.has("i") && (given.has("t") || io.input.piped);
+  const isRead = given.has("interactive") && (given.has("tty") || io.input.piped);
   const isTalk = isRead && (yield* statusOf(cri, known))?.state === "RUNNING";
   const code = isTalk
     ? yield* conversed(io, cri.session({ method: "Attach", containerId: known.id }), {
         stdin: true,
-        tty: given.has("t"),
+        tty: given.has("tty"),
       })
     : yield* shown(io, cri, known);
   const ended = yield* statusOf(cri, known);
-  if (given.has("R")) yield* removed(io, cri, known);
+  if (given.has("rm")) yield* removed(io, cri, known);
   return ended?.state === "EXITED" ? ended.exitCode : code;
 }
 
@@ -146,14 +105,14 @@ function freeName(taken: ReadonlySet<string>): string {
 }
 
 /** `--network NAME`, or `--network name=NAME,alias=OTHER`. @returns a text: why it cannot be in them */
-function linksOf(host: Host, given: Options): readonly Link[] | string {
+function linksOf(host: Host, given: GoFlags): readonly Link[] | string {
   const wanted = [];
-  for (const text of given.has("W") ? given.all("W") : ["bridge"]) {
+  for (const text of given.has("network") ? given.all("network") : ["bridge"]) {
     const name = /(?:^|,)name=([^,]*)/.exec(text)?.[1] ?? text;
     if (name.includes(":")) return "Kubarium puts no container into the network of another one";
     const bridge = bridgeNamed(host, name === "default" ? "bridge" : name);
     if (bridge === undefined) return `failed to set up container networking: network ${name} not found`;
-    const aliases = [...given.all("A"), ...(text.match(/(?<=\balias=)[^,]+/g) ?? [])];
+    const aliases = [...given.all("network-alias"), ...(text.match(/(?<=\balias=)[^,]+/g) ?? [])];
     if (aliases.length > 0 && isBuiltIn(bridge.name))
       return "network-scoped aliases are only supported for user-defined networks";
     wanted.push({ bridge, aliases });
@@ -186,19 +145,19 @@ function asVolumes(io: ShellIo, text: string): Result<readonly string[], string>
 
 function configOf(
   io: ShellIo,
-  given: Options,
+  given: GoFlags,
   name: string,
   image: string,
   words: readonly string[],
 ): ContainerConfig | string {
   const lines = given
-    .all("E")
+    .all("env-file")
     .flatMap((path) => (io.files.read(resolvePath(io.cwd, path)) ?? "").split("\n"));
-  const env = [...lines.filter((line) => /^\w/.test(line)), ...given.all("e")].map((pair) =>
+  const env = [...lines.filter((line) => /^\w/.test(line)), ...given.all("env")].map((pair) =>
     pair.includes("=") ? pair : `${pair}=${io.env.get(pair) ?? ""}`,
   );
-  const volumes = [...given.all("v")];
-  for (const text of given.all("M")) {
+  const volumes = [...given.all("volume")];
+  for (const text of given.all("mount")) {
     const found = asVolumes(io, text);
     if (!found.ok) return found.error;
     volumes.push(...found.value);
@@ -209,11 +168,11 @@ function configOf(
     if (!io.files.isFile(hostPath) && !io.files.isFolder(hostPath)) io.files.mkdir(hostPath);
     return { containerPath: to, hostPath, readOnly: mode === "ro" };
   });
-  const entrypoint = given.value("x");
-  const user = given.value("u");
-  const workingDir = given.value("w");
-  const memory = /^(\d+)([kmg]?)b?$/i.exec(given.value("m") ?? "0");
-  if (memory === null) return `invalid size: '${given.value("m")}'`;
+  const entrypoint = given.value("entrypoint");
+  const user = given.value("user");
+  const workingDir = given.value("workdir");
+  const memory = /^(\d+)([kmg]?)b?$/i.exec(given.value("memory") ?? "0");
+  if (memory === null) return `invalid size: '${given.value("memory")}'`;
   const [, amount = "0", unit = ""] = memory;
   const memoryLimit = Number(amount) * (UNITS[unit.toLowerCase()] ?? 1);
   return {
@@ -225,11 +184,11 @@ function configOf(
     env: env.map((pair) => ({ name: pair.replace(/=.*/s, ""), value: pair.slice(pair.indexOf("=") + 1) })),
     mounts,
     resources: { ...PLAIN.resources, memoryLimit },
-    stdin: given.has("i"),
-    stdinOnce: given.has("i"),
-    tty: given.has("t"),
+    stdin: given.has("interactive"),
+    stdinOnce: given.has("interactive"),
+    tty: given.has("tty"),
     ...(user !== undefined && /^\d/.test(user) && { user: { uid: Number.parseInt(user, 10) } }),
     ...(workingDir !== undefined && { workingDir }),
-    ...(given.has("r") && { readOnlyRoot: true }),
+    ...(given.has("read-only") && { readOnlyRoot: true }),
   };
 }

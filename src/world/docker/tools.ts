@@ -1,4 +1,5 @@
 /** docker and podman on the workstation: images are built there, run there, and pushed to where clusters find them. */
+import { FlagError } from "../../shared/go-flags";
 import { own } from "../../shared/own";
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
@@ -78,7 +79,12 @@ export function* docker(io: ShellIo): Task<number> {
   if (verb !== undefined) {
     const cri = yield* runtimeOf(io);
     yield* swept(io, cri);
-    return yield* verb(io, cri, group === undefined ? rest : others);
+    try {
+      return yield* verb(io, cri, group === undefined ? rest : others);
+    } catch (e) {
+      if (!(e instanceof FlagError)) throw e;
+      return io.complain(`${io.name}: ${e.message}`, 125);
+    }
   }
   const text = `Here: ${io.name} ${Object.keys(VERBS).join(", ")}, system prune.\n`;
   if (first === "" || first === "--help") {

@@ -1,6 +1,7 @@
 /** `docker volume`: folders with names, which outlive containers. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { longHash } from "../../shared/hash";
-import { goOptions, type Options, type ShellIo } from "../kit/shell";
+import type { ShellIo } from "../kit/shell";
 import { configOf, pathOfVolume, VOLUMES } from "./engine";
 import { printFound } from "./inspect";
 import { knownOn, type Known } from "./known";
@@ -17,9 +18,9 @@ const usersOf = ({ process: { host } }: ShellIo, name: string): readonly Known[]
     configOf(host, one)?.mounts.some(({ hostPath }) => hostPath === pathOfVolume(name)),
   );
 
-function list(io: ShellIo, given: Options): number {
+function list(io: ShellIo, given: GoFlags): number {
   let names = namesOn(io);
-  for (const filter of given.all("f")) {
+  for (const filter of given.all("filter")) {
     const [key, value = ""] = filter.split("=");
     if (key === "name") names = names.filter((name) => name.includes(value));
     else if (key === "dangling")
@@ -27,7 +28,7 @@ function list(io: ShellIo, given: Options): number {
     else return refuse(io, `invalid filter '${key}'`);
   }
   const rows = names.map((name) => ["local", name]);
-  printTable(io, ["Driver", "VolumeName"], rows, given.has("q") ? "{{.Name}}" : given.value("F"));
+  printTable(io, ["Driver", "VolumeName"], rows, given.has("quiet") ? "{{.Name}}" : given.value("format"));
   return 0;
 }
 
@@ -41,12 +42,8 @@ function remove(io: ShellIo, name: string): number {
 }
 
 export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): number {
-  // `-f` is a filter, a format or force.
-  const given = goOptions(args, {
-    flags: verb === "rm" ? "f" : "q",
-    values: verb === "rm" ? "" : "fFdl",
-    long: { quiet: "q", format: "F", filter: "f", force: "f", driver: "d", label: "l" },
-  });
+  const own = verb === "rm" ? "force,f" : verb === "inspect" ? "format,f=" : "filter,f= format=";
+  const given = tryGoFlags(args, `${own} quiet,q driver,d= label,l=`);
   if (given.problem !== undefined) return io.complain(`${io.name}: ${given.problem}`, 125);
   const names = namesOn(io);
   if (verb === "create") {
@@ -61,7 +58,7 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
   if (verb !== "inspect" && verb !== "rm")
     return io.complain(`Here: ${io.name} volume create, inspect, ls, rm`);
   const missing = given.rest.find((name) => !names.includes(name));
-  if (missing !== undefined && !(verb === "rm" && given.has("f")))
+  if (missing !== undefined && !(verb === "rm" && given.has("force")))
     return refuse(io, `get ${missing}: no such volume`);
   if (verb === "rm")
     return Math.max(0, ...given.rest.filter((name) => names.includes(name)).map((name) => remove(io, name)));
@@ -71,5 +68,5 @@ export function volume(io: ShellIo, [verb = "", ...args]: readonly string[]): nu
     Name,
     Scope: "local",
   }));
-  return printFound(io, found, given.value("f") ?? given.value("F"));
+  return printFound(io, found, given.value("format"));
 }

@@ -1,6 +1,6 @@
 /** The kinds that `flux` knows: what it calls them, and what its flags make of them. */
+import type { GoFlags } from "../../shared/go-flags";
 import { formatGoDuration, parseGoDuration } from "../kit/kubectl";
-import type { Options } from "../kit/shell";
 
 export interface Kind {
   /** As it is typed. */
@@ -12,42 +12,8 @@ export interface Kind {
   /** Where its status has a revision, and what was done with that. */
   readonly revision: readonly [path: string, verb: "fetched" | "applied"];
   /** The spec; a text: which flag is missing. */
-  readonly spec: (given: Options, values: unknown) => object | string;
+  readonly spec: (given: GoFlags, values: unknown) => object | string;
 }
-
-/** Long flags, by the letters that stand for them here. */
-export const FLAGS = {
-  flags: "EAWPVsCD",
-  values: "nubgiopTrhcvf",
-  optional: "Rw",
-  long: {
-    namespace: "n",
-    url: "u",
-    branch: "b",
-    tag: "g",
-    interval: "i",
-    source: "o",
-    path: "p",
-    "target-namespace": "T",
-    "retry-interval": "r",
-    "health-check-timeout": "h",
-    chart: "c",
-    "chart-version": "v",
-    values: "f",
-    prune: "R",
-    wait: "w",
-    export: "E",
-    "all-namespaces": "A",
-    watch: "W",
-    pre: "P",
-    version: "V",
-    silent: "s",
-    "create-target-namespace": "C",
-    "with-source": "D",
-  },
-} as const;
-
-const isOn = (given: Options, flag: string): boolean => given.has(flag) && given.value(flag) !== "false";
 
 /** As Go prints it: `30m0s`. */
 function duration(text: string | undefined): string | undefined {
@@ -55,12 +21,12 @@ function duration(text: string | undefined): string | undefined {
   return typeof length === "number" ? formatGoDuration(length) : text;
 }
 
-const interval = (given: Options): string | undefined => duration(given.value("i") ?? "1m");
+const interval = (given: GoFlags): string | undefined => duration(given.value("interval") ?? "1m");
 
 /** `KIND/NAME.NAMESPACE`, of which the name is enough. */
-function sourceRef(given: Options, usual: string): object | undefined {
+function sourceRef(given: GoFlags, usual: string): object | undefined {
   const [, kind = usual, name, namespace] =
-    /^(?:(\w+)\/)?([^.]+)(?:\.(.+))?$/.exec(given.value("o") ?? "") ?? [];
+    /^(?:(\w+)\/)?([^.]+)(?:\.(.+))?$/.exec(given.value("source") ?? "") ?? [];
   return name === undefined ? undefined : { kind, name, namespace };
 }
 
@@ -72,13 +38,13 @@ export const KINDS: readonly Kind[] = [
     words: "source git",
     revision: ["status.artifact.revision", "fetched"],
     spec(given) {
-      if (!given.has("u")) return "url is required";
-      if (!given.has("b") && !given.has("g"))
+      if (!given.has("url")) return "url is required";
+      if (!given.has("branch") && !given.has("tag"))
         return "a Git ref is required, use one of the following: --branch or --tag";
       return {
         interval: interval(given),
-        ref: { branch: given.value("b"), tag: given.value("g") },
-        url: given.value("u"),
+        ref: { branch: given.value("branch"), tag: given.value("tag") },
+        url: given.value("url"),
       };
     },
   },
@@ -89,7 +55,7 @@ export const KINDS: readonly Kind[] = [
     words: "source helm",
     revision: ["status.artifact.revision", "fetched"],
     spec: (given) =>
-      given.has("u") ? { interval: interval(given), url: given.value("u") } : "url is required",
+      given.has("url") ? { interval: interval(given), url: given.value("url") } : "url is required",
   },
   {
     typed: /^(?:helmreleases?|hr)\b/,
@@ -98,18 +64,18 @@ export const KINDS: readonly Kind[] = [
     words: "helmrelease",
     revision: ["status.lastAttemptedRevision", "applied"],
     spec(given, values) {
-      if (!given.has("c")) return "chart or chart-ref is required";
+      if (!given.has("chart")) return "chart or chart-ref is required";
       const chart = {
-        chart: given.value("c"),
+        chart: given.value("chart"),
         sourceRef: sourceRef(given, "HelmRepository"),
-        version: given.value("v"),
+        version: given.value("chart-version"),
       };
-      const install = given.has("C") ? { createNamespace: true } : undefined;
+      const install = given.has("create-target-namespace") ? { createNamespace: true } : undefined;
       return {
         chart: { spec: chart },
         install,
         interval: interval(given),
-        targetNamespace: given.value("T"),
+        targetNamespace: given.value("target-namespace"),
         values,
       };
     },
@@ -121,16 +87,16 @@ export const KINDS: readonly Kind[] = [
     words: "kustomization",
     revision: ["status.lastAppliedRevision", "applied"],
     spec: (given) =>
-      given.has("o")
+      given.has("source")
         ? {
             interval: interval(given),
-            path: given.value("p") ?? "./",
-            prune: isOn(given, "R"),
-            retryInterval: duration(given.value("r")),
+            path: given.value("path") ?? "./",
+            prune: given.has("prune"),
+            retryInterval: duration(given.value("retry-interval")),
             sourceRef: sourceRef(given, "GitRepository"),
-            targetNamespace: given.value("T"),
-            timeout: duration(given.value("h")),
-            wait: isOn(given, "w") || undefined,
+            targetNamespace: given.value("target-namespace"),
+            timeout: duration(given.value("health-check-timeout")),
+            wait: given.has("wait") || undefined,
           }
         : "source is required",
   },

@@ -1,20 +1,16 @@
 /** flux: installs its controllers, writes their objects, and says how these fare. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
-import {
-  goOptions,
-  programs,
-  quotedForShell,
-  readNamed,
-  table,
-  type Options,
-  type ShellIo,
-  type Tool,
-} from "../kit/shell";
-import { FLAGS, KINDS, type Kind } from "./kinds";
+import { programs, quotedForShell, readNamed, table, type ShellIo, type Tool } from "../kit/shell";
+import { KINDS, type Kind } from "./kinds";
+
+const FLAGS = `namespace,n= url= branch= tag= interval= source= path= target-namespace= retry-interval=
+  health-check-timeout= chart= chart-version= values= prune wait export all-namespaces,A watch,w pre version,v
+  silent,s create-target-namespace with-source`;
 
 const VERSION = "2.7.5";
 const MANIFEST = "https://github.com/fluxcd/flux2/releases/latest/download/install.yaml";
@@ -79,10 +75,10 @@ function* settled(named: Named, done: readonly string[] = []): Task<number> {
   return failed(io, "context deadline exceeded");
 }
 
-function* create(named: Named, given: Options): Task<number> {
+function* create(named: Named, given: GoFlags): Task<number> {
   const { io, of, name, namespace } = named;
   const { yaml } = programs.get();
-  const file = given.value("f");
+  const file = given.value("values");
   const text = file === undefined ? "" : readNamed(io, file);
   if (text === undefined) return 1;
   const values = yaml.read(text);
@@ -95,7 +91,7 @@ function* create(named: Named, given: Options): Task<number> {
     metadata: { name, namespace },
     spec,
   });
-  if (given.has("E")) {
+  if (given.has("export")) {
     io.out(`---\n${yaml.write(readJson(stdin))}`);
     return 0;
   }
@@ -120,14 +116,14 @@ function* rowsOf(io: ShellIo, of: Kind, where: readonly string[], withKind: bool
   ]);
 }
 
-function* get(io: ShellIo, kinds: readonly Kind[], name: string, given: Options): Task<number> {
-  const namespace = given.value("n") ?? HOME;
+function* get(io: ShellIo, kinds: readonly Kind[], name: string, given: GoFlags): Task<number> {
+  const namespace = given.value("namespace") ?? HOME;
   const where = [
-    ...(given.has("A") ? ["-A"] : ["-n", namespace]),
+    ...(given.has("all-namespaces") ? ["-A"] : ["-n", namespace]),
     ...(name === "" ? [] : [`--field-selector=metadata.name=${name}`]),
   ];
   const head = [
-    ...(given.has("A") ? ["NAMESPACE"] : []),
+    ...(given.has("all-namespaces") ? ["NAMESPACE"] : []),
     "NAME",
     "REVISION",
     "SUSPENDED",
@@ -147,7 +143,7 @@ function* get(io: ShellIo, kinds: readonly Kind[], name: string, given: Options)
         );
     }
     if (tables.join("\n") !== shown) io.out((shown = tables.join("\n")));
-    if (given.has("W")) continue;
+    if (given.has("watch")) continue;
     return shown !== "" || kinds.length > 1
       ? 0
       : failed(io, `no ${kinds[0]?.kind} objects found in "${namespace}" namespace`);
@@ -255,16 +251,16 @@ export function* flux(io: ShellIo): Task<number> {
       "nobody can write to the simulated GitHub: `flux install` brings the same controllers, and\n" +
         "`flux create …` without --export gives them their objects",
     );
-  const given = goOptions(io.args, FLAGS);
+  const given = tryGoFlags(io.args, FLAGS);
   if (given.problem !== undefined) return failed(io, `${given.problem}\n${HERE}`);
   const [verb = "", ...rest] = given.rest;
-  if (given.has("V") || verb === "version") {
+  if (given.has("version") || verb === "version") {
     io.out(verb === "" ? `flux version ${VERSION}\n` : `flux: v${VERSION}\n`);
     return 0;
   }
-  if (verb === "check") return yield* check(io, given.has("P"));
-  if (verb === "install") return yield* install(io, given.has("E"));
-  if ((verb === "delete" || verb === "uninstall") && !given.has("s")) {
+  if (verb === "check") return yield* check(io, given.has("pre"));
+  if (verb === "install") return yield* install(io, given.has("export"));
+  if ((verb === "delete" || verb === "uninstall") && !given.has("silent")) {
     io.out(`Are you sure you want to ${verb} ${rest.length > 0 ? "this" : "Flux"}? [y/N] `);
     if ((yield* io.input.line())?.trim().toLowerCase() !== "y") return failed(io, "aborting");
   }
@@ -278,7 +274,7 @@ export function* flux(io: ShellIo): Task<number> {
   const name = words.replace(of.typed, "").trim();
   if (verb === "get") return yield* get(io, [of], name, given);
   if (name === "") return failed(io, "name is required");
-  const named = { io, of, name, namespace: given.value("n") ?? HOME };
+  const named = { io, of, name, namespace: given.value("namespace") ?? HOME };
   return yield* verb === "create" ? create(named, given) : onObject(verb, named);
 }
 

@@ -1,9 +1,10 @@
 /** grpcurl. A call of gRPC is a request of HTTP here, `POST /service/method`, with JSON in both directions. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { SECOND, type Task } from "../kit/kernel";
-import { fetchUrl, goOptions, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
+import { fetchUrl, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
 
-const LONG = { plaintext: "p", insecure: "k", authority: "a", d: "d", H: "H", "rpc-header": "H" };
+const FLAGS = "plaintext insecure authority= d= H,rpc-header=";
 /** What a server is asked for its services. */
 const REFLECTION = "grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo";
 /** What gRPC makes of the answers of those who speak HTTP alone. */
@@ -14,12 +15,11 @@ const CODES: Readonly<Record<number, string>> = {
 };
 
 export function* grpcurl(io: ShellIo): Task<number> {
-  // Go's flags have one dash, however long they are.
-  const words = io.args.map((arg) => arg.replace(/^-(?=\w)/, "--"));
-  const given = goOptions(words, { flags: "pk", values: "adH", long: LONG });
+  const given = tryGoFlags(io.args, FLAGS, { oneDash: true });
+  if (given.problem !== undefined) io.err(`${given.problem}\n`);
   const [address = "", verb = ""] = given.rest;
   const method = verb === "list" ? REFLECTION : verb.replace(/^([^/]+)\.(?=\w+$)/, "$1/");
-  const url = parseUrl(`${given.has("p") ? "http" : "https"}://${address}/${method}`);
+  const url = parseUrl(`${given.has("plaintext") ? "http" : "https"}://${address}/${method}`);
   if (given.problem !== undefined || url === undefined || !method.includes("/"))
     return misused(
       io,
@@ -30,12 +30,12 @@ export function* grpcurl(io: ShellIo): Task<number> {
   const headers = {
     ...Object.fromEntries(more.map(([name = "", value = ""]) => [name.toLowerCase(), value])),
     "content-type": "application/grpc",
-    host: given.value("a") ?? url.host,
+    host: given.value("authority") ?? url.host,
   };
   const outcome = yield* fetchUrl(
     io.process,
     { url, method: "POST", headers, body: given.value("d") ?? "{}" },
-    { names: io.place.system.names, timeout: 10 * SECOND, trust: given.has("k") ? "anybody" : "" },
+    { names: io.place.system.names, timeout: 10 * SECOND, trust: given.has("insecure") ? "anybody" : "" },
   );
   if (!outcome.ok) io.err(`Failed to dial target host "${address}": ${outcome.failure}\n`);
   else if (outcome.status !== 200 || outcome.headers["content-type"] !== "application/grpc")

@@ -1,4 +1,5 @@
 /** `istioctl analyze`: namespaces and pods without proxies, and what VirtualServices name that is not there. */
+import type { GoFlags } from "../../shared/go-flags";
 import { jsonOrText } from "../../shared/read-json";
 import { at, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
@@ -50,12 +51,13 @@ function lacksProxy(pod: Item): boolean {
   );
 }
 
-export function* analyze(io: ShellIo, named: string | undefined): Task<number> {
-  if (io.args.some((arg) => /\.ya?ml$/.test(arg)))
+export function* analyze(io: ShellIo, flags: GoFlags): Task<number> {
+  if (flags.rest.some((arg) => /\.ya?ml$/.test(arg)))
     return misused(io, "Error: only the cluster is analyzed here, no files");
-  const isAll = io.args.includes("-A") || io.args.includes("--all-namespaces");
+  const isAll = flags.has("all-namespaces");
   const space =
-    named ?? ((yield* io.output("kubectl config view --minify -o jsonpath='{..namespace}'")) || "default");
+    flags.value("namespace") ??
+    ((yield* io.output("kubectl config view --minify -o jsonpath='{..namespace}'")) || "default");
   const items: Item[] = [];
   for (const kinds of [
     "namespaces,services,pods",

@@ -1,4 +1,5 @@
 /** istioctl: puts the mesh into the cluster, and says how it fares there. */
+import { goFlags, type GoFlags } from "../../shared/go-flags";
 import { own } from "../../shared/own";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
@@ -6,6 +7,15 @@ import { readObjects, readyIn } from "../kit/manifests";
 import { misused, programs, type Child, type ShellIo, type Tool } from "../kit/shell";
 import { analyze } from "./analyze";
 import { injected } from "./sidecar";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `address= all-namespaces,A analyzer= as-group= as-uid= as= authority= browser cert-dir= charts= color
+  context= ctrlz-port= dry-run failure-threshold= filename,f= force ignore-unknown injectConfigFile=
+  injectConfigMapName= insecure istioNamespace,i= kubeclient-timeout= kubeconfig,c= list-analyzers,L log-as-json
+  log-caller= log-output-level= log-stacktrace-level= log-target= manifests,d= meshConfigFile= meshConfigMapName=
+  namespace,n= operatorFileName= output,o= output-threshold= plaintext port,p= purge readiness-timeout= recursive,R
+  remote remote-contexts= revision,r= selector,l= set,s= skip-confirmation,y suppress,S= timeout= ui-port= use-kube,k
+  valuesFile= verbose,v verify vklog= webhookConfig= xds-address= xds-label= xds-port=`;
 
 const ISTIO = "1.28.1";
 const ABSENT = 'Istio is not present in the cluster: no running Istio pods in namespace "istio-system"';
@@ -21,24 +31,14 @@ const PROFILES: Readonly<Record<string, readonly string[]>> = {
   demo: ["egress", "ingress"],
 };
 
-/** What follows a flag. */
-const given = ({ args }: ShellIo, ...names: readonly string[]): string | undefined =>
-  args
-    .flatMap((arg) => (arg.startsWith("-") ? arg.split(/=(.*)/, 2) : arg))
-    .find((_, i, all) => names.includes(all[i - 1] ?? ""));
-
 /** `istioctl install --set profile=demo -y`, or `-f` with an IstioOperator. */
-function* installed(io: ShellIo): Task<number> {
-  const file = given(io, "-f", "--filename");
+function* installed(io: ShellIo, flags: GoFlags): Task<number> {
+  const file = flags.value("filename");
   const objects = file === undefined ? [] : yield* readObjects(io, file);
   if (objects === undefined) return 1;
   const spec = objects[0]?.["spec"];
-  const set = new Map(
-    [...io.args.join(" ").matchAll(/(?:--set|-s)[ =]([^\s=]+)=(\S*)/g)].map(([, name = "", value]) => [
-      name,
-      value,
-    ]),
-  );
+  const pairs = flags.all("set").map((pair) => pair.split(/=(.*)/s));
+  const set = new Map(pairs.map(([name = "", value]) => [name, value]));
   const profile = set.get("profile") ?? (textIn(spec, "profile") || "default");
   const usual = own(PROFILES, profile);
   if (usual === undefined)
@@ -78,8 +78,8 @@ function* installed(io: ShellIo): Task<number> {
 }
 
 /** Shows a manifest with a proxy in each of its pods. */
-function* withProxies(io: ShellIo): Task<number> {
-  const file = given(io, "-f", "--filename");
+function* withProxies(io: ShellIo, flags: GoFlags): Task<number> {
+  const file = flags.value("filename");
   if (file === undefined) return misused(io, "Error: filename not specified (see --filename or -f)");
   const image = `docker.io/istio/proxyv2:${ISTIO}`;
   const changed = (object: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> => {
@@ -101,15 +101,15 @@ const DASHBOARDS: Readonly<Record<string, readonly [port: number, path: string]>
   prometheus: [9090, ""],
 };
 
-function* dashboard(io: ShellIo): Task<number> {
-  const [, name = ""] = io.args;
+function* dashboard(io: ShellIo, flags: GoFlags): Task<number> {
+  const [, name = ""] = flags.rest;
   const [port, path] = own(DASHBOARDS, name) ?? [];
   if (port === undefined) return misused(io, "Here: istioctl dashboard kiali, prometheus");
   if ((yield* io.runLine(`kubectl get pods -n istio-system -l app=${name} -o name | grep -q .`)) !== 0)
     return misused(io, `Error: no pods found with selector app=${name}`);
   const url = `http://localhost:${port}${path}`;
   io.out(`${url}\n`);
-  const open = io.args.includes("--browser=false") ? "" : `read -r _ && xdg-open ${url} 2> /dev/null; `;
+  const open = flags.value("browser") === "false" ? "" : `read -r _ && xdg-open ${url} 2> /dev/null; `;
   const line = `kubectl port-forward -n istio-system deployment/${name} ${port} | { ${open}cat > /dev/null; }`;
   // What ends it ends these, too.
   const running: Child[] = [];
@@ -134,12 +134,13 @@ function* uninstall(io: ShellIo): Task<number> {
 }
 
 export function* istioctl(io: ShellIo): Task<number> {
-  const [verb = ""] = io.args.some((arg) => arg === "-h" || arg === "--help") ? [] : io.args;
+  const flags = goFlags(io.args, io.args.includes("version") ? `short,s ${FLAGS}` : FLAGS);
+  const [verb = ""] = flags.has("help") ? [] : flags.rest;
   const beyond = io.args.find((arg) => /^(?:--dry-run|--revision|-r)(?:=(?!false|default)|$)/.test(arg));
   if (beyond !== undefined) return misused(io, `${beyond} is not simulated: nothing was done`);
-  if (/^d(?:ash(?:board)?)?$/.test(verb)) return yield* dashboard(io);
+  if (/^d(?:ash(?:board)?)?$/.test(verb)) return yield* dashboard(io, flags);
   const isThere = (yield* io.output("kubectl get deployment istiod -n istio-system 2>/dev/null")) !== "";
-  if (verb === "install") return yield* installed(io);
+  if (verb === "install") return yield* installed(io, flags);
   if (verb === "version") {
     io.out(
       isThere
@@ -148,8 +149,9 @@ export function* istioctl(io: ShellIo): Task<number> {
     );
     return 0;
   }
-  if (verb === "kube-inject") return isThere ? yield* withProxies(io) : misused(io, `Error: ${ABSENT}`);
-  if (verb === "analyze") return yield* analyze(io, given(io, "-n", "--namespace"));
+  if (verb === "kube-inject")
+    return isThere ? yield* withProxies(io, flags) : misused(io, `Error: ${ABSENT}`);
+  if (verb === "analyze") return yield* analyze(io, flags);
   if (verb === "uninstall") return yield* uninstall(io);
   return misused(io, "Here: istioctl install, analyze, kube-inject, dashboard, uninstall, version");
 }

@@ -1,4 +1,5 @@
 /** kind, as tutorials begin with it: the cluster is there, and a context of kind's name leads to it. */
+import { goFlags } from "../../shared/go-flags";
 import { applyMergePatch } from "../../shared/merge-patch";
 import { resolvePath } from "../../shared/path";
 import { readJson } from "../../shared/read-json";
@@ -8,15 +9,11 @@ import { loadOnNodes } from "../docker/image-commands";
 import { copyTo, keepKindNodes, kindNodesOf } from "../docker/kind-nodes";
 import type { Task } from "../kit/kernel";
 import type { Release } from "../kit/releases";
-import {
-  goOptions,
-  misused,
-  programs,
-  quotedForShell,
-  readNamed,
-  type ShellIo,
-  type Tool,
-} from "../kit/shell";
+import { misused, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all,all-clusters,A config= image= internal kubeconfig= loglevel= name,n= nodes= quiet,q retain
+  verbosity,v= version wait=`;
 
 const CONTEXTS = "kubectl config get-contexts -o name";
 
@@ -240,10 +237,9 @@ function* exportLogs(io: ShellIo, cluster: string, folder: string): Task<number>
 }
 
 export function* kind(io: ShellIo): Task<number> {
-  const long = { name: "n", config: "c", image: "i", wait: "w", kubeconfig: "k", retain: "r", all: "A" };
-  const { rest, value, has } = goOptions(io.args, { flags: "rqA", values: "nciwkv", long });
+  const { rest, value, has } = goFlags(io.args, FLAGS);
   const [verb, what, ...names] = rest;
-  const name = value("n") ?? "kind";
+  const name = value("name") ?? "kind";
   if (verb === "load" && what === "docker-image") return loadOnNodes(io, names);
   if (verb === "load" && what === "image-archive") {
     const loaded = yield* io.output(`docker load -i ${quotedForShell(names[0] ?? "")}`);
@@ -252,9 +248,9 @@ export function* kind(io: ShellIo): Task<number> {
   }
   if (verb === "export" && what === "logs")
     return yield* exportLogs(io, name, names[0] ?? `/tmp/${name}-logs`);
-  if (verb === "create" && what === "cluster") return yield* create(io, value("n"), value("c"));
+  if (verb === "create" && what === "cluster") return yield* create(io, value("name"), value("config"));
   if (verb === "delete" && what?.startsWith("cluster") === true) {
-    for (const one of has("A") ? yield* clusters(io) : [names[0] ?? name]) yield* remove(io, one);
+    for (const one of has("all") ? yield* clusters(io) : [names[0] ?? name]) yield* remove(io, one);
     return 0;
   }
   if (verb === "get" && what === "clusters") {
@@ -263,7 +259,7 @@ export function* kind(io: ShellIo): Task<number> {
     else io.out(`${all.join("\n")}\n`);
     return 0;
   }
-  if (verb === "version" || io.args[0] === "--version") {
+  if (verb === "version" || has("version")) {
     io.out("kind v0.31.0 go1.25.5 linux/amd64\n");
     return 0;
   }

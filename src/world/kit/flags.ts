@@ -1,4 +1,6 @@
-/** How programs in containers read their command lines. */
+/** How programs read their command lines. Servers get hundreds of flags from manifests, and refuse none. */
+import type { GoFlags } from "../../shared/go-flags";
+import { shellWord } from "../../shared/shell-word";
 
 /** `--name=value` or `--name value`. */
 export function flagOf(words: readonly string[], name: string): string | undefined {
@@ -7,4 +9,10 @@ export function flagOf(words: readonly string[], name: string): string | undefin
     if (given?.[1] === name) return given[2] ?? words[i + 1] ?? "";
   }
   return undefined;
+}
+
+/** A tool's `--namespace`, for the end of a line of kubectl. */
+export function namespaceOption(flags: GoFlags): string {
+  const namespace = flags.value("namespace");
+  return namespace === undefined ? "" : ` -n ${shellWord(namespace)}`;
 }

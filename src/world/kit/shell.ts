@@ -23,6 +23,6 @@ export type { Child } from "../../sim/userland/signals";
 export { table } from "../../sim/userland/tools/columns";
 export { below } from "../../sim/userland/tools/folders";
 export { misused, readNamed } from "../../sim/userland/tools/inputs";
-export { goOptions, options, type OptionRules, type Options } from "../../sim/userland/tools/options";
+export { options, type OptionRules, type Options } from "../../sim/userland/tools/options";
 export { toolsIn } from "../../sim/userland/tools/packages";
 export type { InstalledUnit, Tool } from "../../sim/world";

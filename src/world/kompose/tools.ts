@@ -1,11 +1,15 @@
 /** kompose convert: manifests for the services of a compose file. */
 import { compareText } from "../../shared/compare";
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { at, textIn } from "../../shared/record";
 import { mountsOf, pairsOf, portsOf, portTexts, readCompose, wordsOf } from "../docker/compose-file";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
-import { goOptions, programs, type Options, type ShellIo, type Tool } from "../kit/shell";
+import { programs, type ShellIo, type Tool } from "../kit/shell";
+
+const FLAGS = `file,f= out,o= json,j stdout chart,c controller= replicas= provider= deployment,d daemon-set
+  replication-controller`;
 
 const TYPES = ["ClusterIP", "NodePort", "LoadBalancer"];
 /** Containers that are not always started anew are pods of their own. */
@@ -17,11 +21,7 @@ const RESTARTS: ReadonlyMap<unknown, string> = new Map([
 /** What it can make of a service. It still takes `replicationController`, and makes nothing of that. */
 const CONTROLLERS = ["Deployment", "DaemonSet", "StatefulSet"];
 /** Flags of old, by their letters here. */
-const DEPRECATED = [
-  ["d", "deployment"],
-  ["D", "daemon-set"],
-  ["R", "replication-controller"],
-] as const;
+const DEPRECATED = ["deployment", "daemon-set", "replication-controller"];
 
 /** What flags say of all services. */
 interface Wishes {
@@ -109,21 +109,22 @@ function manifestsOf(name: string, service: unknown, wishes: Wishes): readonly M
 }
 
 /** A text: what is wrong with the flags. */
-function wishesOf(io: ShellIo, given: Options): Wishes | string {
-  const old = DEPRECATED.filter(([letter]) => given.has(letter)).map(([, name]) => name);
+function wishesOf(io: ShellIo, given: GoFlags): Wishes | string {
+  const old = DEPRECATED.filter(given.has);
   for (const name of old) io.err(`Flag --${name} has been deprecated, use --controller\n`);
-  const provider = given.value("P")?.toLowerCase() ?? "kubernetes";
+  const provider = given.value("provider")?.toLowerCase() ?? "kubernetes";
   if (provider === "openshift")
     return "Kubarium has no OpenShift, and its kompose writes for Kubernetes alone: leave out --provider";
   if (provider !== "kubernetes")
     return `${provider} is an unsupported provider. Supported providers are: 'kubernetes', 'openshift'.`;
-  if (given.has("c") && given.has("s")) return "Error: chart cannot be generated when --stdout is specified";
-  const count = given.value("N");
+  if (given.has("chart") && given.has("stdout"))
+    return "Error: chart cannot be generated when --stdout is specified";
+  const count = given.value("replicas");
   if (count !== undefined && !/^\d{1,9}$/.test(count))
     return /^-\d+$/.test(count)
       ? "Error: --replicas cannot be negative"
       : `invalid argument "${count}" for "--replicas" flag`;
-  const controller = given.value("C")?.toLowerCase() ?? old[0]?.replace("-", "");
+  const controller = given.value("controller")?.toLowerCase() ?? old[0]?.replace("-", "");
   if (controller !== undefined && !CONTROLLERS.some((one) => one.toLowerCase() === controller))
     io.err(
       `Kubarium: kompose makes no workloads for ${controller}; it does for ${CONTROLLERS.join(", ").toLowerCase()}\n`,
@@ -144,21 +145,21 @@ function writeChart(io: ShellIo, name: string): void {
 }
 
 /** @param first the compose file after which a chart is called */
-function write(io: ShellIo, given: Options, all: readonly Manifest[], first: string): void {
+function write(io: ShellIo, given: GoFlags, all: readonly Manifest[], first: string): void {
   const { yaml } = programs.get();
   const textOf = (one: Manifest): string => {
     const json = JSON.stringify(one, undefined, 2);
-    return given.has("j") ? `${json}\n` : yaml.write(JSON.parse(json));
+    return given.has("json") ? `${json}\n` : yaml.write(JSON.parse(json));
   };
-  const chart = given.has("c") ? (given.value("o") ?? first.replace(/\.[^./]*$/, "")) : undefined;
-  const out = chart === undefined ? (given.value("o") ?? ".") : `${chart}/templates/`;
+  const chart = given.has("chart") ? (given.value("out") ?? first.replace(/\.[^./]*$/, "")) : undefined;
+  const out = chart === undefined ? (given.value("out") ?? ".") : `${chart}/templates/`;
   const together = all.map((one) => `---\n${textOf(one)}`).join("");
-  if (given.has("s")) io.out(together);
+  if (given.has("stdout")) io.out(together);
   else if (!out.endsWith("/") && !io.files.isFolder(resolvePath(io.cwd, out)))
     io.files.write(resolvePath(io.cwd, out), together);
   else
     for (const one of all) {
-      const file = `${one.metadata.name}-${one.kind.toLowerCase()}.${given.has("j") ? "json" : "yaml"}`;
+      const file = `${one.metadata.name}-${one.kind.toLowerCase()}.${given.has("json") ? "json" : "yaml"}`;
       io.files.write(resolvePath(io.cwd, `${out}/${file}`), textOf(one));
       io.err(`INFO Kubernetes file "${out === "." ? "" : out.replace(/\/?$/, "/")}${file}" created\n`);
     }
@@ -167,21 +168,7 @@ function write(io: ShellIo, given: Options, all: readonly Manifest[], first: str
 
 export function* kompose(io: ShellIo): Task<number> {
   yield* [];
-  const given = goOptions(io.args, {
-    flags: "jscdDR",
-    values: "foCNP",
-    long: {
-      file: "f",
-      out: "o",
-      json: "j",
-      stdout: "s",
-      chart: "c",
-      controller: "C",
-      replicas: "N",
-      provider: "P",
-      ...Object.fromEntries(DEPRECATED.map(([letter, name]) => [name, letter])),
-    },
-  });
+  const given = tryGoFlags(io.args, FLAGS);
   const fatal = (why: string): number => {
     io.err(`FATA ${why}\n`);
     return 1;
@@ -190,6 +177,7 @@ export function* kompose(io: ShellIo): Task<number> {
     io.out("1.37.0\n");
     return 0;
   }
+  if (given.problem !== undefined) io.err(`Error: ${given.problem}\n`);
   if (given.problem !== undefined || given.rest[0] !== "convert")
     return fatal(
       "Here: kompose convert, with --file, --out, --json, --stdout, --chart, --controller and --replicas; " +
@@ -197,7 +185,7 @@ export function* kompose(io: ShellIo): Task<number> {
     );
   const wishes = wishesOf(io, given);
   if (typeof wishes === "string") return fatal(wishes);
-  const file = readCompose(io, given.all("f"));
+  const file = readCompose(io, given.all("file"));
   if (file === undefined) return fatal("No compose file found");
   if (typeof file === "string")
     return fatal(file.startsWith("open ") ? file : `Unable to load files: ${file}`);

@@ -1,8 +1,12 @@
 /** krew, which installs plugins of kubectl. It has those whose programs are modelled here. */
+import { goFlags, KLOG_FLAGS } from "../../shared/go-flags";
 import { own } from "../../shared/own";
 import type { Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `archive= enable-netrc force manifest-url= manifest= netrc-file= no-update-index ${KLOG_FLAGS}`;
 
 /** What a plugin runs, and what it is for. */
 const PLUGINS: Readonly<Record<string, readonly [line: string, about: string]>> = {
@@ -18,7 +22,7 @@ const PLUGINS: Readonly<Record<string, readonly [line: string, about: string]>> 
 };
 
 export function* krew(io: ShellIo): Task<number> {
-  const [verb = "", ...names] = io.args;
+  const [verb = "", ...names] = goFlags(io.args, FLAGS).rest;
   const folder = `${io.env.get("KREW_ROOT") ?? `${io.env.get("HOME")}/.krew`}/bin`;
   const pathOf = (name: string): string => `${folder}/kubectl-${name}`;
   const has = (name: string): boolean => io.files.isFile(pathOf(name));

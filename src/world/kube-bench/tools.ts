@@ -1,10 +1,16 @@
 /** kube-bench: holds the components of this machine to the CIS benchmark, by their command lines and files. */
+import { goFlags, KLOG_FLAGS } from "../../shared/go-flags";
 import { at } from "../../shared/record";
 import { goText } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { nameOf, programs, type ShellIo, type Tool } from "../kit/shell";
 import { check, TARGETS, type Check, type Facts } from "./benchmark";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `asff benchmark= check,c= config-dir,D= config= exit-code= group,g= include-test-output json junit
+  noremediations noresults nosummary nototals outputfile= pgsql scored skip= targets,s= unscored version=
+  ${KLOG_FLAGS}`;
 
 const STATES = ["PASS", "FAIL", "WARN", "INFO"] as const;
 const CONFIG = "/var/lib/kubelet/config.yaml";
@@ -37,39 +43,25 @@ function factsOf({ place: { system }, files }: ShellIo): Facts {
 const runs = ({ place }: ShellIo, name: string): boolean =>
   place.system.processes.some(({ command }) => (command.split(" ")[0] ?? "").split("/").at(-1) === name);
 
-/** Values of `--targets`, `--check` and `--group`, which are lists; and all else that has a value. */
-function listsIn(args: readonly string[]): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, readonly string[]>();
-  const short: Readonly<Record<string, string>> = { s: "targets", c: "check", g: "group" };
-  for (let i = 0; i < args.length; i++) {
-    const [, name = "", value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(args[i] ?? "") ?? [];
-    const known = short[name] ?? name;
-    if (["targets", "check", "group", "benchmark", "version"].includes(known))
-      found.set(known, (value ?? args[++i] ?? "").split(","));
-    else if (name !== "") found.set(known, []);
-  }
-  return found;
-}
-
 export function* kubeBench(io: ShellIo): Task<number> {
-  const verb = io.args.find((arg) => !arg.startsWith("-"));
-  if (verb === "version") {
+  const flags = goFlags(io.args, FLAGS);
+  if (flags.rest[0] === "version") {
     io.out("0.15.6\n");
     return 0;
   }
   if (!runs(io, "kubelet")) return yield* elsewhere(io);
-  const lists = listsIn(io.args);
+  const listed = (name: string): readonly string[] | undefined => flags.value(name)?.split(",");
   const isMaster = runs(io, "kube-apiserver");
   const usual = Object.keys(TARGETS).filter((name) => isMaster || name === "node" || name === "policies");
-  const targets = lists.get("targets") ?? usual;
+  const targets = listed("targets") ?? usual;
   const wrong = targets.find((name) => !Object.hasOwn(TARGETS, name));
   if (wrong !== undefined)
     return io.complain(`The specified --targets "${targets.join(",")}" are not configured`);
   if (!isMaster && targets.some((name) => name === "master" || name === "etcd"))
     return io.complain('unable to detect running programs for component "apiserver"');
   const facts = factsOf(io);
-  const ids = lists.get("check");
-  const groups = lists.get("group");
+  const ids = listed("check");
+  const groups = listed("group");
   const total: Check[] = [];
   for (const target of targets) {
     const all = check(target, facts).filter(

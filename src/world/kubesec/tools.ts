@@ -1,8 +1,13 @@
 /** kubesec: points for what a manifest does for the safety of its pods, and against it. */
+import { goFlags } from "../../shared/go-flags";
 import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
 import { misused, programs, readNamed, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `absolute-path debug exit-code= format,f= kubernetes-version= output,o= rules,r= schema-location=
+  template,t=`;
 
 interface Rule {
   readonly id: string;
@@ -206,12 +211,11 @@ function judged(object: Readonly<Record<string, unknown>>, fileName: string): ob
 }
 
 export function* kubesec(io: ShellIo): Task<number> {
-  const [verb = "", ...args] = io.args;
+  const [verb = "", file] = goFlags(io.args, FLAGS).rest;
   if (verb === "version") {
     io.out("version 2.14.2\n");
     return 0;
   }
-  const file = args.find((arg) => arg === "-" || !arg.startsWith("-"));
   if (verb !== "scan" || file === undefined) return misused(io, "Here: kubesec scan FILE");
   const isInput = file === "-" || file === "/dev/stdin";
   const text = isInput ? yield* io.input.rest() : readNamed(io, file);

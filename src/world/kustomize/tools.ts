@@ -1,9 +1,10 @@
 /** kustomize as a program of its own: builds as kubectl does, and writes what it is told into a kustomization. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { at, isRecord, listIn, recordsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
-import { goOptions, programs, type Options, type ShellIo, type Tool } from "../kit/shell";
+import { programs, type ShellIo, type Tool } from "../kit/shell";
 
 const NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as const;
 const HEAD = { apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization" };
@@ -11,30 +12,12 @@ const HERE =
   "Here: kustomize build, create, version; edit set image, namespace, nameprefix, namesuffix, replicas; " +
   "edit add resource, component, transformer, label, annotation, configmap, secret, patch; " +
   "edit remove resource; edit fix";
-const LONG = {
-  autodetect: "A",
-  resources: "r",
-  namespace: "n",
-  nameprefix: "p",
-  "from-literal": "l",
-  "from-file": "f",
-  "from-env-file": "e",
-  path: "P",
-  patch: "T",
-  group: "G",
-  version: "V",
-  kind: "K",
-  name: "N",
-  "label-selector": "L",
-  namesuffix: "s",
-  force: "F",
-  "without-selector": "W",
-  "include-templates": "I",
-};
+const FLAGS = `autodetect resources= namespace= nameprefix= namesuffix= from-literal= from-file= from-env-file= path=
+  patch= group= version= kind= name= label-selector= force,f without-selector include-templates`;
 
 type Fields = Readonly<Record<string, unknown>>;
 /** Gives the fields that change, or says what is wrong. */
-type Edit = (old: Fields, words: readonly string[], given: Options) => Fields | string;
+type Edit = (old: Fields, words: readonly string[], given: GoFlags) => Fields | string;
 
 /** Entries of a list, with these in the place of those that have their names. */
 const replaced = (list: unknown, fresh: readonly Fields[]): readonly Fields[] => [
@@ -61,9 +44,11 @@ const paired =
 const generated =
   (field: string): Edit =>
   (old, [name], given) => {
-    const lists = Object.entries({ envs: "e", files: "f", literals: "l" }).filter(([, flag]) =>
-      given.has(flag),
-    );
+    const lists = Object.entries({
+      envs: "from-env-file",
+      files: "from-file",
+      literals: "from-literal",
+    }).filter(([, flag]) => given.has(flag));
     return {
       [field]: replaced(old[field], [
         { name, ...Object.fromEntries(lists.map(([key, flag]) => [key, given.all(flag)])) },
@@ -106,18 +91,23 @@ const fixed: Edit = ({
 };
 
 const labelled: Edit = (old, words, given) => {
-  if (!given.has("W")) return paired("commonLabels")(old, words, given);
+  if (!given.has("without-selector")) return paired("commonLabels")(old, words, given);
   const pairs = at(paired("pairs")({}, words, given), "pairs");
-  return { labels: [...listIn(old["labels"]), { ...(given.has("I") && { includeTemplates: true }), pairs }] };
+  return {
+    labels: [
+      ...listIn(old["labels"]),
+      { ...(given.has("include-templates") && { includeTemplates: true }), pairs },
+    ],
+  };
 };
 
-const TARGET = { group: "G", version: "V", kind: "K", name: "N", namespace: "n", labelSelector: "L" };
+const TARGET = ["group", "version", "kind", "name", "namespace", "label-selector"];
 
 const patched: Edit = (old, _, given) => {
-  if (given.has("P") === given.has("T")) return "must provide either patch or path";
-  const named = Object.entries(TARGET).filter(([, flag]) => given.has(flag));
-  const target = Object.fromEntries(named.map(([field, flag]) => [field, given.value(flag)]));
-  const one = { path: given.value("P"), patch: given.value("T"), ...(named.length > 0 && { target }) };
+  if (given.has("path") === given.has("patch")) return "must provide either patch or path";
+  const named = TARGET.filter(given.has);
+  const target = Object.fromEntries(named.map((flag) => [flag.replace("-s", "S"), given.value(flag)]));
+  const one = { path: given.value("path"), patch: given.value("patch"), ...(named.length > 0 && { target }) };
   return { patches: [...listIn(old["patches"]), one] };
 };
 
@@ -167,7 +157,7 @@ export function* kustomize(io: ShellIo): Task<number> {
     return 1;
   };
   const { yaml } = programs.get();
-  const given = goOptions(rest, { flags: "AFWI", values: "rnplfePTGVKNLs", long: LONG });
+  const given = tryGoFlags(rest, FLAGS);
   if (given.problem !== undefined) return failed(given.problem);
   const read = (name: string): string | undefined => io.files.read(resolvePath(io.cwd, name));
   const file = NAMES.find((name) => read(name) !== undefined);
@@ -180,14 +170,14 @@ export function* kustomize(io: ShellIo): Task<number> {
   };
   if (verb === "create" || verb === "init") {
     if (file !== undefined) return failed("kustomization file already exists");
-    const names = given.has("A") ? (io.files.list(io.cwd) ?? []) : [];
+    const names = given.has("autodetect") ? (io.files.list(io.cwd) ?? []) : [];
     const found = names.filter((name) => /\.ya?ml$/.test(name) && /^kind:/m.test(read(name) ?? ""));
-    const resources = [...given.all("r").flatMap((list) => list.split(",")), ...found];
+    const resources = [...given.all("resources").flatMap((list) => list.split(",")), ...found];
     return write({
       ...(resources.length > 0 && { resources }),
-      namespace: given.value("n"),
-      namePrefix: given.value("p"),
-      nameSuffix: given.value("s"),
+      namespace: given.value("namespace"),
+      namePrefix: given.value("nameprefix"),
+      nameSuffix: given.value("namesuffix"),
     });
   }
   const edit = verb === "edit" ? EDITS.get(given.rest.slice(0, 2).join(" ")) : undefined;

@@ -1,8 +1,23 @@
 /** linkerd: puts the mesh into the cluster, and says how it fares there. */
+import { goFlags } from "../../shared/go-flags";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { manifest, readObjects, readyIn } from "../kit/manifests";
 import { misused, programs, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `admin-port= api-addr= as-group= as= cli-version-override= client close-wait-timeout= cluster-domain=
+  cni-namespace= context= control-plane-tracing control-plane-tracing-namespace= control-plane-version= control-port=
+  controller-gid= controller-log-level= controller-replicas= controller-uid= crds default-inbound-policy=
+  disable-h2-upgrade disable-heartbeat disable-identity enable-debug-sidecar enable-endpoint-slices
+  enable-external-profiles expected-version= ha identity-clock-skew-allowance= identity-external-ca
+  identity-external-issuer identity-issuance-lifetime= identity-issuer-certificate-file= identity-issuer-key-file=
+  identity-trust-anchors-file= identity-trust-domain= ignore-cluster image-pull-policy= inbound-port= ingress
+  init-image-version= init-image= kubeconfig= linkerd-cni-enabled linkerd-namespace,L= manual namespace,n=
+  native-sidecar opaque-ports= outbound-port= output,o= pre proxy proxy-cpu-limit= proxy-cpu-request= proxy-cpu=
+  proxy-gid= proxy-image= proxy-log-level= proxy-memory-limit= proxy-memory-request= proxy-memory= proxy-uid=
+  proxy-version,v= registry= require-identity-on-inbound-ports= set-file= set-string= set= short skip-checks
+  skip-inbound-ports= skip-outbound-ports= values,f= verbose viz-namespace= wait-before-exit-seconds= wait=`;
 
 const LINKERD = "edge-25.12.1";
 /** What is looked at: the words for it, and the line of a shell that ends well when it is so. */
@@ -105,23 +120,22 @@ function* inject(io: ShellIo, file: string): Task<number> {
 }
 
 export function* linkerd(io: ShellIo): Task<number> {
-  const words = io.args.filter((arg, i) => !arg.startsWith("-") && io.args[i - 1] !== "-n");
-  const [verb = "", more = ""] = words;
-  const has = (flag: string): boolean => io.args.includes(flag);
-  const space = io.args[io.args.indexOf("-n") + 1] ?? "";
+  const { has, value, rest } = goFlags(io.args, FLAGS);
+  const [verb = "", more = ""] = rest;
+  const space = value("namespace") ?? "default";
   if (verb === "version") {
     const isThere = (yield* io.output("kubectl get configmap linkerd-config -n linkerd 2>/dev/null")) !== "";
     io.out(`Client version: ${LINKERD}\nServer version: ${isThere ? LINKERD : "unavailable"}\n`);
     return 0;
   }
   if (verb === "install")
-    return yield* manifest(io, `run.linkerd.io/${has("--crds") ? "crds" : "control-plane"}.yaml`);
+    return yield* manifest(io, `run.linkerd.io/${has("crds") ? "crds" : "control-plane"}.yaml`);
   if (verb === "viz" && more === "install") return yield* manifest(io, "run.linkerd.io/viz.yaml");
   if (verb === "viz" && more === "check") return yield* check(io, [VIZ]);
   if (verb === "inject") return yield* inject(io, more || "-");
   if (verb !== "check") return misused(io, "Here: linkerd check, install, inject, viz install, version");
-  if (has("--pre")) return yield* check(io, BEFORE);
-  if (!has("--proxy")) {
+  if (has("pre")) return yield* check(io, BEFORE);
+  if (!has("proxy")) {
     const hasViz = (yield* io.output("kubectl get namespace linkerd-viz 2>/dev/null")) !== "";
     return yield* check(io, hasViz ? [...AFTER, VIZ] : AFTER);
   }

@@ -1,12 +1,42 @@
 /** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
+import { goFlags, KLOG_FLAGS, type GoFlags } from "../../shared/go-flags";
 import { own } from "../../shared/own";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
 import { shellWord } from "../../shared/shell-word";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
-import { goOptions, misused, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
+import { misused, type ShellIo, type Tool } from "../kit/shell";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all all-namespaces,A audit bind-address= bootstrapper,b= build-env= build-opt= cancel-scheduled
+  cleanup,c components config-file= daemon detailed,d docs file,f= force format= https images= interval=
+  keep-context-active last-start-only layout,l= length= namespaces= native-ssh no-proxy node,n= output,o= overwrite
+  port= problems profile,p= pull purge push refresh registries= remote rootless schedule= shell= short skip-audit
+  ssh-add ssh-host tag,t= unset,u url user= wait= watch,w? ${KLOG_FLAGS}`;
+
+const START_FLAGS = `addons= apiserver-ips= apiserver-name= apiserver-names= apiserver-port= auto-pause-interval=
+  auto-update-drivers base-image= binary-mirror= cache-images cert-expiration= cni= container-runtime,c= cpus=
+  cri-socket= delete-on-failure disable-coredns-log disable-driver-mounts disable-metrics disable-optimizations
+  disk-size= dns-domain= dns-proxy dns-servers= docker-env= docker-opt= download-only driver,d= dry-run embed-certs
+  enable-default-cni extra-config= extra-disks= feature-gates= force force-systemd gpus,g= ha host-dns-resolver
+  host-only-cidr= host-only-nic-type= hyperkit-vpnkit-sock= hyperkit-vsock-ports= hyperv-external-adapter=
+  hyperv-use-external-switch hyperv-virtual-switch= image-mirror-country= image-repository= insecure-registry=
+  install-addons interactive iso-url= keep-context kubernetes-version= kvm-gpu kvm-hidden kvm-network=
+  kvm-numa-count= kvm-qemu-uri= listen-address= mdns memory,m= mount mount-9p-version= mount-gid= mount-ip=
+  mount-msize= mount-options= mount-port= mount-string= mount-type= mount-uid= namespace= nat-nic-type= native-ssh
+  network-plugin= network= nfs-share= nfs-shares-root= no-kubernetes no-vtx-check nodes,n= output,o= ports= preload
+  preload-source= qemu-firmware-path= registry-mirror= rosetta service-cluster-ip-range= socket-vmnet-client-path=
+  socket-vmnet-path= ssh-ip-address= ssh-key= ssh-port= ssh-user= static-ip= subnet= trace= uuid= vm vm-driver=
+  vmnet-offloading wait-timeout= wait=`;
+/** Where a letter means something else than in `FLAGS`, or a command has many more. */
+const OWN_FLAGS: Readonly<Record<string, string>> = {
+  start: START_FLAGS,
+  logs: "follow,f",
+  profile: "light,l",
+  service: "namespace,n= format,f=",
+};
 
 const THERE =
   "There is a cluster already, which is none of minikube's. What it would do, kubectl does here.\n";
@@ -44,11 +74,12 @@ const LOGS: Readonly<Record<string, string>> = {
   kubelet: "journalctl --no-pager -u kubelet -n 60",
 };
 
-const COMMANDS: Readonly<Record<string, ShellProgram>> = {
+/** Their `args` are without the flags. */
+const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
   start,
-  *version(io) {
+  *version(io, flags) {
     yield* [];
-    io.out(io.args.includes("--short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
+    io.out(flags.has("short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
     return 0;
   },
   "update-context": (io) => io.runLine(contextLine(io)),
@@ -87,7 +118,8 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     yield* io.run(["ssh", machine, `mkdir -p ${shellWord(path.replace(/[^/]*$/, ""))}`]);
     return yield* io.run(["scp", "-q", from, `${machine}:${path}`]);
   },
-  cache: (io) => image({ ...io, args: [io.args[0] === "add" ? "pull" : "", ...io.args.slice(1)] }),
+  cache: (io, flags) =>
+    image({ ...io, args: [io.args[0] === "add" ? "pull" : "", ...io.args.slice(1)] }, flags),
   *ip(io) {
     io.out(`${yield* io.output(ADDRESS)}\n`);
     return 0;
@@ -95,9 +127,9 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   kubectl: (io) => io.run(["kubectl", ...io.args.filter((arg, i) => i > 0 || arg !== "--")]),
   service,
   addons,
-  *"docker-env"(io) {
+  *"docker-env"(io, flags) {
     yield* [];
-    const isUnset = io.args.some((arg) => /^(?:-u|--unset)$/.test(arg));
+    const isUnset = flags.has("unset");
     io.out(isUnset ? "unset MINIKUBE_ACTIVE_DOCKERD;\n" : 'export MINIKUBE_ACTIVE_DOCKERD="minikube"\n');
     return 0;
   },
@@ -106,19 +138,18 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     io.out("Services of type LoadBalancer have addresses here without a tunnel: kubectl get services\n");
     return 0;
   },
-  *dashboard(io) {
+  *dashboard(io, flags) {
     const code = yield* addons({ ...io, args: ["enable", "dashboard"] });
     if (code !== 0) return code;
     yield* io.output(`kubectl wait ${DASHBOARD} --for=condition=Available --timeout=60s`);
     const path = "/api/v1/namespaces/kubernetes-dashboard/services/http:kubernetes-dashboard:/proxy/";
     io.out(`http://127.0.0.1:${PROXY}${path}\n`);
-    if (!io.args.includes("--url")) io.place.screen.browse?.(`http://127.0.0.1:${PROXY}${path}`);
+    if (!flags.has("url")) io.place.screen.browse?.(`http://127.0.0.1:${PROXY}${path}`);
     return yield* io.run(["kubectl", "proxy", `--port=${PROXY}`]);
   },
   image,
-  *ssh(io) {
-    const given = goOptions(io.args, { flags: "", values: "n", long: { node: "n" }, strict: true });
-    return yield* io.run(["ssh", given.value("n") ?? (yield* io.output(ADDRESS)), ...given.rest]);
+  *ssh(io, flags) {
+    return yield* io.run(["ssh", flags.value("node") ?? (yield* io.output(ADDRESS)), ...flags.rest]);
   },
 };
 
@@ -139,8 +170,16 @@ function profileOf({ args }: ShellIo): string {
 export function* minikube(io: ShellIo): Task<number> {
   const [verb = "", ...args] = withoutProfile(io.args);
   const command = Object.hasOwn(COMMANDS, verb) ? COMMANDS[verb] : undefined;
-  if (command !== undefined)
-    return yield* command({ ...io, args, env: new Map([...io.env, [PROFILE, profileOf(io)]]) });
+  if (command !== undefined) {
+    const style = { stopsAtFirstArgument: verb === "ssh" };
+    const flags = goFlags(
+      verb === "kubectl" ? ["--", ...args] : args,
+      `${own(OWN_FLAGS, verb) ?? ""} ${FLAGS}`,
+      style,
+    );
+    const env = new Map([...io.env, [PROFILE, profileOf(io)]]);
+    return yield* command({ ...io, args: flags.rest, env }, flags);
+  }
   io.out(`${THERE}Here: minikube ${Object.keys(COMMANDS).join(", ")}\n`);
   return verb === "" ? 0 : 1;
 }
@@ -158,14 +197,13 @@ const naming = (name: string): string =>
 
 const contextLine = (io: ShellIo): string => namesOf(io).map(naming).join(" && ");
 
-function* start(io: ShellIo): Task<number> {
+function* start(io: ShellIo, flags: GoFlags): Task<number> {
   io.out(THERE);
   yield* resume(io);
   yield* io.output(contextLine(io));
-  const given = goOptions(io.args, { flags: "", values: "ac", long: { addons: "a", cni: "c" } });
-  const network = own(NETWORKS, given.value("c") ?? "");
+  const network = own(NETWORKS, flags.value("cni") ?? "");
   if (network !== undefined) yield* io.output(network);
-  for (const name of given.all("a").flatMap((list) => list.split(",")))
+  for (const name of flags.all("addons").flatMap((list) => list.split(",")))
     yield* addons({ ...io, args: ["enable", name] });
   return yield* io.run(["kubectl", "get", "nodes"]);
 }
@@ -180,13 +218,13 @@ function framed(rows: readonly (readonly string[])[]): string {
 }
 
 /** Images are built and pulled on the workstation, and then brought to all machines. */
-function* image(io: ShellIo): Task<number> {
-  const [verb = "", ...args] = io.args;
-  const { value, rest } = goOptions(args, { flags: "", values: "tf", long: { tag: "t", file: "f" } });
+function* image(io: ShellIo, { all, value }: GoFlags): Task<number> {
+  const [verb = "", ...rest] = io.args;
   const load = (names: readonly string[]): Task<number> => io.run(["kind", "load", "docker-image", ...names]);
   if (verb === "load") return yield* load(rest);
+  const options = ["tag", "file"].flatMap((name) => all(name).map((one) => `--${name}=${one}`));
   if (verb === "build")
-    return (yield* io.run(["docker", "build", ...args])) || (yield* load([value("t") ?? ""]));
+    return (yield* io.run(["docker", "build", ...options, ...rest])) || (yield* load([value("tag") ?? ""]));
   if (verb === "pull") {
     for (const name of rest) yield* io.output(`docker pull ${shellWord(name)}`);
     return yield* load(rest);
@@ -205,8 +243,7 @@ function* image(io: ShellIo): Task<number> {
 }
 
 /** `minikube service list` */
-function* services(io: ShellIo): Task<number> {
-  const namespace = goOptions(io.args, { flags: "", values: "n", long: { namespace: "n" } }).value("n");
+function* services(io: ShellIo, namespace: string | undefined): Task<number> {
   const where = namespace === undefined ? "-A" : `-n ${shellWord(namespace)}`;
   const all = recordsIn(at(readJson(yield* io.output(`kubectl get services ${where} -o json`)), "items"));
   const address = yield* io.output(ADDRESS);
@@ -221,12 +258,10 @@ function* services(io: ShellIo): Task<number> {
 }
 
 /** `minikube service web --url`: where a Service is reached from outside. */
-function* service(io: ShellIo): Task<number> {
-  const long = { url: "u", https: "s", all: "A", namespace: "n", format: "f", wait: "w", interval: "w" };
-  const { rest, has, value } = goOptions(io.args, { flags: "usA", values: "nfw", long });
-  if (rest[0] === "list" || has("A")) return yield* services(io);
+function* service(io: ShellIo, { rest, has, value }: GoFlags): Task<number> {
+  if (rest[0] === "list" || has("all")) return yield* services(io, value("namespace"));
   if (rest.length === 0) return misused(io, "You must specify a service name");
-  const words = [...rest.slice(0, 1), ...(has("n") ? ["-n", value("n") ?? ""] : [])];
+  const words = [...rest.slice(0, 1), ...(has("namespace") ? ["-n", value("namespace") ?? ""] : [])];
   const ports = "{range .spec.ports[*]}{.nodePort}{' '}{end}".replaceAll("'", '"');
   const found = yield* io.output(
     `kubectl get service ${words.map(shellWord).join(" ")} -o jsonpath='${ports}'`,
@@ -234,10 +269,10 @@ function* service(io: ShellIo): Task<number> {
   const address = yield* io.output(ADDRESS);
   const open = found.split(" ").filter((port) => port !== "");
   if (open.length === 0) return misused(io, `service ${words[0]} has no node port`);
-  const format = value("f") ?? `http${has("s") ? "s" : ""}://{{.IP}}:{{.Port}}`;
+  const format = value("format") ?? `http${has("https") ? "s" : ""}://{{.IP}}:{{.Port}}`;
   const urls = open.map((port) => format.replace("{{.IP}}", address).replace("{{.Port}}", port));
   for (const url of urls) io.out(`${url}\n`);
-  if (!has("u")) io.place.screen.browse?.(urls[0] ?? "");
+  if (!has("url")) io.place.screen.browse?.(urls[0] ?? "");
   return 0;
 }
 

@@ -1,35 +1,33 @@
 /** `opa`, on a machine or in its image: a server, and a look at whether policies can be read. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { isRecord } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { Future, type RequestHandler, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
-import { options, type Options, type ShellProgram } from "../kit/shell";
+import type { ShellProgram } from "../kit/shell";
 import { jsonOf } from "./rego/values";
 import { addPolicy, answer, type Store } from "./server";
 
 type Io = Pick<Call, "process" | "cwd" | "files" | "out" | "err">;
 
 const NEWEST = "1.12.1";
-const LONG = {
-  server: "s",
-  "v0-compatible": "0",
-  addr: "a",
-  "tls-cert-file": "C",
-  "tls-private-key-file": "K",
-};
+const FLAGS = "server,s v0-compatible addr,a= tls-cert-file= tls-private-key-file=";
 /** These change what it logs, and no answer. */
 const LOGGING = /^(?:-v|--log-\w+=.*|--set=\w+\.console=.*)$/;
 
 const fail = (io: Io, why: string): number => (io.err(`${why}\n`), 1);
 
-function* serve(io: Io, store: Store, given: Options, usual: string, end: Future<void>): Task<number> {
+function* serve(io: Io, store: Store, given: GoFlags, usual: string, end: Future<void>): Task<number> {
   const { process } = io;
-  const cert = given.value("C");
-  const pair = cert === undefined ? undefined : keyPairAt(io.files, cert, given.value("K") ?? "", io.cwd);
+  const cert = given.value("tls-cert-file");
+  const pair =
+    cert === undefined
+      ? undefined
+      : keyPairAt(io.files, cert, given.value("tls-private-key-file") ?? "", io.cwd);
   if (typeof pair === "string") return fail(io, `error: ${pair}`);
-  const addrs = given.has("a") ? given.all("a") : [usual];
+  const addrs = given.has("addr") ? given.all("addr") : [usual];
   io.err(`${jsonOf({ addrs, level: "info", msg: "Initializing server.", time: formatTime(process.now) })}\n`);
   const accept: RequestHandler = (exchange) => {
     const [status, said = ""] = answer(store, isRecord(exchange.request) ? exchange.request : {});
@@ -61,14 +59,14 @@ export function* opa(
 ): Task<number | undefined> {
   const version = /^v?(\d[\d.]*)/.exec(tag)?.[1] ?? NEWEST;
   const words = args.filter((arg) => !LOGGING.test(arg));
-  const given = options(words, { flags: "s0", values: "aCK", long: LONG });
+  const given = tryGoFlags(words, FLAGS);
   const [verb = "", ...paths] = given.rest;
   if (verb === "version") return (io.out(`Version: ${version}\n`), 0);
-  const isKnown = verb === "run" ? given.has("s") : /^(?:test|check)$/.test(verb) && paths.length > 0;
+  const isKnown = verb === "run" ? given.has("server") : /^(?:test|check)$/.test(verb) && paths.length > 0;
   if (!isKnown || given.problem !== undefined || paths.some((path) => !path.endsWith(".rego")))
     return undefined;
   const isOld = version.startsWith("0.");
-  const store: Store = { policies: new Map(), data: {}, isStrict: !isOld && !given.has("0") };
+  const store: Store = { policies: new Map(), data: {}, isStrict: !isOld && !given.has("v0-compatible") };
   for (const path of paths) {
     const text = io.files.read(resolvePath(io.cwd, path));
     const failed = "1 error occurred during loading:";

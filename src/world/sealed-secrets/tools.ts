@@ -1,33 +1,15 @@
 /** kubeseal: makes a SealedSecret of a Secret, with the certificate of the cluster's controller. */
+import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { at, isRecord, textIn } from "../../shared/record";
 import { encodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
-import {
-  goOptions,
-  programs,
-  quotedForShell,
-  readNamed,
-  type Options,
-  type ShellIo,
-  type Tool,
-} from "../kit/shell";
+import { programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 import { seal, SEALED } from "./sealed";
 
-const LONG = {
-  format: "o",
-  "secret-file": "f",
-  "sealed-secret-file": "w",
-  name: "m",
-  namespace: "n",
-  cert: "c",
-  scope: "s",
-  "controller-name": "C",
-  "controller-namespace": "N",
-  "fetch-cert": "F",
-  version: "V",
-};
+const FLAGS = `format,o= secret-file,f= sealed-secret-file,w= name= namespace,n= cert= scope= controller-name=
+  controller-namespace= fetch-cert version`;
 
 const SCOPES = ["strict", "namespace-wide", "cluster-wide"];
 
@@ -37,12 +19,12 @@ function failed(io: ShellIo, why: string): number {
 }
 
 /** @returns undefined once it is said why there is none */
-function* certificateOf(io: ShellIo, given: Options): Task<string | undefined> {
-  const file = given.value("c");
+function* certificateOf(io: ShellIo, given: GoFlags): Task<string | undefined> {
+  const file = given.value("cert");
   if (file !== undefined) return readNamed(io, file);
   const [name, namespace] = [
-    given.value("C") ?? "sealed-secrets-controller",
-    given.value("N") ?? "kube-system",
+    given.value("controller-name") ?? "sealed-secrets-controller",
+    given.value("controller-namespace") ?? "kube-system",
   ];
   const path = `/api/v1/namespaces/${namespace}/services/${name}:http/proxy/v1/cert.pem`;
   const said = yield* io.output(`kubectl get --raw ${quotedForShell(path)} 2>&1`);
@@ -55,20 +37,20 @@ function* certificateOf(io: ShellIo, given: Options): Task<string | undefined> {
 }
 
 export function* kubeseal(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, { flags: "FV", values: "ofwmncsCN", long: LONG });
+  const given = tryGoFlags(io.args, FLAGS);
   if (given.problem !== undefined) return failed(io, given.problem);
-  if (given.has("V")) {
+  if (given.has("version")) {
     io.out("kubeseal version: 0.33.1\n");
     return 0;
   }
-  const [from, to, scope = "strict"] = ["f", "w", "s"].map((flag) => given.value(flag));
+  const [from, to, scope = "strict"] = ["secret-file", "sealed-secret-file", "scope"].map(given.value);
   if (!SCOPES.includes(scope))
     return failed(io, `invalid argument "${scope}" for "--scope" flag: must be one of: ${SCOPES.join(", ")}`);
   const certificate = yield* certificateOf(io, given);
   if (certificate === undefined) return 1;
   if (!certificate.includes("-----BEGIN CERTIFICATE-----"))
     return failed(io, "data does not contain any valid RSA or ECDSA certificates");
-  if (given.has("F")) {
+  if (given.has("fetch-cert")) {
     io.out(certificate);
     return 0;
   }
@@ -82,10 +64,10 @@ export function* kubeseal(io: ShellIo): Task<number> {
   const own = at(secret, "metadata");
   const namespace =
     textIn(own, "namespace") ||
-    (given.value("n") ??
+    (given.value("namespace") ??
       ((yield* io.output("kubectl config view --minify -o jsonpath='{..namespace}'")) || "default"));
   const metadata = {
-    name: given.value("m") ?? textIn(own, "name"),
+    name: given.value("name") ?? textIn(own, "name"),
     namespace,
     ...(scope !== "strict" && { annotations: { [`${SEALED}/${scope}`]: "true" } }),
   };
@@ -106,7 +88,7 @@ export function* kubeseal(io: ShellIo): Task<number> {
     undefined,
     2,
   );
-  const isYaml = given.value("o") === "yaml" || /\.ya?ml$/.test(to ?? "");
+  const isYaml = given.value("format") === "yaml" || /\.ya?ml$/.test(to ?? "");
   const written = isYaml ? `---\n${yaml.write(JSON.parse(json))}` : `${json}\n`;
   if (to === undefined) io.out(written);
   else io.files.write(resolvePath(io.cwd, to), written);

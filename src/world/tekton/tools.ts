@@ -1,8 +1,18 @@
 /** tkn: starts Tekton's tasks and pipelines, and shows what their steps have written. */
+import { goFlags, type GoFlags } from "../../shared/go-flags";
 import { readJson } from "../../shared/read-json";
 import { at, recordsIn, textIn } from "../../shared/record";
+import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
+
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all,a all-namespaces,A allow-missing-template-keys check component= context,c= dry-run
+  exit-with-pipelinerun-error,E filename,f= finally-timeout= fzf,F image,i= kubeconfig,k= label= labels,l= last,L
+  limit= log-failed long namespace,n= no-color,C no-headers output,o= param,p= pipeline-timeout= pod-template= prefix
+  prefix-name= remote-bearer= remote-password= remote-skip-tls remote-username= resolvertype= reverse
+  serviceaccount,s= show-managed-fields showlog skip-optional-workspace step= task-serviceaccount= task=
+  tasks-timeout= template= timeout= timestamps,t use-param-defaults use-pipelinerun= use-taskrun= workspace,w=`;
 
 const KINDS: Readonly<Record<string, string>> = {
   task: "task",
@@ -41,9 +51,9 @@ function* logs(io: ShellIo, kind: string, name: string, where: string): Task<num
 }
 
 /** `tkn task start hello -p name=value` */
-function* start(io: ShellIo, kind: string, name: string, where: string): Task<number> {
-  const pairs = io.args.flatMap((arg, i) => (/^(?:-p|--param)$/.test(io.args[i - 1] ?? "") ? [arg] : []));
-  const params = pairs.map((pair) => ({
+function* start(io: ShellIo, kind: string, name: string, flags: GoFlags): Task<number> {
+  const where = namespaceOption(flags);
+  const params = flags.all("param").map((pair) => ({
     name: pair.replace(/=.*$/s, ""),
     value: pair.slice(pair.indexOf("=") + 1),
   }));
@@ -66,12 +76,10 @@ function* start(io: ShellIo, kind: string, name: string, where: string): Task<nu
 }
 
 export function* tkn(io: ShellIo): Task<number> {
-  const space = /(?:^| )(?:-n|--namespace)[= ]([\w-]+)/.exec(io.args.join(" "))?.[1];
-  const where = space === undefined ? "" : ` -n ${space}`;
-  const words = io.args.filter(
-    (arg, i) => !arg.startsWith("-") && !/^(?:-n|--namespace|-p|--param)$/.test(io.args[i - 1] ?? ""),
-  );
-  const [what = "", verb = "", given = ""] = words;
+  const own = io.args.some((arg) => /^(?:pr$|pipeline)/.test(arg)) ? "follow,f task,t=" : "follow,f";
+  const flags = goFlags(io.args, `${io.args.includes("logs") ? own : ""} ${FLAGS}`);
+  const where = namespaceOption(flags);
+  const [what = "", verb = "", given = ""] = flags.rest;
   if (what === "version") {
     io.out("Client version: 0.43.0\n");
     return 0;
@@ -80,12 +88,9 @@ export function* tkn(io: ShellIo): Task<number> {
   if (kind === "")
     return misused(io, "Here: tkn task, pipeline, taskrun, pipelinerun; with start, list, logs, describe");
   const last = `kubectl get ${kind}${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;
-  const name =
-    io.args.includes("--last") || io.args.includes("-L")
-      ? (yield* io.output(last)).trim()
-      : given.replaceAll(/[^\w.-]/g, "");
+  const name = flags.has("last") ? (yield* io.output(last)).trim() : given.replaceAll(/[^\w.-]/g, "");
   if (verb === "logs") return yield* logs(io, kind, name, where);
-  if (verb === "start") return yield* start(io, kind, name, where);
+  if (verb === "start") return yield* start(io, kind, name, flags);
   if (verb === "describe") return yield* io.runLine(`kubectl describe ${kind} ${name}${where}`);
   return yield* io.runLine(`kubectl get ${kind}${where}`);
 }

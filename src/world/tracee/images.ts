@@ -1,4 +1,5 @@
 /** Tracee: what the programs of a machine's other containers ask of the kernel, as far as they tell it. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { baseName } from "../../shared/path";
 import { formatMicroTime } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -11,7 +12,6 @@ import {
   type Syscall,
   type Executable,
 } from "../kit/runtime";
-import { goOptions } from "../kit/shell";
 
 const FEWER = "Kubarium shows the calls of containers for files, programs and signals, without their results";
 const SCOPE = /^(?:container|(?:container|pid)=new|(?:comm|event|e)=[\w,.-]+)$/;
@@ -37,12 +37,8 @@ function eventOf({
 }
 
 const tracee: Executable = function* ({ process, context, words, out, err }) {
-  const long = { scope: "s", trace: "s", filter: "s", events: "e" };
-  const given = goOptions(
-    words.slice(1).map((word) => (word === "-t" ? "-s" : word)),
-    { flags: "", values: "se", long },
-  );
-  const scopes = [...given.all("s"), ...given.all("e").map((names) => `event=${names}`)];
+  const given = tryGoFlags(words.slice(1), "scope,filter,s= scope,trace,t= events,e=");
+  const scopes = [...given.all("scope"), ...given.all("events").map((names) => `event=${names}`)];
   const unknown = given.problem ?? scopes.find((one) => !SCOPE.test(one));
   if (unknown !== undefined)
     return (

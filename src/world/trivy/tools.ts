@@ -1,4 +1,5 @@
 /** trivy: what is known to be wrong with images, with those that a cluster runs, and with what an image consists of. */
+import { goFlags, type GoFlags } from "../../shared/go-flags";
 import { parseImageReference } from "../../shared/image-reference";
 import { readJson } from "../../shared/read-json";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
@@ -10,15 +11,32 @@ import { frame } from "./frame";
 import { absenceOf } from "./image-absence";
 import { scan, type Scanned, type Vulnerability } from "./vulnerabilities";
 
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `all-namespaces,A ansible-extra-vars= ansible-inventory= ansible-playbook= burst= cacert=
+  cache-backend= cache-dir= cache-ttl= check-namespaces= checks-bundle-repository= clear-cache compliance= config,c=
+  config-check= config-data= config-file-schemas= config-policy= context= custom-headers= data= db-repository=
+  debug,d dependency-tree detection-priority= disable-node-collector disable-telemetry distro= docker-host=
+  download-db-only download-java-db-only enable-modules= exclude-kinds= exclude-namespaces= exclude-nodes=
+  exclude-owned exit-code= exit-on-eol= file-patterns= format,f= generate-default-config helm-api-versions=
+  helm-kube-version= helm-set-file= helm-set-string= helm-set= helm-values= ignore-policy= ignore-status=
+  ignore-unfixed ignored-licenses= ignorefile= image-config-scanners= image-src= include-deprecated-checks
+  include-kinds= include-namespaces= include-non-failures input,i= insecure java-db-repository= k8s-version=
+  kubeconfig= license-confidence-level= license-full light list-all-pkgs max-image-size= misconfig-scanners=
+  module-dir= namespace,n= namespaces= no-progress node-collector-imageref= node-collector-namespace= offline-scan
+  output,o= output-plugin-arg= parallel= password-stdin password= pkg-relationships= pkg-types= platform=
+  podman-host= policy-bundle-repository= policy-namespaces= policy= qps= quiet,q raw-config-scanners= redis-ca=
+  redis-cert= redis-key= redis-tls registry-token= rego-error-limit= rekor-url= removed-pkgs render-cause= report=
+  reset reset-checks-bundle reset-policy-bundle sbom-sources= scanners= secret-config= security-checks= server=
+  severity,s= show-suppressed skip-check-update skip-db-update skip-dirs= skip-files= skip-images skip-java-db-update
+  skip-policy-update skip-update skip-version-check skip-vex-repo-update slow table-mode= template,t=
+  tf-exclude-downloaded-modules timeout= token-header= token= tolerations= trace trace-rego username= version,v vex=
+  vuln-severity-source= vuln-type=`;
+
+const BOM_FLAGS = `analyze-images,a archive= config,c= depth= dirs,d= file,f= find= format= ignore= image,i=
+  image-archive= license,l= license-list-version= log-level= name= namespace,n= no-gitignore no-gomod no-transient
+  output,o= provenance= purl scan-images spdx-ids tarball,t= version`;
+
 const SEVERITIES = ["UNKNOWN", "LOW", "MEDIUM", "HIGH", "CRITICAL"] as const;
-const SWITCHES = new Set(["q", "quiet", "ignore-unfixed", "no-progress", "light", "d", "debug", "insecure"]);
-const SHORT: Readonly<Record<string, string>> = {
-  s: "severity",
-  f: "format",
-  o: "output",
-  i: "input",
-  q: "quiet",
-};
 
 const SAMPLE =
   "Kubarium: a teaching sample, not a real scan. System, packages and findings are guessed from name and tag.";
@@ -28,25 +46,9 @@ const noticeOf = (image: string): string =>
     ? `Kubarium: a teaching sample, not a real scan. ${image} is not known to it, and may be unsafe.`
     : SAMPLE;
 
-interface Words {
-  readonly flags: ReadonlyMap<string, string>;
-  readonly rest: readonly string[];
-}
-
-function wordsOf(args: readonly string[]): Words {
-  const flags = new Map<string, string>();
-  const rest: string[] = [];
-  for (let i = 0; i < args.length; i++) {
-    const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(args[i] ?? "") ?? [];
-    if (name === undefined) rest.push(args[i] ?? "");
-    else flags.set(SHORT[name] ?? name, value ?? (SWITCHES.has(name) ? "true" : (args[++i] ?? "")));
-  }
-  return { flags, rest };
-}
-
 /** Those that are asked for: by severity, and whether there is a cure. */
-function wanted(scanned: Scanned | undefined, { flags }: Words): readonly Vulnerability[] {
-  const severities = flags.get("severity")?.toUpperCase().split(",");
+function wanted(scanned: Scanned | undefined, flags: GoFlags): readonly Vulnerability[] {
+  const severities = flags.value("severity")?.toUpperCase().split(",");
   return (scanned?.found ?? []).filter(
     ({ Severity, FixedVersion }) =>
       (severities === undefined || severities.includes(Severity)) &&
@@ -61,7 +63,7 @@ function report(
   image: string,
   scanned: Scanned | undefined,
   found: readonly Vulnerability[],
-  { flags }: Words,
+  flags: GoFlags,
 ): string {
   const { target = image, family = "not known" } = scanned ?? {};
   const count = scanned === undefined ? "not known" : String(found.length);
@@ -72,7 +74,7 @@ function report(
   const legend = "Legend:\n- '-': Not scanned\n- '0': None in the sample\n\n";
   const head = `\nReport Summary\n\n${overview}${legend}`;
   if (found.length === 0) return head;
-  const only = flags.get("severity")?.toUpperCase().split(",");
+  const only = flags.value("severity")?.toUpperCase().split(",");
   const totals = SEVERITIES.filter((one) => only === undefined || only.includes(one))
     .map((one) => `${one}: ${counted(found, one)}`)
     .join(", ");
@@ -136,35 +138,35 @@ function billOf(image: string, format: string): object {
 }
 
 /** Writes it into a file if one was named. The notice that it holds reaches the screen, wherever the text goes. */
-function give(io: ShellIo, text: string, { flags }: Words, notice: string): void {
-  const file = flags.get("output");
+function give(io: ShellIo, text: string, flags: GoFlags, notice: string): void {
+  const file = flags.value("output");
   if (file !== undefined || !io.isTerminal) io.err(`WARN\t${notice}\n`);
   if (file === undefined) io.out(text);
   else io.files.write(file.startsWith("/") ? file : `${io.cwd.replace(/\/$/, "")}/${file}`, text);
 }
 
-const log = (io: ShellIo, { flags }: Words, line: string): void => {
+const log = (io: ShellIo, flags: GoFlags, line: string): void => {
   if (!flags.has("quiet")) io.err(`INFO\t${line}\n`);
 };
 
-function scanOne(io: ShellIo, image: string, words: Words): number {
-  const format = words.flags.get("format") ?? "table";
+function scanOne(io: ShellIo, image: string, flags: GoFlags): number {
+  const format = flags.value("format") ?? "table";
   const notice = noticeOf(image);
   if (/^(?:cyclonedx|spdx)/.test(format)) {
-    give(io, `${JSON.stringify(billOf(image, format), null, 2)}\n`, words, notice);
+    give(io, `${JSON.stringify(billOf(image, format), null, 2)}\n`, flags, notice);
     return 0;
   }
   const scanned = scan(image);
-  const found = wanted(scanned, words);
-  log(io, words, "[vuln] Vulnerability scanning is enabled");
-  if (scanned !== undefined) log(io, words, `Guessed OS\tfamily="${scanned.family}"`);
+  const found = wanted(scanned, flags);
+  log(io, flags, "[vuln] Vulnerability scanning is enabled");
+  if (scanned !== undefined) log(io, flags, `Guessed OS\tfamily="${scanned.family}"`);
   const text =
     format === "json"
       ? `${JSON.stringify(asJson(image, scanned, found), null, 2)}\n`
-      : `${report(image, scanned, found, words)}${notice}\n`;
-  give(io, text, words, notice);
+      : `${report(image, scanned, found, flags)}${notice}\n`;
+  give(io, text, flags, notice);
   // Who asks for an exit code takes 0 for clean.
-  return scanned === undefined || found.length > 0 ? Number(words.flags.get("exit-code") ?? 0) : 0;
+  return scanned === undefined || found.length > 0 ? Number(flags.value("exit-code") ?? 0) : 0;
 }
 
 /** The image that a file is about: one that `docker save` wrote, or a bill of materials. */
@@ -182,7 +184,7 @@ function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
   return undefined;
 }
 
-/** In trivy's words. */
+/** In trivy's flags. */
 function whyAbsent({ process: { host } }: ShellIo, image: string): string | undefined {
   const reference = parseImageReference(image);
   if (reference === undefined) return `could not parse reference: ${image}`;
@@ -200,9 +202,9 @@ function whyAbsent({ process: { host } }: ShellIo, image: string): string | unde
   }[found];
 }
 
-function scanNamed(io: ShellIo, image: string, words: Words): number {
+function scanNamed(io: ShellIo, image: string, flags: GoFlags): number {
   const why = whyAbsent(io, image);
-  if (why === undefined) return scanOne(io, image, words);
+  if (why === undefined) return scanOne(io, image, flags);
   return io.complain(
     "FATAL\tFatal error\trun error: image scan error: scan error: unable to initialize a scan service: " +
       `unable to find the specified image "${image}" in ["docker" "containerd" "podman" "remote"]:\n` +
@@ -226,64 +228,63 @@ function ownerOf(pod: unknown): string {
   return kind === "" || kind === "Node" ? `Pod/${textIn(at(pod, "metadata"), "name")}` : `${kind}/${name}`;
 }
 
-const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
-  *image(io, words) {
-    const input = words.flags.get("input");
+const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
+  *image(io, flags) {
+    const input = flags.value("input");
     if (input !== undefined) {
       const saved = yield* imageIn(io, input);
-      return saved === undefined ? 1 : scanOne(io, saved, words);
+      return saved === undefined ? 1 : scanOne(io, saved, flags);
     }
-    const [image] = words.rest;
+    const [image] = flags.rest;
     if (image === undefined) return io.complain("FATAL\tFatal error\trequires 1 argument: trivy image IMAGE");
-    return scanNamed(io, image, words);
+    return scanNamed(io, image, flags);
   },
-  *sbom(io, words) {
-    const image = yield* imageIn(io, words.rest[0] ?? "");
-    return image === undefined ? 1 : scanOne(io, image, words);
+  *sbom(io, flags) {
+    const image = yield* imageIn(io, flags.rest[0] ?? "");
+    return image === undefined ? 1 : scanOne(io, image, flags);
   },
-  *k8s(io, words) {
-    const namespace =
-      words.flags.get("include-namespaces") ?? words.flags.get("namespace") ?? words.flags.get("n");
+  *k8s(io, flags) {
+    const namespace = flags.value("include-namespaces") ?? flags.value("namespace");
     const where = namespace === undefined ? "-A" : `-n ${namespace.replaceAll(/[^\w-]/g, "")}`;
     const pods = recordsIn(at(readJson(yield* io.output(`kubectl get pods ${where} -o json`)), "items"));
     if (pods.length === 0) return io.complain("FATAL\tFatal error\tget k8s artifacts error: no pods found");
     const rows = new Map<string, readonly string[]>();
     for (const pod of pods) {
       const scans = [...new Set(imagesIn(pod))].map(scan);
-      const all = scans.flatMap((scanned) => wanted(scanned, words));
+      const all = scans.flatMap((scanned) => wanted(scanned, flags));
       const doubt = scans.includes(undefined) ? "?" : "";
       const counts = SEVERITIES.toReversed().map((one) => `${counted(all, one) || ""}${doubt}`);
       const key = `${textIn(at(pod, "metadata"), "namespace")} ${ownerOf(pod)}`;
       rows.set(key, [...key.split(" "), ...counts]);
     }
-    if (words.flags.get("report") === "all") {
+    if (flags.value("report") === "all") {
       const images = new Set(pods.flatMap(imagesIn));
-      for (const image of images) scanOne(io, image, words);
+      for (const image of images) scanOne(io, image, flags);
       return 0;
     }
     const text =
       "\nSummary Report for the cluster\n==============================\n\nWorkload Assessment\n" +
       frame([["Namespace", "Resource", "C", "H", "M", "L", "U"], ...rows.values()]) +
       `Severities: C=CRITICAL H=HIGH M=MEDIUM L=LOW U=UNKNOWN\n?: an image is not known\n${SAMPLE}\n`;
-    give(io, text, words, SAMPLE);
+    give(io, text, flags, SAMPLE);
     return 0;
   },
 };
 
 export function* trivy(io: ShellIo): Task<number> {
-  const words = wordsOf(io.args);
-  const [verb = "", ...rest] = words.rest;
-  if (verb === "version" || words.flags.has("version") || words.flags.has("v")) {
+  const flags = goFlags(io.args, FLAGS);
+  const [verb = "", ...rest] = flags.rest;
+  if (verb === "version" || flags.has("version")) {
     io.out("Version: 0.68.1\n");
     return 0;
   }
   const name = { i: "image", kubernetes: "k8s" }[verb] ?? verb;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   // Older ones knew images alone, and had no word for it.
-  if (command === undefined && /[:/]/.test(verb)) return scanNamed(io, verb, words);
+  if (command === undefined && /[:/]/.test(verb)) return scanNamed(io, verb, flags);
   if (command === undefined)
     return io.complain(`FATAL\tunknown command "${verb}": here trivy knows image, sbom and k8s`);
-  return yield* command(io, { ...words, rest });
+  return yield* command(io, { ...flags, rest });
 }
 
 /** The packages of a document of SPDX, in JSON or in tags. */
@@ -306,10 +307,10 @@ function outline(io: ShellIo, path: string): number {
 /** `bom generate --image IMAGE`: the same from the makers of Kubernetes. */
 export function* bom(io: ShellIo): Task<number> {
   yield* [];
-  const words = wordsOf(io.args);
-  const image = words.flags.get("image") ?? words.flags.get("input");
-  if (words.rest[0] === "document" && words.rest[1] === "outline") return outline(io, words.rest[2] ?? "");
-  if (words.rest[0] !== "generate" || image === undefined)
+  const flags = goFlags(io.args, BOM_FLAGS);
+  const image = flags.value("image");
+  if (flags.rest[0] === "document" && flags.rest[1] === "outline") return outline(io, flags.rest[2] ?? "");
+  if (flags.rest[0] !== "generate" || image === undefined)
     return io.complain(
       "Here: bom generate --image IMAGE --format json --output FILE, bom document outline FILE",
     );
@@ -319,11 +320,11 @@ export function* bom(io: ShellIo): Task<number> {
     (one) => `PackageName: ${textIn(one, "name")}\nPackageVersion: ${textIn(one, "versionInfo")}\n`,
   );
   const text =
-    words.flags.get("format") === "json"
+    flags.value("format") === "json"
       ? `${JSON.stringify(bill, null, 2)}\n`
       : `SPDXVersion: SPDX-2.3\nDocumentName: ${image}\nDocumentComment: <text>${noticeOf(image)}</text>\n\n` +
         asTags.join("\n");
-  give(io, text, words, noticeOf(image));
+  give(io, text, flags, noticeOf(image));
   return 0;
 }
 

@@ -1,4 +1,5 @@
 /** vault: the client of HashiCorp's Vault, on the workstation and in its pods. */
+import { goFlags, type GoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { at, isRecord, textIn, textsIn } from "../../shared/record";
 import { goText } from "../kit/api";
@@ -8,20 +9,17 @@ import { inColumns, readNamed, type ShellIo, type ShellProgram, type Tool } from
 import { agent } from "./agent";
 import { ask, dataOf, isFine, tokenFile, type Data, type Said } from "./client";
 
-interface Words {
-  readonly flags: ReadonlyMap<string, string>;
-  readonly rest: readonly string[];
-}
-
-function wordsOf(args: readonly string[]): Words {
-  const flags = new Map<string, string>();
-  const rest = args.filter((arg) => {
-    const [, name, value = "true"] = /^--?([\w-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-    if (name !== undefined) flags.set(name, value);
-    return name === undefined;
-  });
-  return { flags, rest };
-}
+/** What the real program takes with these commands. Most of it changes nothing here. */
+const FLAGS = `accessor address= agent-address= allowed-managed-keys= allowed-response-headers=
+  audit-non-hmac-request-keys= audit-non-hmac-response-keys= ca-cert= ca-path= cas= client-cert= client-key=
+  consul-auto consul-service= default-lease-ttl= delegated-auth-accessors= description= detailed disable-redirects
+  display-name= entity-alias= explicit-max-ttl= external-entropy-access f field= force force-no-cache format= header=
+  id= identity-token-key= key-shares= key-threshold= listing-visibility= local max-lease-ttl= metadata= method= mfa=
+  migrate mount= n= namespace= no-default-policy no-print no-store non-interactive ns= options= orphan
+  output-curl-string output-policy passthrough-request-headers= path= period= pgp-keys= plugin-name= plugin-version=
+  policy-override policy= recovery-pgp-keys= recovery-shares= recovery-threshold= remove-data= renewable reset role=
+  root-token-pgp-key= seal-wrap snapshot-id= status stored-shares= t= tls-server-name= tls-skip-verify token-only
+  token-type= trim-request-trailing-slashes ttl= type= unlock-key= use-limit= version= versions= wrap-ttl=`;
 
 const keyed = (all: Data): string =>
   inColumns(
@@ -48,19 +46,19 @@ function failed(io: ShellIo, what: string, said: Said): number {
 }
 
 /** Shows an answer as it was asked for: as a table, as JSON, or one field of it. */
-function show(io: ShellIo, { flags }: Words, all: Data, whole: unknown, table: string): number {
-  const field = flags.get("field");
+function show(io: ShellIo, flags: GoFlags, all: Data, whole: unknown, table: string): number {
+  const field = flags.value("field");
   if (field !== undefined) {
     if (!Object.hasOwn(all, field)) return io.complain(`Field "${field}" not present in secret`, 1);
     io.out(`${goText(all[field])}\n`);
-  } else io.out(flags.get("format") === "json" ? `${JSON.stringify(whole, null, 2)}\n` : table);
+  } else io.out(flags.value("format") === "json" ? `${JSON.stringify(whole, null, 2)}\n` : table);
   return 0;
 }
 
 /** `key=value`, `key=@FILE`, `key=-` */
-function* pairsIn(io: ShellIo, words: readonly string[]): Task<Data> {
+function* pairsIn(io: ShellIo, flags: readonly string[]): Task<Data> {
   const found: Record<string, unknown> = {};
-  for (const word of words) {
+  for (const word of flags) {
     const at = word.indexOf("=");
     const value = word.slice(at + 1);
     if (at < 0) continue;
@@ -74,9 +72,9 @@ function* pairsIn(io: ShellIo, words: readonly string[]): Task<Data> {
   return found;
 }
 
-const KV: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
-  *put(io, words) {
-    const [name = "", ...pairs] = placed(words);
+const KV: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
+  *put(io, flags) {
+    const [name = "", ...pairs] = placed(flags);
     const path = yield* pathOf(io, name);
     const body = yield* pairsIn(io, pairs);
     const said = yield* ask(io, path, { method: "PUT", body: path === name ? body : { data: body } });
@@ -85,28 +83,28 @@ const KV: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> 
     else {
       const made = dataOf(said);
       const top = `${heading("Secret Path", path.length)}${path}\n\n`;
-      return show(io, words, made, said.body, top + section("Metadata", tidy(made)));
+      return show(io, flags, made, said.body, top + section("Metadata", tidy(made)));
     }
     return 0;
   },
-  *get(io, words) {
-    const [name = ""] = placed(words);
+  *get(io, flags) {
+    const [name = ""] = placed(flags);
     const path = yield* pathOf(io, name);
     const said = yield* ask(io, path);
     if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
     if (!isFine(said)) return failed(io, `reading ${path}`, said);
     const found = dataOf(said);
-    if (path === name) return show(io, words, found, said.body, section("Data", sorted(found)));
+    if (path === name) return show(io, flags, found, said.body, section("Data", sorted(found)));
     const [inner, metadata] = [found["data"], found["metadata"]].map((one) => (isRecord(one) ? one : {}));
     const top = `${heading("Secret Path", path.length)}${path}\n\n${section("Metadata", tidy(metadata ?? {}))}\n`;
-    return show(io, words, inner ?? {}, said.body, top + section("Data", sorted(inner ?? {})));
+    return show(io, flags, inner ?? {}, said.body, top + section("Data", sorted(inner ?? {})));
   },
-  *list(io, words) {
-    const path = yield* pathOf(io, placed(words)[0] ?? "");
-    return yield* listAt(io, words, path.replace("/data", "/metadata"));
+  *list(io, flags) {
+    const path = yield* pathOf(io, placed(flags)[0] ?? "");
+    return yield* listAt(io, flags, path.replace("/data", "/metadata"));
   },
-  *delete(io, words) {
-    const path = yield* pathOf(io, placed(words)[0] ?? "");
+  *delete(io, flags) {
+    const path = yield* pathOf(io, placed(flags)[0] ?? "");
     const said = yield* ask(io, path, { method: "DELETE" });
     if (!isFine(said)) return failed(io, `deleting ${path}`, said);
     io.out(`Success! Data deleted (if it existed) at: ${path}\n`);
@@ -115,8 +113,8 @@ const KV: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> 
 };
 
 /** `-mount=secret hello` is `secret/hello`. */
-const placed = ({ flags, rest }: Words): readonly string[] => {
-  const mount = flags.get("mount");
+const placed = ({ value, rest }: GoFlags): readonly string[] => {
+  const mount = value("mount");
   return mount === undefined ? rest : [`${mount.replace(/\/$/, "")}/${rest[0] ?? ""}`, ...rest.slice(1)];
 };
 
@@ -135,17 +133,18 @@ function* pathOf(io: ShellIo, name: string): Task<string> {
     : name;
 }
 
-function* listAt(io: ShellIo, words: Words, path: string): Task<number> {
+function* listAt(io: ShellIo, flags: GoFlags, path: string): Task<number> {
   const said = yield* ask(io, `${path}?list=true`);
   if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
   if (!isFine(said)) return failed(io, `listing ${path}`, said);
   const keys = textsIn(dataOf(said)["keys"]);
-  return show(io, words, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
+  return show(io, flags, {}, keys, `Keys\n----\n${keys.map((key) => `${key}\n`).join("")}`);
 }
 
 /** `vault secrets` and `vault auth` alike. */
 const mounting = (what: "secrets engine" | "auth method", place: string) =>
-  function* run(io: ShellIo, { flags, rest: [verb = "", type = ""] }: Words): Task<number> {
+  function* run(io: ShellIo, flags: GoFlags): Task<number> {
+    const [verb = "", type = ""] = flags.rest;
     if (verb === "list") {
       const rows = Object.entries(sorted(dataOf(yield* ask(io, place)))).map(([path, one]) => [
         path,
@@ -154,9 +153,9 @@ const mounting = (what: "secrets engine" | "auth method", place: string) =>
       io.out(inColumns([["Path", "Type"], ["----", "----"], ...rows], 4));
       return 0;
     }
-    const path = (flags.get("path") ?? type).replace(/\/$/, "");
+    const path = (flags.value("path") ?? type).replace(/\/$/, "");
     const isOn = verb === "enable";
-    const body = { type, ...(flags.has("version") && { options: { version: flags.get("version") } }) };
+    const body = { type, ...(flags.has("version") && { options: { version: flags.value("version") } }) };
     const said = yield* ask(io, `${place}/${path}`, isOn ? { method: "POST", body } : { method: "DELETE" });
     if (!isFine(said)) return failed(io, `${isOn ? "enabling" : "disabling"} ${what}`, said);
     const done = isOn
@@ -166,7 +165,7 @@ const mounting = (what: "secrets engine" | "auth method", place: string) =>
     return 0;
   };
 
-function* status(io: ShellIo, words: Words): Task<number> {
+function* status(io: ShellIo, flags: GoFlags): Task<number> {
   const said = yield* ask(io, "sys/seal-status");
   if (!isFine(said)) return failed(io, "checking seal status", said);
   const { sealed, t, n, progress, version, storage_type: storage } = said.body;
@@ -181,29 +180,30 @@ function* status(io: ShellIo, words: Words): Task<number> {
     "Storage Type": storage,
     "HA Enabled": false,
   };
-  show(io, words, rows, said.body, keyed(rows));
+  show(io, flags, rows, said.body, keyed(rows));
   return sealed === true ? 2 : 0;
 }
 
-const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<number>>> = {
+const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
   status,
   secrets: mounting("secrets engine", "sys/mounts"),
   auth: mounting("auth method", "sys/auth"),
-  *kv(io, { flags, rest: [verb = "", ...rest] }) {
+  *kv(io, flags) {
+    const [verb = "", ...rest] = flags.rest;
     const command = Object.hasOwn(KV, verb) ? KV[verb] : undefined;
     return command === undefined
       ? io.complain("Usage: vault kv <subcommand> [options] [args]\n\n  get, put, list, delete", 1)
-      : yield* command(io, { flags, rest });
+      : yield* command(io, { ...flags, rest });
   },
-  *operator(io, words) {
-    const [verb, key = ""] = words.rest;
+  *operator(io, flags) {
+    const [verb, key = ""] = flags.rest;
     if (verb === "unseal") {
       const said = yield* ask(io, "sys/unseal", { method: "PUT", body: { key } });
       if (!isFine(said)) return failed(io, "unsealing", said);
-      yield* status(io, words);
+      yield* status(io, flags);
       return 0;
     }
-    const count = (name: string, usual: number): number => Number(words.flags.get(name) ?? usual);
+    const count = (name: string, usual: number): number => Number(flags.value(name) ?? usual);
     const body = { secret_shares: count("key-shares", 5), secret_threshold: count("key-threshold", 3) };
     const said = yield* ask(io, "sys/init", { method: "PUT", body });
     if (!isFine(said)) return failed(io, "initializing", said);
@@ -211,7 +211,7 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<numb
     const token = textIn(said.body, "root_token");
     const whole = { unseal_keys_b64: keys, unseal_threshold: body.secret_threshold, root_token: token };
     const lines = keys.map((one, i) => `Unseal Key ${i + 1}: ${one}\n`).join("");
-    return show(io, words, whole, whole, `${lines}\nInitial Root Token: ${token}\n`);
+    return show(io, flags, whole, whole, `${lines}\nInitial Root Token: ${token}\n`);
   },
   *login(io, { rest: [given] }) {
     if (given === undefined) io.out("Token (will be hidden): ");
@@ -223,16 +223,16 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<numb
     io.out(`Success! You are now authenticated. The token is stored in the token helper.\n\n${keyed(all)}`);
     return 0;
   },
-  *token(io, words) {
-    const isNew = words.rest[0] === "create";
-    const body = { policies: (words.flags.get("policy") ?? "root").split(",") };
+  *token(io, flags) {
+    const isNew = flags.rest[0] === "create";
+    const body = { policies: (flags.value("policy") ?? "root").split(",") };
     const said = yield* isNew
       ? ask(io, "auth/token/create", { method: "POST", body })
       : ask(io, "auth/token/lookup-self");
     if (!isFine(said)) return failed(io, "creating token", said);
     const token = textIn(said.body["auth"], "client_token");
     const all = isNew ? { token, token_policies: at(said.body, "auth.policies") } : dataOf(said);
-    return show(io, words, all, said.body, keyed(all));
+    return show(io, flags, all, said.body, keyed(all));
   },
   *policy(io, { rest: [verb = "", name = "", file = ""] }) {
     if (verb === "write") {
@@ -254,26 +254,26 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, words: Words) => Task<numb
     );
     return 0;
   },
-  *write(io, words) {
-    const [path = "", ...pairs] = words.rest;
+  *write(io, flags) {
+    const [path = "", ...pairs] = flags.rest;
     const said = yield* ask(io, path, { method: "PUT", body: yield* pairsIn(io, pairs) });
     if (!isFine(said)) return failed(io, `writing data to ${path}`, said);
     const { auth } = said.body;
     if (!isRecord(auth)) io.out(`Success! Data written to: ${path}\n`);
     else {
       const all = { token: auth["client_token"], token_policies: auth["policies"] };
-      return show(io, words, all, said.body, keyed(all));
+      return show(io, flags, all, said.body, keyed(all));
     }
     return 0;
   },
-  *read(io, words) {
-    const [path = ""] = words.rest;
+  *read(io, flags) {
+    const [path = ""] = flags.rest;
     const said = yield* ask(io, path);
     if (said.status === 404) return io.complain(`No value found at ${path}`, 2);
     if (!isFine(said)) return failed(io, `reading ${path}`, said);
-    return show(io, words, dataOf(said), said.body, keyed(dataOf(said)));
+    return show(io, flags, dataOf(said), said.body, keyed(dataOf(said)));
   },
-  list: (io, words) => listAt(io, words, words.rest[0] ?? ""),
+  list: (io, flags) => listAt(io, flags, flags.rest[0] ?? ""),
   *version(io) {
     yield* [];
     io.out("Vault v1.21.1\n");
@@ -290,7 +290,7 @@ export const vault: ShellProgram = function* run(io) {
     : undefined;
   if (command === undefined)
     return io.complain(`Usage: vault <command> [args]\n\n  ${Object.keys(COMMANDS).join(", ")}`, 127);
-  return yield* command(io, wordsOf(args));
+  return yield* command(io, goFlags(args, FLAGS, { oneDash: true }));
 };
 
 export const TOOLS: Readonly<Record<string, Tool>> = { vault: { run: vault } };

@@ -1,23 +1,17 @@
 /** yq: what jq does, for YAML. Its own functions beyond jq's are not there. */
+import { tryGoFlags } from "../../shared/go-flags";
 import { resolvePath } from "../../shared/path";
 import { jsonOrText } from "../../shared/read-json";
 import { readYaml, splitDocuments } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { jq, toYaml } from "../kit/kubectl";
-import { filled, goOptions, misused, readNamed, type ShellIo, type Tool } from "../kit/shell";
+import { filled, misused, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
-const LONG = {
-  inplace: "i",
-  "null-input": "n",
-  unwrapScalar: "r",
-  prettyPrint: "P",
-  output: "o",
-  "output-format": "o",
-  "input-format": "p",
-};
+const FLAGS = `inplace,i null-input,n unwrapScalar,r prettyPrint,P no-colors,M colors,C output,output-format,o=
+  input-format,p=`;
 
 export function* yq(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, { flags: "inrPMC", values: "op", long: LONG });
+  const given = tryGoFlags(io.args, FLAGS);
   const words = given.rest[0] === "e" || given.rest[0] === "eval" ? given.rest.slice(1) : given.rest;
   // A file alone is printed as it is.
   const isFile =
@@ -25,10 +19,14 @@ export function* yq(io: ShellIo): Task<number> {
   const [expression = ".", ...names] = isFile ? [".", ...words] : words;
   if (given.problem !== undefined) return misused(io, given.problem);
   const shown: string[] = [];
-  const isJson = given.value("o")?.startsWith("j") === true;
+  const isJson = given.value("output")?.startsWith("j") === true;
   const join = (documents: readonly string[]): string => documents.join(isJson ? "" : "---\n");
   for (const name of names.length === 0 ? ["-"] : names) {
-    const text = given.has("n") ? "null" : name === "-" ? yield* io.input.rest() : readNamed(io, name);
+    const text = given.has("null-input")
+      ? "null"
+      : name === "-"
+        ? yield* io.input.rest()
+        : readNamed(io, name);
     if (text === undefined) return 1;
     const made: string[] = [];
     for (const [i, one] of splitDocuments(text).entries()) {
@@ -40,7 +38,7 @@ export function* yq(io: ShellIo): Task<number> {
       if (rows === undefined) return 1;
       if (rows.length > 0) made.push(rows.map((row) => printed(row, isJson)).join(""));
     }
-    if (given.has("i") && name !== "-") io.files.write(resolvePath(io.state.cwd, name), join(made));
+    if (given.has("inplace") && name !== "-") io.files.write(resolvePath(io.state.cwd, name), join(made));
     else shown.push(...made);
   }
   io.out(join(shown));

@@ -1,4 +1,5 @@
 /** `kubeadm init`: a blank master becomes a cluster of its own, with the files and add-ons that each one here has. */
+import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
 import { baseName, resolvePath } from "../../../shared/path";
 import { err, ok, type Result } from "../../../shared/result";
 import { parseCidr } from "../../api/notation/cidr";
@@ -13,7 +14,6 @@ import { givenConfiguration } from "../../terminal/programs/kubeadm/cluster-conf
 import { programs } from "../../userland/programs";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
-import { goOptions, type Options } from "../../userland/tools/options";
 import { dns, markControlPlane, policyAgentAccess } from "../addons";
 import { ADMIN_CONF, kubeconfig, PKI, writeEtcdClient, writeMaster, writeUnread } from "../certificates";
 import type { HttpRequestSpec } from "../commands";
@@ -22,27 +22,21 @@ import { DATA_DIRECTORY, MANIFEST_DIRECTORY, masterManifests } from "../manifest
 import { kubeProxy } from "../proxy-addon";
 import { ADDRESSES, usualNetwork, type ClusterNetwork } from "../topology";
 import { withExtras } from "./extras";
-import { COMMON, fail, isPort, NO_MORE_MASTERS, preflight, say, send, startKubelet, until } from "./phases";
+import {
+  COMMON_FLAGS,
+  fail,
+  isPort,
+  NO_MORE_MASTERS,
+  preflight,
+  say,
+  send,
+  startKubelet,
+  until,
+} from "./phases";
 
-const RULES = {
-  flags: "ud",
-  values: `${COMMON.values}psaekcntxK`,
-  long: {
-    ...COMMON.long,
-    "pod-network-cidr": "p",
-    "service-cidr": "s",
-    "apiserver-advertise-address": "a",
-    "apiserver-cert-extra-sans": "x",
-    "control-plane-endpoint": "e",
-    "kubernetes-version": "k",
-    "skip-phases": "K",
-    "upload-certs": "u",
-    "node-name": "n",
-    "dry-run": "d",
-    config: "c",
-    token: "t",
-  },
-} as const;
+const FLAGS = `pod-network-cidr= service-cidr= apiserver-advertise-address= apiserver-cert-extra-sans=
+  control-plane-endpoint= kubernetes-version= skip-phases= upload-certs node-name= dry-run config= token=
+  ${COMMON_FLAGS}`;
 
 /** Flags that have a field in the file of `--config`, in the order in which kubeadm names them. */
 const SAID_BY_FILE = [
@@ -93,10 +87,10 @@ function rangeProblem(pods: string, services: string): string | undefined {
 }
 
 /** What flags or a file ask for, or why that cannot be. */
-function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
+function* planOf(io: ShellIo, given: GoFlags): Task<Result<Plan, string>> {
   const { host } = io.process;
-  const path = given.value("c");
-  const mixed = SAID_BY_FILE.filter((name) => given.value(RULES.long[name]) !== undefined);
+  const path = given.value("config");
+  const mixed = SAID_BY_FILE.filter((name) => given.has(name));
   if (path !== undefined && mixed.length > 0)
     return err(`can not mix '--config' with arguments [${mixed.join(" ")}]`);
   const file = path === undefined ? "" : io.files.read(resolvePath(io.cwd, path));
@@ -106,21 +100,23 @@ function* planOf(io: ShellIo, given: Options): Task<Result<Plan, string>> {
     given.value(flag) ?? new RegExp(`^ *${field}: *["']?([^"'\\s]+)`, "m").exec(file)?.[1];
   const usual = usualNetwork(0);
   const [pods = usual.pods, services = usual.services] = [
-    asked("p", "podSubnet"),
-    asked("s", "serviceSubnet"),
+    asked("pod-network-cidr", "podSubnet"),
+    asked("service-cidr", "serviceSubnet"),
   ];
-  const token = given.value("t");
+  const token = given.value("token");
   const wrong = rangeProblem(pods, services) ?? (token === undefined ? undefined : tokenProblem(token));
   if (wrong !== undefined) return err(wrong);
   if (host.kind !== "master") return err("in Kubarium only masters run a control plane");
-  if ((given.value("n") ?? host.name) !== host.name)
+  if ((given.value("node-name") ?? host.name) !== host.name)
     return err(`in Kubarium a node has the name of its machine: ${host.name}`);
-  if (![undefined, "0.0.0.0", host.ip].includes(asked("a", "advertiseAddress")))
+  if (![undefined, "0.0.0.0", host.ip].includes(asked("apiserver-advertise-address", "advertiseAddress")))
     return err(`the API server's address must be that of this machine: ${host.ip}`);
-  const version = (asked("k", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
+  const version = (asked("kubernetes-version", "kubernetesVersion") ?? "stable").replace(/^(?=\d)/, "v");
   if (version.startsWith("v") && minorOf(version) !== minorOf(KUBERNETES_VERSION))
     return err(`Kubarium has the control plane of ${KUBERNETES_VERSION}, not of ${version}`);
-  const [name = "", port = ADDRESSES.apiPort] = (asked("e", "controlPlaneEndpoint") ?? host.ip).split(":");
+  const [name = "", port = ADDRESSES.apiPort] = (
+    asked("control-plane-endpoint", "controlPlaneEndpoint") ?? host.ip
+  ).split(":");
   if (!isPort(String(port))) return err(`invalid port number ${port} in the control plane's endpoint`);
   const endpoint = yield* resolve(io.process, name, io.place.system.names);
   if (!endpoint.ok) return err(`dial tcp: lookup ${name}: no such host`);
@@ -241,8 +237,8 @@ ${join.trim().replace(" --discovery", " \\\n\t--discovery")}
 
 /** `kubeadm config validate --config FILE`: as far as init reads it. */
 export function* validate(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, RULES);
-  if (!given.has("c")) return fail(io, given.problem ?? "the --config flag is mandatory");
+  const given = tryGoFlags(io.args, FLAGS);
+  if (!given.has("config")) return fail(io, given.problem ?? "the --config flag is mandatory");
   const plan = yield* planOf(io, given);
   if (!plan.ok) return fail(io, plan.error);
   io.out("ok\n");
@@ -290,16 +286,21 @@ function* initPhase(io: ShellIo, plan: Plan, words: readonly string[]): Task<num
 }
 
 export function* init(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, RULES);
+  const given = tryGoFlags(io.args, FLAGS);
   const plan = given.problem === undefined ? yield* planOf(io, given) : err(given.problem);
   if (!plan.ok) return fail(io, plan.error);
   if (given.rest.length > 0) return yield* initPhase(io, plan.value, given.rest);
   const { host } = io.process;
   say(io, "init", `Using Kubernetes version: ${KUBERNETES_VERSION}`);
   const files = STATIC_PODS.map((name) => `${MANIFEST_DIRECTORY}/${name}.yaml`);
-  const wanted = { ports: PORTS_OF_A_MASTER, files, folders: [DATA_DIRECTORY], ignored: given.all("I") };
+  const wanted = {
+    ports: PORTS_OF_A_MASTER,
+    files,
+    folders: [DATA_DIRECTORY],
+    ignored: given.all("ignore-preflight-errors"),
+  };
   if (!(yield* preflight(io, wanted))) return 1;
-  if (given.has("d")) {
+  if (given.has("dry-run")) {
     for (const path of [ADMIN_CONF, ...files]) say(io, "dryrun", `Would write file "${path}"`);
     return 0;
   }
@@ -310,14 +311,14 @@ export function* init(io: ShellIo): Task<number> {
     "wait-control-plane",
     `Waiting for the kubelet to boot up the control plane as static Pods from directory "${MANIFEST_DIRECTORY}"`,
   );
-  const skipped = given.all("K").flatMap((list) => list.split(","));
+  const skipped = given.all("skip-phases").flatMap((list) => list.split(","));
   const code = yield* request(
     io,
     plan.value,
     (phase) => !skipped.some((one) => `${phase}/`.startsWith(`${one}/`)),
   );
   if (code !== 0) return code;
-  const join = yield* io.output(`kubeadm token create ${given.value("t") ?? ""} --print-join-command`);
+  const join = yield* io.output(`kubeadm token create ${given.value("token") ?? ""} --print-join-command`);
   if (join === "") return fail(io, "error updating or creating token", "bootstrap-token");
   say(io, "bootstrap-token", `Using token: ${/--token (\S+)/.exec(join)?.[1]}`);
   io.out(farewell(join));

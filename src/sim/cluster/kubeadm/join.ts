@@ -1,4 +1,5 @@
 /** `kubeadm join`: a blank machine finds a cluster, makes sure that it is the right one, and becomes a worker of it. */
+import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
 import { err, ok, type Result } from "../../../shared/result";
 import { sha256 } from "../../../shared/sha256";
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
@@ -16,10 +17,9 @@ import { requestCertificate } from "../../node/kubelet/certificates";
 import { KUBECONFIG } from "../../node/kubelet/launch";
 import { resolve } from "../../userland/resolver";
 import type { ShellIo } from "../../userland/shell-io";
-import { goOptions, type Options } from "../../userland/tools/options";
 import { PKI } from "../certificates";
 import {
-  COMMON,
+  COMMON_FLAGS,
   fail,
   isPort,
   NO_MORE_MASTERS,
@@ -33,37 +33,24 @@ import {
 const AUTHORITY = `${PKI}/ca.crt`;
 const DISCOVERY = 5 * MINUTE;
 
-const RULES = {
-  flags: "uc",
-  values: `${COMMON.values}thkan`,
-  long: {
-    ...COMMON.long,
-    token: "t",
-    "discovery-token": "t",
-    "discovery-token-ca-cert-hash": "h",
-    "discovery-token-unsafe-skip-ca-verification": "u",
-    "control-plane": "c",
-    "certificate-key": "k",
-    "apiserver-advertise-address": "a",
-    "node-name": "n",
-  },
-} as const;
+const FLAGS = `token,discovery-token= discovery-token-ca-cert-hash= discovery-token-unsafe-skip-ca-verification
+  control-plane certificate-key= apiserver-advertise-address= node-name= ${COMMON_FLAGS}`;
 
 /** What is wrong with a command line. */
-function problemOf({ process: { host } }: ShellIo, given: Options): string | undefined {
-  if (given.has("c") || host.kind === "master") return NO_MORE_MASTERS;
-  const token = given.value("t");
+function problemOf({ process: { host } }: ShellIo, given: GoFlags): string | undefined {
+  if (given.has("control-plane") || host.kind === "master") return NO_MORE_MASTERS;
+  const token = given.value("token");
   if (given.rest.length === 0 || token === undefined)
     return 'discovery: Invalid value: "": bootstrapToken or file must be set';
   if (!BOOTSTRAP_TOKEN.test(token))
     return 'discovery.bootstrapToken.token: Invalid value: "": the bootstrap token is invalid';
-  if (!given.has("h") && !given.has("u"))
+  if (!given.has("discovery-token-ca-cert-hash") && !given.has("discovery-token-unsafe-skip-ca-verification"))
     return (
       'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be ' +
       "unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass " +
       "--discovery-token-unsafe-skip-ca-verification flag to continue"
     );
-  const name = given.value("n") ?? host.name;
+  const name = given.value("node-name") ?? host.name;
   return name === host.name ? undefined : `in Kubarium a node has the name of its machine: ${host.name}`;
 }
 
@@ -71,9 +58,9 @@ function problemOf({ process: { host } }: ShellIo, given: Options): string | und
 function* discover(
   io: ShellIo,
   anybody: RestClient,
-  given: Options,
+  given: GoFlags,
 ): Task<Result<{ readonly authority: string; readonly api: string }, string>> {
-  const [id = "", secret = ""] = (given.value("t") ?? "").split(".");
+  const [id = "", secret = ""] = (given.value("token") ?? "").split(".");
   let data: Readonly<Record<string, string>> = {};
   function* ask(): Task<string | undefined> {
     const info = yield* anybody.get(configMaps, "kube-public", "cluster-info");
@@ -90,7 +77,7 @@ function* discover(
     return err("failed to verify JWS signature of received cluster info object, can't trust this API Server");
   const authority = decodeBase64(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? "") ?? "";
   const hash = `sha256:${sha256(readCertificate(authority)?.publicKey ?? [])}`;
-  if (given.has("h") && !given.all("h").includes(hash))
+  if (given.has("discovery-token-ca-cert-hash") && !given.all("discovery-token-ca-cert-hash").includes(hash))
     return err(
       `cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${hash}" are pinned`,
     );
@@ -98,11 +85,11 @@ function* discover(
 }
 
 export function* join(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, RULES);
+  const given = tryGoFlags(io.args, FLAGS);
   const problem = given.problem ?? problemOf(io, given);
   if (problem !== undefined) return fail(io, problem);
   const wanted = { ports: [PORTS.kubelet.port], files: [KUBECONFIG, AUTHORITY], folders: [] };
-  if (!(yield* preflight(io, { ...wanted, ignored: given.all("I") }))) return 1;
+  if (!(yield* preflight(io, { ...wanted, ignored: given.all("ignore-preflight-errors") }))) return 1;
   const { process } = io;
   const { name } = process.host;
   const [server = "", port] = (given.rest[0] ?? "").split(":");
@@ -119,7 +106,7 @@ export function* join(io: ShellIo): Task<number> {
     "preflight",
     'Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
   );
-  const newcomer = client({ token: () => given.value("t") });
+  const newcomer = client({ token: () => given.value("token") });
   const settings = yield* newcomer.get(configMaps, "kube-system", "kubelet-config");
   if (!settings.ok)
     return fail(io, `failed to get component configs: ${settings.error.message}`, "preflight");

@@ -19,11 +19,8 @@ export const NO_MORE_MASTERS =
   "in Kubarium workers join, and masters do not: a cluster keeps the number of masters that it begins with. " +
   "For high availability start a new cluster with 3, 5 or 7 of them";
 
-/** Flags of all three, by the letters that stand for them. */
-export const COMMON = {
-  values: "IRv",
-  long: { "ignore-preflight-errors": "I", "cri-socket": "R", v: "v" },
-} as const;
+/** Flags of all three. */
+export const COMMON_FLAGS = "ignore-preflight-errors= cri-socket= v,v=";
 
 export const isPort = (text: string): boolean => /^[1-9]\d{0,4}$/.test(text) && Number(text) <= 65_535;
 

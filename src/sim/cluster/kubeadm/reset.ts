@@ -1,11 +1,11 @@
 /** `kubeadm reset`: a machine forgets its cluster. The cluster is not told. */
+import { tryGoFlags } from "../../../shared/go-flags";
 import type { Task } from "../../kernel/task";
 import { CriClient } from "../../node/runtime/cri/client";
 import type { ShellIo } from "../../userland/shell-io";
-import { goOptions } from "../../userland/tools/options";
 import { PKI } from "../certificates";
 import { DATA_DIRECTORY, MANIFEST_DIRECTORY } from "../manifests";
-import { COMMON, fail, say } from "./phases";
+import { COMMON_FLAGS, fail, say } from "./phases";
 
 const KUBECONFIGS = "admin super-admin kubelet bootstrap-kubelet controller-manager scheduler"
   .split(" ")
@@ -22,14 +22,10 @@ function* removePods(io: ShellIo): Task {
 }
 
 export function* reset(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, {
-    flags: "ft",
-    values: COMMON.values,
-    long: { ...COMMON.long, force: "f", "cleanup-tmp-dir": "t" },
-  });
+  const given = tryGoFlags(io.args, `force,f cleanup-tmp-dir ${COMMON_FLAGS}`);
   if (given.problem !== undefined) return fail(io, given.problem);
   if (given.rest.length > 0) return fail(io, "reset has no phases here: it does all of them");
-  if (!given.has("f")) {
+  if (!given.has("force")) {
     io.err(
       "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.\n",
     );

@@ -1,5 +1,6 @@
 /** The values of flags: parsed by type, with pflag's messages, and read by name. */
 import { assert } from "../../../shared/assert";
+import { parseBool } from "../../../shared/pflag";
 import type { Flag } from "./command";
 import { parseGoDuration } from "./duration";
 import { fail } from "./failure";
@@ -49,12 +50,6 @@ function wrongInt(text: string, limit: bigint): string | undefined {
 function intOf(text: string): bigint {
   const digits = text.replace(/^[-+]/, "").replace(/^0([0-7])/, "0o$1");
   return text.startsWith("-") ? -BigInt(digits) : BigInt(digits);
-}
-
-function parseBool(text: string): boolean | undefined {
-  if (["1", "t", "T", "true", "TRUE", "True"].includes(text)) return true;
-  if (["0", "f", "F", "false", "FALSE", "False"].includes(text)) return false;
-  return undefined;
 }
 
 /** Values of the flags of one command line. Asking for a flag that the command has not declared is a bug. */

@@ -1,6 +1,7 @@
 /**
  * The command line as cobra and pflag take it apart: which command is meant, then its flags and arguments.
  */
+import { normalize, scanFlags } from "../../../shared/pflag";
 import type { Command, Flag } from "./command";
 import { Failure, fail, usageFailure } from "./failure";
 import { FlagValues } from "./flags";
@@ -104,15 +105,22 @@ export function parseCommandLine(root: Command, args: readonly string[]): Parsed
 export function parseFlags(path: readonly Command[], rest: readonly string[]): Parsed {
   const command = path.at(-1) as Command;
   const flags = new FlagValues(flagsOf(path));
-  const parser = new FlagParser(flags, command.stopsAtFirstArgument === true);
   try {
-    parser.parse(rest);
+    const found = scanFlags(rest, {
+      known: flags.known,
+      stopsAtFirstArgument: command.stopsAtFirstArgument === true,
+      bareValue,
+      set: (flag, text) => flags.set(flag, text),
+      refuse(problem) {
+        throw fail(problem);
+      },
+    });
+    return { path, command, flags, ...found };
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
     if (command.failureCode !== undefined) throw usageFailure(commandPath(path), e.message);
     throw fail(`${e.message}\nSee '${commandPath(path)} --help' for usage.`);
   }
-  return { path, command, flags, args: parser.args, argsBeforeDash: parser.argsBeforeDash };
 }
 
 function unknownCommand(root: Command, name: string, first: string): Failure {
@@ -126,86 +134,6 @@ function unknownCommand(root: Command, name: string, first: string): Failure {
 /** The value of a flag that is given without one; undefined when it needs one. */
 function bareValue(flag: Flag): string | undefined {
   return flag.bare ?? (flag.type === "bool" ? "true" : undefined);
-}
-
-/** Flag names may be written with underscores. */
-function normalize(name: string): string {
-  return name.replaceAll("_", "-");
-}
-
-class FlagParser {
-  readonly args: string[] = [];
-  argsBeforeDash: number | undefined;
-  readonly #flags: FlagValues;
-  readonly #stops: boolean;
-  #rest: string[] = [];
-
-  constructor(flags: FlagValues, stopsAtFirstArgument: boolean) {
-    this.#flags = flags;
-    this.#stops = stopsAtFirstArgument;
-  }
-
-  parse(args: readonly string[]): void {
-    this.#rest = [...args];
-    for (let word = this.#rest.shift(); word !== undefined; word = this.#rest.shift()) {
-      if (word === "--") {
-        this.argsBeforeDash = this.args.length;
-        break;
-      }
-      if (word.startsWith("--")) this.#long(word);
-      else if (word.startsWith("-") && word !== "-") this.#short(word.slice(1));
-      else {
-        this.args.push(word);
-        if (!this.#stops) continue;
-        // What follows is not ours, but `--` still says where it begins.
-        if (this.#rest[0] === "--") {
-          this.argsBeforeDash = this.args.length;
-          this.#rest.shift();
-        }
-        break;
-      }
-    }
-    this.args.push(...this.#rest);
-  }
-
-  #long(word: string): void {
-    const body = word.slice(2);
-    if (body.startsWith("-") || body.startsWith("=")) throw fail(`bad flag syntax: ${word}`);
-    const at = body.indexOf("=");
-    const name = at < 0 ? body : body.slice(0, at);
-    const flag = this.#flags.known.find((f) => f.name === normalize(name));
-    if (flag === undefined) throw fail(`unknown flag: --${name}`);
-    const value = at < 0 ? (bareValue(flag) ?? this.#rest.shift()) : body.slice(at + 1);
-    if (value === undefined) throw fail(`flag needs an argument: --${name}`);
-    this.#flags.set(flag, value);
-  }
-
-  #short(cluster: string): void {
-    let letters = cluster;
-    while (letters !== "") {
-      const letter = String.fromCodePoint(letters.codePointAt(0) as number);
-      const flag = this.#flags.known.find((f) => f.short === letter);
-      if (flag === undefined) throw fail(`unknown shorthand flag: '${letter}' in -${cluster}`);
-      const after = letters.slice(letter.length);
-      letters = this.#shortValue(flag, after, letters);
-    }
-  }
-
-  /** Sets a flag from what follows its letter; gives the letters that are left. */
-  #shortValue(flag: Flag, after: string, cluster: string): string {
-    const bareText = bareValue(flag);
-    if (after.length > 1 && after.startsWith("=")) this.#flags.set(flag, after.slice(1));
-    else if (bareText !== undefined) {
-      this.#flags.set(flag, bareText);
-      return after;
-    } else if (after !== "") this.#flags.set(flag, after);
-    else {
-      const value = this.#rest.shift();
-      if (value === undefined) throw fail(`flag needs an argument: '${flag.short}' in -${cluster}`);
-      this.#flags.set(flag, value);
-    }
-    return "";
-  }
 }
 
 /** @throws Failure when a flag that the command cannot do without is missing */

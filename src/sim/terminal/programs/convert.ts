@@ -1,4 +1,5 @@
 /** `kubectl convert`, a plugin of its own: manifests of versions that are no longer served, in today's. */
+import { tryGoFlags } from "../../../shared/go-flags";
 import { modern } from "../../api/renewal/renew";
 import type { Task } from "../../kernel/task";
 import { fail, Failure } from "../../kubectl/cli/failure";
@@ -6,35 +7,25 @@ import { toYaml } from "../../kubectl/print/yaml";
 import { flattened, readObjects, type LoadedObject } from "../../kubectl/resource/documents";
 import { readFiles } from "../../kubectl/resource/files";
 import type { ShellIo } from "../../userland/shell-io";
-import { goOptions } from "../../userland/tools/options";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const LONG = {
-  filename: "f",
-  kustomize: "k",
-  recursive: "R",
-  "output-version": "v",
-  output: "o",
-  local: "l",
-  validate: "w",
-  help: "h",
-};
+const FLAGS = "filename,f= kustomize,k= recursive,R output-version= output,o= local validate= v,v= help,h";
 
 /** Each kind is written in the one version that it has here, whichever is asked for. */
 export function* convert(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, { flags: "lhR", values: "fkvow", long: LONG });
-  const [filenames, kustomize = ""] = [given.all("f"), given.value("k")];
+  const given = tryGoFlags(io.args, FLAGS);
+  const [filenames, kustomize = ""] = [given.all("filename"), given.value("kustomize")];
   try {
     if (given.problem !== undefined) throw fail(given.problem);
-    if (given.has("h")) {
+    if (given.has("help")) {
       io.out("Usage:\n  kubectl convert -f FILENAME [--output-version GROUP/VERSION] [-o yaml|json]\n");
       return 0;
     }
     if (filenames.length === 0 && kustomize === "") throw fail("must specify one of -f and -k");
-    const texts = yield* readFiles({ io }, { filenames, kustomize, recursive: given.has("R") });
+    const texts = yield* readFiles({ io }, { filenames, kustomize, recursive: given.has("recursive") });
     const made = texts.flatMap(({ text, source }) => readObjects(text, source)).flatMap(renewed);
-    if (given.value("o") === "json") for (const one of made) io.out(`${JSON.stringify(one, null, 4)}\n`);
+    if (given.value("output") === "json") for (const one of made) io.out(`${JSON.stringify(one, null, 4)}\n`);
     else io.out(made.map(toYaml).join("---\n"));
     return 0;
   } catch (error) {

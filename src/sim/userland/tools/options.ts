@@ -21,26 +21,14 @@ export interface OptionRules {
   readonly number?: string;
   /** The first argument that is no option ends the options. */
   readonly strict?: boolean;
-  /** Long names may not be cut short. */
-  readonly whole?: boolean;
 }
-
-/** Ends a program that was given the mere beginning of a name, also one that passes over options it does not model. */
-export class UnknownFlag extends Error {}
 
 /** For getopt a long name may be cut short, as long as it is the beginning of one alone. */
-function letterOf(name: string, { long = {}, whole }: OptionRules): string | undefined {
+function letterOf(name: string, { long = {} }: OptionRules): string | undefined {
   if (Object.hasOwn(long, name)) return long[name];
   const fitting = Object.keys(long).filter((one) => one.startsWith(name));
-  if (whole !== true) return fitting.length === 1 ? long[fitting[0] ?? ""] : undefined;
-  // `--v` is a flag of its own in many programs of Kubernetes.
-  if (fitting.length > 0 && name !== "v") throw new UnknownFlag(`unknown flag: --${name}`);
-  return undefined;
+  return fitting.length === 1 ? long[fitting[0] ?? ""] : undefined;
 }
-
-/** As programs read them that are written in Go. @throws UnknownFlag */
-export const goOptions = (args: readonly string[], rules: OptionRules): Options =>
-  options(args, { ...rules, whole: true });
 
 export function options(args: readonly string[], rules: OptionRules): Options {
   const found: [string, string][] = [];

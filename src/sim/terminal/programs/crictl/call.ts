@@ -1,9 +1,9 @@
 /** What the commands of crictl share: the way to the runtime, and finding what is named. */
+import type { GoFlags } from "../../../../shared/go-flags";
 import type { Task } from "../../../kernel/task";
 import type { CriClient } from "../../../node/runtime/cri/client";
 import type { CriCalls, CriMethod, SandboxStatus } from "../../../node/runtime/cri/types";
 import type { ShellIo } from "../../../userland/shell-io";
-import type { Options } from "../../../userland/tools/options";
 import type { Found } from "./tables";
 
 /** Something that the runtime has refused, or does not have. */
@@ -12,7 +12,7 @@ export class Fatal extends Error {}
 export interface Call {
   readonly io: ShellIo;
   readonly cri: CriClient;
-  readonly given: Options;
+  readonly given: GoFlags;
   /** Asks the runtime. @throws Fatal with its words */
   ask<M extends CriMethod>(method: M, params: CriCalls[M]["in"]): Task<CriCalls[M]["out"]>;
 }

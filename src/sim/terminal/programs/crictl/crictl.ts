@@ -1,4 +1,5 @@
 /** crictl: what the container runtime of a node has, for when no API server answers. */
+import { goFlags, tryGoFlags } from "../../../../shared/go-flags";
 import { own } from "../../../../shared/own";
 import { formatMicroTime } from "../../../api/notation/time";
 import { KUBERNETES_VERSION, minorOf } from "../../../api/version";
@@ -13,7 +14,6 @@ import { conversed } from "../../../kubectl/commands/conversed";
 import type { Task } from "../../../kernel/task";
 import { MS, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
-import { goOptions } from "../../../userland/tools/options";
 import { all, allPods, Fatal, named, namedContainers, namedPods, type Call } from "./call";
 import { create, runPod, start } from "./making";
 import {
@@ -27,64 +27,36 @@ import {
 } from "./records";
 import { print, printContainers, printImages, printPods, sandboxOf } from "./tables";
 
-const LONG = {
-  all: "a",
-  quiet: "q",
-  name: "n",
-  namespace: "N",
-  state: "s",
-  label: "L",
-  latest: "l",
-  pod: "p",
-  previous: "p",
-  image: "I",
-  output: "o",
-  follow: "f",
-  force: "f",
-  tail: "T",
-  timestamps: "t",
-  timeout: "t",
-  interactive: "i",
-  tty: "t",
-  set: "S",
-  get: "G",
-  "no-trunc": "x",
-  id: "D",
-  last: "K",
-  template: "m",
-  prune: "q",
-  since: "C",
-  digests: "x",
-  sync: "s",
-  "with-pull": "w",
-  runtime: "R",
-  "runtime-endpoint": "r",
-} as const;
+/** They stand before the command. Where the runtime listens is known here. */
+const GLOBAL_FLAGS = `config,c= debug,D enable-tracing image-endpoint,i= max-retries= profile-cpu= profile-mem=
+  runtime-endpoint,r= timeout,t= tracing-endpoint= tracing-sampling-rate-per-million= version,v`;
+const INSPECT_FLAGS = "quiet,q output,o= template=";
+const LIST_FLAGS = "quiet,q latest,l last,n= no-trunc name= namespace= state,s= label= id= output,o=";
 
-type Command = readonly [run: (call: Call) => Task, flags: string, values: string, about: string];
+type Command = readonly [run: (call: Call) => Task, flags: string, about: string];
 
 const COMMANDS: Readonly<Record<string, Command>> = {
-  config: [config, "", "SGr", "Get and set crictl client configuration options"],
-  create: [create, "w", "r", "Create a new container"],
-  exec: [exec, "its", "r", "Run a command in a running container"],
-  images: [images, "qx", "or", "List images"],
-  info: [info, "", "or", "Display information of the container runtime"],
-  inspect: [inspect, "q", "omr", "Display the status of one or more containers"],
-  inspecti: [inspectImages, "q", "omr", "Return the status of one or more images"],
-  inspectp: [inspectPods, "q", "omr", "Display the status of one or more pods"],
-  logs: [logs, "fpt", "TCr", "Fetch the logs of a container"],
-  pods: [pods, "qlx", "nNsLDor", "List pods"],
-  ps: [containers, "aqlx", "nNspILDKor", "List containers"],
-  pull: [pull, "", "r", "Pull an image from a registry"],
-  rm: [remove, "fa", "r", "Remove one or more containers"],
-  rmi: [removeImages, "aq", "r", "Remove one or more images"],
-  rmp: [removePods, "fa", "r", "Remove one or more pods"],
-  runp: [runPod, "", "Rr", "Run a new pod"],
-  start: [start, "", "r", "Start one or more created containers"],
-  stats: [stats, "a", "or", "List container(s) resource usage statistics"],
-  stop: [stop, "", "tr", "Stop one or more running containers"],
-  stopp: [stopPods, "", "r", "Stop one or more running pods"],
-  version: [version, "", "r", "Display runtime version information"],
+  config: [config, "set= get=", "Get and set crictl client configuration options"],
+  create: [create, "with-pull", "Create a new container"],
+  exec: [exec, "interactive,i tty,t sync,s timeout=", "Run a command in a running container"],
+  images: [images, "quiet,q no-trunc digests output,o=", "List images"],
+  info: [info, "output,o=", "Display information of the container runtime"],
+  inspect: [inspect, INSPECT_FLAGS, "Display the status of one or more containers"],
+  inspecti: [inspectImages, INSPECT_FLAGS, "Return the status of one or more images"],
+  inspectp: [inspectPods, INSPECT_FLAGS, "Display the status of one or more pods"],
+  logs: [logs, "follow,f previous,p timestamps,t tail= since=", "Fetch the logs of a container"],
+  pods: [pods, LIST_FLAGS, "List pods"],
+  ps: [containers, `${LIST_FLAGS} all,a pod,p= image=`, "List containers"],
+  pull: [pull, "", "Pull an image from a registry"],
+  rm: [remove, "force,f all,a", "Remove one or more containers"],
+  rmi: [removeImages, "all,a prune,q", "Remove one or more images"],
+  rmp: [removePods, "force,f all,a", "Remove one or more pods"],
+  runp: [runPod, "runtime,r=", "Run a new pod"],
+  start: [start, "", "Start one or more created containers"],
+  stats: [stats, "all,a output,o=", "List container(s) resource usage statistics"],
+  stop: [stop, "timeout,t=", "Stop one or more running containers"],
+  stopp: [stopPods, "", "Stop one or more running pods"],
+  version: [version, "", "Display runtime version information"],
 };
 
 const USAGE = `NAME:
@@ -95,17 +67,14 @@ USAGE:
 
 COMMANDS:
 ${Object.entries(COMMANDS)
-  .map(([name, [, , , about]]) => `   ${name.padEnd(10)} ${about}\n`)
+  .map(([name, [, , about]]) => `   ${name.padEnd(10)} ${about}\n`)
   .join("")}`;
 
 export function* crictl(io: ShellIo): Task<number> {
-  // Flags may stand before the command: where the runtime listens is known here.
-  const first = io.args.findIndex(
-    (word, i) => !word.startsWith("-") && !/^(-r|--\w+-endpoint)$/.test(io.args[i - 1] ?? ""),
-  );
-  const verb = io.args[first] ?? "";
+  const first = goFlags(io.args, GLOBAL_FLAGS, { oneDash: true, stopsAtFirstArgument: true });
+  const [verb = "", ...args] = first.rest;
   const command = own(COMMANDS, /^im(?:g|age)$/.test(verb) ? "images" : verb);
-  if (verb === "" && io.args.some((arg) => arg === "-v" || arg === "--version")) {
+  if (verb === "" && first.has("version")) {
     io.out(`crictl version v${minorOf(KUBERNETES_VERSION)}.0\n`);
     return 0;
   }
@@ -113,19 +82,9 @@ export function* crictl(io: ShellIo): Task<number> {
     io.out(USAGE);
     return verb === "" || command !== undefined ? 0 : 1;
   }
-  const [run, flags, values] = command;
-  const long = Object.fromEntries(
-    Object.entries(LONG).filter(([, letter]) => (flags + values).includes(letter)),
-  );
-  // Its long names may have one dash, too.
-  const spelled = (word: string): string =>
-    verb !== "exec" && Object.hasOwn(long, /^-(\w[\w-]+)/.exec(word)?.[1] ?? "") ? `-${word}` : word;
-  const given = goOptions(io.args.slice(first + 1).map(spelled), {
-    flags,
-    values,
-    long,
-    strict: verb === "exec",
-  });
+  const [run, flags] = command;
+  const style = { oneDash: true, stopsAtFirstArgument: verb === "exec" };
+  const given = tryGoFlags(args, `${flags} runtime-endpoint,r=`, style);
   const cri = new CriClient(io.process);
   const ask: Call["ask"] = function* ask(method, params) {
     const answer = yield* cri.call(method, params);
@@ -157,13 +116,13 @@ class Ended extends Error {
 
 /** As JSON, YAML or by a template, when that is asked for. @returns whether it was */
 function written({ io, given }: Call, value: () => object, usual = "table"): boolean {
-  const format = given.value("o") ?? usual;
+  const format = given.value("output") ?? usual;
   if (format === "table") return false;
   const json = JSON.stringify(value(), null, 2);
   if (format === "json") io.out(`${json}\n`);
   else if (format === "yaml") io.out(toYaml(JSON.parse(json)));
   else if (format === "go-template")
-    io.out(`${compileTemplate(given.value("m") ?? "", true)(JSON.parse(json))}\n`);
+    io.out(`${compileTemplate(given.value("template") ?? "", true)(JSON.parse(json))}\n`);
   else throw new Fatal(`unsupported output format "${format}"`);
   return true;
 }
@@ -173,21 +132,21 @@ const isLike = (text: string, wanted: string | undefined): boolean =>
 
 function* containers(call: Call): Task {
   const { io, given } = call;
-  const state = given.value("s");
+  const state = given.value("state");
   const found = (yield* all(call)).filter(
     ({ pod, container: c }) =>
-      (given.has("a") || given.has("l") || state !== undefined || c.state === "RUNNING") &&
+      (given.has("all") || given.has("latest") || state !== undefined || c.state === "RUNNING") &&
       isLike(c.state, state) &&
-      isLike(c.name, given.value("n")) &&
-      isLike(c.image, given.value("I")) &&
-      isLike(pod.sandboxes[0]?.config.namespace ?? "", given.value("N")) &&
-      given.all("L").every((pair) => hasLabel(containerLabels({ pod, container: c }), pair)) &&
-      c.id.startsWith(given.value("D") ?? "") &&
-      c.sandboxId.startsWith(given.value("p") ?? ""),
+      isLike(c.name, given.value("name")) &&
+      isLike(c.image, given.value("image")) &&
+      isLike(pod.sandboxes[0]?.config.namespace ?? "", given.value("namespace")) &&
+      given.all("label").every((pair) => hasLabel(containerLabels({ pod, container: c }), pair)) &&
+      c.id.startsWith(given.value("id") ?? "") &&
+      c.sandboxId.startsWith(given.value("pod") ?? ""),
   );
-  const shown = found.slice(0, given.has("l") ? 1 : Number(given.value("K") ?? Infinity));
+  const shown = found.slice(0, given.has("latest") ? 1 : Number(given.value("last") ?? Infinity));
   if (written(call, () => ({ containers: shown.map(containerRecord) }))) return;
-  if (given.has("q")) for (const { container } of shown) io.out(`${container.id}\n`);
+  if (given.has("quiet")) for (const { container } of shown) io.out(`${container.id}\n`);
   else printContainers(io, shown);
 }
 
@@ -199,18 +158,18 @@ function hasLabel(labels: Readonly<Record<string, string>>, pair: string): boole
 
 function* pods(call: Call): Task {
   const { io, given } = call;
-  const state = given.value("s")?.toUpperCase();
+  const state = given.value("state")?.toUpperCase();
   const found = (yield* allPods(call)).filter(
     (sandbox) =>
-      isLike(sandbox.config.name, given.value("n")) &&
-      isLike(sandbox.config.namespace, given.value("N")) &&
-      sandbox.id.startsWith(given.value("D") ?? "") &&
+      isLike(sandbox.config.name, given.value("name")) &&
+      isLike(sandbox.config.namespace, given.value("namespace")) &&
+      sandbox.id.startsWith(given.value("id") ?? "") &&
       (state === undefined || sandbox.state === state) &&
-      given.all("L").every((pair) => hasLabel(podLabels(sandbox), pair)),
+      given.all("label").every((pair) => hasLabel(podLabels(sandbox), pair)),
   );
-  const shown = given.has("l") ? found.slice(0, 1) : found;
+  const shown = found.slice(0, given.has("latest") ? 1 : Number(given.value("last") ?? Infinity));
   if (written(call, () => ({ items: shown.map(podRecord) }))) return;
-  if (given.has("q")) for (const { id } of shown) io.out(`${id}\n`);
+  if (given.has("quiet")) for (const { id } of shown) io.out(`${id}\n`);
   else printPods(io, shown);
 }
 
@@ -232,18 +191,21 @@ function* logs(call: Call): Task {
   const config = found && sandboxOf(found)?.config;
   if (found === undefined || config === undefined) return;
   const { name, attempt } = found.container;
-  const path = logPath(config, name, attempt - (given.has("p") ? 1 : 0));
+  const path = logPath(config, name, attempt - (given.has("previous") ? 1 : 0));
   const lines = (): readonly string[] => (io.files.read(path) ?? "").split("\n").slice(0, -1);
   // Before each line of the file stand its time, its stream and a tag.
   const show = (line: string): void =>
-    io.out(`${given.has("t") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`);
-  const tail = given.value("T");
-  const age = parseGoDuration(given.value("C") ?? "");
-  const since = typeof age === "string" ? (given.value("C") ?? "") : formatMicroTime(io.process.now - age);
+    io.out(
+      `${given.has("timestamps") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`,
+    );
+  const tail = given.value("tail");
+  const age = parseGoDuration(given.value("since") ?? "");
+  const since =
+    typeof age === "string" ? (given.value("since") ?? "") : formatMicroTime(io.process.now - age);
   let shown = lines();
   for (const line of tail === undefined ? shown : shown.slice(-Number(tail) || shown.length))
     if (line >= since) show(line);
-  while (given.has("f")) {
+  while (given.has("follow")) {
     yield 100 * MS;
     const now = lines();
     const last = shown.at(-1);
@@ -263,14 +225,14 @@ function* exec(call: Call): Task {
   );
   if (found === undefined) return;
   if (command.length === 0) throw new Fatal("exec: no command specified");
-  const session = { stdin: given.has("i"), tty: given.has("t") && !io.input.piped };
+  const session = { stdin: given.has("interactive"), tty: given.has("tty") && !io.input.piped };
   const exchange = cri.session({ method: "Exec", containerId: found.container.id, command, ...session });
   const code = yield* conversed(io, exchange, session);
   if (code !== 0) throw new Ended(code);
 }
 
 function* stop(call: Call): Task {
-  const timeout = (Number(call.given.value("t")) || 0) * SECOND;
+  const timeout = (Number(call.given.value("timeout")) || 0) * SECOND;
   for (const { container } of yield* namedContainers(call)) {
     yield* call.ask("StopContainer", { containerId: container.id, timeout });
     call.io.out(`${container.id}\n`);
@@ -279,10 +241,10 @@ function* stop(call: Call): Task {
 
 function* remove(call: Call): Task {
   const { io, given, ask } = call;
-  for (const { container } of given.has("a") ? yield* all(call) : yield* namedContainers(call)) {
+  for (const { container } of given.has("all") ? yield* all(call) : yield* namedContainers(call)) {
     const containerId = container.id;
     if (container.state === "RUNNING") {
-      if (!given.has("f")) throw new Fatal(`container "${containerId}" is running, please stop it first`);
+      if (!given.has("force")) throw new Fatal(`container "${containerId}" is running, please stop it first`);
       yield* ask("StopContainer", { containerId, timeout: 0 });
     }
     yield* ask("RemoveContainer", { containerId });
@@ -299,9 +261,9 @@ function* stopPods(call: Call): Task {
 
 function* removePods(call: Call): Task {
   const { io, given, ask } = call;
-  for (const { id, state } of given.has("a") ? yield* allPods(call) : yield* namedPods(call)) {
+  for (const { id, state } of given.has("all") ? yield* allPods(call) : yield* namedPods(call)) {
     if (state === "READY") {
-      if (!given.has("f")) throw new Fatal(`sandbox "${id}" is running, please stop it first`);
+      if (!given.has("force")) throw new Fatal(`sandbox "${id}" is running, please stop it first`);
       yield* ask("StopPodSandbox", { sandboxId: id });
     }
     yield* ask("RemovePodSandbox", { sandboxId: id });
@@ -314,7 +276,7 @@ function* images(call: Call): Task {
   const name = given.rest.find((word) => word !== "ls" && word !== "list");
   const found = (yield* ask("ListImages", {})).filter((image) => isNamed(image, name));
   if (written(call, () => ({ images: found.map(imageRecord) }))) return;
-  if (given.has("q")) for (const { id } of found) io.out(`${id.replace(/^.*@/, "")}\n`);
+  if (given.has("quiet")) for (const { id } of found) io.out(`${id.replace(/^.*@/, "")}\n`);
   else printImages(io, found);
 }
 
@@ -347,8 +309,7 @@ function* removeImages(call: Call): Task {
   const { io, given, ask } = call;
   const there = yield* ask("ListImages", {});
   const used = new Set((yield* all(call)).map(({ container }) => container.imageId));
-  // `--prune` has the letter q.
-  const chosen = there.filter(({ id }) => given.has("a") || (given.has("q") && !used.has(id)));
+  const chosen = there.filter(({ id }) => given.has("all") || (given.has("prune") && !used.has(id)));
   for (const name of [...given.rest, ...chosen.map(({ reference }) => reference)]) {
     const found = there.filter((image) => isNamed(image, name));
     if (found.length === 0) throw new Fatal(`no such image ${name}`);
@@ -392,9 +353,9 @@ function* config({ io, given }: Call): Task {
   const path = "/etc/crictl.yaml";
   const pairs = (text: string): [string, string][] =>
     Array.from(text.matchAll(/^([\w-]+)[:= ] *(.*)$/gm), ([, name = "", value = ""]) => [name, value]);
-  const wishes = [...given.all("S").flatMap((list) => list.split(",")), given.rest.join(" ")];
+  const wishes = [...given.all("set").flatMap((list) => list.split(",")), given.rest.join(" ")];
   const settings = new Map([...pairs(io.files.read(path) ?? ""), ...pairs(wishes.join("\n"))]);
-  const asked = given.value("G");
+  const asked = given.value("get");
   if (asked !== undefined) io.out(`${settings.get(asked) ?? ""}\n`);
   else io.files.write(path, Array.from(settings, ([name, value]) => `${name}: ${value}\n`).join(""));
 }

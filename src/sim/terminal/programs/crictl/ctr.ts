@@ -1,5 +1,6 @@
 /** ctr: containerd's own client. What Kubernetes runs lies in its namespace `k8s.io`. */
 import { bytesOfText, textOfBytes } from "../../../../shared/bytes-text";
+import { tryGoFlags } from "../../../../shared/go-flags";
 import { resolvePath } from "../../../../shared/path";
 import type { Host } from "../../../kernel/host";
 import type { Task } from "../../../kernel/task";
@@ -10,7 +11,6 @@ import type { ImageRecord } from "../../../node/runtime/cri/types";
 import { inColumns } from "../../../userland/columns";
 import type { ShellIo } from "../../../userland/shell-io";
 import { misused } from "../../../userland/tools/inputs";
-import { goOptions } from "../../../userland/tools/options";
 import { gzipped } from "../../files";
 import { RUNTIME } from "./records";
 
@@ -42,14 +42,12 @@ function* importImages(io: ShellIo, path: string, load: Load): Task<number> {
 
 /** @param pause the image of sandboxes */
 export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
-  const given = goOptions(io.args, {
-    flags: "qvA",
-    values: "naS",
-    long: { namespace: "n", quiet: "q", address: "a", "all-platforms": "A", snapshotter: "S" },
+  const given = tryGoFlags(io.args, "namespace,n= quiet,q address,a= all-platforms snapshotter= version,v", {
+    oneDash: true,
   });
   const [noun = "", verb = "", name = ""] = given.rest;
-  if (noun === "version" || given.has("v")) return yield* io.run(["containerd", "--version"]);
-  const isOurs = (given.value("n")?.replace(/^=/, "") ?? io.env.get("CONTAINERD_NAMESPACE")) === NAMESPACE;
+  if (noun === "version" || given.has("version")) return yield* io.run(["containerd", "--version"]);
+  const isOurs = (given.value("namespace") ?? io.env.get("CONTAINERD_NAMESPACE")) === NAMESPACE;
   const isImages = /^(?:i|images?)$/.test(noun);
   if (isImages && verb === "pull" && isOurs) return yield* io.run(["crictl", "pull", name]);
   if (isImages && verb === "import" && isOurs && given.problem === undefined)
@@ -72,7 +70,7 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
   const print = (head: string, rows: readonly (readonly string[])[], isSeen = isOurs): number => {
     const seen = isSeen ? rows : [];
     io.out(
-      given.has("q")
+      given.has("quiet")
         ? seen.map(([first]) => `${first}\n`).join("")
         : inColumns([head.split(" "), ...seen], 4),
     );

@@ -31,7 +31,7 @@ function sandboxAt(call: Call, path: string): SandboxConfig {
   const [labels, hostname, runtimeHandler] = [
     at(config, "labels"),
     textIn(config, "hostname"),
-    call.given.value("R"),
+    call.given.value("runtime"),
   ];
   const shares = (what: string): boolean =>
     at(config, `linux.security_context.namespace_options.${what}`) === NODE;
@@ -115,7 +115,7 @@ export function* create(call: Call): Task {
     throw new Fatal("USAGE: crictl create POD container-config.[json|yaml] pod-config.[json|yaml]");
   const config = containerAt(call, path);
   const { podUid } = sandboxAt(call, podPath);
-  if (given.has("w")) yield* ask("PullImage", { image: config.image, podUid });
+  if (given.has("with-pull")) yield* ask("PullImage", { image: config.image, podUid });
   for (const { id: sandboxId } of yield* namedPods({ ...call, given: { ...given, rest: [id] } }))
     io.out(`${yield* ask("CreateContainer", { sandboxId, config })}\n`);
 }

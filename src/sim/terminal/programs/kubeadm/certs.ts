@@ -1,4 +1,5 @@
 /** `kubeadm certs`: how long the certificates on a master are good, and new ones in their place. */
+import { tryGoFlags } from "../../../../shared/go-flags";
 import { resolvePath } from "../../../../shared/path";
 import { textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
@@ -13,7 +14,6 @@ import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { parseGoDuration } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell-io";
-import { goOptions } from "../../../userland/tools/options";
 import { givenConfiguration } from "./cluster-configuration";
 
 export const PKI = "/etc/kubernetes/pki";
@@ -139,13 +139,9 @@ export function* renew(io: ShellIo): Task<number> {
 /** `kubeadm certs generate-csr`: keys, and requests that another authority may sign. */
 export function* generateRequests(io: ShellIo): Task<number> {
   yield* [];
-  const given = goOptions(io.args, {
-    flags: "",
-    values: "kc",
-    long: { "kubeconfig-dir": "k", "cert-dir": "c" },
-  });
+  const given = tryGoFlags(io.args, "kubeconfig-dir= cert-dir=");
   if (given.problem !== undefined) return io.complain(given.problem);
-  const folders = { conf: given.value("k") ?? CONFIGS, crt: given.value("c") ?? PKI };
+  const folders = { conf: given.value("kubeconfig-dir") ?? CONFIGS, crt: given.value("cert-dir") ?? PKI };
   for (const [name, [path]] of Object.entries(FILES)) {
     const old = read(io, path);
     if (old === undefined) return io.complain(`MISSING! certificate for ${name}`);
@@ -162,27 +158,23 @@ export function* generateRequests(io: ShellIo): Task<number> {
 
 /** `kubeadm kubeconfig user`: a way in for somebody, by a certificate of the cluster's own authority. */
 export function* userConfig(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, {
-    flags: "",
-    values: "nocvt",
-    long: { "client-name": "n", org: "o", config: "c", "validity-period": "v", token: "t" },
-  });
+  const given = tryGoFlags(io.args, "client-name= org= config= validity-period= token= v,v=");
   if (given.problem !== undefined) return io.complain(given.problem);
-  const name = given.value("n");
+  const name = given.value("client-name");
   if (name === undefined) return io.complain('required flag(s) "client-name" not set');
-  const groups = (given.value("o") ?? "").split(",").filter((one) => one !== "");
+  const groups = (given.value("org") ?? "").split(",").filter((one) => one !== "");
   const subject = [...groups.map((group) => ["O", group] as const), ["CN", name] as const];
-  const period = parseGoDuration(given.value("v") ?? "8760h");
+  const period = parseGoDuration(given.value("validity-period") ?? "8760h");
   if (typeof period === "string")
     return io.complain(
-      `invalid argument ${JSON.stringify(given.value("v"))} for "--validity-period" flag: ${period}`,
+      `invalid argument ${JSON.stringify(given.value("validity-period"))} for "--validity-period" flag: ${period}`,
     );
   const seconds = Math.floor(period / SECOND);
   const { certificate, key } = issue(KUBERNETES, subject, ["client auth"], undefined, nowOf(io), seconds);
   const configuration = givenConfiguration(io);
   const cluster = textIn(configuration, "clusterName") || "kubernetes";
   const endpoint = textIn(configuration, "controlPlaneEndpoint");
-  const token = given.value("t");
+  const token = given.value("token");
   const server =
     endpoint === ""
       ? yield* io.output("kubectl config view -o jsonpath='{.clusters[0].cluster.server}'")

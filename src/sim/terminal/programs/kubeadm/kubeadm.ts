@@ -1,4 +1,5 @@
 /** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. */
+import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { tokenProblem } from "../../../api/pki/bootstrap-token";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
@@ -9,11 +10,24 @@ import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
 import { sha256 } from "../../../../shared/sha256";
 import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
-import { goOptions } from "../../../userland/tools/options";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
 import { applyUpgrade, diffUpgrade, planUpgrade, upgradeNode } from "./upgrade";
+
+/** What the real program takes with those commands that have no list of their own. */
+const FLAGS = `allow-experimental-upgrades allow-missing-template-keys allow-release-candidate-upgrades
+  apiserver-advertise-address= apiserver-cert-extra-sans= cert-dir= component-configs= config= context-lines,c=
+  control-plane-endpoint= cri-socket= dry-run etcd-upgrade feature-gates= ignore-preflight-errors= image-repository=
+  kubeconfig= kubernetes-version= output,o= print-config rootfs= service-cidr= service-dns-domain=
+  show-managed-fields ${KLOG_FLAGS}`;
+
+const checked =
+  (command: ShellProgram): ShellProgram =>
+  (io) => {
+    goFlags(io.args, FLAGS);
+    return command(io);
+  };
 
 /** By their words; what follows these is given. */
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
@@ -24,26 +38,26 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     return 0;
   },
   "token create": createToken,
-  "token list": listTokens,
-  "token delete": deleteToken,
+  "token list": checked(listTokens),
+  "token delete": checked(deleteToken),
   "token generate": function* generate(io) {
     yield* [];
     io.out(`${newToken(io)}\n`);
     return 0;
   },
-  "certs check-expiration": checkExpiration,
+  "certs check-expiration": checked(checkExpiration),
   "certs renew": renew,
   "certs generate-csr": generateRequests,
   "upgrade diff": diffUpgrade,
-  "upgrade plan": planUpgrade,
+  "upgrade plan": checked(planUpgrade),
   "upgrade apply": applyUpgrade,
   "upgrade node": upgradeNode,
-  "config images list": images(""),
-  "config images pull": images("[config/images] Pulled "),
-  "config print init-defaults": printInitDefaults,
-  "config print join-defaults": printJoinDefaults,
+  "config images list": checked(images("")),
+  "config images pull": checked(images("[config/images] Pulled ")),
+  "config print init-defaults": checked(printInitDefaults),
+  "config print join-defaults": checked(printJoinDefaults),
   "kubeconfig user": userConfig,
-  "init phase certs": makeCertificates,
+  "init phase certs": checked(makeCertificates),
 };
 
 /** `more`: the commands that make and leave clusters, which know how one is put together. */
@@ -96,7 +110,7 @@ function* version(io: ShellIo): Task<number> {
   const all = fields.map(
     ([key, value]) => `${key[0]?.toUpperCase()}${key.slice(1)}:${JSON.stringify(value)}`,
   );
-  const format = /(?:short|json|yaml)$/.exec(io.args.join(" "))?.[0];
+  const format = goFlags(io.args, FLAGS).value("output");
   const told = { clientVersion: versionInfo(own) };
   if (format === "json") io.out(`${JSON.stringify(told, null, 2)}\n`);
   else if (format === "yaml") io.out(toYaml(told));
@@ -115,25 +129,20 @@ function newToken({ process }: ShellIo): string {
 
 /** The token is a Secret, as upstream's; `--print-join-command` says what to type on a new machine. */
 function* createToken(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, {
-    flags: "p",
-    values: "td",
-    optional: "D",
-    long: { "print-join-command": "p", ttl: "t", description: "d", "dry-run": "D" },
-  });
+  const given = tryGoFlags(io.args, "print-join-command ttl= description= dry-run");
   if (given.problem !== undefined) return io.complain(given.problem);
   const token = given.rest[0] ?? newToken(io);
   const [id = "", secret = ""] = token.split(".");
   const wrong = tokenProblem(token);
   if (wrong !== undefined) return io.complain(wrong);
-  const ttl = parseGoDuration(given.value("t") ?? "24h");
+  const ttl = parseGoDuration(given.value("ttl") ?? "24h");
   if (typeof ttl === "string")
-    return io.complain(`invalid argument ${JSON.stringify(given.value("t"))} for "--ttl" flag: ${ttl}`);
+    return io.complain(`invalid argument ${JSON.stringify(given.value("ttl"))} for "--ttl" flag: ${ttl}`);
   const end = formatTime(io.process.now + ttl);
   const stringData = {
     "token-id": id,
     "token-secret": secret,
-    ...(given.value("d") !== undefined && { description: given.value("d") }),
+    ...(given.value("description") !== undefined && { description: given.value("description") }),
     ...(ttl > 0 && { expiration: end }),
     "usage-bootstrap-authentication": "true",
     "usage-bootstrap-signing": "true",
@@ -149,10 +158,10 @@ function* createToken(io: ShellIo): Task<number> {
   };
   const stdin = JSON.stringify(made);
   // What kubectl says of it is no part of what kubeadm says.
-  const dry = given.has("D") && given.value("D") !== "false" ? "client" : "none";
+  const dry = given.has("dry-run") ? "client" : "none";
   const code = yield* io.run(["sh", "-c", `kubectl create --dry-run=${dry} -f - > /dev/null`], { stdin });
   if (code !== 0) return code;
-  if (!given.has("p")) io.out(`${token}\n`);
+  if (!given.has("print-join-command")) io.out(`${token}\n`);
   else {
     const server = (yield* io.output(
       "kubectl config view -o jsonpath='{.clusters[0].cluster.server}'",

@@ -1,10 +1,10 @@
 /** `kubeadm upgrade`: the static pods of a machine get the images of another version, one after the other. */
+import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { minorOf, versionOf } from "../../../api/version";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import type { ShellIo } from "../../../userland/shell-io";
 import { compareVersions, releasesOf } from "../../../userland/tools/kube-packages";
-import { goOptions, type OptionRules, type Options } from "../../../userland/tools/options";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
 const KUBELET_CONF = "/etc/kubernetes/kubelet.conf";
@@ -85,29 +85,11 @@ export function* planUpgrade(io: ShellIo): Task<number> {
 }
 
 /** What both commands take: of these, only a dry run makes a difference here. */
-const RULES: OptionRules = {
-  flags: "yf",
-  values: "civkps",
-  optional: "der",
-  long: {
-    yes: "y",
-    force: "f",
-    "dry-run": "d",
-    "etcd-upgrade": "e",
-    "certificate-renewal": "r",
-    "ignore-preflight-errors": "i",
-    config: "c",
-    kubeconfig: "k",
-    patches: "p",
-    "skip-phases": "s",
-    v: "v",
-  },
-};
-
-const isDryRun = (given: Options): boolean => given.has("d") && given.value("d") !== "false";
+const FLAGS = `yes,y force,f dry-run etcd-upgrade certificate-renewal ignore-preflight-errors= config= kubeconfig=
+  patches= skip-phases= v,v=`;
 
 export function* applyUpgrade(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, RULES);
+  const given = tryGoFlags(io.args, FLAGS);
   const [wanted = ""] = given.rest;
   if (given.problem !== undefined || wanted === "") return io.complain(given.problem ?? "missing version");
   const target = `v${wanted.replace(/^v/, "")}`;
@@ -130,8 +112,8 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
       `Specified version to upgrade to ${JSON.stringify(target)} is too ${ahead > 0 ? "high" : "low"}; ` +
         `kubeadm can ${ahead > 0 ? "upgrade" : "downgrade"} only 1 minor version at a time`,
     );
-  const isDry = isDryRun(given);
-  if (!isDry && !given.has("y") && !given.has("f")) {
+  const isDry = given.has("dry-run");
+  if (!isDry && !given.has("yes") && !given.has("force")) {
     io.out("[upgrade] Are you sure you want to proceed? [y/N]: ");
     if (!/^y/i.test((yield* io.input.line()) ?? ""))
       return io.complain("won't proceed without the answer Y or y");
@@ -159,7 +141,9 @@ export function* applyUpgrade(io: ShellIo): Task<number> {
 
 /** What an upgrade would change in the manifests. */
 export function* diffUpgrade(io: ShellIo): Task<number> {
-  const target = (goOptions(io.args, RULES).rest[0] ?? versionOf(io.process)).replace(/^v?/, "v");
+  const target = (
+    goFlags(io.args, `${FLAGS} context-lines,c= rootfs= ${KLOG_FLAGS}`).rest[0] ?? versionOf(io.process)
+  ).replace(/^v?/, "v");
   for (const { name, version } of partsOf(io)) {
     const path = `${MANIFESTS}/${name}.yaml`;
     const stdin = (io.files.read(path) ?? "").replace(`${name}:${version}`, `${name}:${target}`);
@@ -185,14 +169,14 @@ function* fetchConfiguration(io: ShellIo): Task {
 
 /** Other masters and workers follow. */
 export function* upgradeNode(io: ShellIo): Task<number> {
-  const given = goOptions(io.args, RULES);
+  const given = tryGoFlags(io.args, FLAGS);
   if (given.problem !== undefined) return io.complain(given.problem);
   if (!io.files.isFile(KUBELET_CONF))
     return io.complain(
       `couldn't create a Kubernetes client from file "${KUBELET_CONF}": failed to load admin kubeconfig: ` +
         `open ${KUBELET_CONF}: no such file or directory`,
     );
-  const isDry = isDryRun(given);
+  const isDry = given.has("dry-run");
   const phase = given.rest[1];
   const isOwn = phase === undefined || phase === "control-plane";
   const configuration = yield* keptFor(io, "kubeadm-config", "ClusterConfiguration");

@@ -1,0 +1,80 @@
+/** How Go programs tell flags from arguments. Models spf13/pflag, and the package `flag` of Go. */
+
+export interface FlagName {
+  readonly name: string;
+  readonly short?: string | undefined;
+}
+
+export interface FlagStyle {
+  /** What follows the first argument belongs to somebody else. */
+  readonly stopsAtFirstArgument?: boolean;
+  /** As in the package `flag`: one dash is enough for a long name. */
+  readonly oneDash?: boolean;
+}
+
+interface FlagSet<F> extends FlagStyle {
+  /** Of two with one name or letter, the first counts. */
+  readonly known: readonly F[];
+  /** The value of a flag that is given without one; undefined when it needs one. */
+  bareValue(flag: F): string | undefined;
+  set(flag: F, text: string): void;
+  /** Unless it throws, the word is passed over. */
+  refuse(problem: string): void;
+}
+
+/** Flag names may be written with underscores. */
+export const normalize = (name: string): string => name.replaceAll("_", "-");
+
+export function parseBool(text: string): boolean | undefined {
+  if (["1", "t", "T", "true", "TRUE", "True"].includes(text)) return true;
+  if (["0", "f", "F", "false", "FALSE", "False"].includes(text)) return false;
+  return undefined;
+}
+
+/** Sets the flags. @returns the arguments, and how many of them stood before `--` */
+export function scanFlags<F extends FlagName>(
+  words: readonly string[],
+  { known, bareValue, set, refuse, stopsAtFirstArgument = false, oneDash = false }: FlagSet<F>,
+): { readonly args: readonly string[]; readonly argsBeforeDash: number | undefined } {
+  const rest = [...words];
+  const take = (flag: F, joined: string | undefined, typed: string): void => {
+    const value = joined ?? bareValue(flag) ?? rest.shift();
+    if (value === undefined) refuse(`flag needs an argument: ${typed}`);
+    else set(flag, value);
+  };
+  /** @returns the letter that is no flag */
+  const shorthands = (cluster: string): string | undefined => {
+    let after = cluster;
+    for (const letter of cluster) {
+      const flag = known.find(({ short }) => short === letter);
+      if (flag === undefined) return letter;
+      after = after.slice(letter.length);
+      const isValue = /^=./s.test(after) || (after !== "" && bareValue(flag) === undefined);
+      take(flag, isValue ? after.replace(/^=(?=.)/s, "") : undefined, `'${letter}' in -${letter}`);
+      if (isValue) break;
+    }
+    return undefined;
+  };
+  const read = (word: string): void => {
+    if (/^--[-=]/.test(word)) return refuse(`bad flag syntax: ${word}`);
+    const isLong = word.startsWith("--");
+    const [name = "", joined] = word.slice(isLong ? 2 : 1).split(/=(.*)/s);
+    const flag = isLong || oneDash ? known.find((one) => one.name === normalize(name)) : undefined;
+    if (flag !== undefined) return take(flag, joined, `${oneDash ? "-" : "--"}${name}`);
+    const unknown = isLong ? name : shorthands(word.slice(1));
+    if (unknown === undefined) return;
+    if (oneDash) refuse(`flag provided but not defined: -${name}`);
+    else refuse(isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${unknown}' in ${word}`);
+  };
+  const args: string[] = [];
+  while (rest.length > 0 && rest[0] !== "--" && !(stopsAtFirstArgument && args.length > 0)) {
+    const word = rest.shift() ?? "";
+    if (word.startsWith("-") && word !== "-") read(word);
+    else args.push(word);
+  }
+  const hasDash = rest[0] === "--";
+  return {
+    args: [...args, ...rest.slice(hasDash ? 1 : 0)],
+    argsBeforeDash: hasDash ? args.length : undefined,
+  };
+}

@@ -1,0 +1,71 @@
+import { expect, it } from "vitest";
+import { products } from "../late/parts/tools";
+import { Operator } from "../sim/testing/operator";
+import { World } from "../sim/testing/world";
+
+const operator = new Operator(new World({ masters: 1, workers: 1 }));
+
+/** Lines with flags that the real programs have. */
+const LINES = [
+  "argo logs -f -p --no-color -n=argo",
+  "argocd --grpc-web app list -o wide -p default",
+  "bom generate -i nginx -n http://example.com",
+  "cfssl version -loglevel 2",
+  "cfssljson -bare ca < /dev/null",
+  "cilium version --client",
+  "docker ps -as --no-trunc",
+  "docker-compose up -d --build",
+  "flux get all -A",
+  "grpcurl -plaintext -d {}",
+  "helm list -A",
+  "istioctl version --remote=false --log_output_level all:none -s",
+  "kind get clusters -q -v 3",
+  "kompose convert --stdout",
+  "krew list -v 2",
+  "krew-linux_amd64 update",
+  "kube-bench version --noremediations -D /etc",
+  "kubectl-argo rollouts list rollouts -A",
+  "kubectl-argo-rollouts version --short",
+  "kubectl-krew upgrade --no-update-index",
+  "kubeseal --version -o yaml",
+  "kubesec scan -f json pod.yaml",
+  "kustomize edit add label -f a:b",
+  "linkerd version --client",
+  "minikube -p two start --vm-driver=docker -n 2 --cpus 4",
+  "podman images --noheading",
+  "stern -A --tail 1",
+  "tkn pipelinerun logs -L -f",
+  "trivy image --skip-db-update nginx --scanners vuln",
+  "vault version -format json -tls-skip-verify",
+  "yq -nP",
+];
+const ON_NODES = [
+  "crictl -D ps -aq -name etcd",
+  "ctr -n=k8s.io images ls -q",
+  "etcdctl version -wjson",
+  "kubeadm config images list --kubernetes-version stable",
+];
+/** Not written in Go; or, as kubectx, without a parser of flags; opa says that what it lacks is not modelled. */
+const OTHERS = /^(?:amqp-|falco|sysdig|mongo|redis-|mysql|psql|kubectx|kubens|opa)/;
+
+it("has a line for each tool that is a Go program", () => {
+  const tools = products.flatMap(({ TOOLS = {} }) => Object.keys(TOOLS)).filter((name) => !OTHERS.test(name));
+  expect(new Set(LINES.map((line) => line.split(" ")[0]))).toEqual(new Set(tools));
+});
+
+it.each([...LINES, ...ON_NODES.map((line) => `ssh master-1 ${line}`)])(
+  "takes `%s`, but no mistyped flag",
+  (line) => {
+    expect(operator.type(line).screen).not.toMatch(
+      /unknown (?:shorthand )?flag|not defined|needs an argument|panic/,
+    );
+    const { screen, code } = operator.type(`${line} --outptu=x`);
+    expect(screen).toMatch(/unknown flag: --outptu|flag provided but not defined: -outptu/);
+    expect(code).not.toBe(0);
+  },
+);
+
+it.each(["kustomize create -A", "docker run -R nginx", "flux install -E", "kubeseal -F"])(
+  "gives no long flag a letter that it lacks: %s",
+  (line) => expect(operator.type(line).screen).toContain("unknown shorthand flag"),
+);
