@@ -3,4 +3,4 @@ export const ipNumber = (ip: string): number =>
   ip.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 
 export const ipText = (address: number): string =>
-  [16_777_216, 65_536, 256, 1].map((unit) => Math.floor(address / unit) % 256).join(".");
+  [24, 16, 8, 0].map((shift) => (address >>> shift) & 255).join(".");

@@ -1,7 +1,7 @@
 /** argocd-server: its login and its list of Applications, on a plain page of our own. */
+import { sha256 } from "../../shared/digests";
 import { escapedMarkup } from "../../shared/markup";
 import { at, textIn } from "../../shared/record";
-import { sha256 } from "../../shared/sha256";
 import { later, plain } from "../kit/answers";
 import { encodeBase64, secrets, utf8 } from "../kit/api";
 import { selfSigned } from "../kit/certificates";

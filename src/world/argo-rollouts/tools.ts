@@ -5,7 +5,7 @@ import { at, recordsIn, textIn } from "../../shared/record";
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */
 const FLAGS = `all-namespaces,A cache-dir= full kloglevel,v= loglevel= name= no-color server,s= short
@@ -117,15 +117,7 @@ function tree(rollout: Known, sets: readonly Known[], pods: readonly Known[]): s
       ]);
     }
   }
-  const widths = [0, 1, 2].map((i) => Math.max(...rows.map((row) => (row[i] ?? "").length)) + 2);
-  return rows
-    .map((row) =>
-      row
-        .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-        .join("")
-        .trimEnd(),
-    )
-    .join("\n");
+  return inColumns(rows, 2).trimEnd();
 }
 
 function* show(io: ShellIo, name: string, where: string): Task<number> {

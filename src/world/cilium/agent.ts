@@ -18,7 +18,7 @@ import { define } from "../kit/custom-kinds";
 import type { Host, Task } from "../kit/kernel";
 import { hasAddress, keepRules } from "../kit/network-plugin";
 import { httpGuards, type Answer, type Asked, type Call } from "../kit/runtime";
-import { table } from "../kit/shell";
+import { inColumns } from "../kit/shell";
 import { listedRules } from "./listing";
 import { CILIUM, identityOf } from "./policies";
 
@@ -134,8 +134,9 @@ export function* ciliumDbg(client: RestClient, { words, out, err, process }: Cal
     rows.push(...more.map((label) => ["", "", "", "", label]));
   }
   out(
-    table(
+    inColumns(
       rows.map((row) => row.map((cell) => `${cell}  `)),
+      1,
       new Set(rows[0]?.keys()),
     ),
   );

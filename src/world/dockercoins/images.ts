@@ -1,6 +1,6 @@
 /** DockerCoins, of container.training: workers ask `rng` for bytes and `hasher` for their hash, and count in redis. */
+import { sha256 } from "../../shared/digests";
 import { jsonOrText } from "../../shared/read-json";
-import { sha256 } from "../../shared/sha256";
 import { bodyOf, html, JSON_TYPE, newId, plain } from "../kit/answers";
 import { utf8 } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";

@@ -5,7 +5,7 @@ import { at, isRecord, textIn } from "../../shared/record";
 import { fits, wildcards } from "../../shared/wildcards";
 import { bodyOf, json, plain } from "../kit/answers";
 import type { Answer, Asked } from "../kit/runtime";
-import { FileError, type Files } from "../kit/shell";
+import { FileError, inColumns, type Files } from "../kit/shell";
 
 const DATA = "/usr/share/elasticsearch/data";
 /** An index keeps so many documents, the newest. */
@@ -77,10 +77,7 @@ export function columns(
 ): Answer {
   if (query["format"] === "json")
     return json(rows.map((row) => Object.fromEntries(head.map((name, i) => [name, row[i]]))));
-  const lines = query["v"] === undefined ? rows : [head, ...rows];
-  const widths = lines[0]?.map((_, i) => Math.max(...lines.map((line) => line[i]?.length ?? 0))) ?? [];
-  const padded = lines.map((line) => line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(" "));
-  return plain(padded.map((line) => `${line.trimEnd()}\n`).join(""));
+  return plain(inColumns(query["v"] === undefined ? rows : [head, ...rows], 1));
 }
 
 /** Each index is a file in the data folder. */

@@ -1,8 +1,8 @@
 /** Flux's controllers of sources, of kustomizations and of releases. Each fetches for itself what a source names. */
 import { bytesOfText } from "../../shared/bytes-text";
+import { sha256 } from "../../shared/digests";
 import { longHash } from "../../shared/hash";
 import { at, recordsIn, textIn } from "../../shared/record";
-import { sha256 } from "../../shared/sha256";
 import { resources, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";

@@ -1,6 +1,6 @@
 /** The kinds that `flux` knows: what it calls them, and what its flags make of them. */
 import type { GoFlags } from "../../shared/go-flags";
-import { formatGoDuration, parseGoDuration } from "../kit/kubectl";
+import { formatGoDuration, parseGoDuration } from "../kit/api";
 
 export interface Kind {
   /** As it is typed. */

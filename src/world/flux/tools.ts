@@ -5,7 +5,7 @@ import { at, recordsIn, textIn } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
-import { programs, quotedForShell, readNamed, table, type ShellIo, type Tool } from "../kit/shell";
+import { inColumns, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 import { KINDS, type Kind } from "./kinds";
 
 const FLAGS = `namespace,n= url= branch= tag= interval= source= path= target-namespace= retry-interval=
@@ -134,13 +134,7 @@ function* get(io: ShellIo, kinds: readonly Kind[], name: string, given: GoFlags)
     const tables: string[] = [];
     for (const of of kinds) {
       const rows = yield* rowsOf(io, of, where, kinds.length > 1);
-      if (rows.length > 0)
-        tables.push(
-          table(
-            [head, ...rows].map((row) => row.map((cell) => `${cell} `)),
-            new Set(head.keys()),
-          ),
-        );
+      if (rows.length > 0) tables.push(inColumns([head, ...rows], 2));
     }
     if (tables.join("\n") !== shown) io.out((shown = tables.join("\n")));
     if (given.has("watch")) continue;

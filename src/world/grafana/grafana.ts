@@ -1,9 +1,9 @@
 /** Grafana: its administrator, its data sources, and queries to those of Prometheus. */
+import { sha256 } from "../../shared/digests";
 import { escapedMarkup } from "../../shared/markup";
 import { own } from "../../shared/own";
 import { jsonOrText } from "../../shared/read-json";
 import { at, recordsIn } from "../../shared/record";
-import { sha256 } from "../../shared/sha256";
 import { json, JSON_TYPE, later, newId, plain } from "../kit/answers";
 import { decodeBase64, utf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";

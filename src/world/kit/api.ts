@@ -67,7 +67,7 @@ export { addressBits, isIp, isWithin, parseCidr } from "../../sim/api/notation/c
 export { DAY_NAMES, daysFromCivil, MONTH_NAMES, weekday } from "../../sim/api/notation/civil";
 export { parseSchedule } from "../../sim/api/notation/cron";
 export { digest } from "../../sim/api/notation/digest";
-export { parseGoDuration } from "../../sim/api/notation/go-duration";
+export { formatGoDuration, parseGoDuration } from "../../sim/api/notation/go-duration";
 export { GoFloat, isGoMap, withFloats, withoutFloats } from "../../sim/api/notation/go-float";
 export { goText } from "../../sim/api/notation/go-text";
 export {

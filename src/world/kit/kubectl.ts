@@ -1,6 +1,5 @@
 /** Handed on from the core: parts of kubectl and jq, for tools. They are large: images do without. */
 export type { Command, Flag } from "../../sim/kubectl/cli/command";
-export { formatGoDuration, parseGoDuration } from "../../sim/kubectl/cli/duration";
 export { bare, fail, Failure } from "../../sim/kubectl/cli/failure";
 export { flagList } from "../../sim/kubectl/cli/help";
 export { commandPath, parseCommandLine, subcommand } from "../../sim/kubectl/cli/parse";

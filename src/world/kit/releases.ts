@@ -1,9 +1,8 @@
 /** Programs that learners download: what stands for their files, archives of them, and checksums. */
 import { bytesOfText } from "../../shared/bytes-text";
+import { sha256, sha512 } from "../../shared/digests";
 import { baseName } from "../../shared/path";
 import { programText } from "../../shared/program-text";
-import { sha256 } from "../../shared/sha256";
-import { sha512 } from "../../shared/sha512";
 import { writeTar } from "../../shared/tar";
 import { KUBERNETES_VERSION } from "./api";
 

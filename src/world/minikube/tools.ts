@@ -6,7 +6,7 @@ import { at, recordsIn, textIn } from "../../shared/record";
 import { shellWord } from "../../shared/shell-word";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
-import { misused, type ShellIo, type Tool } from "../kit/shell";
+import { misused, paddedCells, type ShellIo, type Tool } from "../kit/shell";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */
@@ -209,11 +209,9 @@ function* start(io: ShellIo, flags: GoFlags): Task<number> {
 }
 
 function framed(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => row[i]?.length ?? 0)));
-  const line = `|${widths.map((width) => "-".repeat(width + 2)).join("|")}|\n`;
-  const [head, ...others] = rows.map(
-    (row) => `| ${widths.map((width, i) => (row[i] ?? "").padEnd(width)).join(" | ")} |\n`,
-  );
+  const cells = paddedCells(rows);
+  const line = `|${cells[0]?.map(({ length }) => "-".repeat(length + 2)).join("|")}|\n`;
+  const [head, ...others] = cells.map((row) => `| ${row.join(" | ")} |\n`);
   return line + head + line + others.join("") + line;
 }
 

@@ -1,7 +1,7 @@
 /** Values as kubeseal seals them: they open for one key and one name alone. Real in form only, as all keys here. */
 import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
+import { sha256 } from "../../shared/digests";
 import { textIn } from "../../shared/record";
-import { sha256 } from "../../shared/sha256";
 import { decodeBytes, encodeBytes } from "../kit/api";
 
 export const SEALED = "sealedsecrets.bitnami.com";

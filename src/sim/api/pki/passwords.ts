@@ -1,7 +1,6 @@
 /** Passwords as web servers keep them: lines of `NAME:HASH`, which `htpasswd` writes. */
-import { md5Bytes } from "../../../shared/md5";
+import { md5Bytes, sha1 } from "../../../shared/digests";
 import { remembered } from "../../../shared/remembered";
-import { sha1 } from "../../../shared/sha1";
 import { decodeBase64, encodeBytes, utf8 } from "../notation/base64";
 
 export const SALT_LETTERS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";

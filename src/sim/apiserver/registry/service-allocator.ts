@@ -5,6 +5,7 @@
  * address holds an object, which clients can read (`kubectl get ipaddresses`). So two API
  * servers never give out the same address, and none leaks, whatever crashes; nothing has to be repaired afterwards.
  */
+import { ipNumber, ipText } from "../../../shared/ipv4";
 import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
 import { services } from "../../api/kinds/service";
@@ -287,17 +288,6 @@ function portError(service: Service, index: number, value: number, text: string)
 function rangeOf(cidr: string): Range {
   const slash = cidr.indexOf("/");
   return { base: ipNumber(cidr.slice(0, slash)), size: powerOfTwo(32 - Number(cidr.slice(slash + 1))) };
-}
-
-function ipNumber(ip: string): number {
-  const parts = ip.split(".");
-  let n = 0;
-  for (let i = 0; i < 4; i++) n = n * 256 + Number(parts[i] ?? NaN);
-  return n;
-}
-
-function ipText(n: number): string {
-  return [n >>> 24, (n >>> 16) & 255, (n >>> 8) & 255, n & 255].join(".");
 }
 
 function powerOfTwo(exponent: number): number {

@@ -1,7 +1,7 @@
 /** `kubeadm join`: a blank machine finds a cluster, makes sure that it is the right one, and becomes a worker of it. */
+import { sha256 } from "../../../shared/digests";
 import { tryGoFlags, type GoFlags } from "../../../shared/go-flags";
 import { err, ok, type Result } from "../../../shared/result";
-import { sha256 } from "../../../shared/sha256";
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
 import { configMaps } from "../../api/kinds/config-map";
 import { nodes } from "../../api/kinds/node";

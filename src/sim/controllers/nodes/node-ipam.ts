@@ -2,6 +2,7 @@
  * Gives each node its block of pods' addresses: a /24 of the cluster's range
  * (`pkg/controller/nodeipam/ipam/range_allocator.go`).
  */
+import { ipNumber, ipText } from "../../../shared/ipv4";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";
 import { objectRef } from "../../client/event-recorder";
@@ -24,7 +25,7 @@ export class CidrSet {
   /** `range`: e.g. `10.244.0.0/16`. */
   constructor(range: string) {
     const [address = "", mask = "24"] = range.split("/");
-    this.#base = address.split(".").reduce((n, part) => n * 256 + Number(part), 0);
+    this.#base = ipNumber(address);
     this.#count = 1 << (NODE_MASK - Number(mask));
   }
 
@@ -50,15 +51,13 @@ export class CidrSet {
   }
 
   #index(cidr: string): number {
-    const address = (cidr.split("/")[0] ?? "").split(".").reduce((n, part) => n * 256 + Number(part), 0);
+    const address = ipNumber(cidr.split("/")[0] ?? "");
     const i = (address - this.#base) / 256;
     return Number.isInteger(i) && i >= 0 && i < this.#count ? i : -1;
   }
 
   #format(i: number): string {
-    const address = this.#base + i * 256;
-    const byte = (shift: number): number => (address >>> shift) & 255;
-    return `${byte(24)}.${byte(16)}.${byte(8)}.0/${NODE_MASK}`;
+    return `${ipText((this.#base & ~255) + i * 256)}/${NODE_MASK}`;
   }
 }
 

@@ -2,7 +2,7 @@
 import { assert } from "../../../shared/assert";
 import { parseBool } from "../../../shared/pflag";
 import type { Flag } from "./command";
-import { parseGoDuration } from "./duration";
+import { durationOrProblem } from "./duration";
 import { fail } from "./failure";
 import { goQuote } from "./quote";
 
@@ -24,7 +24,7 @@ function wrongValue(flag: Flag, text: string): string | undefined {
     case "int64":
       return wrongInt(text, INT_RANGES[flag.type] ?? 0n);
     case "duration": {
-      const parsed = parseGoDuration(text);
+      const parsed = durationOrProblem(text);
       return typeof parsed === "string" ? parsed : undefined;
     }
     case "map": {
@@ -108,7 +108,7 @@ export class FlagValues {
   /** Microseconds. */
   duration(name: string): number {
     const text = this.#last(name);
-    const parsed = text === "" ? 0 : parseGoDuration(text);
+    const parsed = text === "" ? 0 : durationOrProblem(text);
     assert(typeof parsed === "number", "checked when it was set");
     return parsed;
   }

@@ -1,9 +1,9 @@
 /** How the pods of a node are made to go: evicted, or deleted (kubectl `pkg/drain/drain.go`). */
+import { formatGoDuration } from "../../api/notation/go-duration";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { dryRunOf, operation } from "../cli/dry-run";
 import { aggregate, fail, Failure } from "../cli/failure";
-import { formatGoDuration } from "../cli/duration";
 import type { Context } from "../context";
 import type { ObjectRef } from "../../userland/io";
 import { isLongGone, type Pod } from "./drain-pods";

@@ -6,7 +6,7 @@ import { Lexer, parse as parseYaml, Parser } from "yaml";
 import { isTooDeep, MaxDepthError, shallowYamlTokens, TOO_DEEP } from "../../../shared/max-depth";
 import { isRecord } from "../../../shared/record";
 import { fail } from "../cli/failure";
-import { parseGoDuration } from "../cli/duration";
+import { durationOrProblem } from "../cli/duration";
 import { goQuote } from "../cli/quote";
 import { SECOND } from "../../kernel/time";
 import type { ProgramIo } from "../../userland/io";
@@ -146,7 +146,7 @@ function named<T>(list: unknown, key: string): ReadonlyMap<string, T> {
 /** Flags' limit for a request: a number of seconds or a duration; 0 for none. Microseconds. */
 export function parseTimeout(text: string): number {
   if (/^\d+$/.test(text)) return Number(text) * SECOND;
-  const parsed = parseGoDuration(text);
+  const parsed = durationOrProblem(text);
   if (typeof parsed === "number") return parsed;
   throw fail(
     "Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding " +

@@ -1,5 +1,5 @@
 /** kube-proxy's rules as chains of netfilter (`pkg/proxy/iptables/proxier.go`), worked out when asked for. */
-import { sha256 } from "../../../shared/sha256";
+import { sha256 } from "../../../shared/digests";
 import type { Host } from "../../kernel/host";
 import { SECOND } from "../../kernel/time";
 import type { Endpoint } from "./endpoints";

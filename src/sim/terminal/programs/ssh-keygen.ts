@@ -1,8 +1,8 @@
 /** ssh-keygen makes a pair of keys, ssh-copy-id brings one to a machine. Their numbers are noise, as all keys' here. */
+import { sha256Bytes } from "../../../shared/digests";
 import { decodeBytes, encodeBytes, utf8 } from "../../api/notation/base64";
 import { pemText } from "../../api/pki/pem";
 import { resolvePath } from "../../../shared/path";
-import { sha256Bytes } from "../../../shared/sha256";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";

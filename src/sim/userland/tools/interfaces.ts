@@ -2,8 +2,8 @@
 import { longHash } from "../../../shared/hash";
 import type { Task } from "../../kernel/task";
 import { isCapableOf } from "../capabilities";
+import { inColumns } from "../columns";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { table } from "./columns";
 import { misused } from "./inputs";
 
 interface Device {
@@ -286,7 +286,7 @@ function* route(io: ShellIo): Task<number> {
       : [io.args.includes("-n") ? "0.0.0.0" : to, via, "0.0.0.0", "UG", "0", "0", "0", device],
   );
   const head = "Destination Gateway Genmask Flags Metric Ref Use Iface".split(" ");
-  io.out(`Kernel IP routing table\n${table([head, ...rows], new Set(head.keys()))}`);
+  io.out(`Kernel IP routing table\n${inColumns([head, ...rows], 1)}`);
   return 0;
 }
 
@@ -302,7 +302,7 @@ function* arp(io: ShellIo): Task<number> {
     return 0;
   }
   const head = ["Address", "HWtype", "HWaddress", "Flags Mask", "Iface"];
-  io.out(table([head, ...rows], new Set(head.keys())));
+  io.out(inColumns([head, ...rows], 1));
   return 0;
 }
 

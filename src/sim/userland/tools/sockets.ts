@@ -4,8 +4,8 @@ import type { Host } from "../../kernel/host";
 import { ANY_PORT } from "../../kernel/listener";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
+import { inColumns } from "../columns";
 import type { ShellIo } from "../shell-io";
-import { table } from "./columns";
 
 const PORTS = 65_535;
 /** Where Linux takes ports for those who connect from. */
@@ -87,6 +87,6 @@ export function* ss(io: ShellIo): Task<number> {
     const which = isAll ? "servers and established" : wantsOpen ? "w/o servers" : "only servers";
     io.out(`Active Internet connections (${which})\n`);
   }
-  io.out(table([head, ...rows], new Set([0, 3, 4, 5, 6])));
+  io.out(inColumns([head, ...rows], 1, new Set([0, 3, 4, 5, 6])));
   return 0;
 }

@@ -3,8 +3,8 @@ import { isBelow, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { loadOf } from "../busy";
+import { inColumns } from "../columns";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { table } from "./columns";
 import { misused } from "./inputs";
 import { interfaceTools } from "./interfaces";
 import { options } from "./options";
@@ -74,7 +74,7 @@ function* df(io: ShellIo): Task<number> {
     });
   const units = given.has("h") ? ["Size", "Used", "Avail"] : ["1K-blocks", "Used", "Available"];
   const head = ["Filesystem", ...(given.has("T") ? ["Type"] : []), ...units, "Use%", "Mounted on"];
-  io.out(table([head, ...rows], new Set([0, head.length - 1, ...(given.has("T") ? [1] : [])])));
+  io.out(inColumns([head, ...rows], 1, new Set([0, head.length - 1, ...(given.has("T") ? [1] : [])])));
   return 0;
 }
 
@@ -133,7 +133,7 @@ function topRows(io: ShellIo): string {
       ((100 * (process?.memoryBytes ?? 0)) / host.memoryBytes).toFixed(1),
       command,
     ]);
-  return table([["PID", "USER", "%CPU", "%MEM", "COMMAND"], ...rows], new Set([1, 4]));
+  return inColumns([["PID", "USER", "%CPU", "%MEM", "COMMAND"], ...rows], 1, new Set([1, 4]));
 }
 
 /** Shows what runs again and again; `-b -n 1`: once. */

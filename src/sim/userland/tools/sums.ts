@@ -1,9 +1,6 @@
 /** `sha256sum FILE`, `sha512sum --check`: checksums, and whether they are right. */
 import { bytesOfText } from "../../../shared/bytes-text";
-import { md5 } from "../../../shared/md5";
-import { sha1 } from "../../../shared/sha1";
-import { sha256 } from "../../../shared/sha256";
-import { sha512 } from "../../../shared/sha512";
+import { md5, sha1, sha256, sha512 } from "../../../shared/digests";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused, opened } from "./inputs";

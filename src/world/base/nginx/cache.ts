@@ -1,5 +1,5 @@
 /** `proxy_cache`: answers are kept in files, so they last as long as the folder that they lie in. */
-import { md5 } from "../../../shared/md5";
+import { md5 } from "../../../shared/digests";
 import { own } from "../../../shared/own";
 import { resolvePath } from "../../../shared/path";
 import { jsonOrText } from "../../../shared/read-json";

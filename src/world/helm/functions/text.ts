@@ -1,9 +1,7 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
+import { sha1, sha256, sha512 } from "../../../shared/digests";
 import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
 import { own } from "../../../shared/own";
-import { sha1 } from "../../../shared/sha1";
-import { sha256 } from "../../../shared/sha256";
-import { sha512 } from "../../../shared/sha512";
 import { lengthOf, spend } from "../../../shared/work-budget";
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";

@@ -1,9 +1,9 @@
 /** `kubectl top pod` (kubectl `pkg/cmd/top/top_pod.go`). */
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import { parseTime } from "../../../api/notation/time";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import type { Command } from "../../cli/command";
-import { formatGoDuration } from "../../cli/duration";
 import { fail } from "../../cli/failure";
 import { completePods } from "../../complete/objects";
 import type { Context } from "../../context";

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from "../../../../shared/result";
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import type { Container, Pod, Volume } from "../../../api/types";
 import { ItemBackoff } from "../../../client/item-backoff";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
@@ -6,12 +7,11 @@ import type { RestClient } from "../../../client/rest-client";
 import { Future } from "../../../kernel/future";
 import type { Process } from "../../../kernel/process";
 import { Mailbox, race, type Task } from "../../../kernel/task";
-import type { Micros } from "../../../kernel/time";
+import { MS, type Micros } from "../../../kernel/time";
 import { criErrorText, type CriClient } from "../../runtime/cri/client";
 import type { CriResult, ImageRecord, RegistryLogin } from "../../runtime/cri/types";
 import { BACKOFF_INITIAL, BACKOFF_MAX } from "../defaults";
 import type { Extras } from "../extras";
-import { goDuration } from "../go-duration";
 import { pullSecrets } from "./pull-secrets";
 import { podRounds } from "../pod-round";
 
@@ -153,9 +153,9 @@ export class ImageManager {
     const { result, took } = done.value as Pulled;
     const { now } = this.#process;
     if (result.ok) {
-      const waited = goDuration(now - from);
+      const waited = formatGoDuration(now - from, MS);
       const message =
-        `Successfully pulled image "${image}" in ${goDuration(took)} (${waited} including waiting). ` +
+        `Successfully pulled image "${image}" in ${formatGoDuration(took, MS)} (${waited} including waiting). ` +
         `Image size: ${result.value.size} bytes.${result.value.note ?? ""}`;
       this.#event(pod, container, "Normal", "Pulled", message);
       this.onPulled?.();

@@ -1,7 +1,7 @@
 import { copyWith } from "../../../api/copy";
-import { goDuration } from "../go-duration";
 import { klogS } from "../../../api/klog";
 import { leases } from "../../../api/kinds/lease";
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import { formatMicroTime } from "../../../api/notation/time";
 import type { Lease } from "../../../api/types";
 import type { RestClient } from "../../../client/rest-client";
@@ -94,7 +94,7 @@ export class NodeLease {
         return;
       }
       klogS(this.#process, "E", "controller.go:146", "Failed to ensure lease exists, will retry", {
-        interval: goDuration(wait),
+        interval: formatGoDuration(wait, MS),
       });
       yield wait;
       wait = Math.min(wait * 2, LEASE_BACKOFF_MAX);

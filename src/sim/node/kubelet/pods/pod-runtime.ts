@@ -1,4 +1,5 @@
 import { err, ok, type Result } from "../../../../shared/result";
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import { takeCpus } from "../cpu-manager";
 import { memoryManagerOn } from "../extras";
 import { klogS } from "../../../api/klog";
@@ -28,7 +29,6 @@ import { newest } from "../status/container-statuses";
 import { BACKOFF_INITIAL, BACKOFF_MAX } from "../defaults";
 import { runHook } from "../containers/hooks";
 import { imagesMounted, type ImageManager, type StartError } from "../containers/image-manager";
-import { goSeconds } from "../go-duration";
 import { containerHash, podActions, type ProbeVerdicts } from "./pod-actions";
 import type { PodPlace } from "../containers/pod-fields";
 import { specGrace } from "./pod-kind";
@@ -314,7 +314,7 @@ export class PodRuntime {
     const ref = objectRef(pod, `spec.containers{${container.name}}`);
     const text = `Back-off restarting failed container ${container.name} in pod ${full}`;
     recorder.event(ref, "Warning", "BackOff", text);
-    const delay = goSeconds(this.backoff.get(key));
+    const delay = formatGoDuration(this.backoff.get(key));
     const message = `back-off ${delay} restarting failed container=${container.name} pod=${full}`;
     return { reason: "CrashLoopBackOff", message, retryAt: until };
   }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
+import { formatGoDuration } from "../../../api/notation/go-duration";
 import type { Container, Pod, PodStatus } from "../../../api/types";
 import { SECOND } from "../../../kernel/time";
 import type { ContainerStatus as Cri, PodStatus as CriPod } from "../../runtime/cri/types";
 import type { ContainerFacts } from "../status/container-statuses";
-import { goDuration, goSeconds } from "../go-duration";
 import { podActions, type ProbeVerdicts } from "./pod-actions";
 import { podStatusOf } from "../status/pod-status";
 import { rankForEviction } from "../machine/eviction";
@@ -313,7 +313,7 @@ describe("durations", () => {
     [160, "2m40s"],
     [300, "5m0s"],
   ])("%i s is written %s", (seconds, text) => {
-    expect(goSeconds(seconds * SECOND)).toBe(text);
+    expect(formatGoDuration(seconds * SECOND)).toBe(text);
   });
 
   it.each([
@@ -321,7 +321,7 @@ describe("durations", () => {
     [1_200_000, "1.2s"],
     [61_500_000, "1m1.5s"],
   ])("%i µs is written %s", (us, text) => {
-    expect(goDuration(us)).toBe(text);
+    expect(formatGoDuration(us)).toBe(text);
   });
 });
 

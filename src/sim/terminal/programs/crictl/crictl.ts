@@ -3,7 +3,7 @@ import { goFlags, tryGoFlags } from "../../../../shared/go-flags";
 import { own } from "../../../../shared/own";
 import { formatMicroTime } from "../../../api/notation/time";
 import { KUBERNETES_VERSION, minorOf } from "../../../api/version";
-import { parseGoDuration } from "../../../kubectl/cli/duration";
+import { durationOrProblem } from "../../../kubectl/cli/duration";
 import { compileTemplate } from "../../../kubectl/print/template/execute";
 import { TemplateError } from "../../../kubectl/print/template/parse";
 import { toYaml } from "../../../kubectl/print/yaml";
@@ -199,7 +199,7 @@ function* logs(call: Call): Task {
       `${given.has("timestamps") ? line.replace(/^(\S+) \S+ \S+/, "$1") : line.replace(/^(?:\S+ ){3}/, "")}\n`,
     );
   const tail = given.value("tail");
-  const age = parseGoDuration(given.value("since") ?? "");
+  const age = durationOrProblem(given.value("since") ?? "");
   const since =
     typeof age === "string" ? (given.value("since") ?? "") : formatMicroTime(io.process.now - age);
   let shown = lines();

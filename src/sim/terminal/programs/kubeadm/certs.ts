@@ -12,7 +12,7 @@ import { requestText } from "../../../api/pki/request";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
-import { parseGoDuration } from "../../../kubectl/cli/duration";
+import { durationOrProblem } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell-io";
 import { givenConfiguration } from "./cluster-configuration";
 
@@ -164,7 +164,7 @@ export function* userConfig(io: ShellIo): Task<number> {
   if (name === undefined) return io.complain('required flag(s) "client-name" not set');
   const groups = (given.value("org") ?? "").split(",").filter((one) => one !== "");
   const subject = [...groups.map((group) => ["O", group] as const), ["CN", name] as const];
-  const period = parseGoDuration(given.value("validity-period") ?? "8760h");
+  const period = durationOrProblem(given.value("validity-period") ?? "8760h");
   if (typeof period === "string")
     return io.complain(
       `invalid argument ${JSON.stringify(given.value("validity-period"))} for "--validity-period" flag: ${period}`,

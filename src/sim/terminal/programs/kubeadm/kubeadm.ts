@@ -1,14 +1,14 @@
 /** kubeadm on a machine of a cluster that is there: tokens, certificates, upgrades. */
+import { sha256 } from "../../../../shared/digests";
 import { goFlags, KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { tokenProblem } from "../../../api/pki/bootstrap-token";
 import { readCertificate } from "../../../api/pki/read-certificate";
 import { versionInfo, versionOf } from "../../../api/version";
-import { parseGoDuration } from "../../../kubectl/cli/duration";
+import { durationOrProblem } from "../../../kubectl/cli/duration";
 import { toYaml } from "../../../kubectl/print/yaml";
 import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
-import { sha256 } from "../../../../shared/sha256";
 import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
@@ -135,7 +135,7 @@ function* createToken(io: ShellIo): Task<number> {
   const [id = "", secret = ""] = token.split(".");
   const wrong = tokenProblem(token);
   if (wrong !== undefined) return io.complain(wrong);
-  const ttl = parseGoDuration(given.value("ttl") ?? "24h");
+  const ttl = durationOrProblem(given.value("ttl") ?? "24h");
   if (typeof ttl === "string")
     return io.complain(`invalid argument ${JSON.stringify(given.value("ttl"))} for "--ttl" flag: ${ttl}`);
   const end = formatTime(io.process.now + ttl);

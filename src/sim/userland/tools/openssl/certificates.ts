@@ -1,4 +1,5 @@
 /** `openssl req`, `x509` and `verify`. */
+import { sha256 } from "../../../../shared/digests";
 import { EXTENSIONS, writeCertificate, type Certificate } from "../../../api/pki/certificate";
 import type { Bytes } from "../../../api/pki/der";
 import type { KeyKind, PrivateKey } from "../../../api/pki/keys";
@@ -9,7 +10,6 @@ import { isSignedBy, readCertificate } from "../../../api/pki/read-certificate";
 import { parseSubject, subjectText } from "../../../api/pki/read-names";
 import { findBlock } from "../../../api/pki/read-pem";
 import { readRequest, requestText as writeRequest, type CertificateRequest } from "../../../api/pki/request";
-import { sha256 } from "../../../../shared/sha256";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
