@@ -64,7 +64,6 @@ export const withFlags =
         return failing("invalid configuration: no configuration has been provided");
       if (usual || knownFlags.get()(name)) continue;
       return function* refuse(process) {
-        yield* [];
         process.print(() => `Error: unknown flag: --${name}`);
         process.exit(1, "Error");
       };
@@ -91,7 +90,6 @@ export function extrasOf(context: ContainerContext): Result<Extras, string> {
 
 export const failing = (why: string): Program =>
   function* fail(process) {
-    yield* [];
     klogS(process, "E", "run.go:72", "command failed", { err: why });
     process.exit(1, "Error");
   };

@@ -344,7 +344,6 @@ it.each([new TypeError("of undefined"), new RangeError("Maximum call stack size 
     const faults: string[] = [];
     const t = new TestTerminal((error, program) => faults.push(`${program}: ${error.message}`));
     const faulty = function* (): Task<number> {
-      yield* [];
       throw thrown;
     };
     const all = programs.get();

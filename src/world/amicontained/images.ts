@@ -18,7 +18,6 @@ const FILTERED =
   "REQUEST_KEY KEYCTL MIGRATE_PAGES UNSHARE MOVE_PAGES PERF_EVENT_OPEN OPEN_BY_HANDLE_AT SETNS KCMP USERFAULTFD";
 
 const amicontained: Executable = function* ({ context: { container, sandbox, user }, out }) {
-  yield* [];
   const isFiltered = container.seccomp !== undefined || container.seccompDefault === true;
   const profile = container.apparmor ?? "cri-containerd.apparmor.d";
   const allowed = CAPABILITIES.filter((name) => isCapable(container, name));

@@ -315,7 +315,6 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     return code;
   },
   *cluster(io, flags) {
-    yield* [];
     if (flags.rest[0] !== "list") io.out("Here: this cluster is known as https://kubernetes.default.svc\n");
     io.out(
       table([
@@ -326,7 +325,6 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     return 0;
   },
   *version(io) {
-    yield* [];
     io.out("argocd: v3.2.1\n");
     return 0;
   },

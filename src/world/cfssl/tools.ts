@@ -228,7 +228,6 @@ const COMMANDS: Readonly<Record<string, (paper: Paper) => Task<number>>> = {
   gencert,
   sign,
   *"print-defaults"(paper) {
-    yield* [];
     const shown = { config: SIGNING, csr: REQUEST }[paper.flags.rest[0] ?? ""];
     paper.io.out(
       shown === undefined ? "Default configurations: config, csr\n" : `${JSON.stringify(shown, null, 4)}\n`,
@@ -236,7 +235,6 @@ const COMMANDS: Readonly<Record<string, (paper: Paper) => Task<number>>> = {
     return shown === undefined ? 1 : 0;
   },
   *version(paper) {
-    yield* [];
     paper.io.out("Version: 1.6.5\nRuntime: go1.22.0\n");
     return 0;
   },

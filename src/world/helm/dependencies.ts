@@ -68,7 +68,6 @@ export const dependency: Command = {
       summary: "Says which of them are there",
       usage: "dependency list CHART",
       *run(context) {
-        yield* [];
         const [path = "."] = context.args;
         const there = new Set(loadChart(context.io, path).charts.map(nameOf));
         const rows = wantedBy(context, path).map((one) => ({

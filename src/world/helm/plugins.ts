@@ -114,7 +114,6 @@ const list: Command = {
   summary: "Lists the plugins",
   usage: "plugin list",
   *run(context) {
-    yield* [];
     const rows = pluginsOf(context.io).map(({ about }) => ({
       type: "cli/v1",
       apiVersion: "legacy",
@@ -136,7 +135,6 @@ const forEach = (
   summary,
   usage: `plugin ${name} NAME...`,
   *run(context) {
-    yield* [];
     for (const wanted of count(context, 1, Number.POSITIVE_INFINITY)) {
       const found = pluginsOf(context.io).find((one) => one.name === wanted);
       if (found === undefined) throw fail(`plugin: ${wanted} not found`);

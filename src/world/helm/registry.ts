@@ -70,7 +70,6 @@ const saying = (name: string, text: (host: string) => string): Command => ({
   usage: `registry ${name} HOST`,
   flags: LOGIN,
   *run({ io, args: [host = ""] }) {
-    yield* [];
     io.out(`${text(host)}\n`);
     return 0;
   },

@@ -102,7 +102,6 @@ const index: Command = {
     { name: "merge", type: "string", help: "An index whose other charts stay in the new one." },
   ],
   *run({ args, io, flags }) {
-    yield* [];
     if (args.length !== 1)
       throw fail('"helm repo index" requires 1 argument\n\nUsage:  helm repo index [DIR] [flags]');
     const folder = resolvePath(io, args[0] ?? "");

@@ -63,7 +63,6 @@ const completion: Command = {
   summary: "Would write a script that completes commands",
   usage: "completion SHELL",
   *run({ io }) {
-    yield* [];
     io.out(
       "# The shell of this workstation takes no scripts that complete commands: helm --help lists them.\n",
     );
@@ -76,7 +75,6 @@ const env: Command = {
   summary: "Says where Helm keeps things, and in which namespace it works",
   usage: "env [NAME]",
   *run(context) {
-    yield* [];
     const { io, args } = context;
     const settings = settingsOf(context);
     const [wanted] = args;

@@ -32,7 +32,6 @@ const SIGNS: Settings = { " ": "", "*": "x", "/": "Sl", "?": "Qm", ",": "Cm" };
 const spelled = (schedule = ""): string => schedule.replaceAll(/[ */?,]/g, (sign) => SIGNS[sign] ?? "");
 
 function* cron(settings: Settings, { call }: Place): Task<Result<number, string>> {
-  yield* [];
   const { timezone = "", start = "", end = "", desiredReplicas } = settings;
   const zone = findTimeZone(timezone);
   if (zone === undefined) return err(`unable to load timezone: unknown time zone ${timezone}`);

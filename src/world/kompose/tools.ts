@@ -167,7 +167,6 @@ function write(io: ShellIo, given: GoFlags, all: readonly Manifest[], first: str
 }
 
 export function* kompose(io: ShellIo): Task<number> {
-  yield* [];
   const given = tryGoFlags(io.args, FLAGS);
   const fatal = (why: string): number => {
     io.err(`FATA ${why}\n`);

@@ -106,7 +106,6 @@ const fortune: Executable = function* (call) {
 
 /** A whale says what follows `cowsay`. */
 const cowsay: Executable = function* (call) {
-  yield* [];
   const text = call.words.slice(1).join(" ");
   const edge = (sign: string): string => ` ${sign.repeat(text.length + 2)}\n`;
   const whale = [

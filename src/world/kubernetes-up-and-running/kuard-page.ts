@@ -38,7 +38,6 @@ const TABS: Readonly<Record<string, readonly [title: string, tab: Tab]>> = {
   "/": [
     "Request Details",
     function* (_api, _fields, { ip, headers }) {
-      yield* [];
       return table([["Client addr", ip], ...Object.entries(headers)]);
     },
   ],

@@ -79,7 +79,6 @@ export function* remove(io: ShellIo): Task<number> {
 
 /** `minikube config set memory 9001`: it is kept for a cluster that is never made here. */
 export function* config(io: ShellIo): Task<number> {
-  yield* [];
   const path = `${io.env.get("HOME")}/.minikube/config/config.json`;
   const read = readJson(io.files.read(path) ?? "");
   const all = new Map(Object.entries(isRecord(read) ? read : {}).map(([key, value]) => [key, String(value)]));

@@ -78,7 +78,6 @@ const LOGS: Readonly<Record<string, string>> = {
 const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<number>>> = {
   start,
   *version(io, flags) {
-    yield* [];
     io.out(flags.has("short") ? `${VERSION}\n` : `minikube version: ${VERSION}\n${THERE}`);
     return 0;
   },
@@ -128,13 +127,11 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   service,
   addons,
   *"docker-env"(io, flags) {
-    yield* [];
     const isUnset = flags.has("unset");
     io.out(isUnset ? "unset MINIKUBE_ACTIVE_DOCKERD;\n" : 'export MINIKUBE_ACTIVE_DOCKERD="minikube"\n');
     return 0;
   },
   *tunnel(io) {
-    yield* [];
     io.out("Services of type LoadBalancer have addresses here without a tunnel: kubectl get services\n");
     return 0;
   },

@@ -15,13 +15,11 @@ import type { Call } from "../kit/runtime";
 const MOUNTED = "/persistentvolumes";
 
 export function* makeFolders(client: RestClient, { process, files, variables }: Call): Task {
-  yield* [];
   const name = variables.get("PROVISIONER_NAME") ?? "";
   const [server = "", path = ""] = ["NFS_SERVER", "NFS_PATH"].map((key) => variables.get(key));
   const maker: VolumeMaker = {
     name,
     *make({ claim: { metadata }, name: volume, storageClass }: Order) {
-      yield* [];
       const pattern = storageClass.parameters?.["pathPattern"];
       const folder =
         pattern?.replaceAll(

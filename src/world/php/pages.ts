@@ -119,7 +119,6 @@ function tokensOf(text: string): string[] {
 
 const constant = (value: Value): Code =>
   function* give() {
-    yield* [];
     return value;
   };
 

@@ -171,7 +171,6 @@ function scanOne(io: ShellIo, image: string, flags: GoFlags): number {
 
 /** The image that a file is about: one that `docker save` wrote, or a bill of materials. */
 function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
-  yield* [];
   const text = readNamed(io, file);
   if (text === undefined) return undefined;
   const bill = readJson(text);
@@ -306,7 +305,6 @@ function outline(io: ShellIo, path: string): number {
 
 /** `bom generate --image IMAGE`: the same from the makers of Kubernetes. */
 export function* bom(io: ShellIo): Task<number> {
-  yield* [];
   const flags = goFlags(io.args, BOM_FLAGS);
   const image = flags.value("image");
   if (flags.rest[0] === "document" && flags.rest[1] === "outline") return outline(io, flags.rest[2] ?? "");

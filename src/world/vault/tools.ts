@@ -275,7 +275,6 @@ const COMMANDS: Readonly<Record<string, (io: ShellIo, flags: GoFlags) => Task<nu
   },
   list: (io, flags) => listAt(io, flags, flags.rest[0] ?? ""),
   *version(io) {
-    yield* [];
     io.out("Vault v1.21.1\n");
     return 0;
   },

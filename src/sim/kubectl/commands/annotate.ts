@@ -54,6 +54,5 @@ function* changeAnnotations(context: Context, info: Info, marks: Marks): Task<An
       throw fail(`--overwrite is false but found the following declared annotation(s): ${list}`);
     }
   }
-  yield* [];
   return withMarks(info.object ?? {}, "annotations", marks, context.flags.string("resource-version"));
 }

@@ -90,7 +90,6 @@ function controllerOf({ metadata }: Pod) {
 }
 
 function* skipDeleted(context: Context, pod: Pod): Task<Verdict> {
-  yield* [];
   return isLongGone(context, pod) ? { goes: false } : GOES;
 }
 
@@ -117,12 +116,10 @@ function* ofDaemonSet({ flags, rest }: Context, pod: Pod): Task<Verdict> {
 }
 
 function* mirror(_context: Context, { metadata }: Pod): Task<Verdict> {
-  yield* [];
   return metadata?.annotations?.[MIRROR] === undefined ? GOES : { goes: false };
 }
 
 function* localStorage({ flags }: Context, pod: Pod): Task<Verdict> {
-  yield* [];
   const local = pod.spec?.volumes?.some((volume) => volume.emptyDir !== undefined) === true;
   if (!local || finished(pod)) return GOES;
   if (flags.bool("delete-emptydir-data")) return { goes: true, warning: "deleting Pods with local storage" };
@@ -130,7 +127,6 @@ function* localStorage({ flags }: Context, pod: Pod): Task<Verdict> {
 }
 
 function* unreplicated({ flags }: Context, pod: Pod): Task<Verdict> {
-  yield* [];
   if (finished(pod) || controllerOf(pod) !== undefined) return GOES;
   if (flags.bool("force")) return { goes: true, warning: "deleting Pods that declare no controller" };
   return { goes: false, error: "Pods that declare no controller (use --force to override)" };

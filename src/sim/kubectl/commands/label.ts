@@ -77,7 +77,6 @@ function* changeLabels(context: Context, info: Info, marks: Marks): Task<AnyObje
     const failure = aggregate(taken);
     if (failure !== undefined) throw failure;
   }
-  yield* [];
   return withMarks(info.object ?? {}, "labels", marks, flags.string("resource-version"));
 }
 

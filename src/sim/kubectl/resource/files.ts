@@ -132,7 +132,6 @@ function checkNamespace(own: string, asked: string): void {
 
 /** Of an object that no server is asked about: nobody knows whether it needs a namespace, so it is given none. */
 function* localInfo(object: Record<string, unknown>, source: string, asked: string): Task<Info> {
-  yield* [];
   const typed = object as AnyObject;
   const { kind = "", apiVersion = "", metadata = {} } = typed;
   checkNamespace(metadata.namespace ?? "", asked);

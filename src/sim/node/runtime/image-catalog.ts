@@ -115,7 +115,6 @@ const asked = (name: string, size: number): Image => ({
   ...component(size),
   programs: {
     *[name]({ words, context: { container }, out, err }) {
-      yield* [];
       const version = /:v?([\d.]+)/.exec(container.image)?.[1] ?? "";
       const help = words.some((word) => /^(?:-h|--help)$/.test(word)) ? componentHelp.get()(name) : undefined;
       if (help !== undefined) {

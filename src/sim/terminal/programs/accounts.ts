@@ -108,7 +108,6 @@ const useradd: ShellProgram = function* useradd(io) {
 };
 
 const usermod: ShellProgram = function* usermod(io) {
-  yield* [];
   const given = wanted(io, "sGgucdl");
   const [name = ""] = given.rest;
   const users = rowsOf(io, USERS);
@@ -133,7 +132,6 @@ const usermod: ShellProgram = function* usermod(io) {
 };
 
 const userdel: ShellProgram = function* userdel(io) {
-  yield* [];
   const name = io.args.find((arg) => !arg.startsWith("-")) ?? "";
   const users = rowsOf(io, USERS);
   const user = find(users, name);
@@ -156,7 +154,6 @@ const userdel: ShellProgram = function* userdel(io) {
 };
 
 const groupadd: ShellProgram = function* groupadd(io) {
-  yield* [];
   const given = wanted(io, "g");
   const [name = ""] = given.rest;
   const groups = rowsOf(io, GROUPS);
@@ -177,7 +174,6 @@ const groupadd: ShellProgram = function* groupadd(io) {
 
 /** `gpasswd -d USER GROUP`, `gpasswd -a USER GROUP` */
 const gpasswd: ShellProgram = function* gpasswd(io) {
-  yield* [];
   const [verb, user = "", group = ""] = io.args;
   const groups = rowsOf(io, GROUPS);
   const row = find(groups, group);

@@ -41,7 +41,6 @@ export function* apparmorParser(io: ShellIo): Task<number> {
 }
 
 export function* aaStatus(io: ShellIo): Task<number> {
-  yield* [];
   const names = loaded(io);
   io.out(`apparmor module is loaded.\n${names.length} profiles are loaded.\n`);
   io.out(`${names.length} profiles are in enforce mode.\n${names.map((name) => `   ${name}\n`).join("")}`);

@@ -5,7 +5,6 @@ import type { ShellIo } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 
 export function* capsh(io: ShellIo): Task<number> {
-  yield* [];
   const [, digits] = /^--decode=(?:0x)?([\da-f]{1,16})$/i.exec(io.args.join(" ")) ?? [];
   if (digits === undefined)
     return misused(io, "this one knows --decode=MASK, with up to 16 hexadecimal digits");

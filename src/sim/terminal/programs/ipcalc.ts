@@ -4,7 +4,6 @@ import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 
 export function* ipcalc(io: ShellIo): Task<number> {
-  yield* [];
   const [text = "", length = "24"] = io.args
     .filter((arg) => !arg.startsWith("-"))
     .flatMap((arg) => arg.split("/"));

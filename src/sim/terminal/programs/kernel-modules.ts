@@ -10,7 +10,6 @@ const AT_FIRST = ["overlay", "br_netfilter", "nf_conntrack", "xt_comment"];
 const loaded = (io: ShellIo): readonly string[] => io.files.read(LOADED)?.trim().split("\n") ?? AT_FIRST;
 
 export function* modprobe(io: ShellIo): Task<number> {
-  yield* [];
   const names = io.args.filter((arg) => !arg.startsWith("-"));
   if (names.length === 0) return misused(io, "no module name given");
   const without = io.args.includes("-r");
@@ -20,7 +19,6 @@ export function* modprobe(io: ShellIo): Task<number> {
 }
 
 export function* lsmod(io: ShellIo): Task<number> {
-  yield* [];
   io.out("Module                  Size  Used by\n");
   for (const name of loaded(io)) io.out(`${name.padEnd(19)} 32768  0\n`);
   return 0;
@@ -28,7 +26,6 @@ export function* lsmod(io: ShellIo): Task<number> {
 
 /** No machine here has swap: there is none to show, or to turn on or off. */
 export function* swapoff(): Task<number> {
-  yield* [];
   return 0;
 }
 

@@ -8,7 +8,6 @@ import { options } from "../../userland/tools/options";
 const PORTS = 65_535;
 
 export function* lsof(io: ShellIo): Task<number> {
-  yield* [];
   const given = options(io.args, { flags: "nPta", optional: "i", values: "spc" });
   if (given.problem !== undefined) return misused(io, given.problem);
   if (!given.has("i")) {

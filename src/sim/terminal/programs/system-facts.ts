@@ -15,7 +15,6 @@ const SERVICES: Readonly<Record<string, (io: ShellIo) => string>> = {
 };
 
 function* service(io: ShellIo): Task<number> {
-  yield* [];
   if (io.args.some((arg) => /^(?:-v|--version|version)$/.test(arg))) {
     io.out(`${SERVICES[io.name]?.(io) ?? ""}\n`);
     return 0;
@@ -37,7 +36,6 @@ const releaseOf = ({ files }: ShellIo, key: string): string =>
 
 /** `lsb_release -a`, `lsb_release -cs` */
 function* lsbRelease(io: ShellIo): Task<number> {
-  yield* [];
   const pretty = releaseOf(io, "PRETTY_NAME");
   const facts: readonly (readonly [string, string, string])[] = [
     ["i", "Distributor ID", pretty.split(" ")[0] ?? ""],
@@ -55,7 +53,6 @@ function* lsbRelease(io: ShellIo): Task<number> {
 
 /** `hostnamectl`; a machine of a cluster keeps its name. */
 function* hostnamectl(io: ShellIo): Task<number> {
-  yield* [];
   const { hostname } = io.place.system;
   const [verb = "status", name] = io.args.filter((arg) => !arg.startsWith("-"));
   if (/^(?:set-)?hostname$/.test(verb) && name !== undefined && name !== hostname)
@@ -70,7 +67,6 @@ function* hostnamectl(io: ShellIo): Task<number> {
 
 /** `lscpu` */
 function* lscpu(io: ShellIo): Task<number> {
-  yield* [];
   io.out(`Architecture:  x86_64\nCPU(s):        ${Math.ceil(io.process.host.cpuMilli / 1000)}\n`);
   return 0;
 }
@@ -83,7 +79,6 @@ function* sync(io: ShellIo): Task<number> {
 
 /** `whereis kubelet` */
 function* whereis(io: ShellIo): Task<number> {
-  yield* [];
   const { system } = io.place;
   for (const name of io.args) {
     const files = ["/usr/bin", "/usr/local/bin"]

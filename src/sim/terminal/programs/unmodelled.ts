@@ -27,7 +27,6 @@ export const unmodelled: ReadonlyMap<string, ShellProgram> = new Map(
   Object.entries(INSTEAD).map(([name, words]): [string, ShellProgram] => [
     name,
     function* run(io) {
-      yield* [];
       return misused(io, words);
     },
   ]),

@@ -5,7 +5,6 @@ import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 
 function* xdgOpen(io: ShellIo): Task<number> {
-  yield* [];
   const url = io.args.find((arg) => !arg.startsWith("-")) ?? "";
   if (parseUrl(url) === undefined)
     return misused(io, `Here it opens pages alone: ${io.name} http://ADDRESS:PORT`, 1);

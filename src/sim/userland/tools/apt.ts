@@ -238,7 +238,6 @@ function* dpkg(io: ShellIo): Task<number> {
 
 /** `apt-mark hold kubeadm` */
 function* mark(io: ShellIo): Task<number> {
-  yield* [];
   const [verb, ...names] = io.args;
   if (verb === "showhold") {
     for (const name of namesIn(io, HELD)) io.out(`${name}\n`);

@@ -11,7 +11,6 @@ const SAYINGS = [
 
 /** `fortune`, `fortune quotes.txt`: one of the sayings in a file, which lines of `%` part. */
 export function* fortune(io: ShellIo): Task<number> {
-  yield* [];
   const file = io.args.find((arg) => !arg.startsWith("-"));
   const text = file === undefined ? undefined : io.files.read(resolvePath(io.cwd, file));
   if (file !== undefined && text === undefined) return misused(io, `${file}: No such file or directory`);

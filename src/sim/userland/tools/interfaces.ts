@@ -220,7 +220,6 @@ function change(io: ShellIo, object: string | undefined, words: readonly string[
 
 /** `ip addr`, `ip link`, `ip route`, `ip neigh` */
 function* ip(io: ShellIo): Task<number> {
-  yield* [];
   const [what = "", ...rest] = io.args.filter((arg) => !arg.startsWith("-"));
   const object = ["address", "link", "route", "neighbour"].find((one) => what !== "" && one.startsWith(what));
   if (what === "") return misused(io, "Usage: ip { addr | link | route | neigh }", 255);
@@ -250,7 +249,6 @@ function* ip(io: ShellIo): Task<number> {
 
 /** `ifconfig`, `ifconfig eth0` */
 function* ifconfig(io: ShellIo): Task<number> {
-  yield* [];
   const wanted = io.args.find((arg) => !arg.startsWith("-"));
   const all = devicesOf(io).filter(({ name }) => wanted === undefined || wanted === name);
   for (const device of [...all.filter((one) => one !== LOOPBACK), ...all.filter((one) => one === LOOPBACK)]) {
@@ -279,7 +277,6 @@ function* ifconfig(io: ShellIo): Task<number> {
 }
 
 function* route(io: ShellIo): Task<number> {
-  yield* [];
   const rows = routesOf(io).map(({ to, via, device }) =>
     via === undefined
       ? [to.replace("/24", ""), "0.0.0.0", "255.255.255.0", "U", "0", "0", "0", device]
@@ -291,7 +288,6 @@ function* route(io: ShellIo): Task<number> {
 }
 
 function* arp(io: ShellIo): Task<number> {
-  yield* [];
   const name = io.args.find((arg) => !arg.startsWith("-"));
   const wanted = io.process.kernel.network.hosts.get(name ?? "")?.ip ?? name;
   const rows = neighboursOf(io)

@@ -5,7 +5,6 @@ import { misused } from "./inputs";
 
 const atOnce = (run: (io: ShellIo) => number): ShellProgram =>
   function* program(io) {
-    yield* [];
     return run(io);
   };
 

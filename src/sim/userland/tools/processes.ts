@@ -72,7 +72,6 @@ function chosen(io: ShellIo, given: Options): readonly Child[] | string {
 }
 
 function* byPattern(io: ShellIo): Task<number> {
-  yield* [];
   const given = optionsOf(io);
   const found = given.problem ?? chosen(io, given);
   if (typeof found === "string") return misused(io, found, 2);
@@ -93,7 +92,6 @@ function* byPattern(io: ShellIo): Task<number> {
 }
 
 function* byName(io: ShellIo): Task<number> {
-  yield* [];
   const given = optionsOf(io);
   if (given.problem !== undefined) return misused(io, given.problem);
   const names = given.rest.map(baseName);
@@ -111,7 +109,6 @@ function* byName(io: ShellIo): Task<number> {
 
 /** To all but the first process, and who asks. */
 function* killall5(io: ShellIo): Task<number> {
-  yield* [];
   const signal = signalOf(optionsOf(io));
   for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) one.signal(signal);
   return 0;

@@ -110,7 +110,6 @@ function asked(args: readonly string[]): {
 }
 
 export function* ps(io: ShellIo): Task<number> {
-  yield* [];
   const { processes, user, dialect } = io.place.system;
   const own = user.name === "" ? String(user.uid) : user.name;
   const inOrder = processes.toSorted((a, b) => a.pid - b.pid);

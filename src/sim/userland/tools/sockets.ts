@@ -51,7 +51,6 @@ const nameOf = (process: Process): string =>
   baseName((process.commandLine?.() || process.name).split(" ")[0] ?? "");
 
 export function* ss(io: ShellIo): Task<number> {
-  yield* [];
   const { host } = io.process;
   const { address } = io.place.system;
   const isNetstat = io.name === "netstat";

@@ -38,7 +38,6 @@ function usedBelow(io: ShellIo, path: string): number {
 }
 
 function* df(io: ShellIo): Task<number> {
-  yield* [];
   const given = options(io.args, {
     flags: "hkTamP",
     values: "t",
@@ -85,7 +84,6 @@ function memory({ process: { host } }: ShellIo): { readonly total: number; reado
 }
 
 function* free(io: ShellIo): Task<number> {
-  yield* [];
   const given = options(io.args, { flags: "hmgkbtw", long: { human: "h", mebi: "m", gibi: "g" } });
   if (given.problem !== undefined) return misused(io, given.problem);
   const { total, used } = memory(io);

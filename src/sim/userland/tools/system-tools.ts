@@ -219,7 +219,6 @@ const BOOT = [
 
 /** What the kernel has written since it began. */
 function* dmesg(io: ShellIo): Task<number> {
-  yield* [];
   const lines = io.place.system.guestKernel?.log ?? BOOT;
   // kernel.dmesg_restrict
   if (lines === BOOT && !isCapableOf(io, "SYSLOG")) return misused(io, "klogctl: Operation not permitted");

@@ -349,7 +349,6 @@ function* info({ io, ask }: Call): Task {
 
 /** `crictl config --set NAME=VALUE`, `crictl config NAME VALUE`, `crictl config --get NAME` */
 function* config({ io, given }: Call): Task {
-  yield* [];
   const path = "/etc/crictl.yaml";
   const pairs = (text: string): [string, string][] =>
     Array.from(text.matchAll(/^([\w-]+)[:= ] *(.*)$/gm), ([, name = "", value = ""]) => [name, value]);

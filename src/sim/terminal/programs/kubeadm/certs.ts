@@ -83,7 +83,6 @@ function until(io: ShellIo, { notAfter }: Certificate): string {
 }
 
 export function* checkExpiration(io: ShellIo): Task<number> {
-  yield* [];
   const rows = (files: Readonly<Record<string, readonly string[]>>, width: number, signer: boolean): void => {
     for (const [name, [path = ""]] of Object.entries(files)) {
       const found = read(io, path);
@@ -103,7 +102,6 @@ export function* checkExpiration(io: ShellIo): Task<number> {
 }
 
 export function* renew(io: ShellIo): Task<number> {
-  yield* [];
   const [wanted = "", flag] = io.args;
   if (flag !== undefined) return io.complain(`unknown flag: ${flag}`);
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
@@ -138,7 +136,6 @@ export function* renew(io: ShellIo): Task<number> {
 
 /** `kubeadm certs generate-csr`: keys, and requests that another authority may sign. */
 export function* generateRequests(io: ShellIo): Task<number> {
-  yield* [];
   const given = tryGoFlags(io.args, "kubeconfig-dir= cert-dir=");
   if (given.problem !== undefined) return io.complain(given.problem);
   const folders = { conf: given.value("kubeconfig-dir") ?? CONFIGS, crt: given.value("cert-dir") ?? PKI };

@@ -95,7 +95,6 @@ kind: JoinConfiguration
 ${NODE}`;
 
 export function* printInitDefaults(io: ShellIo): Task<number> {
-  yield* [];
   io.out(initDefaults(versionOf(io.process)));
   // Each component's own configuration follows, as the cluster has it.
   const wanted = /--component-configs[= ](\S+)/.exec(io.args.join(" "))?.[1]?.split(",") ?? [];
@@ -110,7 +109,6 @@ export function* printInitDefaults(io: ShellIo): Task<number> {
 }
 
 export function* printJoinDefaults(io: ShellIo): Task<number> {
-  yield* [];
   io.out(JOIN_DEFAULTS);
   return 0;
 }

@@ -85,7 +85,6 @@ const KINDS: Readonly<Record<string, Kind>> = {
 };
 
 export function* makeCertificates(io: ShellIo): Task<number> {
-  yield* [];
   const wanted = io.args.find((arg) => arg === "all" || Object.hasOwn(KINDS, arg));
   const chosen = Object.entries(KINDS).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)

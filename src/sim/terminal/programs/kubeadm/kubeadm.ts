@@ -33,7 +33,6 @@ const checked =
 const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   version,
   *completion(io) {
-    yield* [];
     io.out("# A shell on Kubarium's machines has no Tab: there is nothing to set up.\n");
     return 0;
   },
@@ -41,7 +40,6 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   "token list": checked(listTokens),
   "token delete": checked(deleteToken),
   "token generate": function* generate(io) {
-    yield* [];
     io.out(`${newToken(io)}\n`);
     return 0;
   },
@@ -96,7 +94,6 @@ function* run(io: ShellIo, commands: typeof COMMANDS): Task<number> {
 }
 
 function* version(io: ShellIo): Task<number> {
-  yield* [];
   const own = versionOf(io.process);
   const { major, minor, ...build } = versionInfo(own);
   const unsaid = {

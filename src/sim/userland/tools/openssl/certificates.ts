@@ -273,6 +273,5 @@ export function* verify(io: ShellIo): Task<number> {
       code = 2;
     }
   }
-  yield* [];
   return code;
 }

@@ -75,7 +75,6 @@ function* buildCa(wish: Wish): Task {
 /** A key, its request and its certificate. */
 const buildFull = (extendedKeyUsage: string, keyUsage: string) =>
   function* build(wish: Wish): Task {
-    yield* [];
     const { io, given, pki, desk } = wish;
     mustBeReady(wish);
     const authority = readCertificate(io.files.read(`${pki}/ca.crt`) ?? "");

@@ -35,14 +35,12 @@ function curve(name: string): KeyKind {
 }
 
 function* genrsa(io: ShellIo): Task<number> {
-  yield* [];
   const desk = new Desk(io, "traditional verbose aes256 des3 F4", "out passout");
   desk.write(keyText(desk.newKey(rsaKind(desk.rest[0] ?? "2048", "genrsa"))));
   return 0;
 }
 
 function* genpkey(io: ShellIo): Task<number> {
-  yield* [];
   const desk = new Desk(io, "quiet text", "algorithm out pkeyopt outform pass");
   const option = (name: string): string | undefined =>
     desk
@@ -65,7 +63,6 @@ function* genpkey(io: ShellIo): Task<number> {
 }
 
 function* ecparam(io: ShellIo): Task<number> {
-  yield* [];
   const desk = new Desk(io, "genkey noout list_curves", "name out");
   if (desk.has("list_curves"))
     io.out(
@@ -128,7 +125,6 @@ function* base64(io: ShellIo): Task<number> {
 const MOST_BYTES = 1_000_000;
 
 function* rand(io: ShellIo): Task<number> {
-  yield* [];
   const desk = new Desk(io, "hex base64", "out");
   const count = Number(desk.rest[0]);
   if (!Number.isInteger(count) || count < 1 || count > MOST_BYTES)
@@ -175,7 +171,6 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   sha256: dgst,
   sha512: dgst,
   *version(io) {
-    yield* [];
     io.out("OpenSSL 3.5.4 30 Sep 2025 (Library: OpenSSL 3.5.4 30 Sep 2025)\n");
     return 0;
   },

@@ -15,7 +15,6 @@ const below = (files: Folders, path: string): readonly string[] =>
   certificatesIn(path.endsWith(".crt") ? (files.read(path) ?? "") : "");
 
 export function* updateCaCertificates(io: ShellIo): Task<number> {
-  yield* [];
   const [before, now] = [
     new Set(certificatesIn(io.files.read(TRUSTED) ?? "")),
     new Set(below(io.files, LOCAL)),

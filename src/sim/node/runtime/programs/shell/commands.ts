@@ -38,7 +38,6 @@ export const isExecutable = (context: Furnished, path: string): boolean =>
 
 /** What stands in for a program without a model, when it is called to do one thing. */
 export const doesNothing: Executable = function* ({ words, err }) {
-  yield* [];
   err(`${words[0] ?? ""}: not modelled here: nothing was done\n`);
   return 0;
 };
