@@ -233,13 +233,13 @@ it("has a rule or a use for each field, or says that it is free", () => {
   }
   const count = new Map<string, number>();
   for (const { name } of known.values()) count.set(name, (count.get(name) ?? 0) + 1);
-  const comments = /\/\*[\s\S]*?\*\/|\/\/.*/g;
+  const commentsAndFlags = /\/\*[\s\S]*?\*\/|\/\/.*|FLAGS = `[^`]*`/g;
   const files = FILES.filter((file) => isProduct(file) && ACTING.test(file));
   const words = files.map(
     (file) =>
       new Set(
         textOf(file)
-          .replaceAll(comments, "")
+          .replaceAll(commentsAndFlags, "")
           .match(/[A-Za-z]\w*/g),
       ),
   );

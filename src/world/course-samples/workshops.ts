@@ -5,7 +5,7 @@ import { html, JSON_TYPE, plain } from "../kit/answers";
 import { busybox, type Entry } from "../kit/entry";
 import { SECOND, type Process } from "../kit/kernel";
 import { MIB, takeMemory, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
-import { hello, page } from "../kit/web-app";
+import { hello } from "../kit/web-app";
 
 const podOf = ({ context }: Call): string => context.sandbox.name;
 const json = (value: unknown): Answer => ({ status: 200, headers: JSON_TYPE, body: JSON.stringify(value) });
@@ -114,6 +114,10 @@ const PRODUCTS = [
 
 const retail = (name: string): string => `public.ecr.aws/aws-containers/retail-store-sample-${name}`;
 
+const page = (title: string, text: string): string =>
+  `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1>\n<p>${text}</p>\n` +
+  "</body>\n</html>\n";
+
 const INDEX = "/usr/share/nginx/html/index.html";
 const CONF = "/etc/nginx/conf.d/default.conf";
 
@@ -136,7 +140,7 @@ export const WORKSHOPS: readonly Entry[] = [
   }),
   ...[1, 2, 3, 4].map((version) =>
     nginxWith("stacksimplify/kubenginx", `=${version}.0.0`, {
-      [INDEX]: page("Welcome to Stack Simplify", `Application Version: V${version}`).body,
+      [INDEX]: page("Welcome to Stack Simplify", `Application Version: V${version}`),
     }),
   ),
   nginxWith("stacksimplify/kube-frontend-nginx", "*", {
@@ -154,7 +158,7 @@ export const WORKSHOPS: readonly Entry[] = [
     port: 8080,
     answer: shop({
       "/": () => ({ status: 302, headers: { location: "/home" }, body: "" }),
-      "/home": () => page("Retail Store Sample", "The most public secret shop"),
+      "/home": () => html(page("Retail Store Sample", "The most public secret shop")),
     }),
   }),
   hello(retail("catalog"), "*", {
@@ -176,7 +180,7 @@ export const WORKSHOPS: readonly Entry[] = [
     answer: ({ path }, { variables }) => {
       const backend = `http://${variables.get("BACKEND_HOST")}:${variables.get("BACKEND_PORT") ?? 5000}`;
       if (path === "/health") return plain("healthy");
-      const quotes = page("Quotes", "A quote a day");
+      const quotes = html(page("Quotes", "A quote a day"));
       return variables.has("BACKEND_HOST") ? { ...quotes, asks: [`${backend}/health`] } : quotes;
     },
   }),
