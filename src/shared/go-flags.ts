@@ -28,6 +28,8 @@ export const KUBECONFIG_FLAGS = `as= as-group= as-uid= certificate-authority= cl
 
 /** Ends a program; the shell prints it. */
 export class FlagError extends Error {}
+/** Ends a program; the shell prints the message, or else what the program says without arguments. */
+export class HelpRequest extends Error {}
 
 /** For programs that word their own errors. */
 export function tryGoFlags(words: readonly string[], declared: string, style: FlagStyle = {}): GoFlags {
@@ -63,9 +65,10 @@ export function tryGoFlags(words: readonly string[], declared: string, style: Fl
   };
 }
 
-/** Takes `--help`, too. @throws FlagError */
-export function goFlags(words: readonly string[], declared: string, style: FlagStyle = {}): GoFlags {
+/** @param usage of a program that sets to work without arguments. @throws FlagError, HelpRequest */
+export function goFlags(words: readonly string[], declared: string, style?: FlagStyle, usage = ""): GoFlags {
   const flags = tryGoFlags(words, `${declared} help,h`, style);
   if (flags.problem !== undefined) throw new FlagError(flags.problem);
+  if (flags.has("help")) throw new HelpRequest(usage);
   return flags;
 }

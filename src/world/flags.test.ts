@@ -69,3 +69,23 @@ it.each(["kustomize create -A", "docker run -R nginx", "flux install -E", "kubes
   "gives no long flag a letter that it lacks: %s",
   (line) => expect(operator.type(line).screen).toContain("unknown shorthand flag"),
 );
+
+it.each([...LINES, "cilium install"])("does not run `%s` when help is asked for", (line) =>
+  expect(operator.type(`${line} --help`).screen).toMatch(
+    /Here|Usage|unknown flag: --help|not defined: -help/,
+  ),
+);
+
+it("deletes nothing when help is asked for", () => {
+  operator.type("kind create cluster --name kept");
+  expect(operator.type("kind delete cluster --name kept -h | grep Here").code).toBe(0);
+  expect(operator.type("kind get clusters").screen).toContain("kept");
+});
+
+it("lists the newest containers of all states with `crictl ps -n`", () => {
+  const ps = (flags: string): string => operator.type(`ssh worker-1 crictl ps -q ${flags}`).screen;
+  operator.type("kubectl run once --image=busybox --restart=Never -- true; sleep 30");
+  expect(ps("-n 1")).toBe(ps("--state exited --name once"));
+  expect(ps("-n 0")).toBe(ps(""));
+  expect(ps("-n etcd")).toContain('invalid value "etcd"');
+});

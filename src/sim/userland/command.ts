@@ -1,5 +1,5 @@
 /** Simple commands: assignments, functions, what the shell does itself, and programs. */
-import { FlagError } from "../../shared/go-flags";
+import { FlagError, HelpRequest } from "../../shared/go-flags";
 import { devicesOf } from "./devices";
 import { edited } from "./editing";
 import { filled } from "./pipe";
@@ -244,6 +244,12 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       return io.complain(refusal(name, io.args, typed, e.message));
     }
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
+    if (e instanceof HelpRequest) {
+      const complain = (usage: string): number => (io.passOn(`${usage}\n`), 0);
+      if (e.message !== "" || io.args.length === 0) return complain(e.message);
+      yield* guarded(shell, name, program, { ...io, args: [], err: io.out, complain });
+      return 0;
+    }
     if (e instanceof FlagError) return io.complain(`Error: ${e.message}`);
     if (e instanceof ExpansionError) return io.complain(`${name}: ${e.message}`);
     // A fault of a program is the program's end, as a panic is in Go, not that of the shell that runs it.

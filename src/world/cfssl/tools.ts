@@ -258,7 +258,8 @@ export const cfssl: ShellProgram = function* cfssl(io) {
 
 /** `cfssljson -bare server`: what is piped in becomes files. */
 export const cfssljson: ShellProgram = function* cfssljson(io) {
-  const name = goFlags(io.args, "bare f= stdout version", { oneDash: true }).rest.at(-1) ?? "cert";
+  const usage = "Here: cfssl ... | cfssljson -bare NAME";
+  const name = goFlags(io.args, "bare f= stdout version", { oneDash: true }, usage).rest.at(-1) ?? "cert";
   const text = yield* io.input.rest();
   let parts: unknown;
   try {

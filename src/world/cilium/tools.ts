@@ -58,7 +58,8 @@ function* status(io: ShellIo, waits: boolean): Task<number> {
 
 export function* cilium(io: ShellIo): Task<number> {
   const [verb, ...rest] = io.args;
-  const flags = goFlags(/^(?:status|uninstall|version)$/.test(verb ?? "") ? rest : [], FLAGS);
+  const help = io.args.filter((arg) => arg === "-h" || arg === "--help");
+  const flags = goFlags(/^(?:status|uninstall|version)$/.test(verb ?? "") ? rest : help, FLAGS);
   if (verb === "status") return yield* status(io, flags.has("wait"));
   if (verb === "uninstall") return yield* io.runLine("helm uninstall cilium -n kube-system >/dev/null");
   if (verb !== "install" && verb !== "version")

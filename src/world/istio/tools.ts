@@ -135,7 +135,7 @@ function* uninstall(io: ShellIo): Task<number> {
 
 export function* istioctl(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, io.args.includes("version") ? `short,s ${FLAGS}` : FLAGS);
-  const [verb = ""] = flags.has("help") ? [] : flags.rest;
+  const [verb = ""] = flags.rest;
   const beyond = io.args.find((arg) => /^(?:--dry-run|--revision|-r)(?:=(?!false|default)|$)/.test(arg));
   if (beyond !== undefined) return misused(io, `${beyond} is not simulated: nothing was done`);
   if (/^d(?:ash(?:board)?)?$/.test(verb)) return yield* dashboard(io, flags);

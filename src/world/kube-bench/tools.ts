@@ -44,7 +44,7 @@ const runs = ({ place }: ShellIo, name: string): boolean =>
   place.system.processes.some(({ command }) => (command.split(" ")[0] ?? "").split("/").at(-1) === name);
 
 export function* kubeBench(io: ShellIo): Task<number> {
-  const flags = goFlags(io.args, FLAGS);
+  const flags = goFlags(io.args, FLAGS, {}, "Here: kube-bench run [--targets LIST] [--check LIST], version");
   if (flags.rest[0] === "version") {
     io.out("0.15.6\n");
     return 0;

@@ -183,7 +183,7 @@ function* imageIn(io: ShellIo, file: string): Task<string | undefined> {
   return undefined;
 }
 
-/** In trivy's flags. */
+/** In trivy's words. */
 function whyAbsent({ process: { host } }: ShellIo, image: string): string | undefined {
   const reference = parseImageReference(image);
   if (reference === undefined) return `could not parse reference: ${image}`;
@@ -277,6 +277,7 @@ export function* trivy(io: ShellIo): Task<number> {
     io.out("Version: 0.68.1\n");
     return 0;
   }
+  if (verb === "") return io.complain("Here: trivy image, sbom, k8s");
   const name = { i: "image", kubernetes: "k8s" }[verb] ?? verb;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   // Older ones knew images alone, and had no word for it.

@@ -56,9 +56,9 @@ function show(io: ShellIo, flags: GoFlags, all: Data, whole: unknown, table: str
 }
 
 /** `key=value`, `key=@FILE`, `key=-` */
-function* pairsIn(io: ShellIo, flags: readonly string[]): Task<Data> {
+function* pairsIn(io: ShellIo, words: readonly string[]): Task<Data> {
   const found: Record<string, unknown> = {};
-  for (const word of flags) {
+  for (const word of words) {
     const at = word.indexOf("=");
     const value = word.slice(at + 1);
     if (at < 0) continue;

@@ -130,12 +130,19 @@ function written({ io, given }: Call, value: () => object, usual = "table"): boo
 const isLike = (text: string, wanted: string | undefined): boolean =>
   text.toLowerCase().includes((wanted ?? "").replace(/^\^|\$$/g, "").toLowerCase());
 
+/** How many of the newest are asked for; 0 stands for all. */
+function limitOf({ given }: Call): number {
+  const last = given.value("last") ?? "0";
+  if (!/^[-+]?\d+$/.test(last)) throw new Fatal(`invalid value "${last}" for flag -n: parse error`);
+  return Number(last) > 0 ? Number(last) : given.has("latest") ? 1 : Infinity;
+}
+
 function* containers(call: Call): Task {
   const { io, given } = call;
   const state = given.value("state");
   const found = (yield* all(call)).filter(
     ({ pod, container: c }) =>
-      (given.has("all") || given.has("latest") || state !== undefined || c.state === "RUNNING") &&
+      (given.has("all") || limitOf(call) < Infinity || state !== undefined || c.state === "RUNNING") &&
       isLike(c.state, state) &&
       isLike(c.name, given.value("name")) &&
       isLike(c.image, given.value("image")) &&
@@ -144,7 +151,7 @@ function* containers(call: Call): Task {
       c.id.startsWith(given.value("id") ?? "") &&
       c.sandboxId.startsWith(given.value("pod") ?? ""),
   );
-  const shown = found.slice(0, given.has("latest") ? 1 : Number(given.value("last") ?? Infinity));
+  const shown = found.slice(0, limitOf(call));
   if (written(call, () => ({ containers: shown.map(containerRecord) }))) return;
   if (given.has("quiet")) for (const { container } of shown) io.out(`${container.id}\n`);
   else printContainers(io, shown);
@@ -167,7 +174,7 @@ function* pods(call: Call): Task {
       (state === undefined || sandbox.state === state) &&
       given.all("label").every((pair) => hasLabel(podLabels(sandbox), pair)),
   );
-  const shown = found.slice(0, given.has("latest") ? 1 : Number(given.value("last") ?? Infinity));
+  const shown = found.slice(0, limitOf(call));
   if (written(call, () => ({ items: shown.map(podRecord) }))) return;
   if (given.has("quiet")) for (const { id } of shown) io.out(`${id}\n`);
   else printPods(io, shown);

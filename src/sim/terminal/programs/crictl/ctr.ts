@@ -49,7 +49,8 @@ export function* ctr(io: ShellIo, pause: string, load: Load): Task<number> {
   if (noun === "version" || given.has("version")) return yield* io.run(["containerd", "--version"]);
   const isOurs = (given.value("namespace") ?? io.env.get("CONTAINERD_NAMESPACE")) === NAMESPACE;
   const isImages = /^(?:i|images?)$/.test(noun);
-  if (isImages && verb === "pull" && isOurs) return yield* io.run(["crictl", "pull", name]);
+  if (isImages && verb === "pull" && isOurs && !io.args.some((arg) => /^--?h(?:elp)?$/.test(arg)))
+    return yield* io.run(["crictl", "pull", name]);
   if (isImages && verb === "import" && isOurs && given.problem === undefined)
     return yield* importImages(io, name, load);
   if (given.problem !== undefined || !/^(?:ls|list)$/.test(verb))
