@@ -14,6 +14,7 @@ import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseSync } from "vite";
+import { parse } from "yaml";
 
 /**
  * @typedef {{ path: string, may: string[], types?: string[], packages?: string[], needsIn?: string }} Zone
@@ -75,8 +76,9 @@ export function zoneOf(table, file) {
 /** @param {Zone} zone @param {string} root @returns {string[]} the folders that it says it needs */
 function needsOf({ needsIn }, root) {
   if (needsIn === undefined || !existsSync(`${root}/${needsIn}`)) return [];
-  const list = /^ +needs: \[([^\]]*)\]/m.exec(readFileSync(`${root}/${needsIn}`, "utf8"))?.[1] ?? "";
-  return (list.match(/[\w-]+/g) ?? []).map((name) => path.posix.join(root, "..", name));
+  /** @type {{ needs?: string[] }} */
+  const { needs = [] } = parse(readFileSync(`${root}/${needsIn}`, "utf8"));
+  return needs.map((name) => path.posix.join(root, "..", name));
 }
 
 /**

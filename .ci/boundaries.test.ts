@@ -93,7 +93,6 @@ it.each([
   ["scene/a.test.ts", "late/whole.ts", false],
   ["world/istio/a.ts", "sim/api/types.ts", false],
   ["world/istio/a.ts", "world/redis/images.ts", false],
-  ["world/istio/product.ts", "world/istio/images.ts", false],
   ["world/istio/a.ts", "world/kit/api.ts", true],
   ["world/istio/a.ts", "world/envoy/images.ts", true],
 ])("keeps core and products apart: %s imports %s: %s", (from, to, may) => {

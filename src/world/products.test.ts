@@ -1,12 +1,11 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import { products } from "../late/parts/tools";
 import { machinePrograms, programs, workshopPrograms } from "../sim/userland/programs";
 import { IMAGES } from "./base/images";
 import { registriesOf } from "./base/registries";
-import type { Product } from "./kit/product";
 
-const DECLARED = import.meta.glob<Product>("./*/product.ts", { eager: true, import: "PRODUCT" });
 const FOLDERS = readdirSync(import.meta.dirname).filter((name) => !name.includes(".") && name !== "kit");
 
 it.each(FOLDERS)("%s is declared, needs no more than it imports, and runs its exercises", (name) => {
@@ -15,9 +14,12 @@ it.each(FOLDERS)("%s is declared, needs no more than it imports, and runs its ex
     .filter((file) => /(?<!\.test)\.ts$/.test(file))
     .map((file) => readFileSync(`${folder}/${file}`, "utf8"))
     .join("");
-  const product = DECLARED[`./${name}/product.ts`];
-  expect(product).toBeDefined();
-  expect(product?.needs?.filter((other) => !code.includes(`../${other}/`)) ?? []).toEqual([]);
+  const { needs = [], ...said } = parse(readFileSync(`${folder}/product.yaml`, "utf8"));
+  const [text, checkedAgainst] = [/\w/, /^(?:real program|documentation|memory)$/].map((form) =>
+    expect.stringMatching(form),
+  );
+  expect(said).toEqual({ name: text, checkedAgainst, en: text, de: text });
+  expect(needs.filter((other: string) => !code.includes(`../${other}/`))).toEqual([]);
   expect(existsSync(`${folder}/exercises.test.ts`)).toBe(existsSync(`${folder}/exercises`));
 });
 

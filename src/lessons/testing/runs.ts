@@ -20,9 +20,7 @@ function lessonRun(file: string): ToldRun {
   const { cluster, steps } = reading.lesson;
   const run = new ToldRun(file, cluster);
   const student = new Student(reading.lesson, (now) => run.look(now));
-  for (const step of steps)
-    if (student.do(step, 0).done.some(({ met }) => !met))
-      throw new Error(`${file}: ${step.title}: not solved`);
+  for (const step of steps) if (!student.do(step)) throw new Error(`${file}: ${step.title}: not solved`);
   return run;
 }
 

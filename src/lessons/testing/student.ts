@@ -7,17 +7,7 @@ import { PageTerminal } from "../../sim/testing/page-terminal";
 import type { Lesson, Step } from "../format/lesson";
 import { commandOf, type Move } from "../format/move";
 import { slipIn, type Doing, type Slip } from "../judge/slips";
-import {
-  addName,
-  hasWaited,
-  holds,
-  Judge,
-  valueOf,
-  withNames,
-  type Names,
-  type Sight,
-  type Verdict,
-} from "../judge/judge";
+import { addName, hasWaited, holds, Judge, valueOf, withNames, type Names, type Sight } from "../judge/judge";
 
 /** How often a student looks. */
 const LOOK_EVERY = SECOND / 2;
@@ -35,10 +25,6 @@ export class Student {
   readonly #looked: (cluster: Cluster) => void;
   #names: Names = {};
   #begin: Scene;
-  /** Mistakes that the page would see in what is done. */
-  readonly slips = new Set<string>();
-  readonly #deeds: Doing["deeds"][number][] = [];
-  #printed = "";
   /** What lines printed when they were asked last. */
   readonly #answers = new Map<string, { readonly text: string; readonly at: number }>();
 
@@ -79,12 +65,6 @@ export class Student {
     return true;
   }
 
-  #note(line: string, printed: string): void {
-    const { now } = this.#cluster.kernel;
-    this.#deeds.push({ at: now, done: 0, deed: { key: "typed", values: { line } } });
-    this.#printed = printed;
-  }
-
   #move(move: Move): void {
     this.#carryOut(move);
     this.#looked(this.#cluster);
@@ -96,14 +76,12 @@ export class Student {
         const line = withNames(move.line, this.#names);
         const typed = this.#terminal.type(line);
         typed.finish(600);
-        this.#note(line, typed.screen);
         if (typed.code !== 0) throw new Error(`$ ${move.line}\n${typed.screen}`);
         return;
       }
       case "done": {
         const done = this.#cluster.apply(commandOf(withNames(move.text, this.#names))!);
         if (!done.ok) throw new Error(done.error);
-        this.#note(withNames(move.text, this.#names), "");
         return;
       }
       case "wait":
@@ -122,41 +100,33 @@ export class Student {
   err(step: Step, lines: (scene: Scene) => readonly string[]): Slip | undefined {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
-    this.#deeds.length = 0;
+    const deeds: Doing["deeds"][number][] = [];
+    let printed = "";
     for (const line of lines(this.#begin)) {
       const typed = this.#terminal.type(line);
       typed.finish(600);
-      this.#note(line, typed.screen);
+      deeds.push({ at: this.#cluster.kernel.now, done: 0, deed: { key: "typed", values: { line } } });
+      printed = typed.screen;
     }
     this.#until(() => false, 20 * SECOND);
-    return this.#slip(step, this.#sight);
+    return deeds.length > 0 ? slipIn(step, this.#sight, { deeds, printed }) : undefined;
   }
 
-  #slip(step: Step, sight: Sight): Slip | undefined {
-    const doing = { deeds: this.#deeds, printed: this.#printed };
-    return this.#deeds.length > 0 ? slipIn(step, sight, doing) : undefined;
-  }
-
-  /** `idle`: was it solved by waiting a little (µs)? `done`: what its checks say in the end. */
-  do(step: Step, little = 20 * SECOND): { idle: boolean; done: readonly Verdict[] } {
+  /** @returns whether that has solved it */
+  do(step: Step): boolean {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
     this.#answers.clear();
     const judge = new Judge(step.checks.map(({ condition }) => condition));
-    let verdicts: readonly Verdict[] = [];
-    this.#deeds.length = 0;
+    const since = this.#cluster.kernel.now;
+    let isMet = false;
     const look = (sight: Sight): boolean => {
-      verdicts = judge.look(sight, since);
-      const slip = this.#slip(step, sight);
-      if (slip) this.slips.add(JSON.stringify(slip));
-      return verdicts.every(({ met }) => met) && hasWaited(step.wait, since, sight.scene.time);
+      isMet = judge.look(sight, since).every(({ met }) => met);
+      return isMet && hasWaited(step.wait, since, sight.scene.time);
     };
-    let since: number | undefined = this.#cluster.kernel.now;
-    // As in the page, a task without checks is solved by acting.
-    const idle = this.#until(look, little) && (step.checks.length > 0 || step.moves.length === 0);
-    since = this.#cluster.kernel.now;
+    look(this.#sight);
     for (const move of step.moves) this.#move(move);
     this.#until(look, step.wait?.isMost ? step.wait.seconds * SECOND : PATIENCE);
-    return { idle, done: verdicts };
+    return isMet;
   }
 }

@@ -309,7 +309,6 @@ export type FlowResourceRule = flowcontrol.ResourcePolicyRule;
 export type FlowPathRule = flowcontrol.NonResourcePolicyRule;
 export type QueuingConfiguration = flowcontrol.QueuingConfiguration;
 export type RoleRef = rbac.RoleRef;
-export type ScopeSelector = core.ScopeSelector;
 export type LimitRangeItem = core.LimitRangeItem;
 export type IngressBackend = networking.IngressBackend;
 export type NetworkPolicyPeer = networking.NetworkPolicyPeer;

@@ -194,11 +194,6 @@ export interface TxnResponse {
   readonly responses: readonly OpResult[];
 }
 
-/** The answer to a watch request; batches follow. */
-export interface WatchCreated {
-  readonly revision: number;
-}
-
 /** An item of a watch's stream. With no events: everything up to `revision` has been sent. */
 export interface WatchBatch {
   readonly revision: number;

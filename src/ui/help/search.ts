@@ -9,6 +9,6 @@ export const matches = (text: string, query: string): boolean =>
 
 /** Those whose name matches come first. */
 export function searchProducts(query: string, language: Language): typeof PRODUCTS {
-  const found = PRODUCTS.filter(({ name, help }) => matches(`${name} ${help[language]}`, query));
+  const found = PRODUCTS.filter((product) => matches(`${product.name} ${product[language]}`, query));
   return found.toSorted((a, b) => Number(matches(b.name, query)) - Number(matches(a.name, query)));
 }

@@ -63,7 +63,7 @@ export function Simulated(): ReactNode {
         <h3 className={HEADING}>{words.products}</h3>
         <p className="text-mut">{words.imitations}</p>
         <dl>
-          {products.map(({ name, help, checkedAgainst }) => (
+          {products.map(({ name, checkedAgainst, ...help }) => (
             <div key={name} className="mt-3 flex flex-wrap items-baseline justify-between gap-x-3">
               <dt className="font-[640]">{name}</dt>
               <dd className="text-[12px] text-mut">{words.checkedAgainst[checkedAgainst]}</dd>

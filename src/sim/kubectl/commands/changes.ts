@@ -36,9 +36,6 @@ export const CHOOSE_FLAGS: readonly Flag[] = [
   LOCAL_FLAG,
 ];
 
-/** The part of the completion of a command's arguments. */
-export type Complete = NonNullable<Command["complete"]>;
-
 /** What flags and arguments choose; with `--local` the files alone. */
 export function chosen(context: Context, args: readonly string[]): Selection {
   const { flags } = context;

@@ -2,7 +2,7 @@
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 
-/** Statements by their heading. What concerns another product stands in its `product.ts`. */
+/** Statements by their heading. What concerns another product stands in its `product.yaml`. */
 type Sections = Readonly<Record<string, readonly string[]>>;
 
 const overview: Sections = {

@@ -1,0 +1,4 @@
+name: Flannel
+checkedAgainst: memory
+en: Adds only its files to the network.
+de: Fügt dem Netz nur seine Dateien hinzu.

@@ -1,0 +1,5 @@
+name: kubernetes.io
+needs: [redis]
+checkedAgainst: documentation
+en: k8s.io/examples, such as the guestbook.
+de: k8s.io/examples, etwa das Guestbook.

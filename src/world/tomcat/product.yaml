@@ -1,0 +1,4 @@
+name: Tomcat
+checkedAgainst: memory
+en: Serves static pages alone.
+de: Liefert nur statische Seiten aus.
