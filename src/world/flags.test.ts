@@ -48,9 +48,10 @@ const ON_NODES = [
 /** Not written in Go; or, as kubectx, without a parser of flags; opa says that what it lacks is not modelled. */
 const OTHERS = /^(?:amqp-|falco|sysdig|mongo|redis-|mysql|psql|kubectx|kubens|opa)/;
 
-it("has a line for each tool that is a Go program", () => {
+it("leaves no tool out: one without a line here must refuse a mistyped flag by itself", () => {
   const tools = products.flatMap(({ TOOLS = {} }) => Object.keys(TOOLS)).filter((name) => !OTHERS.test(name));
-  expect(new Set(LINES.map((line) => line.split(" ")[0]))).toEqual(new Set(tools));
+  const others = tools.filter((name) => !LINES.some((line) => line.split(" ")[0] === name));
+  expect(others.filter((name) => operator.type(`${name} --outptu=x`).code === 0)).toEqual([]);
 });
 
 it.each([...LINES, ...ON_NODES.map((line) => `ssh master-1 ${line}`)])(

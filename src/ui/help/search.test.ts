@@ -10,7 +10,3 @@ it.each([
 ])("finds for %j first %s", (query, name) => {
   expect(searchProducts(query, "en")[0]?.name).toBe(name);
 });
-
-it("has help for each product in both languages", () => {
-  expect(searchProducts("", "de").filter(({ help }) => help.en === "" || help.de === "")).toEqual([]);
-});

@@ -1,12 +1,11 @@
 /** `agnhost crd-conversion-webhook`: `hostPort` of stable.example.com/v1 is `host` and `port` of v2. */
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { bodyOf, json, plain } from "../kit/answers";
 import { klogLine } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { ordinary } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, type Answer, type Asked, type Call } from "../kit/runtime";
+import { at, readJson, recordsIn, textIn } from "../kit/shared";
 
 const [V1, V2] = ["stable.example.com/v1", "stable.example.com/v2"];
 

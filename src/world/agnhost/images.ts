@@ -1,5 +1,4 @@
 /** agnhost, the many programs in one that Kubernetes' own tests and tutorials use. */
-import { own } from "../../shared/own";
 import { plain } from "../kit/answers";
 import { formatTime, klogLine, parseGoDuration } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
@@ -15,6 +14,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { own } from "../kit/shared";
 import { convertKinds } from "./crd-converter";
 import { sampleApiServer } from "./sample-apiserver/server";
 

@@ -1,6 +1,6 @@
 /** The password of Argo CD's admin, as its Secret keeps it. There is no bcrypt here: the hash is Apache's. */
-import { at, textIn } from "../../shared/record";
 import { apr1, decodeBase64, encodeBase64 } from "../kit/api";
+import { at, textIn } from "../kit/shared";
 
 export const SECRET = "argocd-secret";
 const KEY = "admin.password";

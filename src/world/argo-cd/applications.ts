@@ -1,6 +1,4 @@
 /** Argo CD's application controller: compares a cluster with a repository, and makes it as that says. */
-import { longHash } from "../../shared/hash";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import { formatTime, namespaces, resources, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
@@ -11,6 +9,7 @@ import type { Custom } from "../kit/operands";
 import { reconcile } from "../kit/reconcile";
 import { manifestsOf, type Source } from "../kit/repository";
 import type { Call } from "../kit/runtime";
+import { at, isRecord, longHash, recordsIn, textIn, textsIn } from "../kit/shared";
 import { hasSubset } from "../kit/subset";
 
 export const APPLICATIONS = definitionOf("argoproj.io/v1alpha1", "Application", "applications", true);

@@ -1,7 +1,4 @@
 /** argocd-server: its login and its list of Applications, on a plain page of our own. */
-import { sha256 } from "../../shared/digests";
-import { escapedMarkup } from "../../shared/markup";
-import { at, textIn } from "../../shared/record";
 import { later, plain } from "../kit/answers";
 import { encodeBase64, secrets, utf8 } from "../kit/api";
 import { selfSigned } from "../kit/certificates";
@@ -11,6 +8,7 @@ import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
 import { password } from "../kit/secrets";
+import { at, escapedMarkup, sha256, textIn } from "../kit/shared";
 import { standInAnswer } from "../kit/stand-in";
 import { hashIn, refusal, SECRET, withPassword } from "./admin-password";
 import { APPLICATIONS } from "./applications";

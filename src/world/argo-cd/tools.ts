@@ -1,10 +1,17 @@
 /** argocd, which speaks with Argo CD's server; here it reads and writes the Applications itself. */
-import { goFlags, KUBECONFIG_FLAGS, type GoFlags } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { decodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
+import {
+  at,
+  goFlags,
+  isRecord,
+  KUBECONFIG_FLAGS,
+  readJson,
+  recordsIn,
+  textIn,
+  type GoFlags,
+} from "../kit/shared";
 import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 import { refusal, SECRET, withPassword } from "./admin-password";
 

@@ -1,6 +1,4 @@
 /** Argo Rollouts: brings a new version to a few pods first, and waits where its steps say so. */
-import { longHash } from "../../shared/hash";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import {
   formatTime,
   goText,
@@ -18,6 +16,7 @@ import { getObject, orRetry, ownedBy, patchObject, patchStatus } from "../kit/ob
 import { numberAt, textAt, type Custom } from "../kit/operands";
 import { kindIn } from "../kit/operator";
 import { reconcile } from "../kit/reconcile";
+import { at, isRecord, longHash, recordsIn, textIn } from "../kit/shared";
 
 export const ROLLOUT = "argoproj.io/v1alpha1 Rollout rollouts";
 const ROLLOUTS = kindIn(ROLLOUT);

@@ -1,10 +1,8 @@
 /** `kubectl argo rollouts`: shows how far a Rollout is, and has it go on. */
-import { goFlags, KUBECONFIG_FLAGS } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
+import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
 import { inColumns, misused, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

@@ -1,6 +1,4 @@
 /** Argo Workflows: each template with a container becomes a pod, in the order of steps or of what depends on what. */
-import { longHash } from "../../shared/hash";
-import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
 import { formatTime, goText, pods } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Controller } from "../kit/controller-image";
@@ -10,6 +8,7 @@ import { getObject, ownedBy, patchObject } from "../kit/objects";
 import type { Custom } from "../kit/operands";
 import { substitute, valuesOf, type Values } from "../kit/parameters";
 import { reconcile } from "../kit/reconcile";
+import { at, isRecord, listIn, longHash, recordsIn, textIn, textsIn } from "../kit/shared";
 
 const KIND = definitionOf("argoproj.io/v1alpha1", "Workflow", "workflows", true);
 

@@ -1,9 +1,7 @@
 /** argo: submits workflows, and shows how they fare and what they have written. */
-import { goFlags, KUBECONFIG_FLAGS } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
+import { at, goFlags, KUBECONFIG_FLAGS, readJson, recordsIn, textIn } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

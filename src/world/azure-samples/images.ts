@@ -1,12 +1,10 @@
 /** The applications of Azure's quickstarts: votes that lie in redis, and a shop whose orders go to RabbitMQ. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { ordinary, runs, type Entry } from "../kit/entry";
 import { button, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, type Process, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call, type Passed } from "../kit/runtime";
+import { at, escapedMarkup, readJson, recordsIn, textIn } from "../kit/shared";
 import { front } from "../kit/web-app";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
 import { askRedis } from "../redis/images";

@@ -1,5 +1,5 @@
 /** Sites that answer what is asked: httpbin.org, and those that tell who asks his own address. */
-import { own } from "../../shared/own";
+import { own } from "../kit/shared";
 import type { SiteAnswer } from "../kit/shell";
 
 /** The address that the whole cluster has outside (RFC 5737). */

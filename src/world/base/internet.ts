@@ -1,8 +1,6 @@
 /** What lies at addresses of the internet that learners are told to fetch. */
-import { compareText } from "../../shared/compare";
-import { own } from "../../shared/own";
-import { firstPart } from "../../shared/path";
 import { released, type Mirror, type Release } from "../kit/releases";
+import { compareText, firstPart, own } from "../kit/shared";
 import type { SiteAnswer, Sites } from "../kit/shell";
 import { served, SERVICE_HOSTS } from "./echo-sites";
 

@@ -2,8 +2,6 @@
  * The registries of the world. A name without a slash is one of Docker's official images or does not exist; a name
  * that is not in the catalogue runs as a stand-in, unless it is a slip of the pen for one that is.
  */
-import { originOf, type ImageReference } from "../../shared/image-reference";
-import { firstPart } from "../../shared/path";
 import { alpine, debian, type Entry, type InUnknownImages } from "../kit/entry";
 import { isNotPublic, isSlipOfHost } from "../kit/hosts";
 import {
@@ -14,6 +12,7 @@ import {
   type Image,
   type Registries,
 } from "../kit/runtime";
+import { firstPart, originOf, type ImageReference } from "../kit/shared";
 import { toolsIn } from "../kit/shell";
 import { UNKNOWN } from "../kit/stand-in";
 import { isSlip } from "../kit/typos";

@@ -1,5 +1,4 @@
 /** Programs that use what they are told to: for lessons on requests, limits and autoscaling. */
-import { textIn } from "../../shared/record";
 import { plain } from "../kit/answers";
 import { parseGoDuration, quantityProblem, value } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
@@ -15,6 +14,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { textIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
 /** `250M` as stress reads it; `150Mi` as a quantity. */

@@ -1,6 +1,6 @@
 /** Where Kubernetes and the programs of its machines can be downloaded. */
-import { CNI_PLUGINS } from "../../shared/program-text";
 import { archiveAtGitHub, GITHUB, VERSION, type Release } from "../kit/releases";
+import { CNI_PLUGINS } from "../kit/shared";
 
 const SERVER =
   "apiextensions-apiserver kube-aggregator kube-apiserver kube-controller-manager kube-log-runner kube-proxy " +

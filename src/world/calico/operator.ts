@@ -1,5 +1,4 @@
 /** What Tigera's operator makes of an installation of Calico. */
-import { at } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { define, definitionOf } from "../kit/custom-kinds";
@@ -14,6 +13,7 @@ import {
 } from "../kit/operands";
 import { kindIn, operatorOf, type ManagedKind } from "../kit/operator";
 import { CNI_FOLDER, type Call } from "../kit/runtime";
+import { at } from "../kit/shared";
 import { hasSubset } from "../kit/subset";
 import { CALICO } from "./policies";
 

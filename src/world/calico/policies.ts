@@ -1,10 +1,9 @@
 /** What Calico's NetworkPolicies and GlobalNetworkPolicies mean, all of one tier. */
-import { compareText } from "../../shared/compare";
-import { at, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
 import { objectKey, type PluginPolicy, type PluginRule, type Pod } from "../kit/api";
 import { definitionOf } from "../kit/custom-kinds";
 import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "../kit/network-plugin";
 import { numberAt, type Custom } from "../kit/operands";
+import { at, compareText, listIn, recordsIn, textIn, textsIn } from "../kit/shared";
 import { calicoSelector } from "./selector";
 
 const PREFIX = "projectcalico.org";

@@ -1,5 +1,5 @@
 /** Calico's selectors: `app == 'web' && !has(canary)`. */
-import { own } from "../../shared/own";
+import { own } from "../kit/shared";
 
 type Labels = Readonly<Record<string, string>>;
 type Test = (labels: Labels) => boolean;

@@ -1,5 +1,4 @@
 /** cert-manager's controller: makes the certificates that are asked for, where an Issuer can sign here. */
-import { own } from "../../shared/own";
 import {
   decodeBase64,
   defineResource,
@@ -30,6 +29,7 @@ import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { getObject, isUpToDate, orRetry, patchObject } from "../kit/objects";
 import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
+import { own } from "../kit/shared";
 import { syncIngress } from "./ingresses";
 
 const HOUR = 3600;

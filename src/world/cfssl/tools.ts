@@ -1,8 +1,4 @@
 /** `cfssl` and `cfssljson`: an authority for certificates whose papers are JSON. */
-import { goFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { parseJson } from "../../shared/read-json";
-import { isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import {
   EPOCH_SECONDS,
   isIp,
@@ -22,6 +18,16 @@ import {
 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
+import {
+  goFlags,
+  isRecord,
+  parseJson,
+  recordsIn,
+  resolvePath,
+  textIn,
+  textsIn,
+  type GoFlags,
+} from "../kit/shared";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

@@ -1,7 +1,4 @@
 /** Cilium's programs: the operator defines its kinds, the agent enforces them, `cilium-dbg` says what that knows. */
-import { compareText } from "../../shared/compare";
-import { compileExpression, ExpressionError } from "../../shared/expression";
-import { longHash } from "../../shared/hash";
 import { plain } from "../kit/answers";
 import {
   fitsRule,
@@ -18,6 +15,7 @@ import { define } from "../kit/custom-kinds";
 import type { Host, Task } from "../kit/kernel";
 import { hasAddress, keepRules } from "../kit/network-plugin";
 import { httpGuards, type Answer, type Asked, type Call } from "../kit/runtime";
+import { compareText, compileExpression, ExpressionError, longHash } from "../kit/shared";
 import { inColumns } from "../kit/shell";
 import { listedRules } from "./listing";
 import { CILIUM, identityOf } from "./policies";

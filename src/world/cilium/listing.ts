@@ -1,7 +1,6 @@
 /** A policy of Cilium as its agent lists it: labels have their source, and selectors their namespace. */
-import { compareText } from "../../shared/compare";
-import { at, isRecord, listIn, recordsIn, textIn } from "../../shared/record";
 import type { Custom } from "../kit/operands";
+import { at, compareText, isRecord, listIn, recordsIn, textIn } from "../kit/shared";
 import { isOfNamespaces, NAMESPACE } from "./policies";
 
 const sourced = (key: string): string => (key.includes(":") ? key : `any:${key}`);

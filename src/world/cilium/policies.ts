@@ -1,5 +1,4 @@
 /** What CiliumNetworkPolicies mean: all that is denied is, and of the rest what any policy allows. */
-import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
 import {
   objectKey,
   type Addresses,
@@ -11,6 +10,7 @@ import {
 import { definitionOf } from "../kit/custom-kinds";
 import { addressesOf, labelsOfNamespace, rangesOf, type Plugin, type World } from "../kit/network-plugin";
 import type { Custom } from "../kit/operands";
+import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
 
 export const NAMESPACE = "io.kubernetes.pod.namespace";

@@ -1,9 +1,7 @@
 /** cilium: installs the chart, as the real one does, and says how its pods fare. */
-import { goFlags } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, goFlags, readJson, recordsIn, textIn } from "../kit/shared";
 import { misused, quotedForShell, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Those of `install` go to Helm. */

@@ -1,5 +1,4 @@
 /** cluster-proportional-autoscaler: keeps as many replicas of the DNS, say, as the cluster's size asks for. */
-import { isRecord, listIn } from "../../shared/record";
 import { configMaps, deployments, milliValue, nodes as NODES, replicaSets, statefulSets } from "../kit/api";
 import { isNotFound, resourcePath, type RestClient } from "../kit/client";
 import { controllerImage } from "../kit/controller-image";
@@ -7,6 +6,7 @@ import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { numberAt } from "../kit/operands";
 import type { Call } from "../kit/runtime";
+import { isRecord, listIn } from "../kit/shared";
 
 export const PROPORTIONAL = "cluster-proportional-autoscaler";
 

@@ -1,7 +1,4 @@
 /** Consul: agents find each other, see who fails or leaves, and name a leader while most servers are there. */
-import { compareText } from "../../shared/compare";
-import { readJson } from "../../shared/read-json";
-import { isRecord, listIn } from "../../shared/record";
 import { json, later, plain } from "../kit/answers";
 import { formatTime, pods as PODS } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -9,6 +6,7 @@ import { flagOf } from "../kit/flags";
 import { SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { MIB, namesOf, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { compareText, isRecord, listIn, readJson } from "../kit/shared";
 import { fetchUrl, inColumns, resolve } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 

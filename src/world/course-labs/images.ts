@@ -1,5 +1,4 @@
 /** Pages that labs look at to see what their pod was given: settings, rights, a database. */
-import { compareText } from "../../shared/compare";
 import { html, later, plain } from "../kit/answers";
 import { pods as PODS, serviceAccounts as ACCOUNTS, type Status } from "../kit/api";
 import type { RestClient } from "../kit/client";
@@ -7,6 +6,7 @@ import { alpine, type Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { compareText } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { dotnet, page, serve, settingsIn } from "../kubernetes-in-a-month-of-lunches/applications";
 

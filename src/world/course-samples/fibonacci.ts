@@ -1,11 +1,11 @@
 /** Stephen Grider's Fibonacci calculator: a server notes indexes in PostgreSQL and redis, a worker hears of them. */
-import { textsIn } from "../../shared/record";
 import { nginxWith } from "../base/nginx/images";
 import { html, json, later, NO_HTTP } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
 import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { textsIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { askRedis } from "../redis/images";
 import { ask } from "../sql-databases/talk";

@@ -1,10 +1,10 @@
 /** Small servers of well-known courses: the text that each shows is what its chapter looks for. */
-import { jsonOrText } from "../../shared/read-json";
 import { bodyOf, html, JSON_TYPE, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { jsonOrText } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { mongoExpress } from "../mongodb/applications";
 

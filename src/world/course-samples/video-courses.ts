@@ -1,12 +1,11 @@
 /** The applications of well-known video courses: pages that rest on a database, or on each other. */
-import { own } from "../../shared/own";
-import { baseName } from "../../shared/path";
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, later, NO_HTTP, plain } from "../kit/answers";
 import { alpine, debian, ordinary, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { baseName, own } from "../kit/shared";
 import { dateText, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { profile } from "../mongodb/applications";

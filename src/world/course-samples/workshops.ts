@@ -1,10 +1,10 @@
 /** The sample applications of courses and workshops: what their exercises ask of them. */
-import { own } from "../../shared/own";
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { busybox, type Entry } from "../kit/entry";
 import { SECOND, type Process } from "../kit/kernel";
 import { MIB, takeMemory, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { own } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
 const podOf = ({ context }: Call): string => context.sandbox.name;

@@ -1,10 +1,10 @@
 /** The image `registry`: keeps the manifests that are pushed to it, and says which it has. It may want a login. */
-import { compareText } from "../../shared/compare";
 import { bodyOf, JSON_TYPE, plain } from "../kit/answers";
 import { isLetIn } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { compareText } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 /** A file for each image, called `REPOSITORY:TAG`. */

@@ -1,12 +1,10 @@
 /** Docker's voting app: a page puts votes into redis, a worker takes them to PostgreSQL, another page counts them. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { textIn } from "../../shared/record";
 import { bodyOf, html, later, newId } from "../kit/answers";
 import { runs, type Entry } from "../kit/entry";
 import { button } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import { escapedMarkup, readJson, textIn } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
 import type { Reply } from "../sql-databases/place";

@@ -1,7 +1,7 @@
 /** The engine's networks: who has which address, who reaches whom, and who is found by name. */
-import { isRecord, textIn } from "../../shared/record";
 import { Future, SECOND, type Exchange, type Host, type Process, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
+import { isRecord, textIn } from "../kit/shared";
 import { namesOfMachine, resolve, type Names } from "../kit/shell";
 import { kindNodesOf } from "./kind-nodes";
 import { knownOn, type Known, type Link } from "./known";

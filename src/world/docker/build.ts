@@ -1,7 +1,4 @@
 /** `docker build`: an image from a Dockerfile and a folder. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { parseImageReference } from "../../shared/image-reference";
-import { resolvePath } from "../../shared/path";
 import { loadImage } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import {
@@ -13,6 +10,7 @@ import {
   type Image,
   type ImageRecord,
 } from "../kit/runtime";
+import { parseImageReference, resolvePath, tryGoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import {
   argumentsIn,

@@ -1,7 +1,5 @@
 /** Compose files, as `docker compose` and kompose read them. */
-import { resolvePath } from "../../shared/path";
-import { at, isRecord, listIn, textIn } from "../../shared/record";
-import { quotedWords } from "../../shared/shell-word";
+import { at, isRecord, listIn, quotedWords, resolvePath, textIn } from "../kit/shared";
 import { programs, type ShellIo } from "../kit/shell";
 
 const FILES = ["compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml"];

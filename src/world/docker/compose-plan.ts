@@ -1,6 +1,5 @@
 /** What the services of a compose file mean, in the words of `docker run`. */
-import { baseName } from "../../shared/path";
-import { at, isRecord, listIn, textIn } from "../../shared/record";
+import { at, baseName, isRecord, listIn, textIn } from "../kit/shared";
 import { mountsOf, pairsOf, plain, portsOf, portTexts, wordsOf, type ComposeFile } from "./compose-file";
 
 export const PROJECT = "com.docker.compose.project";

@@ -1,12 +1,8 @@
 /** `docker compose`: the containers, networks and volumes of a project, made with the engine's other commands. */
-import { compareText } from "../../shared/compare";
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { longHash } from "../../shared/hash";
-import { own } from "../../shared/own";
-import { at, textIn } from "../../shared/record";
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Future, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
+import { at, compareText, longHash, own, textIn, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { isRunning } from "./bridges";
 import { build } from "./build";

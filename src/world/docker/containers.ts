@@ -1,11 +1,9 @@
 /** Containers on the workstation: listed, looked into, ended. */
-import { goFlags, tryGoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { writeTar, type TarEntry } from "../../shared/tar";
 import type { CriClient } from "../kit/containerd";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
 import { buildScopeOf, containerFiles, shimsOf, type ContainerStatus } from "../kit/runtime";
+import { goFlags, resolvePath, tryGoFlags, writeTar, type TarEntry } from "../kit/shared";
 import type { Folders, ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { configOf, portProblem, refreshPorts, removed, statusOf } from "./engine";

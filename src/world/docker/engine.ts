@@ -1,9 +1,8 @@
 /** The engine behind docker and podman: a container runtime on the workstation, and what it was told of containers. */
-import { longHash } from "../../shared/hash";
-import { isRecord } from "../../shared/record";
 import { containerdProgram, CriClient } from "../kit/containerd";
 import { MS, SECOND, type Host, type Task } from "../kit/kernel";
 import { shimsOf, type ContainerConfig, type ContainerStatus } from "../kit/runtime";
+import { isRecord, longHash } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { dnsFor } from "./bridges";
 import { keepKnown, knownOn, type Known, type Port } from "./known";

@@ -1,5 +1,5 @@
 /** `--filter status=exited`: what is shown. */
-import { fits, wildcards } from "../../shared/wildcards";
+import { fits, wildcards } from "../kit/shared";
 
 /** What a filter asks of a thing, by the filter's name. */
 type Tests<T> = Readonly<Record<string, (thing: T, wanted: string) => boolean>>;

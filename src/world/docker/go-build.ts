@@ -1,6 +1,5 @@
 /** What `go build` and `go install` leave in an image, where a program is one file. */
-import { compiledFrom } from "../../shared/compiled";
-import { baseName, resolvePath } from "../../shared/path";
+import { baseName, compiledFrom, resolvePath } from "../kit/shared";
 import type { Stage } from "./stage";
 
 export function goBuild(stage: Stage, [verb, ...args]: readonly string[]): void {

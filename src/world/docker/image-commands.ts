@@ -1,10 +1,4 @@
 /** Images of the workstation: listed, named, saved, pulled, and pushed to where clusters pull them from. */
-import { goFlags } from "../../shared/go-flags";
-import { longHash } from "../../shared/hash";
-import { parseImageReference } from "../../shared/image-reference";
-import { resolvePath } from "../../shared/path";
-import { writeTar } from "../../shared/tar";
-import { fits, wildcards } from "../../shared/wildcards";
 import {
   imagesIn,
   imagesOn,
@@ -23,6 +17,15 @@ import {
   type Image,
   type ImageRecord,
 } from "../kit/runtime";
+import {
+  fits,
+  goFlags,
+  longHash,
+  parseImageReference,
+  resolvePath,
+  wildcards,
+  writeTar,
+} from "../kit/shared";
 import { credentials, type ShellIo } from "../kit/shell";
 import { statusOf } from "./engine";
 import { filterOf } from "./filters";

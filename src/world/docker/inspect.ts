@@ -1,9 +1,9 @@
 /** `docker inspect`: what is known of containers and images, as JSON or by a template of Go's. */
-import { goFlags } from "../../shared/go-flags";
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError, type Fn } from "../kit/kubectl";
 import { imageOf } from "../kit/runtime";
+import { goFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { stateOf } from "./containers";
 import { configOf, statusOf, volumeAt } from "./engine";

@@ -1,9 +1,6 @@
 /** kind's nodes are containers to docker. Here their names stand for machines, and ssh does what docker is asked. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { longHash } from "../../shared/hash";
-import { baseName, resolvePath } from "../../shared/path";
-import { isRecord } from "../../shared/record";
 import type { Host, Task } from "../kit/kernel";
+import { baseName, isRecord, longHash, resolvePath, tryGoFlags } from "../kit/shared";
 import { quotedForShell, type ShellIo } from "../kit/shell";
 
 const KEPT = "docker/kind";

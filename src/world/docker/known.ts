@@ -1,7 +1,7 @@
 /** What the engine keeps of its containers. */
-import { isRecord } from "../../shared/record";
 import type { Host } from "../kit/kernel";
 import type { ContainerConfig } from "../kit/runtime";
+import { isRecord } from "../kit/shared";
 
 const CONTAINERS = "docker/containers";
 

@@ -1,7 +1,7 @@
 /** A registry that runs on the workstation itself: images are sent there, and fetched from there, over HTTP. */
-import { readJson } from "../../shared/read-json";
 import { SECOND, type Task } from "../kit/kernel";
 import type { ImageRecord } from "../kit/runtime";
+import { readJson } from "../kit/shared";
 import { fetchUrl, type ShellIo } from "../kit/shell";
 import { loginAt } from "./logins";
 

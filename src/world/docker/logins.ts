@@ -1,6 +1,5 @@
 /** What `docker login` keeps. */
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, textIn } from "../../shared/record";
+import { at, isRecord, readJson, textIn } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 
 /** Where each of the two keeps its logins. */

@@ -1,10 +1,7 @@
 /** `docker network`: bridges of one's own, and who is connected to them. */
-import { compareText } from "../../shared/compare";
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { longHash } from "../../shared/hash";
-import { ipNumber, ipText } from "../../shared/ipv4";
 import type { Host } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
+import { compareText, ipNumber, ipText, longHash, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import {
   addressIn,

@@ -1,8 +1,7 @@
 /** `docker system prune`, and that of each kind: what nobody uses goes. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { own } from "../../shared/own";
 import { imagesOn, type CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
+import { own, tryGoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { bridgesOn } from "./bridges";
 import { removed, statusOf } from "./engine";

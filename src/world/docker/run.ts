@@ -1,11 +1,9 @@
 /** `docker run`: a container from an image, as its flags say. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { err, ok, type Result } from "../../shared/result";
 import type { CriClient } from "../kit/containerd";
 import type { Host, Task } from "../kit/kernel";
 import { conversed } from "../kit/kubectl";
 import { argvOf, buildScopeOf, imageOf, type ContainerConfig } from "../kit/runtime";
+import { err, ok, resolvePath, tryGoFlags, type GoFlags, type Result } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { isBuiltIn, linkTo } from "./bridges";
 import { pairsOf } from "./compose-file";

@@ -1,6 +1,6 @@
 /** Where `COPY` takes files from. */
-import { resolvePath } from "../../shared/path";
 import { fileTree, imageRoot, TreeFiles, type FileTree } from "../kit/runtime";
+import { resolvePath } from "../kit/shared";
 import type { Folders } from "../kit/shell";
 import { covers } from "./filters";
 import type { Stage } from "./stage";

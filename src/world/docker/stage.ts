@@ -1,8 +1,7 @@
 /** An image while it is built. */
-import { longHash } from "../../shared/hash";
-import { parseImageReference } from "../../shared/image-reference";
 import type { Kernel } from "../kit/kernel";
 import { imageOf, keepBuilt, standInRecord, textsOf, type Image, type ImageRecord } from "../kit/runtime";
+import { longHash, parseImageReference } from "../kit/shared";
 import { filesIn, programsIn, withLinkedSite } from "./packages";
 
 /** An image of which nobody knows more than that it is there: what it runs stands in for all unknown programs. */

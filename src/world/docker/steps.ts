@@ -1,9 +1,8 @@
 /** `RUN` and `COPY` of a Dockerfile: what becomes of an image's files. */
-import { resolvePath } from "../../shared/path";
-import { fits, wildcards } from "../../shared/wildcards";
 import { loadImage, type CriClient } from "../kit/containerd";
 import { MS, type Task } from "../kit/kernel";
 import { shimsOf } from "../kit/runtime";
+import { fits, resolvePath, wildcards } from "../kit/shared";
 import { below, commandsOf, parseScript, type Folders, type ShellIo, type Word } from "../kit/shell";
 import { PLAIN, removed, started, statusOf } from "./engine";
 import { goBuild } from "./go-build";

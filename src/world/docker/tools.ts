@@ -1,8 +1,7 @@
 /** docker and podman on the workstation: images are built there, run there, and pushed to where clusters find them. */
-import { FlagError } from "../../shared/go-flags";
-import { own } from "../../shared/own";
 import type { CriClient } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
+import { FlagError, own } from "../kit/shared";
 import type { ShellIo, Tool } from "../kit/shell";
 import { build } from "./build";
 import { compose } from "./compose";

@@ -1,6 +1,5 @@
 /** `docker volume`: folders with names, which outlive containers. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { longHash } from "../../shared/hash";
+import { longHash, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { configOf, pathOfVolume, VOLUMES } from "./engine";
 import { printFound } from "./inspect";

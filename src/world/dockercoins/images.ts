@@ -1,6 +1,4 @@
 /** DockerCoins, of container.training: workers ask `rng` for bytes and `hasher` for their hash, and count in redis. */
-import { sha256 } from "../../shared/digests";
-import { jsonOrText } from "../../shared/read-json";
 import { bodyOf, html, JSON_TYPE, newId, plain } from "../kit/answers";
 import { utf8 } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
@@ -8,6 +6,7 @@ import { sheet } from "../kit/forms";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { FLASK } from "../kit/log-formats";
 import { MIB, namesOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { jsonOrText, sha256 } from "../kit/shared";
 import { CONNECT_TIMEOUT, fetchUrl, unixTime } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";

@@ -1,12 +1,11 @@
 /** The example driver for devices: says that its node has GPUs, and gives containers variables in their place. */
-import { longHash } from "../../shared/hash";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { controllerRef, klogLine, nodes, resourceSlices, type Severity } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { DRIVER_PORT, registrationOf, type Call, type DeviceAnswer } from "../kit/runtime";
+import { at, longHash, recordsIn, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 const DRIVER = "gpu.example.com";

@@ -1,10 +1,9 @@
 /** Elasticsearch without TLS and logins. For the other a stand-in runs. */
-import { compareText } from "../../shared/compare";
-import { jsonOrText } from "../../shared/read-json";
 import { json, JSON_TYPE, later } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { MIB, namesOf, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { compareText, jsonOrText } from "../kit/shared";
 import { resolve } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 import { columns, Indices, refusal } from "./indices";

@@ -1,10 +1,7 @@
 /** What Elasticsearch does with documents: it takes them, counts them, and finds them by their words. */
-import { compareText } from "../../shared/compare";
-import { jsonOrText, textOrJson } from "../../shared/read-json";
-import { at, isRecord, textIn } from "../../shared/record";
-import { fits, wildcards } from "../../shared/wildcards";
 import { bodyOf, json, plain } from "../kit/answers";
 import type { Answer, Asked } from "../kit/runtime";
+import { at, compareText, fits, isRecord, jsonOrText, textIn, textOrJson, wildcards } from "../kit/shared";
 import { FileError, inColumns, type Files } from "../kit/shell";
 
 const DATA = "/usr/share/elasticsearch/data";

@@ -1,11 +1,9 @@
 /** Kibana as one plain page: the indices of its Elasticsearch, and their newest documents. */
-import { escapedMarkup } from "../../shared/markup";
-import { jsonOrText } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { html, json, later, plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { MIB, namesOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { at, escapedMarkup, isRecord, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 

@@ -1,10 +1,10 @@
 /** Filebeat and Fluentd: they follow files, and send each new line to Elasticsearch. */
-import { at, isRecord, recordsIn, textsIn } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { debian, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND, type Task } from "../kit/kernel";
 import { MIB, namesOf, versionOf, type Call, type Executable } from "../kit/runtime";
+import { at, isRecord, recordsIn, textsIn } from "../kit/shared";
 import { fetchUrl, FileError, parseUrl, programs, type Files } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 

@@ -1,5 +1,4 @@
 /** The program behind a GatewayClass: makes a proxy for each Gateway of its classes, and tells it what to do. */
-import { compareText } from "../../shared/compare";
 import { plain } from "../kit/answers";
 import {
   endpointSlices,
@@ -22,6 +21,7 @@ import { flagOf } from "../kit/flags";
 import { MS, SECOND, Signal, type Exchange, type Process, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, type Executable } from "../kit/runtime";
+import { compareText } from "../kit/shared";
 import { asHttpRoute } from "./grpc";
 import { provide, remove, XDS_PORT } from "./infrastructure";
 import type { Maker } from "./makers";

@@ -1,9 +1,8 @@
 /** Calls of gRPC are requests for `/service/method`: a GRPCRoute is an HTTPRoute in other words. */
-import { readJson } from "../../shared/read-json";
-import { at, textIn } from "../../shared/record";
 import type { GrpcMatch, GrpcRoute, HttpRoute, RouteMatch } from "../kit/api";
 import { ordinary } from "../kit/entry";
 import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";
+import { at, readJson, textIn } from "../kit/shared";
 
 function pathOf({ type, service, method }: NonNullable<GrpcMatch["method"]> = {}): NonNullable<
   RouteMatch["path"]

@@ -1,5 +1,4 @@
 /** The proxy that each Gateway gets: a Deployment, and a Service with the ports of its listeners. */
-import type { Result } from "../../shared/result";
 import {
   deployments,
   serviceAccounts,
@@ -11,6 +10,7 @@ import {
 } from "../kit/api";
 import { isAlreadyExists, isNotFound, type RestClient } from "../kit/client";
 import type { Task } from "../kit/kernel";
+import type { Result } from "../kit/shared";
 import type { Maker } from "./makers";
 
 /** Where the proxies ask for what they are to do. */

@@ -1,6 +1,4 @@
 /** Envoy on its own, with a configuration in a file: passes what comes to a listener on to a cluster. */
-import { own } from "../../shared/own";
-import { at, isRecord, listIn, recordsIn, textIn } from "../../shared/record";
 import { plain } from "../kit/answers";
 import { formatTime, readYaml } from "../kit/api";
 import { certificateFrom, selfSigned } from "../kit/certificates";
@@ -8,6 +6,7 @@ import { debian, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MS, type Process } from "../kit/kernel";
 import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { at, isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 
 /** The first member of this name, wherever below it lies. */
 function find(value: unknown, name: string): unknown {

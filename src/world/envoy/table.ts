@@ -1,10 +1,8 @@
 /** What a proxy is told of the routes of its Gateway, and what it does with a request by that. */
-import { compareCodePoints } from "../../shared/compare";
-import { compileExpression, ExpressionError } from "../../shared/expression";
-import { own } from "../../shared/own";
 import type { Luck } from "../ingress-nginx/choice";
 import type { Filter, RouteMatch } from "../kit/api";
 import type { Asked } from "../kit/runtime";
+import { compareCodePoints, compileExpression, ExpressionError, own } from "../kit/shared";
 import { bestHost } from "./hosts";
 
 /** Where a part of the requests goes. */

@@ -1,13 +1,11 @@
 /** The sample applications of courses for the exams: CKAD-exercises, Benjamin Muschko, KodeKloud. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { at as within, isRecord, recordsIn, textIn } from "../../shared/record";
 import { bodyOf, html, json, JSON_TYPE, later, plain } from "../kit/answers";
 import { formatTime, queryOf } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MINUTE, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
 import { MIB, namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { at as within, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { dialled, fetchUrl, FileError, resolve, type HttpFailure } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { METHOD } from "../sql-databases/server";

@@ -1,8 +1,4 @@
 /** Small webhooks that courses use to show admission: one that keeps pods from root, and one that looks at images. */
-import { parseImageReference } from "../../shared/image-reference";
-import { firstPart } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { answerTo, reviewIn, type Change, type Judgement, type Review } from "../kit/admission-review";
 import { bodyOf, json, plain } from "../kit/answers";
 import type { ServerCertificate } from "../kit/api";
@@ -12,6 +8,7 @@ import { flagOf } from "../kit/flags";
 import { MS, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
 import { behave, MIB, type Answer, type Asked, type Call, type Executable, type Voice } from "../kit/runtime";
+import { at, firstPart, parseImageReference, readJson, recordsIn, textIn } from "../kit/shared";
 
 function serve(
   call: Call,

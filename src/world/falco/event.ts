@@ -1,6 +1,6 @@
 /** What a syscall in a container is called in Falco's fields. */
-import { baseName } from "../../shared/path";
 import type { Syscall } from "../kit/runtime";
+import { baseName } from "../kit/shared";
 import { dateText, unixTime } from "../kit/shell";
 
 export interface Seen {

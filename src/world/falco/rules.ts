@@ -1,6 +1,5 @@
 /** Rules as Falco reads them from its files: those of a name that came before are replaced. */
-import { isRecord, recordsIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
+import { err, isRecord, ok, recordsIn, type Result } from "../kit/shared";
 import { programs, type Files } from "../kit/shell";
 import { ConditionError, readCondition, type Condition } from "./condition";
 import { isField } from "./event";

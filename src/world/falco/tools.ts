@@ -1,6 +1,4 @@
 /** Falco: says what programs in containers do that they should not. A service of each machine, and a program. */
-import { resolvePath } from "../../shared/path";
-import { isRecord } from "../../shared/record";
 import { CriClient } from "../kit/containerd";
 import {
   Future,
@@ -13,6 +11,7 @@ import {
   type Task,
 } from "../kit/kernel";
 import { watchSyscalls, type Syscall } from "../kit/runtime";
+import { isRecord, resolvePath } from "../kit/shared";
 import { diskFiles, misused, options, programs, type Files, type ShellIo, type Tool } from "../kit/shell";
 import { FIELD_NAMES, fieldOf, told, type Seen } from "./event";
 import { FALCO } from "./files";

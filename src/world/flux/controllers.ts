@@ -1,8 +1,4 @@
 /** Flux's controllers of sources, of kustomizations and of releases. Each fetches for itself what a source names. */
-import { bytesOfText } from "../../shared/bytes-text";
-import { sha256 } from "../../shared/digests";
-import { longHash } from "../../shared/hash";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { resources, type ApiObject, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { definitionOf } from "../kit/custom-kinds";
@@ -11,6 +7,7 @@ import { MINUTE, type Micros, type Task } from "../kit/kernel";
 import { textAt, type Custom } from "../kit/operands";
 import { fetched, KUSTOMIZATIONS, objectsIn, printed } from "../kit/repository";
 import { namesOf, type Call } from "../kit/runtime";
+import { at, bytesOfText, longHash, recordsIn, sha256, textIn } from "../kit/shared";
 import { download } from "../kit/shell";
 import { durationAt, failure, startReconciler, type Outcome } from "./reconcile";
 

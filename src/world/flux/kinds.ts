@@ -1,6 +1,6 @@
 /** The kinds that `flux` knows: what it calls them, and what its flags make of them. */
-import type { GoFlags } from "../../shared/go-flags";
 import { formatGoDuration, parseGoDuration } from "../kit/api";
+import type { GoFlags } from "../kit/shared";
 
 export interface Kind {
   /** As it is typed. */

@@ -1,5 +1,4 @@
 /** What Flux's controllers share: each object is looked at when it changes, when somebody asks, and at its interval. */
-import { at } from "../../shared/record";
 import { formatTime, parseGoDuration, type ResourceDefinition } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { MINUTE, SECOND, type Micros, type Task } from "../kit/kernel";
@@ -7,6 +6,7 @@ import { patchObject, patchStatus } from "../kit/objects";
 import { textAt, type Custom } from "../kit/operands";
 import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
+import { at } from "../kit/shared";
 
 const ASKED = "reconcile.fluxcd.io/requestedAt";
 const FINALIZER = "finalizers.fluxcd.io";

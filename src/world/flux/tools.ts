@@ -1,10 +1,8 @@
 /** flux: installs its controllers, writes their objects, and says how these fare. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { MINUTE, SECOND, type Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, readJson, recordsIn, textIn, tryGoFlags, type GoFlags } from "../kit/shared";
 import { inColumns, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 import { KINDS, type Kind } from "./kinds";
 

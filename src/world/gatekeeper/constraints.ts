@@ -1,6 +1,4 @@
 /** What Gatekeeper's templates and constraints say of an object. */
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
-import { fits, wildcards } from "../../shared/wildcards";
 import type { Review } from "../kit/admission-review";
 import {
   compileLabelSelector,
@@ -12,6 +10,7 @@ import {
   type LabelSelector,
 } from "../kit/api";
 import type { Custom } from "../kit/operands";
+import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
 import { Policy, RegoError } from "../open-policy-agent/rego/evaluate";
 import { readModule } from "../open-policy-agent/rego/reader";
 import { RegoSyntaxError, type Module } from "../open-policy-agent/rego/syntax";

@@ -1,6 +1,4 @@
 /** Gatekeeper: makes kinds of its templates, changes and refuses what is written, and tells what is there already. */
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
-import { fits, wildcards } from "../../shared/wildcards";
 import type { Judgement, Review } from "../kit/admission-review";
 import {
   customResourceDefinitions,
@@ -22,6 +20,7 @@ import type { Custom } from "../kit/operands";
 import { definedAs, isAmong, reviewOf, type PolicyEngine } from "../kit/policy-engine";
 import { reconcile } from "../kit/reconcile";
 import type { Call } from "../kit/runtime";
+import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
 import { isAbout, readTemplate, violationsOf, type Template } from "./constraints";
 import { mutated } from "./mutators";
 

@@ -1,10 +1,9 @@
 /** What Gatekeeper's Assign, AssignMetadata and ModifySet do to an object. */
-import { own } from "../../shared/own";
-import { at, isRecord, listIn, recordsIn, textIn } from "../../shared/record";
 import type { Review } from "../kit/admission-review";
 import { deepEqual } from "../kit/api";
 import type { Custom } from "../kit/operands";
 import { isAmong } from "../kit/policy-engine";
+import { at, isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 
 /** A field, or those members of a list that have a key: `containers[name: *]` is one of each. */
 type Step = { readonly field: string } | { readonly key: string; readonly value: string };

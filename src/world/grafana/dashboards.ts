@@ -1,11 +1,8 @@
 /** Grafana's dashboards, posted or in the folders of its providers. A panel is a table of its present values. */
-import { longHash } from "../../shared/hash";
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import { bodyOf, json } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { at, escapedMarkup, isRecord, longHash, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { documentOf, wordAt } from "../prometheus/config";
 import { tag } from "../prometheus/serving";

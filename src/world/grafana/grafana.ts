@@ -1,9 +1,4 @@
 /** Grafana: its administrator, its data sources, and queries to those of Prometheus. */
-import { sha256 } from "../../shared/digests";
-import { escapedMarkup } from "../../shared/markup";
-import { own } from "../../shared/own";
-import { jsonOrText } from "../../shared/read-json";
-import { at, recordsIn } from "../../shared/record";
 import { json, JSON_TYPE, later, newId, plain } from "../kit/answers";
 import { decodeBase64, utf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
@@ -17,6 +12,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { at, escapedMarkup, jsonOrText, own, recordsIn, sha256 } from "../kit/shared";
 import { fetchUrl, FileError, parseUrl } from "../kit/shell";
 import { documentOf, labelsIn, wordAt } from "../prometheus/config";
 import { fieldsOf, form, input, page, portOf, redirect, serve, table, tag } from "../prometheus/serving";

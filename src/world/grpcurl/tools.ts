@@ -1,7 +1,6 @@
 /** grpcurl. A call of gRPC is a request of HTTP here, `POST /service/method`, with JSON in both directions. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
 import { SECOND, type Task } from "../kit/kernel";
+import { readJson, tryGoFlags } from "../kit/shared";
 import { fetchUrl, misused, parseUrl, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "plaintext insecure authority= d= H,rpc-header=";

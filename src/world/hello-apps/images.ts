@@ -1,6 +1,4 @@
 /** Small web programs that tutorials begin with: each says hello in its own way. */
-import { own } from "../../shared/own";
-import { isRecord } from "../../shared/record";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { ordinary, type Entry } from "../kit/entry";
@@ -8,6 +6,7 @@ import { flagOf } from "../kit/flags";
 import { MS } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
 import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { isRecord, own } from "../kit/shared";
 import { hello, type Hello } from "../kit/web-app";
 
 const nameOf = ({ context }: Call): string => context.sandbox.name;

@@ -1,5 +1,4 @@
 /** A release's life: installed, upgraded, rolled back, uninstalled. */
-import { isRecord, recordsIn } from "../../shared/record";
 import { formatMicroTime, KUBERNETES_VERSION, minorOf, resources, withoutFloats } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import {
@@ -11,6 +10,7 @@ import {
   waitForObject,
   type Context,
 } from "../kit/kubectl";
+import { isRecord, recordsIn } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { DEBUG, manifestText, readManifests, sortManifests, type Hook, type Manifest } from "./manifests";
 import { applyAll, checkOwners, holds, infosOf, removeAll, runHooks, waitForAll } from "./objects";

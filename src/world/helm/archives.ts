@@ -1,7 +1,6 @@
 /** Packed charts: `helm package shop` makes `shop-0.1.0.tgz`, and such a file can be installed. */
-import { longHash } from "../../shared/hash";
-import { readTar, writeTar } from "../../shared/tar";
 import { fail, resolvePath } from "../kit/kubectl";
+import { longHash, readTar, writeTar } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { glob, textOf } from "./functions/text";
 import { readValues } from "./values";

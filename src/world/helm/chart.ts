@@ -1,7 +1,7 @@
 /** Charts as they lie on a disk: folders of templates, with their values and the charts that they bring along. */
-import { isRecord } from "../../shared/record";
 import { readYaml } from "../kit/api";
 import { bare, fail, resolvePath } from "../kit/kubectl";
+import { isRecord } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { filesOf, unpacked } from "./archives";
 import { textOf } from "./functions/text";

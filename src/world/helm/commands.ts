@@ -1,8 +1,7 @@
 /** Commands of Helm that ask or write a disk: charts, and what is known of releases. */
-import { compareText } from "../../shared/compare";
-import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import type { Task } from "../kit/kernel";
 import { fail, Failure, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
+import { compareText, compileExpression, ExpressionError, type Expression } from "../kit/shared";
 import { ANY_CLUSTER, debugOf, missingIn, renderFor, renderRelease } from "./actions";
 import { chartFolder, loadChart } from "./chart";
 import { fetchDependencies } from "./dependencies";

@@ -1,7 +1,7 @@
 /** `helm dependency` and `package`: the charts that `Chart.yaml` names come into `charts/`, and all into an archive. */
-import { recordsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
+import { recordsIn } from "../kit/shared";
 import { pack } from "./archives";
 import { chartFolder, loadChart, nameOf } from "./chart";
 import { textOf } from "./functions/text";

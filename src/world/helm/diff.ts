@@ -1,7 +1,7 @@
 /** The plugin `diff`: what an upgrade or a rollback would change, object by object. */
 import { diffLines } from "diff";
-import { compareText } from "../../shared/compare";
 import { fail, type Command, type Context, type Flag } from "../kit/kubectl";
+import { compareText } from "../kit/shared";
 import { renderFor } from "./actions";
 import { valuesAfter } from "./changes";
 import { loadChart } from "./chart";

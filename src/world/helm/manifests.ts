@@ -1,7 +1,7 @@
 /** What a chart became: objects in the order in which Helm makes them, and hooks, which have times of their own. */
-import { isRecord } from "../../shared/record";
 import { readYaml } from "../kit/api";
 import { fail, type AnyObject } from "../kit/kubectl";
+import { isRecord } from "../kit/shared";
 
 export interface Manifest {
   /** The template that it comes from. */

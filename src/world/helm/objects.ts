@@ -1,5 +1,4 @@
 /** What Helm does to the objects of a release: makes, changes and removes them, runs hooks, and waits. */
-import { isRecord } from "../../shared/record";
 import type { Micros, Task } from "../kit/kernel";
 import {
   fail,
@@ -13,6 +12,7 @@ import {
   type Info,
   type Rolling,
 } from "../kit/kubectl";
+import { isRecord } from "../kit/shared";
 import type { Hook, Manifest } from "./manifests";
 
 const APPLY = "application/apply-patch+yaml";

@@ -1,7 +1,7 @@
 /** Plugins: folders with a `plugin.yaml`, each of which gives Helm one more command. */
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, type Command } from "../kit/kubectl";
+import { at, recordsIn, textIn, textsIn } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { filesOf } from "./archives";
 import { count } from "./commands";

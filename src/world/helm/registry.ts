@@ -1,11 +1,7 @@
 /** Charts in a registry that runs on the workstation: each is kept there as the manifest of its version. */
-import { bytesOfText } from "../../shared/bytes-text";
-import { sha256 } from "../../shared/digests";
-import { baseName } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { at, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { fail, outputOf, resolvePath, type Command, type Flag } from "../kit/kubectl";
+import { at, baseName, bytesOfText, readJson, sha256, textsIn } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { unpacked } from "./archives";
 import { PLAIN_HTTP } from "./flags";

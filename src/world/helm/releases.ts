@@ -1,12 +1,8 @@
 /** Releases as Helm keeps them: one Secret a revision, which any Helm reads. */
-import { bytesOfText } from "../../shared/bytes-text";
-import { gunzip } from "../../shared/gunzip";
-import { gzip } from "../../shared/gzip";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { decodeBase64, decodeBytes, encodeBase64, encodeBytes, EPOCH_SECONDS, fromUtf8 } from "../kit/api";
 import { SECOND, type Task } from "../kit/kernel";
 import { fail, Failure, itemsOf, type AnyObject, type Context } from "../kit/kubectl";
+import { bytesOfText, gunzip, gzip, isRecord, readJson } from "../kit/shared";
 import type { Chart } from "./chart";
 import { textOf } from "./functions/text";
 import type { Hook } from "./manifests";

@@ -1,5 +1,4 @@
 /** Makes manifests of a chart: Go templates with the functions and values that Helm gives them. */
-import { own } from "../../shared/own";
 import { encodeBase64, isGoMap, withFloats } from "../kit/api";
 import type { Process } from "../kit/kernel";
 import {
@@ -12,6 +11,7 @@ import {
   type Fn,
   type Template,
 } from "../kit/kubectl";
+import { own } from "../kit/shared";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { DATA_FUNCTIONS } from "./functions/data";
 import { FORMAT_FUNCTIONS } from "./functions/formats";

@@ -1,8 +1,7 @@
 /** Chart repositories that a disk knows, and the charts that come from there. */
-import { baseName } from "../../shared/path";
-import { isRecord, recordsIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, toYaml, type Context } from "../kit/kubectl";
+import { baseName, isRecord, recordsIn, textsIn } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { textOf } from "./functions/text";
 import { inRange } from "./functions/versions";

@@ -1,7 +1,6 @@
 /** `helm repo`, `helm search` and `helm pull`. */
-import { baseName } from "../../shared/path";
-import { isRecord, recordsIn } from "../../shared/record";
 import { fail, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
+import { baseName, isRecord, recordsIn } from "../kit/shared";
 import { filesOf, pack, unpacked } from "./archives";
 import { OUTPUT_FLAG, SOURCE_FLAGS } from "./flags";
 import { textOf } from "./functions/text";

@@ -1,9 +1,7 @@
 /** Holds values to the `values.schema.json` of their charts. */
-import { own } from "../../shared/own";
-import { readJson } from "../../shared/read-json";
-import { isRecord, recordsIn, textsIn } from "../../shared/record";
 import { deepEqual, withoutFloats } from "../kit/api";
 import { fail } from "../kit/kubectl";
+import { isRecord, own, readJson, recordsIn, textsIn } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { expression } from "./functions/text";
 import type { Values } from "./values";

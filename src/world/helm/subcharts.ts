@@ -1,8 +1,7 @@
 /** Which of the charts within a chart take part, under which names, and with which values. */
-import { own } from "../../shared/own";
-import { recordsIn, textsIn } from "../../shared/record";
 import { isGoMap } from "../kit/api";
 import { fail } from "../kit/kubectl";
+import { own, recordsIn, textsIn } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { textOf } from "./functions/text";
 import { coalesce, overlay, type Values } from "./values";

@@ -1,5 +1,4 @@
 /** Helm as a program of the workstation: from its arguments to its exit code. */
-import { own } from "../../shared/own";
 import type { Task } from "../kit/kernel";
 import {
   commandPath,
@@ -12,6 +11,7 @@ import {
   type Command,
 } from "../kit/kubectl";
 import type { Release } from "../kit/releases";
+import { own } from "../kit/shared";
 import type { Tool } from "../kit/shell";
 import { install, rollback, test, uninstall, upgrade } from "./changes";
 import { create, get, history, lint, list, show, status, template } from "./commands";

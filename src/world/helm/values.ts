@@ -1,8 +1,8 @@
 /** Values of charts: what `--set` and files say, over what the chart says. */
-import { readJson } from "../../shared/read-json";
 import { isGoMap, readYaml } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, type Context } from "../kit/kubectl";
+import { readJson } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 
 export type Values = Record<string, unknown>;

@@ -1,6 +1,6 @@
 /** What nginx does with a request: which server, which place, whose backend, under which path. */
-import { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
 import type { Asked } from "../kit/runtime";
+import { compileExpression, ExpressionError, type Expression } from "../kit/shared";
 import type { Rules } from "./annotations";
 import { ANY_HOST, type Backend, type Canary, type Location, type Server } from "./servers";
 

@@ -1,5 +1,4 @@
 /** The program `nginx-ingress-controller`: from what the API says to what nginx does with requests. */
-import { firstPart } from "../../shared/path";
 import {
   configMaps,
   decodeBase64,
@@ -29,6 +28,7 @@ import {
 } from "../kit/client";
 import { backendsFrom, backendsOfOld, endpointsOf, type Backends } from "../kit/endpoints";
 import { MS, Signal, type Process, type Task } from "../kit/kernel";
+import { firstPart } from "../kit/shared";
 import { ANY_HOST, serversOf, type Backend, type Server } from "./servers";
 
 /** `--sync-rate-limit` 0.3: no more than one change of the configuration in this time. */

@@ -1,8 +1,8 @@
 /** Whom nginx turns away before it passes a request on. */
-import { at } from "../../shared/record";
 import { addressBits, isLetIn, isWithin, parseCidr } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
 import type { Asked } from "../kit/runtime";
+import { at } from "../kit/shared";
 import type { Location } from "./servers";
 
 /** More addresses are not remembered. */

@@ -1,8 +1,8 @@
 /** What a controller's proxy does with requests. */
-import { longHash } from "../../shared/hash";
 import type { ServerCertificate } from "../kit/api";
 import { SECOND } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { longHash } from "../kit/shared";
 import { choose, serverFor, type Choice } from "./choice";
 import { upstreamName, type Configuration, type Controller } from "./controller";
 import { Door } from "./listener";

@@ -1,5 +1,4 @@
 /** The main program of the image: a controller, and the nginx that it configures. */
-import { afterFirst } from "../../shared/path";
 import { errorPage } from "../base/nginx/routes";
 import { plain } from "../kit/answers";
 import { klog, klogS } from "../kit/api";
@@ -19,6 +18,7 @@ import {
   type Executable,
   type Voice,
 } from "../kit/runtime";
+import { afterFirst } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { Controller, upstreamName } from "./controller";
 import { IngressProxy } from "./pass";

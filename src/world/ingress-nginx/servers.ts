@@ -1,6 +1,6 @@
 /** From Ingresses to what nginx is configured with: servers by host, and their places, as it looks through them. */
-import { compareCodePoints } from "../../shared/compare";
 import { objectKey, type Ingress, type IngressBackend } from "../kit/api";
+import { compareCodePoints } from "../kit/shared";
 import { isPattern, rulesOf, type Rules } from "./annotations";
 
 /** A port of a Service, which requests go to. */

@@ -1,5 +1,4 @@
 /** One of the controller's pods leads, and writes into each Ingress at which address it can be reached. */
-import { compareText } from "../../shared/compare";
 import {
   copyWith,
   deepEqual,
@@ -13,6 +12,7 @@ import {
 } from "../kit/api";
 import { LeaderElector, type RestClient } from "../kit/client";
 import { SECOND, type Task } from "../kit/kernel";
+import { compareText } from "../kit/shared";
 
 /** `--status-update-interval`. */
 const INTERVAL = 60 * SECOND;

@@ -1,11 +1,10 @@
 /** ip-masq-agent: reads its file again and again, and tells its machine from whom pods are not to be hidden. */
-import { at, isRecord, listIn, textIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { addressBits, isWithin, klogLine, parseCidr, parseGoDuration } from "../kit/api";
 import { ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { MINUTE, SECOND, type Host, type Micros, type Task } from "../kit/kernel";
 import { behave, isCapable, MIB, versionOf, type Call } from "../kit/runtime";
+import { at, err, isRecord, listIn, ok, textIn, type Result } from "../kit/shared";
 import { programs } from "../kit/shell";
 
 const FILE = "/etc/config/ip-masq-agent";

@@ -1,6 +1,6 @@
 /** Whom a proxy lets in: PeerAuthentications and AuthorizationPolicies. */
-import { own } from "../../shared/own";
 import { addressBits, isWithin, parseCidr, type ApiRequest } from "../kit/api";
+import { own } from "../kit/shared";
 import type { Config, Spec } from "./kinds";
 
 /** What is said there holds in all namespaces. */

@@ -1,8 +1,6 @@
 /** `istioctl analyze`: namespaces and pods without proxies, and what VirtualServices name that is not there. */
-import type { GoFlags } from "../../shared/go-flags";
-import { jsonOrText } from "../../shared/read-json";
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
+import { at, jsonOrText, recordsIn, textIn, textsIn, type GoFlags } from "../kit/shared";
 import { misused, type ShellIo } from "../kit/shell";
 
 type Item = Readonly<Record<string, unknown>>;

@@ -1,12 +1,10 @@
 /** Istio's bookshop: its page asks for details and reviews, and two versions of the reviews ask for ratings. */
-import { escapedMarkup } from "../../shared/markup";
-import { jsonOrText } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { bodyOf, html, json, later, plain } from "../kit/answers";
 import { decodeBase64, encodeBase64, queryOf } from "../kit/api";
 import type { Entry } from "../kit/entry";
 import { MS, SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { at, escapedMarkup, jsonOrText, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
 

@@ -1,6 +1,4 @@
 /** istiod: watches the API, tells each proxy what to do, and makes the proxies of Gateways. */
-import { compareText } from "../../shared/compare";
-import { textIn } from "../../shared/record";
 import { GatewayController } from "../envoy/controller";
 import type { Maker } from "../envoy/makers";
 import type { Translation } from "../envoy/translate";
@@ -20,6 +18,7 @@ import { InformerFactory, isAlreadyExists, type Informer, type RestClient } from
 import { definitionOf } from "../kit/custom-kinds";
 import { backendsFrom } from "../kit/endpoints";
 import { MS, SECOND, Signal, type Exchange, type Task } from "../kit/kernel";
+import { compareText, textIn } from "../kit/shared";
 import { ROOT } from "./access";
 import { read, type Config, type Kind } from "./kinds";
 import { GATEWAY_NAME, ordersFor, peerOf, type World } from "./orders";

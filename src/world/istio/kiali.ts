@@ -1,12 +1,9 @@
 /** Kiali: who has asked whom in the mesh, as Prometheus has counted it. Its graph is a table here. */
-import { compareText } from "../../shared/compare";
-import { escapedMarkup } from "../../shared/markup";
-import { jsonOrText } from "../../shared/read-json";
-import { at, listIn, recordsIn, textIn } from "../../shared/record";
 import { html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Call } from "../kit/runtime";
+import { at, compareText, escapedMarkup, jsonOrText, listIn, recordsIn, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { hello } from "../kit/web-app";
 import { ROOT } from "./access";

@@ -1,8 +1,6 @@
 /** Istio's kinds: the fields that are acted on here, and what is said of all others. */
-import { compileExpression, ExpressionError } from "../../shared/expression";
-import { own } from "../../shared/own";
-import { at, isRecord, recordsIn } from "../../shared/record";
 import { addressBits, parseCidr, parseGoDuration, type ApiObject } from "../kit/api";
+import { at, compileExpression, ExpressionError, isRecord, own, recordsIn } from "../kit/shared";
 
 /** One of `PLAIN`, or `ONE|OF|THESE`; a list; fields, where `*` is any name. */
 type Shape = string | readonly [Shape] | { readonly [field: string]: Shape };

@@ -1,5 +1,4 @@
 /** Istio's proxy: beside a pod's containers all their connections pass through it; alone it is a gateway. */
-import { textIn } from "../../shared/record";
 import { certificateOf } from "../envoy/envoy";
 import { entryFor } from "../envoy/table";
 import { newId, plain } from "../kit/answers";
@@ -16,6 +15,7 @@ import {
   type Task,
 } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { textIn } from "../kit/shared";
 import { ECHO_PORT } from "../kit/shell";
 import { subscribe } from "../kit/subscribe";
 import { denial, modeOf, normalPath } from "./access";

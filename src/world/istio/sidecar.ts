@@ -1,5 +1,5 @@
 /** What istiod and istioctl make of a pod: it gets a proxy beside its containers. */
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import { at, isRecord, recordsIn, textIn } from "../kit/shared";
 
 type Fields = Readonly<Record<string, unknown>>;
 

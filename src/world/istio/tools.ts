@@ -1,9 +1,7 @@
 /** istioctl: puts the mesh into the cluster, and says how it fares there. */
-import { goFlags, type GoFlags } from "../../shared/go-flags";
-import { own } from "../../shared/own";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { readObjects, readyIn } from "../kit/manifests";
+import { at, goFlags, isRecord, own, recordsIn, textIn, type GoFlags } from "../kit/shared";
 import { misused, programs, type Child, type ShellIo, type Tool } from "../kit/shell";
 import { analyze } from "./analyze";
 import { injected } from "./sidecar";

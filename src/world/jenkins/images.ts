@@ -1,11 +1,11 @@
 /** Jenkins: it makes itself a password, serves its pages, and its image can add plugins. */
-import { baseName } from "../../shared/path";
 import { html } from "../kit/answers";
 import { debian, init, ordinary, type Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
 import { behave, MIB, type Call, type Executable } from "../kit/runtime";
+import { baseName } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 const HOME = "/var/jenkins_home";

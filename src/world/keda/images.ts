@@ -1,11 +1,11 @@
 /** KEDA: its operator measures, and its server hands that to the API as `external.metrics.k8s.io`. */
-import { readJson } from "../../shared/read-json";
 import { JSON_TYPE } from "../kit/answers";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { podClient } from "../kit/pod-client";
 import type { Answer, Asked, Call, Executable } from "../kit/runtime";
 import { certificate, withSecrets } from "../kit/secrets";
+import { readJson } from "../kit/shared";
 import { standIn, standInThat } from "../kit/stand-in";
 import { EXTERNAL, Keda } from "./keda";
 

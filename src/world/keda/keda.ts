@@ -1,6 +1,4 @@
 /** KEDA's operator: an autoscaler for each ScaledObject, the metrics for it, and the step between 0 and 1. */
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
-import { err, type Result } from "../../shared/result";
 import { JSON_TYPE } from "../kit/answers";
 import {
   decodeBase64,
@@ -18,6 +16,7 @@ import { numberAt, textAt, type Custom, type DesiredState } from "../kit/operand
 import { kindIn, Operator } from "../kit/operator";
 import { reconcile } from "../kit/reconcile";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { at, err, isRecord, recordsIn, textIn, type Result } from "../kit/shared";
 import { TRIGGERS, type Settings } from "./triggers";
 
 export const EXTERNAL = "external.metrics.k8s.io/v1beta1";

@@ -1,11 +1,9 @@
 /** What KEDA's triggers measure, and what they call it. */
-import { readJson } from "../../shared/read-json";
-import { at, textIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { findTimeZone, isPodTerminal, parseSchedule, pods } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import { at, err, ok, readJson, textIn, type Result } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { AMQP, AMQP_PORT } from "../rabbitmq/tools";
 import { askRedis } from "../redis/images";

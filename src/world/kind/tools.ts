@@ -1,14 +1,20 @@
 /** kind, as tutorials begin with it: the cluster is there, and a context of kind's name leads to it. */
-import { goFlags } from "../../shared/go-flags";
-import { applyMergePatch } from "../../shared/merge-patch";
-import { resolvePath } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import { keepNodePorts, refreshPorts, runtimeOf, type NodePort } from "../docker/engine";
 import { loadOnNodes } from "../docker/image-commands";
 import { copyTo, keepKindNodes, kindNodesOf } from "../docker/kind-nodes";
 import type { Task } from "../kit/kernel";
 import type { Release } from "../kit/releases";
+import {
+  applyMergePatch,
+  at,
+  goFlags,
+  isRecord,
+  readJson,
+  recordsIn,
+  resolvePath,
+  textIn,
+  textsIn,
+} from "../kit/shared";
 import { misused, programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

@@ -1,8 +1,8 @@
 /** What the API server asks webhooks of a write, and what they answer (`admission.k8s.io/v1`). */
-import { isRecord } from "../../shared/record";
 import { JSON_TYPE, plain } from "./answers";
 import { encodeBase64, type ApiObject } from "./api";
 import type { Answer, Asked } from "./runtime";
+import { isRecord } from "./shared";
 
 export interface Review {
   readonly uid: string;

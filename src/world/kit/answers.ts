@@ -1,7 +1,7 @@
 /** How programs word their answers. */
-import { isRecord } from "../../shared/record";
 import type { Process, Task } from "./kernel";
 import type { Answer, Asked } from "./runtime";
+import { isRecord } from "./shared";
 
 export const HTML = { "content-type": "text/html" };
 export const TEXT = { "content-type": "text/plain; charset=utf-8" };

@@ -1,5 +1,4 @@
 /** What proxies prove to be, by the texts of their certificates. */
-import { resolvePath } from "../../shared/path";
 import {
   decodeBase64,
   EPOCH_SECONDS,
@@ -13,6 +12,7 @@ import {
   type ServerCertificate,
   type Subject,
 } from "./api";
+import { resolvePath } from "./shared";
 import type { Files } from "./shell";
 
 const ONE = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g;

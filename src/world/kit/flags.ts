@@ -1,6 +1,5 @@
 /** How programs read their command lines. Servers get hundreds of flags from manifests, and refuse none. */
-import type { GoFlags } from "../../shared/go-flags";
-import { shellWord } from "../../shared/shell-word";
+import { shellWord, type GoFlags } from "./shared";
 
 /** `--name=value` or `--name value`. */
 export function flagOf(words: readonly string[], name: string): string | undefined {

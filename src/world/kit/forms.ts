@@ -1,10 +1,8 @@
 /** What applications with forms share: pages that work without scripts, and what is sent from them. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { bodyOf, html } from "./answers";
 import { queryOf } from "./api";
 import type { Answer, Asked } from "./runtime";
+import { escapedMarkup, isRecord, readJson } from "./shared";
 
 const isForm = ({ headers }: Asked): boolean => /urlencoded/.test(headers["content-type"] ?? "");
 

@@ -1,6 +1,6 @@
 /** How an object fares, as tools for GitOps judge it. */
-import { at, recordsIn } from "../../shared/record";
 import type { ApiObject } from "./api";
+import { at, recordsIn } from "./shared";
 
 export type Health = "Healthy" | "Progressing" | "Degraded" | "Missing";
 

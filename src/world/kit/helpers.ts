@@ -1,6 +1,6 @@
 /** Small programs that many images have beside their own. */
-import { own } from "../../shared/own";
 import { imageOf, versionOf, type Executable } from "./runtime";
+import { own } from "./shared";
 import { quotedForShell } from "./shell";
 import { standIn } from "./stand-in";
 

@@ -1,5 +1,5 @@
 /** Names of hosts that the internet does not have. */
-import { compareText } from "../../shared/compare";
+import { compareText } from "./shared";
 import { isSlip } from "./typos";
 
 const IS_EXAMPLE = /(?:^|\.)example\.(?:com|org|net)$|^(?:my|your|some)-?registry\b/;

@@ -1,6 +1,6 @@
 /** Manifests that tools print or change. */
-import { isRecord } from "../../shared/record";
 import type { Task } from "./kernel";
+import { isRecord } from "./shared";
 import { misused, programs, readNamed, type ShellIo } from "./shell";
 
 /** Shows a manifest that lies in the world outside. */

@@ -1,5 +1,4 @@
 /** What the pod of a network plugin does on each node: tells the firewall what its own kinds of policies mean there. */
-import { programText } from "../../shared/program-text";
 import {
   isPodTerminal,
   namespaces,
@@ -18,6 +17,7 @@ import { alpine, type Entry } from "./entry";
 import { Channel, MS, SECOND, type Task } from "./kernel";
 import type { Custom } from "./operands";
 import { MIB } from "./runtime";
+import { programText } from "./shared";
 import { UNKNOWN } from "./stand-in";
 
 /** What policies are about. */

@@ -1,9 +1,8 @@
 /** Reads and writes within `reconcile`: one that fails ends the round, which is then retried. */
-import { isRecord } from "../../shared/record";
-import type { Result } from "../../shared/result";
 import { controllerRef, deepEqual, type ApiObject, type ResourceDefinition, type Status } from "./api";
 import { isNotFound, type RestClient } from "./client";
 import type { Task } from "./kernel";
+import { isRecord, type Result } from "./shared";
 
 export class ApiError extends Error {}
 

@@ -1,8 +1,7 @@
 /** What operators make of their objects: pods of a kind with what leads to them, as data. */
-import { longHash } from "../../shared/hash";
-import { at } from "../../shared/record";
 import { encodeBase64, type ApiObject, type StoredMeta } from "./api";
 import { ownedBy } from "./objects";
+import { at, longHash } from "./shared";
 
 /** An object of a kind that somebody has installed: nobody here knows more of it than what it says. */
 export type Custom = ApiObject & { readonly metadata: StoredMeta; readonly spec?: unknown };

@@ -1,5 +1,4 @@
 /** What all operators do: see that what belongs to their objects is there, and say in their status how it fares. */
-import { at } from "../../shared/record";
 import {
   daemonSets,
   isControlledBy,
@@ -16,6 +15,7 @@ import { listPermitted, orRetry, patchStatus } from "./objects";
 import { numberAt, objectsOf, type Custom, type DesiredState, type Read, type Workload } from "./operands";
 import { reconcile } from "./reconcile";
 import type { Call } from "./runtime";
+import { at } from "./shared";
 
 /** A kind of objects, and what its operator makes of each. */
 export interface ManagedKind {

@@ -1,7 +1,6 @@
 /** Parameters of templates, as workflows and pipelines have them. */
-import { own } from "../../shared/own";
-import { isRecord, recordsIn, textIn } from "../../shared/record";
 import { goText } from "./api";
+import { isRecord, own, recordsIn, textIn } from "./shared";
 
 export type Values = Readonly<Record<string, string>>;
 

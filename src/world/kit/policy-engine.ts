@@ -1,5 +1,4 @@
 /** What policy engines have in common: they know objects of their own kinds, and judge writes by them. */
-import { textsIn } from "../../shared/record";
 import { answerTo, reviewIn, type Judgement, type Review } from "./admission-review";
 import { plain } from "./answers";
 import { resources, type ApiObject, type ResourceDefinition } from "./api";
@@ -9,6 +8,7 @@ import type { Entry } from "./entry";
 import type { Task } from "./kernel";
 import { podClient } from "./pod-client";
 import type { Call } from "./runtime";
+import { textsIn } from "./shared";
 import { standIn, standInThat } from "./stand-in";
 
 export interface PolicyEngine {

@@ -1,10 +1,6 @@
 /** Programs that learners download: what stands for their files, archives of them, and checksums. */
-import { bytesOfText } from "../../shared/bytes-text";
-import { sha256, sha512 } from "../../shared/digests";
-import { baseName } from "../../shared/path";
-import { programText } from "../../shared/program-text";
-import { writeTar } from "../../shared/tar";
 import { KUBERNETES_VERSION } from "./api";
+import { baseName, bytesOfText, programText, sha256, sha512, writeTar } from "./shared";
 
 export interface Release {
   /** The name in its address, unless a site has that already. */

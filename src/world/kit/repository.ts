@@ -1,10 +1,8 @@
 /** What Argo CD's repo-server does: fetches a repository, and has its tools make manifests of what lies there. */
-import { longHash } from "../../shared/hash";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { isApiObject, readYaml, type ApiObject } from "./api";
 import type { Task } from "./kernel";
 import type { Call } from "./runtime";
+import { at, err, isRecord, longHash, ok, recordsIn, textIn, textsIn, type Result } from "./shared";
 import { download } from "./shell";
 
 const GITHUB =

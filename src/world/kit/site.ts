@@ -1,6 +1,5 @@
 /** The files that a web server shows. */
-import { decoded } from "../../shared/decoded";
-import { resolvePath } from "../../shared/path";
+import { decoded, resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
 /** What lies at an address: a page, a folder without one, what may not be read, or nothing. */

@@ -1,5 +1,4 @@
 /** What stands in for a program that nobody here knows: it fits its pod, listens where that says, and is well. */
-import { resolvePath } from "../../shared/path";
 import { ordinary } from "./entry";
 import { ANY_PORT, MS, SECOND, type Task } from "./kernel";
 import { grpcHealthProbe } from "./probes";
@@ -20,6 +19,7 @@ import {
   type ContainerConfig,
   type Serving,
 } from "./runtime";
+import { resolvePath } from "./shared";
 import { FileError, type Folders } from "./shell";
 
 const PROGRAM = ordinary({

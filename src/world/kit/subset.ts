@@ -1,5 +1,5 @@
-import { isRecord, listIn } from "../../shared/record";
 import { deepEqual } from "./api";
+import { isRecord, listIn } from "./shared";
 
 /** Does an object have all that another one says? What it has beside that, defaults among it, does not matter. */
 export function hasSubset(object: unknown, subset: unknown): boolean {

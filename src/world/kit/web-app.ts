@@ -1,5 +1,4 @@
 /** Images of small web programs. */
-import { baseName } from "../../shared/path";
 import { html } from "./answers";
 import { alpine, debian, ordinary, type Entry } from "./entry";
 import { flagOf } from "./flags";
@@ -16,6 +15,7 @@ import {
   type Image,
   type Tools,
 } from "./runtime";
+import { baseName } from "./shared";
 
 export interface Hello {
   readonly port: number;

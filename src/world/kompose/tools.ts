@@ -1,11 +1,8 @@
 /** kompose convert: manifests for the services of a compose file. */
-import { compareText } from "../../shared/compare";
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { at, textIn } from "../../shared/record";
 import { mountsOf, pairsOf, portsOf, portTexts, readCompose, wordsOf } from "../docker/compose-file";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
+import { at, compareText, resolvePath, textIn, tryGoFlags, type GoFlags } from "../kit/shared";
 import { programs, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = `file,f= out,o= json,j stdout chart,c controller= replicas= provider= deployment,d daemon-set

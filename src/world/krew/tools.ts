@@ -1,8 +1,7 @@
 /** krew, which installs plugins of kubectl. It has those whose programs are modelled here. */
-import { goFlags, KLOG_FLAGS } from "../../shared/go-flags";
-import { own } from "../../shared/own";
 import type { Task } from "../kit/kernel";
 import { GITHUB, type Release } from "../kit/releases";
+import { goFlags, KLOG_FLAGS, own } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

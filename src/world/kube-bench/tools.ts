@@ -1,9 +1,8 @@
 /** kube-bench: holds the components of this machine to the CIS benchmark, by their command lines and files. */
-import { goFlags, KLOG_FLAGS } from "../../shared/go-flags";
-import { at } from "../../shared/record";
 import { goText } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, goFlags, KLOG_FLAGS } from "../kit/shared";
 import { nameOf, programs, type ShellIo, type Tool } from "../kit/shell";
 import { check, TARGETS, type Check, type Facts } from "./benchmark";
 

@@ -1,6 +1,6 @@
 /** `kubectx` and `kubens`: choose a context, or a namespace, by a short word. */
-import { resolvePath } from "../../shared/path";
 import type { Task } from "../kit/kernel";
+import { resolvePath } from "../kit/shared";
 import type { ShellIo, ShellProgram, Tool } from "../kit/shell";
 
 interface Choice {

@@ -1,7 +1,7 @@
 /** What the dashboard's forms ask of the API. */
-import { at, textIn } from "../../shared/record";
 import { findByName, findKind } from "../kit/api";
 import type { Task } from "../kit/kernel";
+import { at, textIn } from "../kit/shared";
 import { programs } from "../kit/shell";
 import { pathOf, type Api, type Fields } from "./markup";
 

@@ -2,9 +2,6 @@
  * The Kubernetes Dashboard. It asks the API with the token of whoever has signed in, or with its own where nobody has
  * to: so it shows what RBAC lets them see. Its pages are our own, and need no scripts.
  */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { textIn } from "../../shared/record";
 import { later } from "../kit/answers";
 import { selfSigned } from "../kit/certificates";
 import { ordinary, type Entry } from "../kit/entry";
@@ -12,6 +9,7 @@ import { button, form, sentIn } from "../kit/forms";
 import { SECOND, type Task } from "../kit/kernel";
 import { TOKEN } from "../kit/pod-client";
 import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { escapedMarkup, readJson, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { change } from "./changes";
 import { addressOf, notice, page, type Api } from "./markup";

@@ -1,9 +1,9 @@
 /** What the dashboard's pages are made of. */
-import { escapedMarkup } from "../../shared/markup";
 import { html } from "../kit/answers";
 import type { ResourceDefinition } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import type { Answer } from "../kit/runtime";
+import { escapedMarkup } from "../kit/shared";
 
 /** The API, as whoever has signed in. `problem`: why it has refused. */
 export type Api = (

@@ -1,11 +1,9 @@
 /** The dashboard's pages: lists as the API prints them, one object, a pod's log, and the forms that create. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { findByName, type ResourceDefinition } from "../kit/api";
 import { button, form } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import type { Answer } from "../kit/runtime";
+import { at, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { programs } from "../kit/shell";
 import { addressOf, ALL, link, notice, page, pathOf, type Api, type Fields } from "./markup";
 

@@ -1,11 +1,10 @@
 /** The guestbooks of the documentation. Their messages lie in redis: written to its leader, read from its followers. */
-import { escapedMarkup } from "../../shared/markup";
-import { jsonOrText } from "../../shared/read-json";
 import { html, JSON_TYPE, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { escapedMarkup, jsonOrText } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { askRedis, command } from "../redis/images";
 

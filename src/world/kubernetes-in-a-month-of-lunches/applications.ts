@@ -1,14 +1,11 @@
 /** The applications of "Learn Kubernetes in a Month of Lunches": what its exercises ask of them. */
-import { resolvePath } from "../../shared/path";
-import { programText } from "../../shared/program-text";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { nginxWith } from "../base/nginx/images";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { isRecord, programText, readJson, resolvePath } from "../kit/shared";
 import { FileError } from "../kit/shell";
 
 const PAGES = "/usr/share/nginx/html";

@@ -1,5 +1,4 @@
 /** The controllers that "Learn Kubernetes in a Month of Lunches" writes for kinds of its own. */
-import { at, textIn } from "../../shared/record";
 import {
   deployments,
   namespaces,
@@ -15,6 +14,7 @@ import { SECOND, type Task } from "../kit/kernel";
 import type { Custom } from "../kit/operands";
 import { podClient } from "../kit/pod-client";
 import type { Executable } from "../kit/runtime";
+import { at, textIn } from "../kit/shared";
 import { dotnet } from "./applications";
 
 /** They look into this namespace alone. */

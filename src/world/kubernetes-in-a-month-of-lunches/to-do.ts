@@ -1,13 +1,9 @@
 /** The to-do list of "Learn Kubernetes in a Month of Lunches": its items lie in a file, or in PostgreSQL. */
-import { decoded } from "../../shared/decoded";
-import { resolvePath } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { textsIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { bodyOf, html, later, plain } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { decoded, err, ok, readJson, resolvePath, textsIn, type Result } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { ask } from "../sql-databases/talk";
 import { dotnet, page, serve, settingsOf } from "./applications";

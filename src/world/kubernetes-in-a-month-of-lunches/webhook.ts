@@ -1,11 +1,11 @@
 /** The admission webhook of "Learn Kubernetes in a Month of Lunches": pods without tokens, and without root. */
-import { at } from "../../shared/record";
 import { answerTo, reviewIn } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { certificateFrom } from "../kit/certificates";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Executable } from "../kit/runtime";
+import { at } from "../kit/shared";
 
 const CERTIFICATE = "/run/secrets/tls/tls.crt";
 const MESSAGE = "automountServiceAccountToken must be set to false";

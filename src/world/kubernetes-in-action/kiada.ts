@@ -1,6 +1,4 @@
 /** Kiada, the application that "Kubernetes in Action" (second edition) builds up: page, quotes, quiz, helpers. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textIn } from "../../shared/record";
 import { envoyWith } from "../envoy/static-config";
 import { html, JSON_TYPE, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
@@ -10,6 +8,7 @@ import { MS, SECOND, type Process, type Task } from "../kit/kernel";
 import { slashed } from "../kit/log-formats";
 import { isOpen } from "../kit/probes";
 import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { isRecord, readJson, textIn } from "../kit/shared";
 import { hello } from "../kit/web-app";
 import { documentsIn, METHOD, MONGO } from "../mongodb/server";
 

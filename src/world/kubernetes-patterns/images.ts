@@ -1,6 +1,4 @@
 /** The random generator of "Kubernetes Patterns": healthy, ready and slow to start as its pod says. */
-import { readJson } from "../../shared/read-json";
-import { at, isRecord } from "../../shared/record";
 import { json, newId, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { debian, ordinary, type Entry } from "../kit/entry";
@@ -15,6 +13,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { at, isRecord, readJson } from "../kit/shared";
 import { hello } from "../kit/web-app";
 
 const READY = "/tmp/random-generator-ready";

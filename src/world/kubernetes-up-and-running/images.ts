@@ -1,7 +1,4 @@
 /** kuard, the program of "Kubernetes: Up and Running": probes that fail when told to, keys to generate, a queue. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { textIn } from "../../shared/record";
 import { bodyOf, html, JSON_TYPE, later, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { certificateFrom } from "../kit/certificates";
@@ -20,6 +17,7 @@ import {
   type DnsType,
   type Executable,
 } from "../kit/runtime";
+import { escapedMarkup, readJson, textIn } from "../kit/shared";
 import { candidates, fetchUrl, parseUrl, question } from "../kit/shell";
 import { findPage } from "../kit/site";
 import { kuardPage } from "./kuard-page";

@@ -1,12 +1,10 @@
 /** kuard's page. Its tabs ask the program's own API, as the real one's script does. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { html } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { button, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { MIB, type Answer, type Asked } from "../kit/runtime";
+import { at, escapedMarkup, isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 
 type Api = (method: string, path: string, body?: unknown) => Task<unknown>;
 type Tab = (api: Api, fields: Readonly<Record<string, string>>, asked: Asked) => Task<string>;

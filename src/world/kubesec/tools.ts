@@ -1,8 +1,7 @@
 /** kubesec: points for what a manifest does for the safety of its pods, and against it. */
-import { goFlags } from "../../shared/go-flags";
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, goFlags, isRecord, recordsIn, textIn, textsIn } from "../kit/shared";
 import { misused, programs, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

@@ -1,9 +1,7 @@
 /** kustomize as a program of its own: builds as kubectl does, and writes what it is told into a kustomization. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { at, isRecord, listIn, recordsIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, isRecord, listIn, recordsIn, resolvePath, tryGoFlags, type GoFlags } from "../kit/shared";
 import { programs, type ShellIo, type Tool } from "../kit/shell";
 
 const NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"] as const;

@@ -1,11 +1,11 @@
 /** Objects that Kyverno makes because others are there. */
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Namespace } from "../kit/api";
 import type { Informer, RestClient } from "../kit/client";
-import { hasSubset } from "../kit/subset";
 import type { Task } from "../kit/kernel";
 import type { Custom } from "../kit/operands";
 import { definedAs, reviewOf } from "../kit/policy-engine";
+import { at, isRecord, recordsIn, textIn } from "../kit/shared";
+import { hasSubset } from "../kit/subset";
 import { concerns, kindsIn } from "./match";
 import { filledIn, VariableError } from "./variables";
 

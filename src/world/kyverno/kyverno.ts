@@ -1,7 +1,4 @@
 /** Kyverno: its admission controller judges and changes writes, others make objects and write reports. */
-import { compareText } from "../../shared/compare";
-import { own } from "../../shared/own";
-import { at, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Change, Judgement, Review } from "../kit/admission-review";
 import {
   clusterRoles,
@@ -20,6 +17,7 @@ import { SECOND, type Task } from "../kit/kernel";
 import { condition, type Custom } from "../kit/operands";
 import { definedAs, type PolicyEngine } from "../kit/policy-engine";
 import type { Call } from "../kit/runtime";
+import { at, compareText, own, recordsIn, textIn, textsIn } from "../kit/shared";
 import { generateFor } from "./generate";
 import { CONTROLLERS, kindsIn } from "./match";
 import { Reports } from "./reports";

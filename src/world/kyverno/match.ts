@@ -1,8 +1,7 @@
 /** Which objects a rule of Kyverno's is about, and how it sees them. */
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
-import { fits, wildcards } from "../../shared/wildcards";
 import type { Review } from "../kit/admission-review";
 import { compileLabelSelector, type ApiObject, type LabelSelector } from "../kit/api";
+import { at, fits, isRecord, recordsIn, textIn, textsIn, wildcards } from "../kit/shared";
 
 export const CONTROLLERS = [
   "DaemonSet",

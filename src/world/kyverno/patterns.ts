@@ -1,8 +1,6 @@
 /** Patterns of Kyverno's policies: an object as it has to be, with anchors for what may be missing. */
-import { own } from "../../shared/own";
-import { isRecord, listIn } from "../../shared/record";
-import { fits, wildcards } from "../../shared/wildcards";
 import { compareQuantities, parseGoDuration, quantityProblem } from "../kit/api";
+import { fits, isRecord, listIn, own, wildcards } from "../kit/shared";
 
 /** Where an object is not as it has to be; `skips`: the rule does not concern it. */
 export interface Mismatch {

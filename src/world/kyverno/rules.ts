@@ -1,5 +1,4 @@
 /** What the rules of Kyverno's policies say of a write, and what they make of it. */
-import { at, isRecord, listIn, recordsIn, textIn } from "../../shared/record";
 import type { Review } from "../kit/admission-review";
 import {
   applyJsonPatch,
@@ -11,6 +10,7 @@ import {
   type CelPolicy,
 } from "../kit/api";
 import type { Custom } from "../kit/operands";
+import { at, isRecord, listIn, recordsIn, textIn } from "../kit/shared";
 import { concerns, isForControllers, podView, type View } from "./match";
 import { isLike, merged, mismatch } from "./patterns";
 import { filledIn, VariableError } from "./variables";

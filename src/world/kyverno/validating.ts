@@ -1,5 +1,4 @@
 /** Kyverno's ValidatingPolicies and MutatingPolicies: expressions in CEL. */
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import type { Review } from "../kit/admission-review";
 import {
   applyJsonPatch,
@@ -12,6 +11,7 @@ import {
 } from "../kit/api";
 import type { Custom } from "../kit/operands";
 import { isAmong } from "../kit/policy-engine";
+import { at, isRecord, recordsIn, textIn, textsIn } from "../kit/shared";
 import { podView } from "./match";
 import { merged } from "./patterns";
 import type { Finding } from "./rules";

@@ -1,7 +1,5 @@
 /** What stands between `{{` and `}}` in Kyverno's policies: JMESPath, as far as most of them need it. */
-import { own } from "../../shared/own";
-import { jsonOrText } from "../../shared/read-json";
-import { isRecord, listIn } from "../../shared/record";
+import { isRecord, jsonOrText, listIn, own } from "../kit/shared";
 
 /** An expression that cannot be worked out. */
 export class VariableError extends Error {}

@@ -1,14 +1,11 @@
 /** The list of things to do from Docker's workshop. Its repository here asks Node for this in place of its code. */
-import { escapedMarkup } from "../../shared/markup";
-import { resolvePath } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { recordsIn, textIn } from "../../shared/record";
 import { json, later, newId, plain } from "../kit/answers";
 import { ordinary } from "../kit/entry";
 import { backTo, button, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import { behave, MIB, type Answer, type Asked, type Call } from "../kit/runtime";
+import { escapedMarkup, readJson, recordsIn, resolvePath, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { MYSQL } from "../sql-databases/mysql";
 import { ask } from "../sql-databases/talk";

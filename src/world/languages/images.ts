@@ -1,13 +1,11 @@
 /** Images with a language to run one's own programs in. Small ones in JavaScript, Python and Go are understood. */
-import { resolvePath } from "../../shared/path";
-import { readJson } from "../../shared/read-json";
-import { at as within, textIn } from "../../shared/record";
 import { HTML, html } from "../kit/answers";
 import { busybox, debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { standingIn } from "../kit/helpers";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { behave, MIB, versionOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { at as within, readJson, resolvePath, textIn } from "../kit/shared";
 import { findPage } from "../kit/site";
 import { standIn } from "../kit/stand-in";
 import { gettingStarted, isGettingStarted } from "./docker-workshop";

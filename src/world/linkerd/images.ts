@@ -1,8 +1,8 @@
 /** What Linkerd answers the API server, which asks it about new pods. */
-import { at, isRecord, recordsIn } from "../../shared/record";
 import { mutating, type Change, type Review } from "../kit/admission-review";
 import { imageRunning } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
+import { at, isRecord, recordsIn } from "../kit/shared";
 import { standInThat } from "../kit/stand-in";
 
 const recordOf = (value: unknown): Readonly<Record<string, unknown>> => (isRecord(value) ? value : {});

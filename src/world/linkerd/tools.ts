@@ -1,8 +1,7 @@
 /** linkerd: puts the mesh into the cluster, and says how it fares there. */
-import { goFlags } from "../../shared/go-flags";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Task } from "../kit/kernel";
 import { manifest, readObjects, readyIn } from "../kit/manifests";
+import { at, goFlags, isRecord, recordsIn, textIn } from "../kit/shared";
 import { misused, programs, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

@@ -1,6 +1,4 @@
 /** MetalLB: gives Services of type LoadBalancer addresses of its pools, and answers for them on one of the nodes. */
-import { compareText } from "../../shared/compare";
-import { ipNumber, ipText } from "../../shared/ipv4";
 import {
   copyWith,
   defineResource,
@@ -18,6 +16,7 @@ import { debian, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
 import { MIB, type Call } from "../kit/runtime";
 import { password, withSecrets } from "../kit/secrets";
+import { compareText, ipNumber, ipText } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
 
 /** How often both look for what has changed. */

@@ -1,7 +1,6 @@
 /** minikube's commands that begin, halt and end its cluster. They do that to the machines that are there. */
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
+import { isRecord, readJson } from "../kit/shared";
 import { misused, type ShellIo } from "../kit/shell";
 
 export const MASTERS = "kubectl get nodes -l node-role.kubernetes.io/control-plane";

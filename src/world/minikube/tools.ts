@@ -1,11 +1,17 @@
 /** minikube, as tutorials begin with it: the cluster is there, and its commands do the same here by kubectl. */
-import { goFlags, KLOG_FLAGS, type GoFlags } from "../../shared/go-flags";
-import { own } from "../../shared/own";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
-import { shellWord } from "../../shared/shell-word";
 import type { Task } from "../kit/kernel";
 import { binaryAtGitHub, type Release } from "../kit/releases";
+import {
+  at,
+  goFlags,
+  KLOG_FLAGS,
+  own,
+  readJson,
+  recordsIn,
+  shellWord,
+  textIn,
+  type GoFlags,
+} from "../kit/shared";
 import { misused, paddedCells, type ShellIo, type Tool } from "../kit/shell";
 import { config, halt, MASTERS, nameOf, namesOf, PROFILE, remove, resume, status } from "./lifecycle";
 

@@ -1,11 +1,9 @@
 /** Applications of courses that rest on MongoDB: mongo-express, and the profile page of a crash course. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { textIn } from "../../shared/record";
 import { json, plain } from "../kit/answers";
 import { decodeBase64 } from "../kit/api";
 import { backTo, cannot, fieldsOf, form, sheet } from "../kit/forms";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { escapedMarkup, readJson, textIn } from "../kit/shared";
 import { documentsIn, METHOD, MONGO } from "./server";
 
 const quoted = JSON.stringify;

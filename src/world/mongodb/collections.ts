@@ -1,8 +1,5 @@
 /** Collections of documents: each is a file in the data folder. */
-import { compareText } from "../../shared/compare";
-import { own } from "../../shared/own";
-import { readJson } from "../../shared/read-json";
-import { isRecord, listIn, recordsIn } from "../../shared/record";
+import { compareText, isRecord, listIn, own, readJson, recordsIn } from "../kit/shared";
 import type { Folders } from "../kit/shell";
 import { MongoError, type Document, type Value } from "./values";
 

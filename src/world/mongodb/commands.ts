@@ -1,8 +1,7 @@
 /** What a chain of MongoDB's shell does, such as `db.pets.find({ … }).sort({ … })`. */
-import { own } from "../../shared/own";
-import { isRecord, listIn, recordsIn, textIn } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import type { Process } from "../kit/kernel";
+import { isRecord, listIn, own, recordsIn, textIn } from "../kit/shared";
 import { matches, projected, sorted, updated, type Store } from "./collections";
 import { Nested, objectId, type Chain, type Link } from "./reader";
 import { MongoError, type Document, type Value } from "./values";

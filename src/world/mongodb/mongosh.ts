@@ -1,9 +1,7 @@
 /** mongosh, and `mongo`, which came before it. */
-import { decoded } from "../../shared/decoded";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call, Executable } from "../kit/runtime";
+import { decoded, isRecord, readJson } from "../kit/shared";
 import { fetchUrl, options } from "../kit/shell";
 import { isOpen } from "./reader";
 import { METHOD, MONGO, type Reply } from "./server";

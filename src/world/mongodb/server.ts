@@ -1,11 +1,9 @@
 /** mongod: who may ask, what copies know of each other, and what a line that somebody typed is answered with. */
-import { compareText } from "../../shared/compare";
-import { readJson } from "../../shared/read-json";
-import { isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
 import { NO_HTTP, plain } from "../kit/answers";
 import { flagOf } from "../kit/flags";
 import { SECOND } from "../kit/kernel";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { compareText, isRecord, listIn, readJson, recordsIn, textIn, textsIn } from "../kit/shared";
 import { fetchUrl, FileError } from "../kit/shell";
 import { Store } from "./collections";
 import { Cursor, follow, WriteResult, type Place, type Replicas } from "./commands";

@@ -1,5 +1,5 @@
 /** What MongoDB keeps: documents as JSON, with its own kinds of values as `{ $oid }` and `{ $date }`. */
-import { isRecord } from "../../shared/record";
+import { isRecord } from "../kit/shared";
 
 export type Value = unknown;
 export type Document = Readonly<Record<string, Value>>;

@@ -1,5 +1,4 @@
 /** Servers of NFS in containers: nodes mount the folder that they share. */
-import { textIn } from "../../shared/record";
 import { controllerImage } from "../kit/controller-image";
 import { alpine, ordinary, type Entry } from "../kit/entry";
 import type { Exchange } from "../kit/kernel";
@@ -16,6 +15,7 @@ import {
   type FileTree,
   type NfsAnswer,
 } from "../kit/runtime";
+import { textIn } from "../kit/shared";
 import { makeFolders } from "./provisioner";
 
 const ROOT = { uid: 0, gid: 0, groups: [] };

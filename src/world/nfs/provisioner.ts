@@ -1,5 +1,4 @@
 /** nfs-subdir-external-provisioner: a volume is a folder of one that its pod has mounted from a server. */
-import { ok } from "../../shared/result";
 import { storageClasses } from "../kit/api";
 import {
   EventRecorder,
@@ -11,6 +10,7 @@ import {
 } from "../kit/client";
 import type { Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import { ok } from "../kit/shared";
 
 const MOUNTED = "/persistentvolumes";
 

@@ -1,11 +1,19 @@
 /** A monitor of the Node Problem Detector: follows one log, and holds its lines against rules. */
-import { compileExpression, ExpressionError } from "../../shared/expression";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { parseGoDuration } from "../kit/api";
 import type { Micros } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import {
+  at,
+  compileExpression,
+  err,
+  ExpressionError,
+  isRecord,
+  ok,
+  readJson,
+  recordsIn,
+  textIn,
+  type Result,
+} from "../kit/shared";
 
 export interface Condition {
   readonly type: string;

@@ -1,12 +1,9 @@
 /** Online Boutique: its pages, its catalogue and its cart. Calls of gRPC travel as JSON; the products are our own. */
-import { escapedMarkup } from "../../shared/markup";
-import { readJson } from "../../shared/read-json";
-import { recordsIn, textIn, textsIn } from "../../shared/record";
-import { err, ok, type Result } from "../../shared/result";
 import { bodyOf, json, later, newId, plain } from "../kit/answers";
 import { backTo, button, fieldsOf, form, sheet } from "../kit/forms";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { namesOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { err, escapedMarkup, ok, readJson, recordsIn, textIn, textsIn, type Result } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standInAnswer } from "../kit/stand-in";
 import { askRedis } from "../redis/images";

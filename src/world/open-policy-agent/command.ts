@@ -1,11 +1,9 @@
 /** `opa`, on a machine or in its image: a server, and a look at whether policies can be read. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { isRecord } from "../../shared/record";
 import { formatTime } from "../kit/api";
 import { keyPairAt } from "../kit/certificates";
 import { Future, type RequestHandler, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import { isRecord, resolvePath, tryGoFlags, type GoFlags } from "../kit/shared";
 import type { ShellProgram } from "../kit/shell";
 import { jsonOf } from "./rego/values";
 import { addPolicy, answer, type Store } from "./server";

@@ -1,11 +1,11 @@
 /** kube-mgmt: hands the OPA beside it the policies in ConfigMaps, and copies of objects of the cluster. */
-import { jsonOrText, textOrJson } from "../../shared/read-json";
 import { configMaps, objectKey, resources, type ApiObject, type ConfigMap } from "../kit/api";
 import { Informer, type RestClient } from "../kit/client";
 import { follow } from "../kit/custom-kinds";
 import { flagOf } from "../kit/flags";
 import { SECOND, type Task } from "../kit/kernel";
 import { namesOf, versionOf, type Call } from "../kit/runtime";
+import { jsonOrText, textOrJson } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 
 const PREFIX = "openpolicyagent.org";

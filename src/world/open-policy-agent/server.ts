@@ -1,7 +1,6 @@
 /** What Open Policy Agent knows, and what its server answers (openpolicyagent.org, "REST API"). */
-import { readJson, textOrJson } from "../../shared/read-json";
-import { at } from "../../shared/record";
 import type { ApiRequest } from "../kit/api";
+import { at, readJson, textOrJson } from "../kit/shared";
 import { Policy, RegoError } from "./rego/evaluate";
 import { readModule } from "./rego/reader";
 import { RegoSyntaxError, type Module } from "./rego/syntax";

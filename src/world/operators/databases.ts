@@ -1,7 +1,7 @@
 /** What operators of databases make of their clusters. */
-import { at, recordsIn } from "../../shared/record";
-import { condition, numberAt, textAt, type Workload, type Custom, type Labels } from "../kit/operands";
+import { condition, numberAt, textAt, type Custom, type Labels, type Workload } from "../kit/operands";
 import type { ManagedKind } from "../kit/operator";
+import { at, recordsIn } from "../kit/shared";
 
 const nameOf = ({ metadata }: Custom): string => metadata.name;
 const state = (ready: number, wanted: number, yes: string, no: string): string => (ready < wanted ? no : yes);

@@ -1,8 +1,7 @@
 /** What operators of queues, searches and pages make of their objects. */
-import { baseName } from "../../shared/path";
-import { at, recordsIn } from "../../shared/record";
 import { condition, numberAt, textAt, type Custom } from "../kit/operands";
 import type { ManagedKind } from "../kit/operator";
+import { at, baseName, recordsIn } from "../kit/shared";
 import { AMQP_PORT } from "../rabbitmq/tools";
 
 const KAFKA = "quay.io/strimzi/kafka:0.49.1-kafka-4.1.1";

@@ -1,5 +1,4 @@
 /** PHP: behind Apache, behind FastCGI, and at a command line. All else in its images stands in. */
-import { resolvePath } from "../../shared/path";
 import { apachePage, apachePorts } from "../apache-httpd/images";
 import { later, NO_HTTP, plain, served } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
@@ -14,6 +13,7 @@ import {
   type Serving,
 } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
+import { resolvePath } from "../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../kit/site";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 import { answerOfPage, notModelled } from "./library";

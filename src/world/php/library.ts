@@ -1,9 +1,8 @@
 /** What pages of PHP call: who and where they are, and whether their database lets them in. */
-import { escapedMarkup } from "../../shared/markup";
-import { own } from "../../shared/own";
 import { plain } from "../kit/answers";
 import type { Task } from "../kit/kernel";
 import { hostnameOf, versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { escapedMarkup, own } from "../kit/shared";
 import { MYSQL } from "../sql-databases/mysql";
 import { ask } from "../sql-databases/talk";
 import { Beyond, isTrue, Partly, runPage, textOf, type Run, type Value } from "./pages";

@@ -1,6 +1,6 @@
 /** Pages of PHP as first exercises have them: variables, texts, `if`, and calls. No loops, no own functions. */
-import { own } from "../../shared/own";
 import type { Task } from "../kit/kernel";
+import { own } from "../kit/shared";
 
 /** Arrays and objects are both maps. */
 export type Value = string | number | boolean | null | ReadonlyMap<string, Value>;

@@ -1,6 +1,6 @@
 /** What the functions, aggregations and operators of PromQL do to numbers and vectors. */
-import { own } from "../../shared/own";
 import { SECOND, type Micros } from "../kit/kernel";
+import { own } from "../kit/shared";
 import { Beyond, Refusal, textOf, tidy, type Labels, type Point, type Sample } from "./store";
 
 export type Vector = readonly Sample[];

@@ -1,8 +1,7 @@
 /** prometheus.yml: its jobs, and how they rewrite labels. */
-import { own } from "../../shared/own";
-import { at, isRecord, listIn, recordsIn, textsIn } from "../../shared/record";
 import { readYaml } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
+import { at, isRecord, listIn, own, recordsIn, textsIn } from "../kit/shared";
 import { durationOf, patternOf } from "./notation";
 import { Beyond, bounded, Refusal, tidy, type Labels } from "./store";
 

@@ -1,5 +1,4 @@
 /** Where targets come from: lists, and what the pod's own account may see of the API (`discovery/kubernetes`). */
-import { at, recordsIn, textsIn } from "../../shared/record";
 import {
   endpoints,
   endpointSlices,
@@ -14,6 +13,7 @@ import {
 import { Informer, type RestClient } from "../kit/client";
 import { podClient } from "../kit/pod-client";
 import type { Call } from "../kit/runtime";
+import { at, recordsIn, textsIn } from "../kit/shared";
 import { labelName, labelsIn, wordAt, type Job } from "./config";
 import type { Labels } from "./store";
 

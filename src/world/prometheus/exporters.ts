@@ -1,5 +1,4 @@
 /** What stands beside Prometheus: node-exporter, kube-state-metrics, and what has it read its files anew. */
-import { at, recordsIn } from "../../shared/record";
 import { plain } from "../kit/answers";
 import { deployments, milliValue, nodes, pods, type ApiObject } from "../kit/api";
 import { follow } from "../kit/custom-kinds";
@@ -14,6 +13,7 @@ import {
   type Executable,
   type Row,
 } from "../kit/runtime";
+import { at, recordsIn } from "../kit/shared";
 import { fetchUrl, parseUrl } from "../kit/shell";
 import { standIn } from "../kit/stand-in";
 import { labelName, labelsIn, wordAt } from "./config";

@@ -1,8 +1,7 @@
 /** What Prometheus' operator makes of monitors and rules: the files of a Prometheus, and a pod that reads them. */
-import { at, isRecord, listIn, recordsIn, textsIn } from "../../shared/record";
-import { remembered } from "../../shared/remembered";
 import { compileLabelSelector, decodeBase64, encodeBase64, readYaml, SelectorError } from "../kit/api";
 import { textAt, type Custom, type DesiredState, type Read } from "../kit/operands";
+import { at, isRecord, listIn, recordsIn, remembered, textsIn } from "../kit/shared";
 import { labelName, readConfig } from "./config";
 import { readRules } from "./rules";
 import { Refusal } from "./store";

@@ -1,8 +1,7 @@
 /** How Prometheus reads and writes durations, numbers, patterns and pages of metrics. */
-import { compileExpression, ExpressionError } from "../../shared/expression";
-import { remembered } from "../../shared/remembered";
 import { EPOCH_SECONDS } from "../kit/api";
 import { MS, SECOND, type Micros } from "../kit/kernel";
+import { compileExpression, ExpressionError, remembered } from "../kit/shared";
 import { Refusal, type Labels } from "./store";
 
 const DURATION = /^(?:(\d+)y)?(?:(\d+)w)?(?:(\d+)d)?(?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?(?:(\d+)ms)?$/;

@@ -1,10 +1,10 @@
 /** What Prometheus' operator makes of its objects. */
-import { at } from "../../shared/record";
 import { controllerImage } from "../kit/controller-image";
 import type { Entry } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { condition, numberAt, textAt } from "../kit/operands";
 import { operatorOf, type ManagedKind } from "../kit/operator";
+import { at } from "../kit/shared";
 import { keepKubelets } from "./kubelets";
 import { filesOf, kindsFor, podOf } from "./monitors";
 

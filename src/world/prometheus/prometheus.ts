@@ -1,9 +1,8 @@
 /** Prometheus at work: it keeps its targets and rules as its files and the cluster say. */
-import { resolvePath } from "../../shared/path";
-import { fits, wildcards } from "../../shared/wildcards";
 import { formatMicroTime } from "../kit/api";
 import { MS, SECOND, type Micros, type Process } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import { fits, resolvePath, wildcards } from "../kit/shared";
 import { intervalOf, readConfig, type Config, type Job } from "./config";
 import { Discovery } from "./discovery";
 import { follow, readRules, type Group } from "./rules";

@@ -1,8 +1,7 @@
 /** Answers PromQL at one instant, along the tree that Prometheus' own grammar makes of it. */
 import { parser } from "@prometheus-io/lezer-promql";
-import { own } from "../../shared/own";
-import { remembered } from "../../shared/remembered";
 import { SECOND, type Micros } from "../kit/kernel";
+import { own, remembered } from "../kit/shared";
 import { chosen, EACH, FOLDS, nameless, operate, OVER_TIME, type Vector } from "./arithmetic";
 import { durationOf, numberOf, patternOf, unixOf } from "./notation";
 import { Beyond, Refusal, textOf, type Labels, type Sample, type Series, type Store } from "./store";

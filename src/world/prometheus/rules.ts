@@ -1,7 +1,6 @@
 /** Rules that record what a query gives, and those that raise alerts. */
-import { own } from "../../shared/own";
-import { recordsIn } from "../../shared/record";
 import type { Micros } from "../kit/kernel";
+import { own, recordsIn } from "../kit/shared";
 import { nameless, type Vector } from "./arithmetic";
 import { documentOf, intervalOf, labelsIn, wordAt } from "./config";
 import { durationOf, numberText } from "./notation";

@@ -1,11 +1,10 @@
 /** What the programs of this folder share: their flags, their server, and plain pages. */
-import { escapedMarkup } from "../../shared/markup";
-import { isRecord } from "../../shared/record";
 import { bodyOf, html, plain } from "../kit/answers";
 import { queryOf } from "../kit/api";
 import { busybox, ordinary, type Entry } from "../kit/entry";
 import { MS, type Task } from "../kit/kernel";
 import { behave, MIB, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { escapedMarkup, isRecord } from "../kit/shared";
 import { UNKNOWN } from "../kit/stand-in";
 import { labelsIn } from "./config";
 import type { Labels } from "./store";

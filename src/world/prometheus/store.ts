@@ -1,6 +1,6 @@
 /** What Prometheus remembers. A series notes changes alone: its other samples follow from when it was measured. */
-import { compareText } from "../../shared/compare";
 import { MINUTE, type Micros } from "../kit/kernel";
+import { compareText } from "../kit/shared";
 
 export type Labels = Readonly<Record<string, string>>;
 

@@ -1,10 +1,8 @@
 /** One address that Prometheus asks for its metrics, again and again. */
-import { own } from "../../shared/own";
-import { at } from "../../shared/record";
-import { remembered } from "../../shared/remembered";
 import { reasonOf } from "../kit/answers";
 import { SECOND, type Micros, type Task } from "../kit/kernel";
 import { namesOf, type Call } from "../kit/runtime";
+import { at, own, remembered } from "../kit/shared";
 import { credentials, fetchUrl, parseUrl, type HttpFailure } from "../kit/shell";
 import { wordAt, type Job } from "./config";
 import { durationOf, labelsOf, readPage } from "./notation";

@@ -1,8 +1,4 @@
 /** The program `prometheus`: its flags, its API and its pages. */
-import { compareText } from "../../shared/compare";
-import { own } from "../../shared/own";
-import { resolvePath } from "../../shared/path";
-import { at, listIn, recordsIn } from "../../shared/record";
 import { json, plain } from "../kit/answers";
 import { formatMicroTime, parseTime } from "../kit/api";
 import { SECOND, type Micros } from "../kit/kernel";
@@ -17,6 +13,7 @@ import {
   type Call,
   type Executable,
 } from "../kit/runtime";
+import { at, compareText, listIn, own, recordsIn, resolvePath } from "../kit/shared";
 import { parseUrl } from "../kit/shell";
 import { standIn } from "../kit/stand-in";
 import { labelsIn, wordAt } from "./config";

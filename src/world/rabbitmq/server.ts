@@ -1,10 +1,9 @@
 /** RabbitMQ: queues of messages, each of which one consumer gets. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textIn, textsIn } from "../../shared/record";
 import { NO_HTTP, plain } from "../kit/answers";
 import { SECOND } from "../kit/kernel";
 import { isOpen } from "../kit/probes";
 import type { Answer, Asked, Call, Executable } from "../kit/runtime";
+import { isRecord, readJson, textIn, textsIn } from "../kit/shared";
 import { standIn } from "../kit/stand-in";
 import { AMQP, AMQP_PORT, HEARTBEAT } from "./tools";
 

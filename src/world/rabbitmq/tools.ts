@@ -1,7 +1,6 @@
 /** `amqp-tools`: what puts messages into the queues of a broker, and what takes them out. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textIn } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
+import { isRecord, readJson, textIn } from "../kit/shared";
 import {
   fetchUrl,
   misused,

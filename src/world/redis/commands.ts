@@ -1,7 +1,6 @@
 /** What redis does with its commands, as far as people type them in lessons. */
-import { own } from "../../shared/own";
-import { fits, wildcards } from "../../shared/wildcards";
 import type { Micros } from "../kit/kernel";
+import { fits, own, wildcards } from "../kit/shared";
 
 export type Reply =
   | string

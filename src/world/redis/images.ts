@@ -1,11 +1,11 @@
 /** redis: its server, its client, and what they say to each other. */
-import { isRecord } from "../../shared/record";
 import { NO_HTTP, plain } from "../kit/answers";
 import { debian, ordinary, type Entry, type InUnknownImages } from "../kit/entry";
 import { standingIn, versioned } from "../kit/helpers";
 import { MS, SECOND, type Micros, type Process, type Task } from "../kit/kernel";
 import { REDIS } from "../kit/log-formats";
 import { behave, MIB, namesOf, type Answer, type Asked, type Call, type Executable } from "../kit/runtime";
+import { isRecord } from "../kit/shared";
 import { fetchUrl, FileError } from "../kit/shell";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
 

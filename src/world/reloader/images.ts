@@ -1,6 +1,4 @@
 /** Reloader: rolls workloads out anew when a ConfigMap or a Secret that they use has changed. */
-import { longHash } from "../../shared/hash";
-import { at, recordsIn, textIn } from "../../shared/record";
 import {
   configMaps,
   daemonSets,
@@ -18,6 +16,7 @@ import type { Entry } from "../kit/entry";
 import type { Task } from "../kit/kernel";
 import { orRetry } from "../kit/objects";
 import { reconcile } from "../kit/reconcile";
+import { at, longHash, recordsIn, textIn } from "../kit/shared";
 
 const PREFIX = "reloader.stakater.com";
 const SOURCES = [

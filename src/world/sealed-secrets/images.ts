@@ -1,5 +1,4 @@
 /** The controller of SealedSecrets: keeps a key, shows its certificate, and makes Secrets of what is sealed with it. */
-import { at, isRecord, textIn } from "../../shared/record";
 import { plain } from "../kit/answers";
 import {
   decodeBase64,
@@ -19,6 +18,7 @@ import type { Custom } from "../kit/operands";
 import { podClient } from "../kit/pod-client";
 import { reconcile } from "../kit/reconcile";
 import { MIB, type Executable } from "../kit/runtime";
+import { at, isRecord, textIn } from "../kit/shared";
 import { standIn, standInThat, UNKNOWN } from "../kit/stand-in";
 import { SEALED, unseal } from "./sealed";
 

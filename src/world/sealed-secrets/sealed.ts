@@ -1,8 +1,6 @@
 /** Values as kubeseal seals them: they open for one key and one name alone. Real in form only, as all keys here. */
-import { bytesOfText, textOfBytes } from "../../shared/bytes-text";
-import { sha256 } from "../../shared/digests";
-import { textIn } from "../../shared/record";
 import { decodeBytes, encodeBytes } from "../kit/api";
+import { bytesOfText, sha256, textIn, textOfBytes } from "../kit/shared";
 
 export const SEALED = "sealedsecrets.bitnami.com";
 /** With zeros before it, a value is as long as a sealed one, and tells whether it was opened rightly. */

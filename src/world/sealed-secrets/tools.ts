@@ -1,10 +1,8 @@
 /** kubeseal: makes a SealedSecret of a Secret, with the certificate of the cluster's controller. */
-import { tryGoFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { at, isRecord, textIn } from "../../shared/record";
 import { encodeBase64 } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import { at, isRecord, resolvePath, textIn, tryGoFlags, type GoFlags } from "../kit/shared";
 import { programs, quotedForShell, readNamed, type ShellIo, type Tool } from "../kit/shell";
 import { seal, SEALED } from "./sealed";
 

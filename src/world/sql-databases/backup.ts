@@ -1,11 +1,9 @@
 /** Percona XtraBackup, and what carries its backups from one pod to another: a stream of files over a port. */
-import { own } from "../../shared/own";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { plain } from "../kit/answers";
 import { debian, type Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { MIB, namesOf, type Executable } from "../kit/runtime";
+import { isRecord, own, readJson } from "../kit/shared";
 import { fetchUrl, options } from "../kit/shell";
 import { mysql } from "./mysql";
 import { copyOf, sourceOf } from "./replication";

@@ -1,6 +1,6 @@
 /** pg_basebackup: copies the data of a PostgreSQL server, with which another can begin as its standby. */
-import { resolvePath } from "../../shared/path";
 import type { Executable } from "../kit/runtime";
+import { resolvePath } from "../kit/shared";
 import { options, type Folders } from "../kit/shell";
 import { loginToPostgres, noPostgres } from "./psql";
 import { noteSource, takeCopy } from "./replication";

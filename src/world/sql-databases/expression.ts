@@ -1,6 +1,5 @@
 /** What stands in SQL for a value. */
-import { own } from "../../shared/own";
-import { fits } from "../../shared/wildcards";
+import { fits, own } from "../kit/shared";
 import type { Reader } from "./reader";
 import { SqlError } from "./trouble";
 

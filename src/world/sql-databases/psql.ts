@@ -1,8 +1,8 @@
 /** psql, the client of PostgreSQL. */
-import { decoded } from "../../shared/decoded";
 import type { Task } from "../kit/kernel";
 import { versionOf, type Call, type Executable } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
+import { decoded } from "../kit/shared";
 import { options, type Options } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";

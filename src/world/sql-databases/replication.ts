@@ -2,9 +2,8 @@
  * SQL servers that copy another. Upstream sends each change on as it is written; here a copy asks for what there
  * is when somebody reads from it, to the same effect.
  */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textIn } from "../../shared/record";
 import type { Call } from "../kit/runtime";
+import { isRecord, readJson, textIn } from "../kit/shared";
 import type { Folders } from "../kit/shell";
 import type { Reply } from "./place";
 

@@ -1,11 +1,10 @@
 /** What a SQL server does beside statements: who may ask, what is there at first, what it knows of itself. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, recordsIn, textIn } from "../../shared/record";
 import { NO_HTTP, plain } from "../kit/answers";
 import { formatTime } from "../kit/api";
 import { SECOND, type Process, type Task } from "../kit/kernel";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
 import { NEWEST } from "../kit/server-versions";
+import { isRecord, readJson, recordsIn, textIn } from "../kit/shared";
 import { FileError } from "../kit/shell";
 import { administer, mayUse, type Account } from "./accounts";
 import type { Value } from "./expression";

@@ -1,5 +1,5 @@
 /** What there is: `SHOW` and `DESCRIBE` of MySQL, and the commands of psql that begin with a backslash. */
-import { compareText } from "../../shared/compare";
+import { compareText } from "../kit/shared";
 import { open, type Place, type Reply } from "./place";
 import type { Column, Table } from "./tables";
 import { SqlError } from "./trouble";

@@ -1,5 +1,5 @@
 /** What SQL servers do with a statement. */
-import { own } from "../../shared/own";
+import { own } from "../kit/shared";
 import { create } from "./definitions";
 import { expression, isTrue, order, type Expression, type Row, type Value, type World } from "./expression";
 import { open, tableName, type Place, type Reply } from "./place";

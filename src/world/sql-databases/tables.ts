@@ -1,6 +1,5 @@
 /** Databases are folders in a server's data, tables are files in these. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, listIn } from "../../shared/record";
+import { isRecord, listIn, readJson } from "../kit/shared";
 import { FileError, type Folders } from "../kit/shell";
 import type { Row, Value } from "./expression";
 import { SqlError } from "./trouble";

@@ -1,8 +1,7 @@
 /** How clients of SQL servers speak to these, and to whoever types. */
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
 import type { Call } from "../kit/runtime";
+import { isRecord, readJson } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import type { Reply } from "./place";
 import { statementsIn, type Statement } from "./reader";

@@ -1,7 +1,6 @@
 /** stern: the logs of all pods whose names fit an expression, as they are written. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { shellWord } from "../../shared/shell-word";
 import type { Task } from "../kit/kernel";
+import { shellWord, tryGoFlags } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = "namespace,n= all-namespaces,A container,c= selector,l= since,s= tail= context= no-follow";

@@ -1,5 +1,4 @@
 /** Tekton: a TaskRun is a pod whose steps run one after the other, and a PipelineRun makes TaskRuns in their order. */
-import { at, isRecord, recordsIn, textIn, textsIn } from "../../shared/record";
 import { formatTime, goText, pods, type Pod } from "../kit/api";
 import type { RestClient } from "../kit/client";
 import type { Controller } from "../kit/controller-image";
@@ -9,6 +8,7 @@ import { getObject, orRetry, ownedBy, patchStatus } from "../kit/objects";
 import { textAt, type Custom } from "../kit/operands";
 import { substitute, valuesOf } from "../kit/parameters";
 import { reconcile } from "../kit/reconcile";
+import { at, isRecord, recordsIn, textIn, textsIn } from "../kit/shared";
 
 const API = "tekton.dev/v1";
 const TASKS = definitionOf(API, "Task", "tasks", true);

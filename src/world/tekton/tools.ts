@@ -1,9 +1,7 @@
 /** tkn: starts Tekton's tasks and pipelines, and shows what their steps have written. */
-import { goFlags, type GoFlags } from "../../shared/go-flags";
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { namespaceOption } from "../kit/flags";
 import type { Task } from "../kit/kernel";
+import { at, goFlags, readJson, recordsIn, textIn, type GoFlags } from "../kit/shared";
 import { misused, type ShellIo, type Tool } from "../kit/shell";
 
 /** What the real program takes with these commands. Most of it changes nothing here. */

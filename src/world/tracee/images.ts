@@ -1,6 +1,4 @@
 /** Tracee: what the programs of a machine's other containers ask of the kernel, as far as they tell it. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { baseName } from "../../shared/path";
 import { formatMicroTime } from "../kit/api";
 import { alpine, type Entry } from "../kit/entry";
 import { MS } from "../kit/kernel";
@@ -9,9 +7,10 @@ import {
   MIB,
   watchSyscalls,
   type ContainerConfig,
-  type Syscall,
   type Executable,
+  type Syscall,
 } from "../kit/runtime";
+import { baseName, tryGoFlags } from "../kit/shared";
 
 const FEWER = "Kubarium shows the calls of containers for files, programs and signals, without their results";
 const SCOPE = /^(?:container|(?:container|pid)=new|(?:comm|event|e)=[\w,.-]+)$/;

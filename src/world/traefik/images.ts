@@ -1,5 +1,4 @@
 /** Traefik: obeys Ingresses and its own IngressRoutes, at the entry points that its command line names. */
-import { isRecord, recordsIn } from "../../shared/record";
 import { Controller } from "../ingress-nginx/controller";
 import { IngressProxy } from "../ingress-nginx/pass";
 import { updateStatus } from "../ingress-nginx/status";
@@ -12,6 +11,7 @@ import { flagOf } from "../kit/flags";
 import { MS, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Call, type Executable } from "../kit/runtime";
+import { isRecord, recordsIn } from "../kit/shared";
 import { CONTROLLER_NAME } from "./traits";
 
 const STATUS_INTERVAL = 10 * SECOND;

@@ -1,8 +1,8 @@
 /** What a program on a machine finds when it looks for an image without pulling it. */
-import { parseImageReference, type ImageReference } from "../../shared/image-reference";
 import { imagesOn, isPushed } from "../kit/containerd";
 import type { Host } from "../kit/kernel";
 import { askRegistry, type Absent } from "../kit/runtime";
+import { parseImageReference, type ImageReference } from "../kit/shared";
 
 export const absenceOf = (host: Host, reference: ImageReference, name: string): Absent | undefined => {
   // podman keeps what it builds under `localhost/`.

@@ -1,11 +1,17 @@
 /** trivy: what is known to be wrong with images, with those that a cluster runs, and with what an image consists of. */
-import { goFlags, type GoFlags } from "../../shared/go-flags";
-import { parseImageReference } from "../../shared/image-reference";
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
-import { readTar } from "../../shared/tar";
 import type { Task } from "../kit/kernel";
 import { archiveAtGitHub, type Release } from "../kit/releases";
+import {
+  at,
+  goFlags,
+  isRecord,
+  parseImageReference,
+  readJson,
+  readTar,
+  recordsIn,
+  textIn,
+  type GoFlags,
+} from "../kit/shared";
 import { readNamed, type ShellIo, type Tool } from "../kit/shell";
 import { frame } from "./frame";
 import { absenceOf } from "./image-absence";

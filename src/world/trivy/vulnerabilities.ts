@@ -2,8 +2,7 @@
  * A teaching sample of vulnerabilities, from public databases. An image has what was mended after it was last built:
  * its age and its system are guessed from its name and its version.
  */
-import { parseImageReference } from "../../shared/image-reference";
-import { own } from "../../shared/own";
+import { own, parseImageReference } from "../kit/shared";
 
 /** `CVE severity library installed fixed month title`; a month is when it was mended; `-`: nobody will. */
 const KNOWN: Readonly<Record<string, string>> = {

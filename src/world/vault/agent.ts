@@ -1,8 +1,7 @@
 /** `vault agent`: logs in by its pod's ServiceAccount, and keeps files as templates say, with secrets in them. */
-import { readJson } from "../../shared/read-json";
-import { at, recordsIn, textIn } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
 import { FUNCTIONS, nothingSpent, parseTemplates, runTemplate, TemplateError } from "../kit/kubectl";
+import { at, readJson, recordsIn, textIn } from "../kit/shared";
 import type { ShellIo } from "../kit/shell";
 import { ask, dataOf, isFine, type Data } from "./client";
 

@@ -1,9 +1,8 @@
 /** Vault's API under `/v1`: secrets, policies, and logins by ServiceAccounts. */
-import { readJson } from "../../shared/read-json";
-import { at, isRecord, textIn, textsIn } from "../../shared/record";
 import { JSON_TYPE } from "../kit/answers";
 import { decodeBase64Url, formatMicroTime } from "../kit/api";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { at, isRecord, readJson, textIn, textsIn } from "../kit/shared";
 import {
   change,
   give,

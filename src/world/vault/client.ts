@@ -1,7 +1,6 @@
 /** How programs ask a Vault: in the name of a token, at the address that a variable says. */
-import { readJson } from "../../shared/read-json";
-import { isRecord, textsIn } from "../../shared/record";
 import { SECOND, type Task } from "../kit/kernel";
+import { isRecord, readJson, textsIn } from "../kit/shared";
 import { fetchUrl, parseUrl, type ShellIo } from "../kit/shell";
 
 const ADDRESS = "http://127.0.0.1:8200";

@@ -1,9 +1,9 @@
 /** Vault's agent injector: pods that ask for it by annotations get an agent beside them, which writes their secrets. */
-import { at, isRecord, recordsIn } from "../../shared/record";
 import { answerTo, reviewIn, type Change } from "../kit/admission-review";
 import { plain } from "../kit/answers";
 import { encodeBase64, goText } from "../kit/api";
 import type { Answer, Asked, Call } from "../kit/runtime";
+import { at, isRecord, recordsIn } from "../kit/shared";
 
 const PREFIX = "vault.hashicorp.com/";
 const FOLDER = "/vault/secrets";

@@ -1,9 +1,7 @@
 /** What a Vault knows. It lies on its disk, but for the keys that it was given since it started, or in its memory. */
-import { longHash } from "../../shared/hash";
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { encodeBase64 } from "../kit/api";
 import type { Call } from "../kit/runtime";
+import { isRecord, longHash, readJson } from "../kit/shared";
 
 const DISK = "/vault/data/core/_state";
 const MEMORY = "/tmp/.vault-dev";

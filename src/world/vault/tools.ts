@@ -1,10 +1,8 @@
 /** vault: the client of HashiCorp's Vault, on the workstation and in its pods. */
-import { goFlags, type GoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { at, isRecord, textIn, textsIn } from "../../shared/record";
 import { goText } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { sortedKeys } from "../kit/kubectl";
+import { at, goFlags, isRecord, resolvePath, textIn, textsIn, type GoFlags } from "../kit/shared";
 import { inColumns, readNamed, type ShellIo, type ShellProgram, type Tool } from "../kit/shell";
 import { agent } from "./agent";
 import { ask, dataOf, isFine, tokenFile, type Data, type Said } from "./client";

@@ -2,7 +2,6 @@
  * The Vertical Pod Autoscaler: a recommender says what containers should ask for, an updater evicts pods that ask for
  * something else, and an admission controller writes it into new ones.
  */
-import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { Change, Review } from "../kit/admission-review";
 import {
   daemonSets,
@@ -26,6 +25,7 @@ import { definitionOf, follow } from "../kit/custom-kinds";
 import { MINUTE, type Process, type Task } from "../kit/kernel";
 import { numberAt, textAt, type Custom } from "../kit/operands";
 import { MIB } from "../kit/runtime";
+import { at, isRecord, recordsIn, textIn } from "../kit/shared";
 
 const VPAS = definitionOf("autoscaling.k8s.io/v1", "VerticalPodAutoscaler", "verticalpodautoscalers", true);
 const METRICS = definitionOf("metrics.k8s.io/v1beta1", "PodMetrics", "pods", true);

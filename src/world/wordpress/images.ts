@@ -1,11 +1,11 @@
 /** WordPress, as far as its installation goes: the site's title lies in its database. */
-import { escapedMarkup } from "../../shared/markup";
 import { apachePorts } from "../apache-httpd/images";
 import { html } from "../kit/answers";
 import type { Entry } from "../kit/entry";
 import { backTo, sentIn } from "../kit/forms";
 import type { Task } from "../kit/kernel";
 import { versionOf, type Answer, type Asked, type Call } from "../kit/runtime";
+import { escapedMarkup } from "../kit/shared";
 import { front, page } from "../kit/web-app";
 import { ask } from "../sql-databases/talk";
 

@@ -1,10 +1,8 @@
 /** yq: what jq does, for YAML. Its own functions beyond jq's are not there. */
-import { tryGoFlags } from "../../shared/go-flags";
-import { resolvePath } from "../../shared/path";
-import { jsonOrText } from "../../shared/read-json";
 import { readYaml, splitDocuments } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { jq, toYaml } from "../kit/kubectl";
+import { jsonOrText, resolvePath, tryGoFlags } from "../kit/shared";
 import { filled, misused, readNamed, type ShellIo, type Tool } from "../kit/shell";
 
 const FLAGS = `inplace,i null-input,n unwrapScalar,r prettyPrint,P no-colors,M colors,C output,output-format,o=

@@ -1,6 +1,4 @@
 /** ZooKeeper: servers that know each other by the names of a StatefulSet's pods, and all have what one is told. */
-import { readJson } from "../../shared/read-json";
-import { isRecord } from "../../shared/record";
 import { NO_HTTP, plain } from "../kit/answers";
 import { debian, ordinary, type Entry } from "../kit/entry";
 import { SECOND, type Task } from "../kit/kernel";
@@ -16,6 +14,7 @@ import {
   type Executable,
   type Voice,
 } from "../kit/runtime";
+import { isRecord, readJson } from "../kit/shared";
 import { fetchUrl, RAW_TEXT, rawTextOf } from "../kit/shell";
 import { standIn, UNKNOWN } from "../kit/stand-in";
 

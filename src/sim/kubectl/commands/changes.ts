@@ -1,7 +1,7 @@
 /** What commands share that change objects they have read (kubectl `pkg/cmd/set/helper.go`). */
 import { mergeSchemaOf } from "../../api/patch/merge-keys";
 import { isTask, type Task } from "../../kernel/task";
-import type { Command, Flag } from "../cli/command";
+import type { Flag } from "../cli/command";
 import { dryRunOf, operation, writeQuery, type DryRun } from "../cli/dry-run";
 import { aggregate, fail, Failure } from "../cli/failure";
 import type { Context } from "../context";

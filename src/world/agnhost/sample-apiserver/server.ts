@@ -1,6 +1,4 @@
 /** kubernetes/sample-apiserver: an extension API server, which leaves it to the cluster to say who may do what. */
-import { readJson } from "../../../shared/read-json";
-import { at, textsIn } from "../../../shared/record";
 import {
   badRequest,
   configMaps,
@@ -22,6 +20,7 @@ import { ordinary } from "../../kit/entry";
 import type { Exchange, Task } from "../../kit/kernel";
 import { podClient, TOKEN } from "../../kit/pod-client";
 import { behave, type Call } from "../../kit/runtime";
+import { at, readJson, textsIn } from "../../kit/shared";
 import { GROUP, RESOURCES, Store, VERSION } from "./store";
 
 const AUTHENTICATION = "extension-apiserver-authentication";

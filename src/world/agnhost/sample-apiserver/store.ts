@@ -1,7 +1,4 @@
 /** The kinds of kubernetes/sample-apiserver, and what can be done with their objects. */
-import { compareText } from "../../../shared/compare";
-import { applyMergePatch } from "../../../shared/merge-patch";
-import { at, isRecord, textIn, textsIn } from "../../../shared/record";
 import { newId } from "../../kit/answers";
 import {
   formatTime,
@@ -15,6 +12,7 @@ import {
   type RequestInfo,
 } from "../../kit/api";
 import type { Process } from "../../kit/kernel";
+import { applyMergePatch, at, compareText, isRecord, textIn, textsIn } from "../../kit/shared";
 
 export const GROUP = "wardle.example.com";
 export const VERSION = "v1alpha1";

@@ -1,12 +1,8 @@
 /** `proxy_cache`: answers are kept in files, so they last as long as the folder that they lie in. */
-import { md5 } from "../../../shared/digests";
-import { own } from "../../../shared/own";
-import { resolvePath } from "../../../shared/path";
-import { jsonOrText } from "../../../shared/read-json";
-import { isRecord } from "../../../shared/record";
 import { utf8 } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
 import type { Answer, Call } from "../../kit/runtime";
+import { isRecord, jsonOrText, md5, own, resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import type { Directive } from "./conf";
 

@@ -1,6 +1,5 @@
 /** nginx's configuration as far as it is read here: its grammar, and what may stand where. */
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
+import { compareText, own } from "../../kit/shared";
 import type { Folders } from "../../kit/shell";
 import { isSlip } from "../../kit/typos";
 

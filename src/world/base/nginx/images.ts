@@ -1,8 +1,8 @@
-import { own } from "../../../shared/own";
 import { debian, type Entry } from "../../kit/entry";
 import { SECOND } from "../../kit/kernel";
 import { MIB, type Executable } from "../../kit/runtime";
 import { NEWEST, withNginxPatch } from "../../kit/server-versions";
+import { own } from "../../kit/shared";
 import { nginxFiles } from "./files";
 import { dockerEntrypoint, nginx } from "./program";
 

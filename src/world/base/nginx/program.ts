@@ -1,11 +1,11 @@
 /** The program `nginx`, and the script that its image begins with. */
-import { resolvePath } from "../../../shared/path";
 import { certificateFrom } from "../../kit/certificates";
 import { ordinary } from "../../kit/entry";
 import { MS, SECOND, type Process, type Task } from "../../kit/kernel";
 import { NGINX, slashed } from "../../kit/log-formats";
 import { behave, MIB, type Call, type Executable } from "../../kit/runtime";
 import { nginxVersion } from "../../kit/server-versions";
+import { resolvePath } from "../../kit/shared";
 import { FileError, resolve } from "../../kit/shell";
 import { ConfError, readConf, type Directive } from "./conf";
 import { ACCESS_LOG, ERROR_LOG, openLog, writeLog } from "./logs";

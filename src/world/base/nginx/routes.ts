@@ -1,8 +1,7 @@
 /** What nginx answers by its configuration: which server, which location, and what that says. */
-import { compileExpression, ExpressionError } from "../../../shared/expression";
-import { baseName } from "../../../shared/path";
 import { HTML, reasonOf, served } from "../../kit/answers";
 import type { Answer, Asked, Call } from "../../kit/runtime";
+import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
 import { findPage, SCRIPT_HEADER } from "../../kit/site";
 import { slotOf } from "./cache";
 import type { Directive } from "./conf";

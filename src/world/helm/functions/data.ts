@@ -1,7 +1,4 @@
 /** Functions of templates for numbers, lists, maps and what is missing, by the names that sprig gave them. */
-import { compareCodePoints } from "../../../shared/compare";
-import { own } from "../../../shared/own";
-import { spend } from "../../../shared/work-budget";
 import { deepEqual, GoFloat, isGoMap, readYaml, withFloats, withoutFloats } from "../../kit/api";
 import {
   compactJson,
@@ -15,6 +12,7 @@ import {
   whyEndless,
   type Fn,
 } from "../../kit/kubectl";
+import { compareCodePoints, own, spend } from "../../kit/shared";
 import { overlay, type Values } from "../values";
 import { joined, numberOf, textOf } from "./text";
 import { inRange, versionFields } from "./versions";

@@ -1,7 +1,7 @@
 /** Functions of templates for paths, addresses and TOML. */
-import { baseName, resolvePath } from "../../../shared/path";
 import { isGoMap, withoutFloats } from "../../kit/api";
 import { compactJson, finite, sortedKeys, type Fn } from "../../kit/kubectl";
+import { baseName, resolvePath } from "../../kit/shared";
 import type { Values } from "../values";
 import { textOf, texts } from "./text";
 

@@ -1,10 +1,17 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
-import { sha1, sha256, sha512 } from "../../../shared/digests";
-import { compileExpression, ExpressionError, type Expression } from "../../../shared/expression";
-import { own } from "../../../shared/own";
-import { lengthOf, spend } from "../../../shared/work-budget";
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
+import {
+  compileExpression,
+  ExpressionError,
+  lengthOf,
+  own,
+  sha1,
+  sha256,
+  sha512,
+  spend,
+  type Expression,
+} from "../../kit/shared";
 
 /** No text that a template makes gets longer. */
 const LONGEST = 1_000_000;

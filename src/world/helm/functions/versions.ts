@@ -1,6 +1,6 @@
 /** Versions as Semantic Versioning orders them, and the ranges that charts write: `>=1.21-0`, `^1.2`, `~1.4 || 2.x`. */
-import { compareText } from "../../../shared/compare";
 import { isGoMap } from "../../kit/api";
+import { compareText } from "../../kit/shared";
 
 interface Version {
   readonly numbers: readonly [major: number, minor: number, patch: number];

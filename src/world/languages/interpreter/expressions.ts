@@ -1,5 +1,5 @@
 /** Expressions of JavaScript, Python and Go, which are much alike: each is read into what works it out. */
-import { own } from "../../../shared/own";
+import { own } from "../../kit/shared";
 import { Bulk, repeated } from "./bulk";
 import { Tokens } from "./tokens";
 import {

@@ -1,9 +1,8 @@
 /** Small programs in Go: their statements, and the packages that a first server needs. Types are read past. */
-import { own } from "../../../shared/own";
-import { baseName } from "../../../shared/path";
 import { plain, TEXT } from "../../kit/answers";
 import { slashed } from "../../kit/log-formats";
 import type { Answer, Asked } from "../../kit/runtime";
+import { baseName, own } from "../../kit/shared";
 import { Expressions, functionOf, inOrder, scoped, type Code, type Statement } from "./expressions";
 import { branching, counted, doing, endless, FOREVER, LOAD, loading, naming, NOTHING } from "./statements";
 import { Tokens } from "./tokens";

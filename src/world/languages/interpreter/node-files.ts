@@ -1,5 +1,5 @@
 /** Node's module `fs`. */
-import { own } from "../../../shared/own";
+import { own } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { action, BEYOND, invoke, thing, type Act, type Thing, type Value } from "./values";
 import type { World } from "./world";

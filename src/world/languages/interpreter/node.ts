@@ -1,10 +1,9 @@
 /** What Node gives a small program: its own modules, and Express. */
-import { own } from "../../../shared/own";
-import { resolvePath } from "../../../shared/path";
 import { html, JSON_TYPE } from "../../kit/answers";
 import { queryOf } from "../../kit/api";
 import { SECOND } from "../../kit/kernel";
 import type { Answer, Asked } from "../../kit/runtime";
+import { own, resolvePath } from "../../kit/shared";
 import { unixTime } from "../../kit/shell";
 import { findPage } from "../../kit/site";
 import { Bulk } from "./bulk";

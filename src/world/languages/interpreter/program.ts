@@ -1,6 +1,4 @@
 /** Runs a small program that somebody has written, in JavaScript, Python or Go, if all of it is understood. */
-import { LOADER, sourceIn } from "../../../shared/compiled";
-import { baseName, resolvePath } from "../../../shared/path";
 import { NO_HTTP, plain } from "../../kit/answers";
 import { ordinary } from "../../kit/entry";
 import { MS, SECOND, TIMED_OUT, within, type Micros, type Task, type Thread } from "../../kit/kernel";
@@ -15,6 +13,7 @@ import {
   type Call,
   type OnTerm,
 } from "../../kit/runtime";
+import { baseName, LOADER, resolvePath, sourceIn } from "../../kit/shared";
 import { FileError, labourOf } from "../../kit/shell";
 import { standIn } from "../../kit/stand-in";
 import { weightIn } from "./bulk";

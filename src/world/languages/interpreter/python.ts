@@ -1,7 +1,7 @@
 /** What Python gives a small program: some of its own modules, and Flask. */
-import { own } from "../../../shared/own";
 import { html } from "../../kit/answers";
 import type { Answer, Asked } from "../../kit/runtime";
+import { own } from "../../kit/shared";
 import { dateText, unixTime } from "../../kit/shell";
 import { Bulk } from "./bulk";
 import { FOREVER, LOAD } from "./statements";

@@ -1,5 +1,5 @@
 /** The words of a program in JavaScript or Python. */
-import { own } from "../../../shared/own";
+import { own } from "../../kit/shared";
 import { BEYOND } from "./values";
 
 export interface Token {

@@ -1,8 +1,8 @@
 /** What a small program has round it, in any language: files, a clock, a port with routes. */
-import { resolvePath } from "../../../shared/path";
 import { formatTime } from "../../kit/api";
 import { SECOND, type Micros } from "../../kit/kernel";
 import { hostnameOf, type Answer, type Asked, type Call } from "../../kit/runtime";
+import { resolvePath } from "../../kit/shared";
 import { FileError } from "../../kit/shell";
 import { BEYOND, invoke, textOf, type Value } from "./values";
 

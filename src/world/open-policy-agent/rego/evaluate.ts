@@ -1,6 +1,5 @@
 /** What a policy in Rego says: every way in which its rules hold, found by trying. */
-import { lengthOf, spend, withBudget, WorkBudget } from "../../../shared/work-budget";
-import { own } from "../../../shared/own";
+import { lengthOf, own, spend, withBudget, WorkBudget } from "../../kit/shared";
 import { FUNCTIONS, SIGNS } from "./functions";
 import { pathOf, type Body, type Line, type Module, type Rule, type Term } from "./syntax";
 import { isSame, isTooLarge, partOf, partsOf, RegoSet } from "./values";

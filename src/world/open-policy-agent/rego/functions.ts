@@ -1,8 +1,6 @@
 /** What Rego brings along (openpolicyagent.org, "Built-in Functions"); undefined: not for these values. */
-import { compileExpression, ExpressionError } from "../../../shared/expression";
-import { isRecord, listIn } from "../../../shared/record";
-import { fits, wildcards } from "../../../shared/wildcards";
 import { milliValue, quantityProblem } from "../../kit/api";
+import { compileExpression, ExpressionError, fits, isRecord, listIn, wildcards } from "../../kit/shared";
 import { compare, isSame, jsonOf, partsOf, RegoSet, textOf, typeOf } from "./values";
 
 type Value = unknown;

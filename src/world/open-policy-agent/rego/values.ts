@@ -1,8 +1,5 @@
 /** Values of Rego: those of JSON, and sets. */
-import { lengthOf, spend } from "../../../shared/work-budget";
-import { compareText } from "../../../shared/compare";
-import { own } from "../../../shared/own";
-import { isRecord, listIn } from "../../../shared/record";
+import { compareText, isRecord, lengthOf, listIn, own, spend } from "../../kit/shared";
 
 export class RegoSet {
   readonly #items = new Map<string, unknown>();

@@ -1,0 +1,33 @@
+/** Handed on: the small helpers that the core uses, too. */
+export { bytesOfText, textOfBytes } from "../../shared/bytes-text";
+export { compareCodePoints, compareText } from "../../shared/compare";
+export { compiledFrom, LOADER, sourceIn } from "../../shared/compiled";
+export { decoded } from "../../shared/decoded";
+export { md5, sha1, sha256, sha512 } from "../../shared/digests";
+export { compileExpression, ExpressionError, type Expression } from "../../shared/expression";
+export {
+  FlagError,
+  goFlags,
+  KLOG_FLAGS,
+  KUBECONFIG_FLAGS,
+  tryGoFlags,
+  type GoFlags,
+} from "../../shared/go-flags";
+export { gunzip } from "../../shared/gunzip";
+export { gzip } from "../../shared/gzip";
+export { longHash } from "../../shared/hash";
+export { originOf, parseImageReference, type ImageReference } from "../../shared/image-reference";
+export { ipNumber, ipText } from "../../shared/ipv4";
+export { escapedMarkup } from "../../shared/markup";
+export { applyMergePatch } from "../../shared/merge-patch";
+export { own } from "../../shared/own";
+export { afterFirst, baseName, firstPart, resolvePath } from "../../shared/path";
+export { CNI_PLUGINS, programText } from "../../shared/program-text";
+export { jsonOrText, parseJson, readJson, textOrJson } from "../../shared/read-json";
+export { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../shared/record";
+export { remembered } from "../../shared/remembered";
+export { err, ok, type Result } from "../../shared/result";
+export { quotedWords, shellWord } from "../../shared/shell-word";
+export { readTar, writeTar, type TarEntry } from "../../shared/tar";
+export { fits, wildcards } from "../../shared/wildcards";
+export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/work-budget";
