@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { searchProducts } from "./search";
+import { matches, searchProducts } from "./search";
 
 it.each([
   [" NODETOOL ", "Cassandra"],
@@ -10,3 +10,12 @@ it.each([
 ])("finds for %j first %s", (query, name) => {
   expect(searchProducts(query, "en")[0]?.name).toBe(name);
 });
+
+it.each([
+  ["HPA", "HorizontalPodAutoscaler", true],
+  ["pvcs", "a PersistentVolumeClaim", true],
+  ["pvc", "a PersistentVolume", false],
+  ["autoscaling", "HorizontalPodAutoscaler", true],
+  ["network policy", "NetworkPolicies", true],
+  ["redis", "redirects", false],
+])("looks for %j in %j: %s", (query, text, found) => expect(matches(text, query)).toBe(found));

@@ -3,9 +3,23 @@ import { PRODUCTS } from "../i18n/products";
 
 const normalize = (text: string): string => text.toLowerCase().replaceAll("-", "");
 
+/** The initials of names such as PersistentVolumeClaim. */
+const initials = (text: string): string[] =>
+  (text.match(/(?:[A-Z][a-z]+){2,}/g) ?? []).map((name) => normalize(name.replaceAll(/[a-z]/g, "")));
+
+/** Without an English ending, so that "policy" finds "policies". */
+const stem = (word: string): string => word.replace(/(?<=.{5})(?:ies|y|ing|s)$/, "");
+
 /** Has the text each word of the query? Case and hyphens do not count. */
 export const matches = (text: string, query: string): boolean =>
-  query.split(/[\s-]+/).every((word) => normalize(text).includes(normalize(word)));
+  query
+    .split(/[\s-]+/)
+    .map(normalize)
+    .every(
+      (word) =>
+        normalize(text).includes(stem(word)) ||
+        initials(text).some((short) => word === short || word === `${short}s`),
+    );
 
 /** Those whose name matches come first. */
 export function searchProducts(query: string, language: Language): typeof PRODUCTS {

@@ -1,8 +1,8 @@
 name: Helm
 checkedAgainst: real program
-en: "Helm in the terminal knows charts on its disk and small ones in a few known repositories: not all of sprig’s
-  functions, pushing only to a local registry, and of others’ plugins only diff. Your own Helm works with this
-  cluster, too. Only its templates are compared with the real one."
-de: "Helm im Terminal kennt Charts auf seiner Platte und kleine in einigen bekannten Repositories: nicht alle
-  Funktionen von sprig, Hochladen nur in eine lokale Registry und von fremden Plugins nur diff. Auch dein eigenes Helm
-  arbeitet mit diesem Cluster. Nur die Templates sind mit dem echten verglichen."
+en: Installs charts from the disk, and small ones from a few known repositories. Some Sprig functions are missing.
+  It pushes only to a local registry. The only third-party plugin is diff. Only its templates are compared with
+  the real Helm. Your own Helm works with this cluster, too.
+de: Installiert Charts von der Platte und kleine aus einigen bekannten Repositories. Einige Sprig-Funktionen
+  fehlen. Es lädt nur in eine lokale Registry hoch. Das einzige fremde Plugin ist diff. Nur die Templates sind mit
+  dem echten Helm verglichen. Auch dein eigenes Helm arbeitet mit diesem Cluster.

@@ -69,7 +69,7 @@ export const simulated: Words["simulated"] = {
         mit einer Warnung.`,
       `Der API-Server fragt Webhooks: Ein Schreiben scheitert, wenn hinter einem, der gefragt werden muss, niemand
         ist. Programme ohne Modell lassen alles durch.`,
-      `Eigene Arten: Muster mit mehr als einigen Tausend Teilen werden abgelehnt. Ihre Regeln in CEL werden auf
+      `Eigene Arten (CRDs): Muster mit mehr als einigen Tausend Teilen werden abgelehnt. Ihre Regeln in CEL werden auf
         unbekannte Felder und einfache Typfehler geprüft; Kosten werden zu niedrig geschätzt.`,
       "Eine abgelehnte Änderung an Pod, Claim oder Volume zeigt nur die Felder, die abweichen, ohne Zeilennummern.",
       `Prioritätsstufen des API-Servers leihen einander keine Plätze, und faire Warteschlangen zählen alle Anfragen

@@ -13,9 +13,9 @@ const overview: Sections = {
   "Know this before you teach": [
     `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
       that the real program may fail.`,
-    "Of rarer fields the API server checks the type but not every value: it may take what a real one refuses.",
+    "For rare fields, the API server checks the type but not every value. It may accept what a real one refuses.",
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
-    "Keys and certificates have their real forms, but their numbers are noise: nothing is encrypted.",
+    "Keys and certificates look real, but nothing is encrypted.",
     "Disks never fill up, so nodes know no DiskPressure. All clocks agree, whatever date -s says.",
   ],
 };
@@ -52,8 +52,8 @@ const topics: Sections = {
       stand-in for a conversion webhook changes only apiVersion, with a warning.`,
     `The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are not
       modelled let everything pass.`,
-    `Custom kinds: patterns of more than some thousand parts are refused. Their rules in CEL are checked for unknown
-      fields and plain mistakes of type; costs are estimated too low.`,
+    `Custom resources (CRDs): patterns of more than some thousand parts are refused. Rules in CEL are checked for
+      unknown fields and plain mistakes of type; costs are estimated too low.`,
     "A refused change of a pod, a claim or a volume shows only the fields that differ, without numbers of lines.",
     "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
     `There is no plugin for a provider of the kind kms: writes through it fail. --runtime-config switches no alpha
