@@ -90,3 +90,7 @@ it("lists the newest containers of all states with `crictl ps -n`", () => {
   expect(ps("-n 0")).toBe(ps(""));
   expect(ps("-n etcd")).toContain('invalid value "etcd"');
 });
+
+it.each(["argo submit a.yaml", "tkn task start a"])("does not really run `%s --dry-run`", (line) => {
+  expect(operator.type(`${line} --dry-run`).screen).toContain("a dry run is not modelled");
+});

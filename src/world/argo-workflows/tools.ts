@@ -33,6 +33,7 @@ function* show(io: ShellIo, name: string, where: string): Task<number> {
 
 export function* argo(io: ShellIo): Task<number> {
   const flags = goFlags(io.args, io.args.includes("logs") ? `follow,f previous,p ${FLAGS}` : FLAGS);
+  if (["dry-run", "server-dry-run"].some(flags.has)) return misused(io, "a dry run is not modelled here");
   const where = namespaceOption(flags);
   const [verb = "", given = ""] = flags.rest;
   const newest = `kubectl get workflows${where} --sort-by=.metadata.creationTimestamp -o name | tail -1 | cut -d/ -f2`;

@@ -76,6 +76,7 @@ function* start(io: ShellIo, kind: string, name: string, flags: GoFlags): Task<n
 export function* tkn(io: ShellIo): Task<number> {
   const own = io.args.some((arg) => /^(?:pr$|pipeline)/.test(arg)) ? "follow,f task,t=" : "follow,f";
   const flags = goFlags(io.args, `${io.args.includes("logs") ? own : ""} ${FLAGS}`);
+  if (flags.has("dry-run")) return misused(io, "a dry run is not modelled here");
   const where = namespaceOption(flags);
   const [what = "", verb = "", given = ""] = flags.rest;
   if (what === "version") {

@@ -1,6 +1,7 @@
 /** The network as a machine or a pod sees it: ip, ifconfig, route, arp. */
 import { longHash } from "../../../shared/hash";
 import type { Task } from "../../kernel/task";
+import { world } from "../../world";
 import { isCapableOf } from "../capabilities";
 import { inColumns } from "../columns";
 import type { ShellIo, ShellProgram } from "../shell-io";
@@ -18,9 +19,12 @@ interface Device {
   readonly index: number;
 }
 
-const WEAVE = "weave";
-/** The bridge that a machine's pods are on: Weave's, where its daemon runs. */
-const bridgeOf = ({ process }: ShellIo): string => (process.host.processes.has(WEAVE) ? WEAVE : "cni0");
+/** The bridge that a machine's pods are on: named after a network plugin's daemon, where one runs. */
+const bridgeOf = ({ process }: ShellIo): string =>
+  world.traits
+    .get()
+    .flatMap(({ cniDaemons = {} }) => Object.values(cniDaemons))
+    .find((daemon) => process.host.processes.has(daemon.process))?.process ?? "cni0";
 const LOOPBACK: Device = {
   index: 1,
   name: "lo",
@@ -87,9 +91,9 @@ function ownDevicesOf(io: ShellIo): readonly Device[] {
       mac: macOf(ip),
       address: ip,
     })),
-    // Weave makes its bridge before there is a pod.
-    ...(pods.length === 0 && bridgeOf(io) === WEAVE
-      ? [{ index: 3, name: WEAVE, kind: "bridge", mtu: own.mtu, mac: macOf(address, "45") } as const]
+    // A daemon makes its bridge before there is a pod.
+    ...(pods.length === 0 && bridgeOf(io) !== "cni0"
+      ? [{ index: 3, name: bridgeOf(io), kind: "bridge", mtu: own.mtu, mac: macOf(address, "45") } as const]
       : []),
     ...pods.map((pod): Device => {
       const name = `veth${longHash(pod, 1)}`;
