@@ -94,22 +94,7 @@ it("keeps what the learner did before", async () => {
   expect(hello?.images).toEqual(["ngnix"]);
 });
 
-/** The parts of the format that a lesson uses. */
-const featuresOf = ({ lesson }: Shelved): readonly string[] =>
-  lesson.steps.flatMap(({ setup, moves, checks, wait }, at) => [
-    ...setup.map(({ kind }) => `setup ${kind} ${at > 0}`),
-    ...moves.map(({ kind }) => `do ${kind} ${at > 0}`),
-    ...checks.map(({ condition }) => `check ${condition.left.kind}`),
-    `wait ${wait?.isMost}`,
-  ]);
-
-/** The way back from a learner's mistakes is the same in all lessons. These are the first to use some part. */
-const SAMPLES = allLessons().filter((one, at, all) => {
-  const known = new Set(all.slice(0, at).flatMap(featuresOf));
-  return featuresOf(one).some((feature) => !known.has(feature));
-});
-
-it.each(SAMPLES)("$id is shown after mistakes", async (shelved) => {
+it.each(allLessons())("$id is shown after mistakes", async (shelved) => {
   const { cluster, steps } = shelved.lesson;
   await startSession(cluster);
   await openLesson(shelved);
