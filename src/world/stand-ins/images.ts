@@ -1,4 +1,4 @@
-/** Products that exercises install to see their first page. They stand in, and that page has their title. */
+/** Products of which little is modelled: a first page, a port, or a Secret that others wait for. */
 import { html } from "../kit/answers";
 import { database } from "../kit/database";
 import { debian, type Entry } from "../kit/entry";
