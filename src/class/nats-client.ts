@@ -1,6 +1,6 @@
 /**
- * What a class is told is a stream of JetStream. An entry's subject names its kind, so that one can replace another
- * there. What devices say of themselves is not kept: each says all of it again every ten seconds.
+ * What a class is told is a stream of JetStream. An entry's subject names its kind. What devices say of themselves is
+ * not kept: each says all of it again every ten seconds.
  */
 import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClient } from "@nats-io/jetstream";
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
@@ -63,6 +63,8 @@ export class NatsClient {
   /** Answers others who want to lead, as long as this page does. */
   #leads: Subscription | undefined;
   readonly #handOver = new Set<() => void>();
+  /** Number of the last entry of each kind that the next one replaces. */
+  readonly #newest = new Map<string, number>();
 
   constructor(connection: NatsConnection, room: string, tell: (connected: boolean) => void) {
     this.#connection = connection;
@@ -86,11 +88,14 @@ export class NatsClient {
       headers: headers(),
       expect: after === undefined ? {} : { lastSequence: after },
     };
-    if (replaced !== undefined) options.headers.set("Nats-Rollup", replaced === "all" ? "all" : "sub");
+    if (replaced === "all") options.headers.set("Nats-Rollup", "all");
     for (let missed = 0; ;) {
       try {
         const subject = `${this.#subject}.class.${entry.t}`;
-        return (await this.#js.publish(subject, JSON.stringify(entry), options)).seq;
+        const { seq } = await this.#js.publish(subject, JSON.stringify(entry), options);
+        if (replaced === "all") this.#newest.clear();
+        else if (replaced !== undefined) await this.#deleteReplaced(replaced, seq);
+        return seq;
       } catch (error) {
         const { name, code } = error as { name: string; code?: number };
         if (name === "JetStreamNotEnabled") missed++;
@@ -169,6 +174,15 @@ export class NatsClient {
 
   async #manager() {
     return jetstreamManager(this.#connection, { checkAPI: false });
+  }
+
+  /** No rollup of the subject: with that, nats-server 2.9 moves readers past other entries that they have not had. */
+  async #deleteReplaced(kind: string, by: number): Promise<void> {
+    const old = this.#newest.get(kind);
+    this.#newest.set(kind, by);
+    if (old === undefined) return;
+    // One that stays only takes space.
+    await (await this.#manager()).streams.deleteMessage(this.#stream, old, false).catch(() => false);
   }
 
   async #watch(): Promise<void> {

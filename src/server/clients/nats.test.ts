@@ -74,6 +74,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   };
   const BEGIN = { t: "begin" } as ClassEntry;
   const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
+  const stand = (speed: number): ClassEntry => ({ t: "stand", stand: { speed } }) as never;
   const heardOf = <Entry>(log: Log<Entry>): string[] => {
     const heard: string[] = [];
     log.read(0, (entry) => heard.push(JSON.stringify(entry)));
@@ -86,8 +87,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     let last = await stage.class.append(BEGIN);
     await expect.poll(() => early).toHaveLength(1);
     for (let i = 0; i < 20; i++) last = await stage.class.append(history(i), last);
-    for (const speed of [1, 2, 3])
-      last = await stage.class.append({ t: "stand", stand: { speed } } as never, last);
+    for (const speed of [1, 2, 3]) last = await stage.class.append(stand(speed), last);
     await expect.poll(() => early).toHaveLength(24);
     const late = heardOf(logsOf(STUDENT).class);
     await expect.poll(() => late).toEqual([...early.slice(0, 21), early[23]]);
@@ -95,6 +95,21 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     await expect.poll(() => late).toHaveLength(23);
     const later = heardOf(logsOf(STUDENT).class);
     await expect.poll(() => later).toEqual(['{"t":"begin"}']);
+  });
+
+  it("loses nothing for a device that is behind while an entry replaces another", async () => {
+    const stage = logsOf(TEACHER, "behind");
+    let last = await stage.class.append(BEGIN);
+    const heard = heardOf(logsOf(STUDENT, "behind").class);
+    await expect.poll(() => heard).toHaveLength(1);
+    const socket = sockets.at(-1);
+    socket?.pause();
+    // More than it has asked for.
+    const entries = Array.from({ length: 250 }, (_, i) => history(i));
+    for (const entry of [...entries, stand(1), stand(2)]) last = await stage.class.append(entry, last);
+    socket?.resume();
+    await expect.poll(() => heard.at(-1)).toBe(JSON.stringify(stand(2)));
+    expect(heard).toEqual([BEGIN, ...entries, stand(2)].map((entry) => JSON.stringify(entry)));
   });
 
   it("has one teacher at a time", async () => {
