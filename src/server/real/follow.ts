@@ -1,0 +1,25 @@
+import { at, isRecord, textIn } from "../../shared/record";
+import type { Target } from "./target";
+
+/** Watches a collection, and begins again whenever the watch ends. @returns what stops it */
+export function follow(
+  target: Target,
+  path: string,
+  tell: (type: string, object: unknown) => void,
+): () => void {
+  let isOver = false;
+  let hangUp: (() => void) | undefined;
+  const onEvent = (event: unknown): void => {
+    if (isRecord(event) && at(event, "object.metadata.uid") !== undefined)
+      tell(textIn(event, "type"), event["object"]);
+  };
+  const begin = (): void => {
+    const query = "watch=1&resourceVersion=0&timeoutSeconds=3000";
+    if (!isOver) hangUp = target.watch(`${path}?${query}`, onEvent, () => void target.wait(1).then(begin));
+  };
+  begin();
+  return () => {
+    isOver = true;
+    hangUp?.();
+  };
+}

@@ -1,0 +1,144 @@
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import type { ClientRequest } from "node:http";
+import https from "node:https";
+import path from "node:path";
+import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
+import { setTimeout } from "node:timers/promises";
+import type { HttpRequestSpec } from "../../sim/cluster/commands";
+import type { Answer } from "../../sim/cluster/workstation";
+import type { Outcome } from "../clients/programs";
+import { findKubectl } from "./binaries";
+import { ControlPlane, LOOPBACK } from "./control-plane";
+import { FakeKubelets } from "./fake-kubelets";
+import { headersOf, type Layout, type Manager, type Target } from "./target";
+
+const BOOT_LIMIT = 180;
+
+function parsed(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return body;
+  }
+}
+
+/** A real control plane, with a stand-in for its kubelets. */
+export class RealTarget implements Target {
+  readonly #plane: ControlPlane;
+  readonly #agent: https.Agent;
+  readonly #kubelets: FakeKubelets;
+
+  private constructor(plane: ControlPlane, layout: Layout) {
+    this.#plane = plane;
+    this.#agent = new https.Agent({ keepAlive: true, ca: readFileSync(path.join(plane.folder, "ca.crt")) });
+    this.#kubelets = new FakeKubelets(this, layout.workers);
+  }
+
+  static async start(binaries: string, layout: Layout): Promise<RealTarget> {
+    const plane = new ControlPlane(binaries);
+    await plane.startApi(layout.replicated === "etcd" ? 3 : 1);
+    const target = new RealTarget(plane, layout);
+    await target.#untilServed("/readyz");
+    await target.#kubelets.start();
+    plane.startManagers(layout.replicated === "managers" ? 2 : 1);
+    await target.#untilServed("/api/v1/namespaces/default/serviceaccounts/default");
+    return target;
+  }
+
+  /** Throws if a program has ended by itself: what was seen then is worth nothing. */
+  close(): void {
+    this.#kubelets.stop();
+    this.#plane.close();
+    this.#agent.destroy();
+    if (this.#plane.failure !== undefined) throw new Error(this.#plane.failure);
+  }
+
+  request(spec: HttpRequestSpec): Promise<Answer> {
+    return new Promise((resolve) => {
+      const failed = (error: unknown): void =>
+        resolve({ status: 0, headers: {}, body: undefined, error: String(error) });
+      const request = this.#send(spec).on("error", failed);
+      request.on("response", (answer) => {
+        const headers = Object.fromEntries(Object.entries(answer.headers).map(([k, v]) => [k, String(v)]));
+        const status = answer.statusCode ?? 0;
+        text(answer).then((body) => resolve({ status, headers, body: parsed(body), error: "" }), failed);
+      });
+    });
+  }
+
+  watch(query: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void {
+    const request = this.#send({ method: "GET", path: query });
+    // After an error it closes.
+    request.on("error", () => {}).on("close", onEnd);
+    request.on("response", (answer) => {
+      if (answer.statusCode !== 200) answer.resume();
+      else
+        createInterface(answer)
+          .on("error", () => {})
+          .on("line", (line) => onEvent(parsed(line)));
+    });
+    return () => void request.off("close", onEnd).destroy();
+  }
+
+  kubectl(line: string, stdin?: string): Promise<Outcome> {
+    return this.#run(findKubectl(), line, stdin);
+  }
+
+  async etcdctl(line: string): Promise<string> {
+    const { binaries, endpoints } = this.#plane;
+    return (await this.#run(path.join(binaries, "etcdctl"), `--endpoints ${endpoints.join()} ${line}`))
+      .stdout;
+  }
+
+  wait(seconds: number): Promise<void> {
+    return setTimeout(seconds * 1000);
+  }
+
+  now(): number {
+    return performance.now() / 1000;
+  }
+
+  power(node: string, on: boolean): void {
+    this.#kubelets.power(node, on);
+    this.#plane.powerEtcd(node, on);
+  }
+
+  killLeader(manager: Manager): void {
+    this.#plane.killLeader(manager);
+  }
+
+  async #untilServed(what: string): Promise<void> {
+    const end = this.now() + BOOT_LIMIT;
+    while ((await this.request({ method: "GET", path: what })).status !== 200) {
+      if (this.#plane.failure !== undefined || this.now() > end)
+        throw new Error(this.#plane.failure ?? `The real API server does not serve ${what}.`);
+      await this.wait(0.3);
+    }
+  }
+
+  #send(spec: HttpRequestSpec): ClientRequest {
+    const { port, token } = this.#plane;
+    const body = spec.body === undefined ? "" : JSON.stringify(spec.body);
+    const headers = {
+      authorization: `Bearer ${token}`,
+      "content-length": Buffer.byteLength(body),
+      ...headersOf(spec),
+    };
+    const to = { host: LOOPBACK, port, agent: this.#agent };
+    return https.request({ ...to, method: spec.method, path: spec.path, headers }).end(body);
+  }
+
+  #run(program: string, line: string, stdin = ""): Promise<Outcome> {
+    const cwd = this.#plane.folder;
+    const env = { HOME: cwd, KUBECONFIG: path.join(cwd, "admin.conf"), GOMAXPROCS: "1", GOGC: "off" };
+    const args = ["-c", `exec "$0" ${line}`, program];
+    return new Promise((resolve) => {
+      const child = execFile("/bin/sh", args, { cwd, env, timeout: 200_000 }, (_error, stdout, stderr) =>
+        resolve({ code: child.exitCode ?? -1, stdout, stderr }),
+      );
+      child.stdin?.on("error", () => {}).end(stdin);
+    });
+  }
+}

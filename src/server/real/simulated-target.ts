@@ -1,0 +1,143 @@
+import { setImmediate } from "node:timers";
+import { Cluster } from "../../sim/cluster/cluster";
+import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
+import { ADDRESSES } from "../../sim/cluster/topology";
+import { Workstation, type Answer } from "../../sim/cluster/workstation";
+import { SECOND } from "../../sim/kernel/time";
+import type { Outcome } from "../clients/programs";
+import { headersOf, type Layout, type Manager, type Target } from "./target";
+
+/** Longest that anything is waited for. */
+const LIMIT = 600 * SECOND;
+
+/** As it is after a way over the wire. */
+const copied = (value: unknown): unknown => (value === undefined ? value : JSON.parse(JSON.stringify(value)));
+
+/** The simulation. Virtual time passes only while all who use it wait, so each run is the same. */
+export class SimulatedTarget implements Target {
+  readonly cluster: Cluster;
+  readonly #client: Workstation;
+  /** How to tell each who waits that the simulation has failed. */
+  readonly #waiting = new Set<(error: unknown) => void>();
+  #timers: { readonly at: number; readonly done: () => void }[] = [];
+  #isDue = false;
+  #lines = 0;
+
+  constructor({ workers }: Layout = { workers: 3 }, seed = 1) {
+    this.cluster = new Cluster({ seed, masters: 3, workers, cloud: true, workload: "none", traffic: 0 });
+    this.cluster.boot();
+    const { kernel } = this.cluster;
+    this.#client = new Workstation({ ip: kernel.network.host("master-1").ip, port: ADDRESSES.apiPort });
+    kernel.external(() => kernel.network.host("workstation").start("record", this.#client.program));
+    kernel.runUntil(kernel.now + SECOND);
+  }
+
+  request(spec: HttpRequestSpec): Promise<Answer> {
+    const sent = { ...spec, headers: headersOf(spec), body: copied(spec.body) };
+    return this.#until((done) =>
+      this.cluster.kernel.external(() =>
+        this.#client.submit(sent, (answer) => done({ ...answer, body: copied(answer.body) })),
+      ),
+    );
+  }
+
+  watch(path: string, onItem: (event: unknown) => void, onEnd: () => void): () => void {
+    const { kernel } = this.cluster;
+    const onResponse = (_answer: Answer, more: boolean): void => (more ? undefined : onEnd());
+    let call: { cancel(): void } | undefined;
+    kernel.external(
+      () => (call = this.#client.stream({ method: "GET", path }, { onResponse, onItem, onEnd })),
+    );
+    return () => kernel.external(() => call?.cancel());
+  }
+
+  kubectl(line: string, stdin?: string): Promise<Outcome> {
+    return this.#type(`kubectl ${line}${stdin === undefined ? "" : ` <<'END'\n${stdin}\nEND`}`);
+  }
+
+  async etcdctl(line: string): Promise<string> {
+    return (await this.#type(`source etcd.env; etcdctl ${line}`)).stdout;
+  }
+
+  wait(seconds: number): Promise<void> {
+    const at = this.cluster.kernel.now + Math.round(seconds * SECOND);
+    return this.#until((done) => void this.#timers.push({ at, done }));
+  }
+
+  now(): number {
+    return this.cluster.kernel.now / SECOND;
+  }
+
+  power(host: string, on: boolean): void {
+    if (this.cluster.kernel.network.host(host).powered !== on)
+      this.#apply({ type: on ? "power-on" : "power-off", host });
+  }
+
+  killLeader(manager: Manager, holder: string): void {
+    this.#apply({
+      type: "crash-container",
+      namespace: "kube-system",
+      pod: `${manager}-${holder.split("_")[0]}`,
+    });
+  }
+
+  #apply(command: Command): void {
+    const applied = this.cluster.apply(command);
+    if (!applied.ok) throw new Error(applied.error);
+  }
+
+  #type(line: string): Promise<Outcome> {
+    const id = `record-${++this.#lines}`;
+    const printed = { out: "", err: "" };
+    return this.#until((done) => {
+      this.cluster.machines.terminals.listen(id, {
+        output: (stream, text) => void (printed[stream] += text),
+        edit: () => {},
+        exit: (code) => done({ code, stdout: printed.out, stderr: printed.err }),
+      });
+      this.#apply({ type: "shell", id, session: id, line, width: 200 });
+    });
+  }
+
+  #until<T>(begin: (done: (value: T) => void) => void): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.add(reject);
+      this.#schedule();
+      begin((value) => {
+        this.#waiting.delete(reject);
+        resolve(value);
+      });
+    });
+  }
+
+  #schedule(): void {
+    if (this.#isDue || this.#waiting.size === 0) return;
+    this.#isDue = true;
+    setImmediate(() => {
+      try {
+        this.#advance();
+      } catch (error) {
+        for (const reject of this.#waiting) reject(error);
+        this.#waiting.clear();
+      }
+      this.#isDue = false;
+      this.#schedule();
+    });
+  }
+
+  /** Lets time pass until one who waits can go on. */
+  #advance(): void {
+    const { kernel } = this.cluster;
+    const { size } = this.#waiting;
+    if (size === 0) return;
+    const end = Math.min(kernel.now + LIMIT, ...this.#timers.map(({ at }) => at));
+    while ((kernel.nextTime() ?? end) < end) {
+      kernel.step();
+      if (this.#waiting.size < size) return;
+    }
+    kernel.runUntil(end);
+    if (this.#timers.length === 0) throw new Error("The simulation does not answer.");
+    for (const { at, done } of this.#timers) if (at <= end) done();
+    this.#timers = this.#timers.filter(({ at }) => at > end);
+  }
+}
