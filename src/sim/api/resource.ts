@@ -78,6 +78,8 @@ export interface ResourceSpec<T extends ApiObject> {
   readonly virtual?: boolean;
   /** False for kinds without `spec` whose generation upstream leaves alone. Default: has `generation`. */
   readonly generation?: boolean;
+  /** What the generation counts the changes of. Default: the spec. */
+  counted?(obj: T): unknown;
   /** What `status` is on a new object; absent for kinds without one. */
   readonly emptyStatus?: object;
   /** True if a creator may set the status (nodes). */
@@ -220,7 +222,8 @@ function makeStrategy<T extends ApiObject>(spec: ResourceSpec<T>): Strategy<T> {
   const { emptyStatus } = spec;
   const keepsStatus = spec.keepStatusOnCreate === true;
   const hasSpec = spec.spec ?? emptyStatus !== undefined;
-  const counts = spec.generation ?? hasSpec;
+  const counts = spec.generation ?? (hasSpec || spec.counted !== undefined);
+  const counted = (obj: T & WithBody): unknown => spec.counted?.(obj) ?? obj.spec;
   const nameRule = spec.nameRule ?? isDns1123Subdomain;
   return {
     applyDefaults(obj) {
@@ -239,7 +242,7 @@ function makeStrategy<T extends ApiObject>(spec: ResourceSpec<T>): Strategy<T> {
       if (emptyStatus !== undefined) made.status = (prev as WithBody).status;
       const whole = made as WithBody & T;
       const prepared = spec.prepareUpdate === undefined ? whole : spec.prepareUpdate(whole, prev);
-      return counts ? countGeneration<T & WithBody>(prepared as T & WithBody, prev) : prepared;
+      return counts && !deepEqual(counted(prepared), counted(prev)) ? nextGeneration(prepared) : prepared;
     },
     prepareForStatusUpdate(next, prev) {
       const made: WithBody = { ...prev, metadata: statusMeta(next.metadata, prev.metadata) };
@@ -295,9 +298,8 @@ function withServerMeta(next: ApiObject, prev: ApiObject): WithBody {
 }
 
 /** The generation grows when the spec changes, and when a deletion begins (`rest.BeforeDelete` does that). */
-function countGeneration<T extends WithBody>(next: T, prev: WithBody): T {
-  if (next.spec === prev.spec || deepEqual(next.spec, prev.spec)) return next;
-  return { ...next, metadata: { ...next.metadata, generation: (prev.metadata.generation ?? 0) + 1 } };
+export function nextGeneration<T extends ApiObject>(obj: T): T {
+  return { ...obj, metadata: { ...obj.metadata, generation: (obj.metadata.generation ?? 0) + 1 } };
 }
 
 /** Metadata of a write to `/status`: labels, annotations and the like may change, the rest is kept. */

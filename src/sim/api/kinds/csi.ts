@@ -2,7 +2,7 @@
 import { ageColumn, column, nameColumn } from "../columns";
 import { lateRules } from "../late-rules";
 import { NONE } from "../printing/cells";
-import { defineResource } from "../resource";
+import { defineResource, nextGeneration } from "../resource";
 import type { CsiDriver, CsiNode, CsiStorageCapacity } from "../types";
 
 const GROUP = { group: "storage.k8s.io", version: "v1" } as const;
@@ -14,6 +14,9 @@ export const csiDrivers = defineResource<CsiDriver>({
   resource: "csidrivers",
   namespaced: false,
   spec: true,
+  // It has no generation until its first change.
+  generation: false,
+  prepareUpdate: (next, prev) => (next.spec === prev.spec ? next : nextGeneration(next)),
   columns: [
     nameColumn(),
     column("AttachRequired", ({ spec }) => spec.attachRequired ?? true, { type: "boolean" }),

@@ -102,6 +102,8 @@ export const deployments = defineResource<Deployment>({
   categories: ["all"],
   namespaced: true,
   emptyStatus: {},
+  // Its annotations are copied to its ReplicaSets.
+  counted: (d) => [d.spec, d.metadata.annotations ?? {}],
   subresources: { status: STATUS, scale: SCALE },
   scale: replicaScale((d) => compileLabelSelector(d.spec.selector)),
   columns: [

@@ -29,7 +29,7 @@ export const endpointSlices = defineResource<EndpointSlice>({
   kind: "EndpointSlice",
   resource: "endpointslices",
   namespaced: true,
-  generation: false,
+  counted: (slice) => [slice.endpoints, slice.ports ?? [], slice.metadata.labels ?? {}],
   columns: [
     nameColumn(),
     column("AddressType", (slice) => slice.addressType, { description: "What its addresses are." }),

@@ -24,7 +24,7 @@ export const podTemplates = defineResource<PodTemplate>({
     const { template } = object;
     return template === undefined ? object : { ...object, template: defaultPodTemplate(template) };
   },
-  prepareCreate: (object) => ({ ...object, metadata: { ...object.metadata, generation: 1 } }),
+  counted: (object) => object.template,
   validate: (object) => validatePodTemplate(object.template ?? {}, "template"),
   warnings: templateWarnings("template", (t) => t.template),
 });

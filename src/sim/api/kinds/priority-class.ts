@@ -43,6 +43,7 @@ export const priorityClasses = defineResource<PriorityClass>({
   resource: "priorityclasses",
   shortNames: ["pc"],
   namespaced: false,
+  generation: true,
   columns: [
     nameColumn(),
     integerColumn("Value", (pc) => pc.value, "The priority of its pods."),

@@ -1,5 +1,4 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { deepEqual } from "../deep-equal";
 import { lateRules } from "../late-rules";
 import { defineResource, type ResourceDefinition } from "../resource";
 import type { WebhookConfiguration } from "../types";
@@ -12,18 +11,13 @@ function webhookConfigurations(which: "Mutating" | "Validating"): ResourceDefini
     resource: `${which.toLowerCase()}webhookconfigurations`,
     categories: ["api-extensions"],
     namespaced: false,
-    generation: true,
+    counted: (config) => config.webhooks,
     columns: [
       nameColumn(),
       column("Webhooks", ({ webhooks = [] }) => webhooks.length, { type: "integer" }),
       ageColumn(),
     ],
     defaults: (config) => lateRules.get().webhooks.defaults?.(config) ?? config,
-    prepareUpdate(next, prev) {
-      if (deepEqual(next.webhooks, prev.webhooks)) return next;
-      const generation = (prev.metadata.generation ?? 0) + 1;
-      return { ...next, metadata: { ...next.metadata, generation } };
-    },
     validate: (config) => lateRules.get().webhooks.validate(config),
   });
 }

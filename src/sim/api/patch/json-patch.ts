@@ -1,5 +1,6 @@
 /**
- * JSON patch (RFC 6902), copying only what lies on the paths that change.
+ * JSON patch (RFC 6902), copying only what lies on the paths that change. As lenient as the library that Kubernetes
+ * uses (evanphx/json-patch v4): an absent key or value is null, and a negative index counts from the end.
  */
 import { isRecord } from "../../../shared/record";
 import { deepEqual } from "../deep-equal";
@@ -37,15 +38,16 @@ export function applyJsonPatch(target: unknown, patch: unknown): unknown {
 
 function applyOperation(work: Work, operation: JsonObject): void {
   const path = pointer(operation["path"], "path");
+  const { value = null } = operation;
   switch (operation["op"]) {
     case "add":
-      return change(work, path, add(valueOf(operation)));
+      return change(work, path, add(value));
     case "replace":
-      return change(work, path, replace(valueOf(operation)));
+      return change(work, path, replace(value));
     case "remove":
       return change(work, path, remove);
     case "test":
-      if (deepEqual(read(work.document, path), operation["value"])) return undefined;
+      if (deepEqual(read(work.document, path), value)) return undefined;
       throw new PatchError(`testing value ${describe(path)} failed`);
     case "copy":
       return change(work, path, add(copyOf(work, read(work.document, pointer(operation["from"], "from")))));
@@ -71,20 +73,15 @@ function copyOf(work: Work, value: unknown): unknown {
   return text === undefined ? undefined : (JSON.parse(text) as unknown);
 }
 
-function valueOf(operation: Readonly<Record<string, unknown>>): unknown {
-  if (!Object.hasOwn(operation, "value"))
-    throw new PatchError(`${String(operation["op"])} operation missing value field`);
-  return operation["value"];
-}
-
 /** The parts of a JSON pointer (RFC 6901). */
 function pointer(text: unknown, member: string): readonly string[] {
   if (typeof text !== "string") throw new PatchError(`operation missing ${member} field`);
   if (text === "") return [];
-  if (!text.startsWith("/")) throw new PatchError(`invalid JSON pointer: ${text}`);
+  if (!text.includes("/")) throw new PatchError(`invalid JSON pointer: ${text}`);
+  // What stands before the first slash does not count.
   return text
-    .slice(1)
     .split("/")
+    .slice(1)
     .map((part) => part.replaceAll("~1", "/").replaceAll("~0", "~"));
 }
 
@@ -102,8 +99,8 @@ function read(document: unknown, path: readonly string[]): unknown {
     if (Array.isArray(at)) {
       at = (at as unknown[])[listIndex(part, at.length - 1, path)];
     } else {
-      if (!isRecord(at) || !Object.hasOwn(at, part)) throw missing(path);
-      at = at[part];
+      if (!isRecord(at)) throw missing(path);
+      at = Object.hasOwn(at, part) ? at[part] : null;
     }
   }
   return at;
@@ -111,9 +108,8 @@ function read(document: unknown, path: readonly string[]): unknown {
 
 /** The index that a part names, at most `max`. */
 function listIndex(part: string, max: number, path: readonly string[]): number {
-  const index = Number(part);
-  const canonical = part !== "" && String(index) === part;
-  if (!canonical || !Number.isInteger(index)) throw missing(path, `invalid index ${JSON.stringify(part)}`);
+  if (!/^[+-]?\d+$/.test(part)) throw missing(path, `invalid index ${JSON.stringify(part)}`);
+  const index = Number(part) < 0 ? Number(part) + max + 1 : Number(part);
   if (index < 0 || index > max) throw missing(path, `index out of bounds`);
   return index;
 }
@@ -139,13 +135,9 @@ function add(value: unknown): Change {
 
 function replace(value: unknown): Change {
   return {
-    whole: () => value,
+    ...add(value),
     inList(list, part, path) {
       list[listIndex(part, list.length - 1, path)] = value;
-    },
-    inObject(object, part, path) {
-      if (!Object.hasOwn(object, part)) throw missing(path);
-      object[part] = value;
     },
   };
 }

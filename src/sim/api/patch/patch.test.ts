@@ -56,6 +56,11 @@ describe("applyJsonPatch", () => {
       ],
       { c: 1 },
     ],
+    ["replace of an absent key", [{ op: "replace", path: "/object/b", value: 5 }], { b: 5 }],
+    ["test of an absent key", [{ op: "test", path: "/object/b", value: null }], { a: 1 }],
+    ["copy of an absent key", [{ op: "copy", from: "/object/b", path: "/object/a" }], { a: null }],
+    ["no value", [{ op: "add", path: "/object/a" }], { a: null }],
+    ["text before the first slash", [{ op: "add", path: "x/object/b", value: 2 }], { b: 2 }],
     ["move", [{ op: "move", from: "/object/a", path: "/object/z" }], { z: 1 }],
   ])("%s", (_what, patch, object) => {
     expect(applyJsonPatch(target, frozen(patch))).toMatchObject({ object });
@@ -65,6 +70,9 @@ describe("applyJsonPatch", () => {
     [{ op: "add", path: "/list/0", value: 0 }, [0, 1, 2, 3]],
     [{ op: "add", path: "/list/-", value: 4 }, [1, 2, 3, 4]],
     [{ op: "add", path: "/list/3", value: 4 }, [1, 2, 3, 4]],
+    [{ op: "add", path: "/list/-1", value: 4 }, [1, 2, 3, 4]],
+    [{ op: "remove", path: "/list/-1" }, [1, 2]],
+    [{ op: "remove", path: "/list/01" }, [1, 3]],
     [{ op: "remove", path: "/list/1" }, [1, 3]],
     [{ op: "replace", path: "/list/2", value: 9 }, [1, 2, 9]],
   ])("%j", (operation, list) => {
@@ -75,11 +83,12 @@ describe("applyJsonPatch", () => {
   it.each([
     { op: "test", path: "/object/a", value: 2 },
     { op: "remove", path: "/object/missing" },
-    { op: "replace", path: "/object/missing", value: 1 },
+    { op: "replace", path: "/no/where", value: 1 },
+    { op: "test", path: "/no/where", value: null },
+    { op: "move", from: "/object/missing", path: "/object/b" },
     { op: "add", path: "/list/9", value: 1 },
-    { op: "add", path: "/list/01", value: 1 },
+    { op: "remove", path: "/list/-4" },
     { op: "add", path: "/no/where", value: 1 },
-    { op: "add", path: "/object/a" },
     { op: "add", path: "object", value: 1 },
     { op: "shake", path: "/object" },
   ])("refuses %j", (operation) => {

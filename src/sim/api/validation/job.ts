@@ -306,11 +306,11 @@ function withPlacement(prev: PodTemplateSpec, next: PodTemplateSpec | undefined)
   setOrDrop(spec, "affinity", keptAffinity);
   spec.containers = withResources(prev.spec.containers, next.spec.containers);
   const inits = prev.spec.initContainers;
-  if (inits !== undefined) spec.initContainers = withResources(inits, next.spec.initContainers ?? []);
+  if (inits !== undefined) spec.initContainers = withResources(inits, next.spec.initContainers);
   return { ...next, spec };
 }
 
-function withResources(prev: Container[], next: readonly Container[]): Container[] {
+function withResources(prev: Container[], next: readonly Container[] = []): Container[] {
   if (prev.length !== next.length) return prev;
   return prev.map((container, i) => {
     const made = { ...container };
