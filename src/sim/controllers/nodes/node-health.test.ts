@@ -14,8 +14,8 @@ describe("signs of life", () => {
     const node = makeNode("a");
     const late = 1000 * SECOND;
     healths.observe(node, beat(1), late);
-    expect(healths.observe(node, beat(1), late + MONITOR_GRACE).silent).toBe(false);
-    expect(healths.observe(node, beat(1), late + MONITOR_GRACE + 1).silent).toBe(true);
+    expect(healths.observe(node, beat(1), late + MONITOR_GRACE - 1).silent).toBe(false);
+    expect(healths.observe(node, beat(1), late + MONITOR_GRACE).silent).toBe(true);
     expect(healths.observe(node, beat(2), late + MONITOR_GRACE + 2).silent).toBe(false);
   });
 
@@ -23,7 +23,7 @@ describe("signs of life", () => {
     const healths = new NodeHealths();
     const node = makeNode("a");
     healths.observe(node, beat(5), 0);
-    expect(healths.observe(node, beat(4), MONITOR_GRACE + 1).silent).toBe(true);
+    expect(healths.observe(node, beat(4), MONITOR_GRACE).silent).toBe(true);
   });
 
   it("are new heartbeats of the Ready condition", () => {
@@ -32,15 +32,18 @@ describe("signs of life", () => {
       makeNode("a", { status: { conditions: [{ type: "Ready", status: "True", lastHeartbeatTime }] } });
     healths.observe(at("x"), undefined, 0);
     healths.observe(at("x"), undefined, 20 * SECOND);
-    expect(healths.observe(at("x"), undefined, MONITOR_GRACE + 1).silent).toBe(true);
+    expect(healths.observe(at("x"), undefined, MONITOR_GRACE).silent).toBe(true);
     expect(healths.observe(at("y"), undefined, MONITOR_GRACE + 2).silent).toBe(false);
   });
 
   it("give a node that has never reported more time, from its creation on", () => {
     const healths = new NodeHealths();
     const node = makeNode("a", { status: { conditions: [] } });
-    expect(healths.observe(node, undefined, STARTUP_GRACE)).toEqual({ observed: "Unknown", silent: false });
-    expect(healths.observe(node, undefined, STARTUP_GRACE + 1).silent).toBe(true);
+    expect(healths.observe(node, undefined, STARTUP_GRACE - 1)).toEqual({
+      observed: "Unknown",
+      silent: false,
+    });
+    expect(healths.observe(node, undefined, STARTUP_GRACE).silent).toBe(true);
   });
 });
 

@@ -27,7 +27,7 @@ export interface NodeHealth {
 export interface Observation {
   /** The Ready condition's status as the node's object has it; Unknown without one. */
   readonly observed: ReadyStatus;
-  /** It has been silent for longer than the grace period. */
+  /** It has been silent for the whole grace period. */
   readonly silent: boolean;
 }
 
@@ -79,7 +79,8 @@ export class NodeHealths {
     }
     const { ready } = health;
     const grace = ready === undefined ? STARTUP_GRACE : this.#monitorGrace;
-    const silent = now > health.probeAt + grace;
+    // Real passes take a little time, so the one that is due at the very limit comes after it.
+    const silent = now >= health.probeAt + grace;
     if (!silent && ready?.status === "True") return HEALTHY;
     return { observed: (ready?.status as ReadyStatus | undefined) ?? "Unknown", silent };
   }

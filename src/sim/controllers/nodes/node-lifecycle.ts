@@ -274,7 +274,7 @@ class NodeLifecycle {
     if (found === undefined) return;
     const { observed, current } = found;
     this.#count(zones, found.node, current === "True");
-    yield* this.#markForEviction(found.node, observed);
+    yield* this.#markForEviction(found.node, current);
     const fell = current !== "True" && observed === "True";
     if (fell) {
       const values = { status: "NodeNotReady", node: name };
@@ -320,14 +320,14 @@ class NodeLifecycle {
   }
 
   /** Has a node that is not Ready tainted NoExecute in its turn; takes the taints off one that is. */
-  *#markForEviction(node: Node, observed: ReadyStatus): Task {
+  *#markForEviction(node: Node, ready: ReadyStatus): Task {
     const queue = this.#queue(this.#zone(node));
     const { name, uid } = node.metadata;
-    if (observed === "True") {
+    if (ready === "True") {
       yield* this.#markReachable(node);
       return;
     }
-    const [wanted, other] = observed === "False" ? [NOT_READY, UNREACHABLE] : [UNREACHABLE, NOT_READY];
+    const [wanted, other] = ready === "False" ? [NOT_READY, UNREACHABLE] : [UNREACHABLE, NOT_READY];
     if (hasNoExecute(node, other)) {
       yield* this.#swap(node, wanted, other);
       return;
