@@ -1,4 +1,5 @@
 import type { Container, Pod, Probe } from "../../../api/types";
+import { conditionStatus } from "../../../api/objects/meta";
 import { parseTime } from "../../../api/notation/time";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
 import type { Process } from "../../../kernel/process";
@@ -139,7 +140,17 @@ export class ProbeManager {
     const known = this.#known(pod, container);
     if (known !== undefined) return known || type !== "readiness";
     if (probeOf(container, type) === undefined) return true;
-    return this.#find(pod.metadata.uid, type, id)?.result === true;
+    return this.#find(pod.metadata.uid, type, id)?.result ?? this.#reported(pod, type, id);
+  }
+
+  /** What was said of this very container holds until a probe says otherwise, over a kubelet's restart (KEP-4781). */
+  #reported(pod: Pod, type: ProbeType, id: string): boolean {
+    const { conditions, containerStatuses = [], initContainerStatuses = [] } = this.#statuses.previous(pod);
+    const status = [...containerStatuses, ...initContainerStatuses].find(
+      (c) => c.containerID === containerId(id),
+    );
+    if (type === "startup") return status?.started === true;
+    return status?.ready === true && conditionStatus(conditions, "Ready") === "True";
   }
 
   view(uid: string): ProbeView[] {
@@ -270,7 +281,7 @@ function reset(worker: Worker, id: string): void {
   worker.onHold = false;
   worker.streak = 0;
   worker.last = undefined;
-  // Until it has been probed a container is alive, but neither ready nor known to have started.
+  // Until it has been probed a new container is alive, but neither ready nor known to have started.
   worker.result = undefined;
 }
 

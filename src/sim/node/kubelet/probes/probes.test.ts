@@ -122,3 +122,30 @@ describe("liveness", () => {
     expect(n.messages("p")).toContain("Container web failed startup probe, will be restarted");
   });
 });
+
+describe("a kubelet that restarts", () => {
+  const probe = { exec: { command: ["cat", "/tmp/up"] }, periodSeconds: 5 };
+  const restarted = (script: string, extra: Extra) => {
+    const n = running(extra, (e) => shell(`${script}; sleep 1000`, e));
+    n.run(20);
+    const before = n.condition("p", "Ready");
+    n.host.processes.get("kubelet")?.kill();
+    n.run(60);
+    return { before, after: n.condition("p", "Ready"), restarts: n.status("p")?.restartCount };
+  };
+
+  it.each([
+    ["True", "touch /tmp/up", { readinessProbe: probe }],
+    ["True", "touch /tmp/up; sleep 15; rm /tmp/up", { startupProbe: probe }],
+    ["False", "true", { readinessProbe: probe }],
+  ])("leaves Ready %s after `%s`", (status, script, extra) => {
+    const { before, after, restarts } = restarted(script, extra);
+    expect(before?.status).toBe(status);
+    expect([after, restarts]).toEqual([before, 0]);
+  });
+
+  it("finds out what broke meanwhile", () => {
+    const { before, after } = restarted("touch /tmp/up; sleep 25; rm /tmp/up", { readinessProbe: probe });
+    expect([before?.status, after?.status]).toEqual(["True", "False"]);
+  });
+});
