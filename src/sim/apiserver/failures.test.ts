@@ -107,7 +107,13 @@ describe("without a quorum", () => {
     expect(world.kernel.now - begun).toBeGreaterThan(1 * SECOND);
     expect(world.get(`${CONFIG_MAPS}/old`).status).toBeGreaterThanOrEqual(500);
     expect(world.get("/readyz").status).toBe(500);
-    expect(world.get("/livez").status).toBe(200);
+    expect(world.get("/livez")).toMatchObject({
+      status: 500,
+      body: expect.stringContaining("[-]etcd failed"),
+    });
+    expect(world.get("/livez", { exclude: "etcd" }).status).toBe(200);
+    expect(world.get("/readyz/etcd-readiness").status).toBe(500);
+    expect(world.get("/readyz/shutdown").body).toBe("ok");
   });
 
   it("the cache answers those who do not ask for the newest, and watches stay", () => {

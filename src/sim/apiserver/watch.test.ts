@@ -119,6 +119,16 @@ describe("a watch", () => {
     expect(plain.events).toEqual([]);
   });
 
+  it("sends a last bookmark two seconds before its end", () => {
+    const watching = world.watch(CONFIG_MAPS, { allowWatchBookmarks: "true", timeoutSeconds: "10" });
+    world.run(7 * SECOND);
+    expect(told(watching)).toEqual([]);
+    world.run(2 * SECOND);
+    expect([told(watching), watching.ended]).toEqual([["BOOKMARK "], false]);
+    world.run(2 * SECOND);
+    expect([told(watching), watching.ended]).toEqual([["BOOKMARK "], true]);
+  });
+
   it("marks the end of the initial events when asked", () => {
     put("a");
     const watching = world.watch(CONFIG_MAPS, {

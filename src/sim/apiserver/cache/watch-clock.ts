@@ -6,6 +6,8 @@ import { MINUTE, SECOND } from "../../kernel/time";
 import type { Watcher } from "./watcher";
 
 const BOOKMARK_PERIOD = 1 * MINUTE;
+/** The last bookmark comes so long before the end: the next watch begins there. */
+const LAST_BOOKMARK = 2 * SECOND;
 /** So often it is seen whether anybody still listens. */
 const LOOK_PERIOD = 30 * MINUTE;
 
@@ -23,7 +25,8 @@ export class WatchClock {
   add(watcher: Watcher): void {
     const { now } = this.#process;
     const period = watcher.bookmarks ? BOOKMARK_PERIOD : LOOK_PERIOD;
-    const next = Math.min(now + period, watcher.deadline);
+    const last = watcher.deadline - LAST_BOOKMARK;
+    const next = Math.min(now + period, watcher.bookmarks && last > now ? last : watcher.deadline);
     const second = Math.ceil(next / SECOND);
     const due = this.#due.get(second);
     if (due !== undefined) {

@@ -1,7 +1,6 @@
 /**
- * `/healthz`, `/livez`, `/readyz` (apiserver `pkg/server/healthz`, `pkg/server/options/etcd.go`). Ready means that
- * etcd answers a linearizable read within 2 s. Liveness does not ask etcd here, so that an API server whose etcd has
- * lost its quorum goes on serving from its cache instead of being restarted by its kubelet.
+ * `/healthz`, `/livez`, `/readyz` (apiserver `pkg/server/healthz`, `pkg/server/options/etcd.go`). All three ask
+ * whether etcd answers a linearizable read within 2 s.
  */
 import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
@@ -42,7 +41,6 @@ export class Health {
   #etcd: Future<boolean> | undefined;
   /** By the first part of the path: what is checked for that, or by its own name. */
   readonly #checks: ReadonlyMap<string, readonly Check[]>;
-  readonly #all: readonly Check[];
 
   constructor(server: Server, lacksKms = false) {
     this.#server = server;
@@ -55,12 +53,15 @@ export class Health {
       run: () => this.bootstrapped,
     }));
     const synced: Check = { name: "informer-sync", run: () => server.feed.synced.settled };
+    const shutdown: Check = { name: "shutdown", run: () => true };
     this.#checks = new Map([
-      ["livez", [ping, log, ...started]],
+      ["livez", [ping, log, etcd, ...started]],
       ["healthz", [ping, log, etcd, ...kms, ...started]],
-      ["readyz", [ping, log, etcd, ...kms, synced, ...started]],
+      [
+        "readyz",
+        [ping, log, etcd, { ...etcd, name: "etcd-readiness" }, ...kms, synced, ...started, shutdown],
+      ],
     ]);
-    this.#all = [ping, log, etcd, ...kms, synced, ...started];
   }
 
   /** Answers a health path, or undefined if it is none. */
@@ -69,14 +70,16 @@ export class Health {
     const group = slash < 0 ? path.slice(1) : path.slice(1, slash);
     const all = this.#checks.get(group);
     if (all === undefined) return undefined;
-    const checks = slash < 0 ? all : this.#all.filter(({ name }) => name === path.slice(slash + 1));
+    const checks = slash < 0 ? all : all.filter(({ name }) => name === path.slice(slash + 1));
     if (checks.length === 0) return undefined;
     const excluded = query["exclude"]?.split(",") ?? [];
     const failed: Check[] = [];
+    // etcd is asked once, for both of its checks.
+    let hasEtcd: boolean | undefined;
     for (const check of checks) {
       if (excluded.includes(check.name)) continue;
       const outcome = check.run();
-      if (!(typeof outcome === "boolean" ? outcome : yield* outcome)) failed.push(check);
+      if (!(typeof outcome === "boolean" ? outcome : (hasEtcd ??= yield* outcome))) failed.push(check);
     }
     if (failed.length === 0 && query["verbose"] === undefined) return FINE;
     const lines = checks.map((check) => {
