@@ -29,11 +29,11 @@ v1.CephFSPersistentVolumeSource readOnly secretFile user
 v1.CephFSVolumeSource readOnly secretFile user
 v1.CinderPersistentVolumeSource fsType readOnly
 v1.CinderVolumeSource fsType readOnly
+v1.ClusterTrustBundleProjection labelSelector name optional path signerName
 v1.ConfigMapNodeConfigSource kubeletConfigKey resourceVersion
 v1.ContainerStatus stopSignal volumeMounts
 v1.Counter value
 v1.CounterSet counters name
-v1.CustomResourceDefinitionSpec preserveUnknownFields
 v1.Device allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode consumesCounters
 v1.Device nodeAllocatableResourceMappings taints
 v1.DeviceAllocationConfiguration opaque

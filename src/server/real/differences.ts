@@ -10,7 +10,66 @@ export interface Difference {
 
 const IN_STORIES: readonly Difference[] = [];
 
+function requests(reason: Difference["reason"], ...patterns: readonly RegExp[]): Difference[] {
+  return patterns.map((pattern) => ({ in: "requests", pattern, reason }));
+}
+
 /** These are about the generated requests. */
-const IN_REQUESTS: readonly Difference[] = [];
+const IN_REQUESTS: readonly Difference[] = [
+  ...requests(
+    { gate: "ContainerRestartRules" },
+    /^v1 Pod [^:]*ontainers(\.0)?\.restartPolicy.*simulated 422/,
+  ),
+  ...requests(
+    { gate: "DRANodeAllocatableResources" },
+    / ResourceSlice add, \S*nodeAllocatableResourceMappings/,
+  ),
+  ...requests({ gate: "EnvFiles" }, /^v1 Pod add, \S*\.fileKeyRef\./),
+  ...requests({ gate: "ImageVolume" }, /^v1 Pod add, spec\.volumes\.image\./),
+  ...requests(
+    { gate: "CSIServiceAccountTokenSecrets" },
+    / CSIDriver add, spec\.serviceAccountTokenInSecrets/,
+  ),
+  ...requests(
+    { gate: "MutableCSINodeAllocatableCount" },
+    / CSIDriver add, spec\.nodeAllocatableUpdatePeriodSeconds/,
+    / CSINode update spec\.drivers\.0\.(allocatable|nodeID|topologyKeys)/,
+  ),
+  ...requests(
+    { change: "An empty name of a CSI driver is only missing, and no longer also invalid." },
+    /real 422 .*(csi\.driver|drivers\[0\]\.name|attacher) Invalid; \S*\1 Required.*simulated 422/,
+  ),
+  ...requests(
+    { help: "The API checks no ResourceSlices and DeviceClasses" },
+    / (ResourceSlice|DeviceClass) (add|create|update).*real 422/,
+  ),
+  ...requests(
+    { help: "Of rarer fields the API server checks the type but not every value" },
+    / ResourceClaim(Template)? (add|create|update)/,
+    /^v1 Pod add, spec\.volumes\.azureDisk\./,
+  ),
+  // A real server stores `limits: []` as null, so to apply it again is a conflict.
+  ...requests(
+    { help: "it may take what a real one refuses" },
+    / LimitRange life, apply.*real 409 \.spec\.limits/,
+  ),
+  // Both refuse these, with other causes.
+  ...requests(
+    { help: "text of a few rare messages" },
+    /^v1 Pod add, spec\.overhead: real 422 .*simulated 403/,
+    ...[
+      /Service create spec\.ports, twice/,
+      /PersistentVolume add, spec\.(cinder|storageos)\.secretRef/,
+      /PersistentVolume update spec\.nodeAffinity\S*key, drop/,
+      /ReplicationController create spec\.selector/,
+      /ControllerRevision update data, drop/,
+      /HorizontalPodAutoscaler create \S*averageValue, negative/,
+      /(EndpointSlice|StorageClass|CSIDriver|PriorityClass) create \S*(protocol|Mode|Policy), empty/,
+      /ClusterRole add, aggregationRule/,
+      /CustomResourceDefinition create spec\.versions, twice/,
+      /LimitRange create \S*cpu, negative/,
+    ].map(({ source }) => new RegExp(` ${source}.*: real 422 .*simulated 422`)),
+  ),
+];
 
 export const DIFFERENCES: readonly Difference[] = [...IN_STORIES, ...IN_REQUESTS];

@@ -5,6 +5,7 @@
 import { Late } from "../../shared/late";
 import type { ResourceDefinition } from "./resource";
 import type { FieldError } from "./field-error";
+import type { Shape } from "./schema/shape";
 import type {
   ApiObject,
   ApiService,
@@ -17,6 +18,7 @@ import type {
   DeviceClaimSpec,
   Endpoints,
   EndpointSlice,
+  Event,
   HorizontalPodAutoscaler,
   Ingress,
   IngressClass,
@@ -33,6 +35,7 @@ import type {
   PodDisruptionBudget,
   PodSpec,
   ResourceQuota,
+  RuntimeClass,
   Secret,
   Service,
   ServiceCidr,
@@ -56,6 +59,8 @@ interface WithDefaults<T> extends Rules<T> {
 }
 
 type CheckUpdate<T> = (next: T, prev: T) => FieldError[];
+
+export type EventDraft = ApiObject & Partial<Omit<Event, keyof ApiObject>>;
 
 export interface LateRules {
   readonly apiService: Rules<ApiService>;
@@ -92,6 +97,11 @@ export interface LateRules {
   };
   readonly endpoints: Rules<Endpoints>;
   readonly endpointSlice: Rules<EndpointSlice>;
+  readonly event: Rules<Event> & {
+    /** What is asked of those who write by `events.k8s.io`. */
+    validateV1(ofHub: readonly FieldError[], next: EventDraft, prev?: EventDraft): FieldError[];
+  };
+  goTypeOfField(struct: string, field: string, shape: Shape): string;
   readonly ipAddress: Rules<IpAddress> & { nameComplaints(name: string): readonly string[] };
   readonly ingress: Rules<Ingress> & {
     readonly validateUpdate: CheckUpdate<Ingress>;
@@ -124,6 +134,7 @@ export interface LateRules {
     readonly validateUpdate: CheckUpdate<ResourceQuota>;
     validateStatusUpdate(next: ResourceQuota): FieldError[];
   };
+  readonly runtimeClass: Rules<RuntimeClass>;
   readonly secret: Rules<Secret>;
   readonly mutatingPolicy: WithDefaults<MutatingAdmissionPolicy>;
   readonly mutatingPolicyBinding: WithDefaults<MutatingAdmissionPolicyBinding>;

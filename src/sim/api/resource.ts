@@ -57,6 +57,8 @@ interface Conversion {
   readonly hub?: ResourceDefinition;
   toHub(obj: ApiObject): ApiObject;
   fromHub(obj: ApiObject): ApiObject;
+  /** All errors, where this version asks more than the hub. The objects have the hub's form. */
+  validate?(ofHub: FieldError[], next: ApiObject, prev?: ApiObject): FieldError[];
 }
 
 /** What a declaration may say about a kind; see `ResourceDefinition` for the meaning of each. */

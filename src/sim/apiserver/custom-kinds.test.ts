@@ -321,7 +321,7 @@ describe("definitions", () => {
       versions({
         additionalPrinterColumns: [{ name: "A", type: "string", jsonPath: `['${"\\\\a".repeat(500)}` }],
       }),
-      "additionalPrinterColumns[0].jsonPath: Invalid value",
+      "additionalPrinterColumns[0].JSONPath: Invalid value",
     ],
     [
       "an expression that is none",

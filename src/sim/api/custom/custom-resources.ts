@@ -8,7 +8,7 @@
  */
 import { cel } from "../cel/slot";
 import { deepEqual } from "../deep-equal";
-import type { FieldError } from "../field-error";
+import { invalid, type FieldError } from "../field-error";
 import { isUnqualified, UNQUALIFIED } from "../validation/object-meta";
 import { defineResource } from "../resource";
 import type { ResourceDefinition, ScaleAccess, Strategy, Subresource } from "../resource";
@@ -145,6 +145,12 @@ function deprecationOf({ spec }: CustomResourceDefinition, version: Version): { 
   return { deprecation: version.deprecationWarning ?? text };
 }
 
+/** Errors with which an object is not fit for its rules (`hasBlockingErr`). */
+const BLOCKING = /NotSupported|Required|TooLong|TooMany|TypeInvalid/;
+const NOT_CHECKED =
+  "some validation rules were not checked because the object was invalid; " +
+  "correct the existing errors to complete validation";
+
 function strategyOf(
   base: ResourceDefinition,
   schema: Schema,
@@ -156,7 +162,10 @@ function strategyOf(
   /** Rules are for what has the form that they expect. */
   const byContent = (next: ApiObject, prev?: ApiObject): FieldError[] => {
     const errors = validateValue(next, schema, "");
-    return ruled && errors.length === 0 ? cel.get().ruleErrors(next, prev, schema) : errors;
+    if (!ruled) return errors;
+    if (errors.some(({ type }) => BLOCKING.test(type)))
+      return [...errors, invalid("<nil>", null, NOT_CHECKED)];
+    return [...errors, ...cel.get().ruleErrors(next, prev, schema)];
   };
   return {
     applyDefaults: (obj) => withDefaults(obj, schema) as ApiObject,

@@ -32,11 +32,16 @@ export const APPROVAL = "api-approved.kubernetes.io";
 const PROTECTED = ["k8s.io", "kubernetes.io"];
 const SELECTABLE_MAX = 8;
 
-export function validateDefinition(crd: CustomResourceDefinition): FieldError[] {
+export function validateDefinition(
+  crd: CustomResourceDefinition,
+  prev?: CustomResourceDefinition,
+): FieldError[] {
   const errors: FieldError[] = [];
   const { spec, metadata } = crd;
   const { group = "", versions = [] } = spec as Partial<Spec>;
-  if (metadata.name !== `${spec.names?.plural ?? ""}.${group}`) {
+  // Once it is established, the parts of its name cannot change.
+  const isSettled = conditionHolds(prev?.status.conditions, "Established");
+  if (!isSettled && metadata.name !== "" && metadata.name !== `${spec.names?.plural ?? ""}.${group}`) {
     errors.push(invalid("metadata.name", metadata.name, 'must be spec.names.plural+"."+spec.group'));
   }
   if (group === "") errors.push(required("spec.group"));
@@ -51,6 +56,14 @@ export function validateDefinition(crd: CustomResourceDefinition): FieldError[] 
   else if (!SCOPES.includes(spec.scope)) errors.push(notSupported("spec.scope", spec.scope, SCOPES));
   validateVersions(versions, errors);
   validateNames(spec, errors);
+  if (spec.preserveUnknownFields === true && prev?.spec.preserveUnknownFields !== true) {
+    const text =
+      "cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead";
+    errors.push(invalid("spec.preserveUnknownFields", true, text));
+  }
+  if (prev === undefined && !versions.some(({ storage }) => storage)) {
+    errors.push(invalid("status.storedVersions", null, "must have at least one stored version"));
+  }
   return [...errors, ...validateConversion(crd)];
 }
 
@@ -65,13 +78,12 @@ function validateApproval({ spec, metadata }: CustomResourceDefinition, errors: 
 }
 
 function validateVersions(versions: readonly Version[], errors: FieldError[]): void {
-  if (versions.length === 0) errors.push(required("spec.versions", "must have at least one version"));
   const names = versions.map((version) => version.name);
   if (new Set(names).size < names.length) {
     errors.push(invalid("spec.versions", names, "must contain unique version names"));
   }
   const stored = versions.filter((version) => version.storage);
-  if (versions.length > 0 && stored.length !== 1) {
+  if (stored.length !== 1) {
     errors.push(invalid("spec.versions", names, "must have exactly one version marked as storage version"));
   }
   // A schema that all versions share is checked once, in the place that it had in older definitions.
@@ -79,29 +91,41 @@ function validateVersions(versions: readonly Version[], errors: FieldError[]): v
   for (const [i, version] of versions.entries()) {
     const field = `spec.versions[${i}]`;
     const schema = version.schema?.openAPIV3Schema as Schema | undefined;
-    if (schema === undefined)
-      errors.push(required(`${field}.schema.openAPIV3Schema`, "schemas are required"));
+    if (schema === undefined) errors.push(required(`${field}.schema.openAPIV3Schema`));
     else if (!shared) errors.push(...validateSchema(schema, `${field}.schema.openAPIV3Schema`));
     else if (i === 0) errors.push(...validateSchema(schema, "spec.validation.openAPIV3Schema"));
-    validateVersion(version, field, errors);
+    validateVersion(version, versions, field, errors);
   }
 }
 
-function validateVersion(version: Version, field: string, errors: FieldError[]): void {
+function validateVersion(
+  version: Version,
+  all: readonly Version[],
+  field: string,
+  errors: FieldError[],
+): void {
+  /** What all versions share is named by the place that it had in older definitions. */
+  const at = (key: keyof Version): string =>
+    `${all.every((other) => deepEqual(other[key], version[key])) ? "spec" : field}.${key}`;
+  if (version.deprecationWarning !== undefined && version.deprecated !== true) {
+    const text = "can only be set for deprecated versions";
+    errors.push(invalid(`${field}.deprecationWarning`, version.deprecationWarning, text));
+  }
   for (const text of isDns1035Label(version.name ?? "", false)) {
     errors.push(invalid(`${field}.name`, version.name, text));
+    if (version === all[0] && version.name) errors.push(invalid("spec.version", version.name, text));
   }
   for (const [i, column] of (version.additionalPrinterColumns ?? []).entries()) {
-    validateColumn(column, `${field}.additionalPrinterColumns[${i}]`, errors);
+    validateColumn(column, `${at("additionalPrinterColumns")}[${i}]`, errors);
   }
-  validateScale(version, `${field}.subresources.scale`, errors);
+  validateScale(version, `${at("subresources")}.scale`, errors);
   const selectable = version.selectableFields ?? [];
   if (selectable.length > SELECTABLE_MAX) {
     const message = `Too many: ${selectable.length}: must have at most ${SELECTABLE_MAX} items`;
-    errors.push({ type: "FieldValueTooMany", field: `${field}.selectableFields`, message });
+    errors.push({ type: "FieldValueTooMany", field: at("selectableFields"), message });
   }
   for (const [i, { jsonPath }] of selectable.entries()) {
-    validatePath(jsonPath, `${field}.selectableFields[${i}].jsonPath`, errors);
+    validatePath(jsonPath, `${at("selectableFields")}[${i}].jsonPath`, errors);
   }
 }
 
@@ -119,7 +143,7 @@ function validateColumn(
   if (column.format !== undefined && column.format !== "" && !COLUMN_FORMATS.includes(column.format)) {
     errors.push(invalid(`${field}.format`, column.format, `must be one of ${COLUMN_FORMATS.join(",")}`));
   }
-  validatePath(column.jsonPath, `${field}.jsonPath`, errors);
+  validatePath(column.jsonPath, `${field}.JSONPath`, errors);
 }
 
 function validatePath(path: string | undefined, field: string, errors: FieldError[]): void {
@@ -146,7 +170,7 @@ function validateScale({ subresources }: Version, field: string, errors: FieldEr
       return;
     }
     if (!path.startsWith(".")) {
-      errors.push(invalid(`${field}.${name}`, path, "should be a simple json path starting with ."));
+      errors.push(invalid(`${field}.${name}`, path, "must be a simple json path starting with ."));
     } else if (!roots.some((root) => path.startsWith(`${root}.`))) {
       errors.push(invalid(`${field}.${name}`, path, `should be a json path under ${roots.join(" or ")}`));
     }
@@ -194,7 +218,7 @@ export function validateDefinitionUpdate(
   next: CustomResourceDefinition,
   prev: CustomResourceDefinition,
 ): FieldError[] {
-  const errors = validateDefinition(next);
+  const errors = validateDefinition(next, prev);
   // Names that are in use stay.
   if (conditionHolds(prev.status.conditions, "Established")) {
     immutable(next.spec.group, prev.spec.group, "spec.group", errors);

@@ -94,11 +94,6 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
     ),
     column("Condition", conditionCell),
   ],
-  defaults(csr) {
-    const { usages } = csr.spec;
-    if (usages !== undefined && usages.length > 0) return csr;
-    return { ...csr, spec: { ...csr.spec, usages: ["digital signature", "key encipherment"] } };
-  },
   // Who asks and what for does not change.
   prepareUpdate: (next, prev) => ({ ...next, spec: prev.spec }),
   validate: (csr) => lateRules.get().certificateSigningRequest.validate(csr),

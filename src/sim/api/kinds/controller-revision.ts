@@ -1,5 +1,5 @@
 import { ageColumn, column, nameColumn } from "../columns";
-import { invalid, required } from "../field-error";
+import { required } from "../field-error";
 import type { FieldError } from "../field-error";
 import { controllerOf } from "../objects/meta";
 import { integerColumn, NONE } from "../printing/cells";
@@ -21,7 +21,7 @@ function validate(revision: ControllerRevision): FieldError[] {
   const { data } = revision;
   if (data === undefined) errors.push(required("data", "data is mandatory"));
   else if (typeof data !== "object" || data === null || Array.isArray(data))
-    errors.push(invalid("data", "", "must be a valid JSON object"));
+    errors.push(required("data", "data must be a valid JSON object"));
   validateNonNegative(revision.revision, "revision", errors);
   return errors;
 }

@@ -18,6 +18,7 @@ import {
   validateWorkloadTemplate,
 } from "../validation/workload";
 import { keepsSelector, specDefaults } from "./workload-parts";
+import { goValue, ROLLING_STRATEGY } from "../go-value";
 
 type Strategy = NonNullable<DaemonSet["spec"]["updateStrategy"]>;
 
@@ -63,7 +64,7 @@ function validateStrategy(strategy: Strategy, errors: FieldError[]): void {
   const field = "spec.updateStrategy";
   if (strategy.type === "OnDelete") return;
   if (strategy.type !== "RollingUpdate") {
-    errors.push(notSupported(field, strategy, ["RollingUpdate", "OnDelete"]));
+    errors.push(notSupported(field, goValue(strategy, ROLLING_STRATEGY), ["RollingUpdate", "OnDelete"]));
     return;
   }
   if (strategy.rollingUpdate === undefined) {

@@ -21,6 +21,7 @@ import {
   validateWorkloadTemplate,
 } from "../validation/workload";
 import { keepsSelector, replicaScale, specDefaults } from "./workload-parts";
+import { goValue, ROLLING_STRATEGY } from "../go-value";
 
 type Strategy = NonNullable<Deployment["spec"]["strategy"]>;
 type RollingUpdate = NonNullable<Strategy["rollingUpdate"]>;
@@ -77,7 +78,9 @@ function validateStrategy(strategy: Strategy, errors: FieldError[]): void {
       validateRollingUpdate(strategy.rollingUpdate ?? {}, errors);
       break;
     default:
-      errors.push(notSupported("spec.strategy", strategy, ["Recreate", "RollingUpdate"]));
+      errors.push(
+        notSupported("spec.strategy", goValue(strategy, ROLLING_STRATEGY), ["Recreate", "RollingUpdate"]),
+      );
   }
 }
 

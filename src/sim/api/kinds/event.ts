@@ -6,6 +6,8 @@ import { invalid } from "../field-error";
 import type { FieldError } from "../field-error";
 import { defineResource } from "../resource";
 import type { Event } from "../types";
+import { lateRules } from "../late-rules";
+import { isPathSegment } from "../validation/names";
 
 function objectCell(event: Event): string {
   const { kind = "", name } = event.involvedObject;
@@ -45,9 +47,11 @@ const columns: readonly Column<Event>[] = [
 function validate(event: Event): FieldError[] {
   const { namespace } = event.metadata;
   const about = event.involvedObject?.namespace ?? "";
-  const fits = about === "" ? namespace === "default" || namespace === "kube-system" : namespace === about;
-  if (fits) return [];
-  return [invalid("involvedObject.namespace", about, "does not match event.namespace")];
+  const isNewer = event.eventTime !== undefined;
+  const fits =
+    about === "" ? namespace === "default" || namespace === "kube-system" : isNewer || namespace === about;
+  const errors = fits ? [] : [invalid("involvedObject.namespace", about, "does not match event.namespace")];
+  return isNewer ? [...errors, ...(lateRules.given?.event.validate(event) ?? [])] : errors;
 }
 
 /** What Go writes even if nothing is in it. */
@@ -74,6 +78,7 @@ export const events = defineResource<Event>({
   resource: "events",
   shortNames: ["ev"],
   namespaced: true,
+  nameRule: isPathSegment,
   allowCreateOnUpdate: true,
   fields: {
     "involvedObject.kind": (event) => event.involvedObject.kind ?? "",

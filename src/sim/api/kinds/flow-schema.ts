@@ -36,7 +36,7 @@ function validate({ metadata, spec }: FlowSchema): FieldError[] {
   }
   const method = spec.distinguisherMethod;
   if (method !== undefined && !DISTINGUISHERS.includes(method.type)) {
-    errors.push(notSupported("spec.distinguisherMethod.type", method, DISTINGUISHERS));
+    errors.push(notSupported("spec.distinguisherMethod.type", { Type: method.type ?? "" }, DISTINGUISHERS));
   }
   const level = spec.priorityLevelConfiguration?.name ?? "";
   const at = "spec.priorityLevelConfiguration.name";

@@ -7,16 +7,12 @@ import { NOT_NEGATIVE } from "../validation/resources";
 
 function validate(lease: Lease): FieldError[] {
   const errors: FieldError[] = [];
-  const { leaseDurationSeconds: duration, leaseTransitions: transitions, holderIdentity } = lease.spec;
+  const { leaseDurationSeconds: duration, leaseTransitions: transitions } = lease.spec;
   if (duration !== undefined && duration <= 0) {
     errors.push(invalid("spec.leaseDurationSeconds", duration, "must be greater than 0"));
   }
   if (transitions !== undefined && transitions < 0) {
     errors.push(invalid("spec.leaseTransitions", transitions, NOT_NEGATIVE));
-  }
-  const strategy = (lease.spec as { strategy?: string }).strategy;
-  if (strategy !== undefined && holderIdentity === "") {
-    errors.push(invalid("spec.holderIdentity", "", "must not be empty"));
   }
   return errors;
 }

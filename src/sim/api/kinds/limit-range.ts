@@ -12,6 +12,12 @@ export const limitRanges = defineResource<LimitRange>({
   namespaced: true,
   spec: true,
   generation: false,
+  allowCreateOnUpdate: true,
+  // One without a name is called by a UUID.
+  prepareCreate: (range) => ({
+    ...range,
+    metadata: { ...range.metadata, name: range.metadata.name || range.metadata.uid },
+  }),
   columns: [
     nameColumn(),
     column("Created At", (range) => range.metadata.creationTimestamp, {

@@ -60,7 +60,8 @@ function validateUpdate(next: Node, prev: Node): FieldError[] {
   }
   const before = prev.spec.podCIDRs ?? [];
   const after = next.spec.podCIDRs ?? [];
-  if (before.length > 0 && (before.length !== after.length || before.some((cidr, i) => cidr !== after[i]))) {
+  if (String(before) !== String(after)) errors.push(...(lateRules.given?.node.validate(next) ?? []));
+  if (before.length > 0 && String(before) !== String(after)) {
     errors.push(
       forbiddenField("spec.podCIDRs", 'node updates may not change podCIDR except from "" to valid'),
     );
@@ -70,6 +71,16 @@ function validateUpdate(next: Node, prev: Node): FieldError[] {
     errors.push(forbiddenField("spec.providerID", text));
   }
   return errors;
+}
+
+/** `podCIDR` is the first of `podCIDRs`, and wins where they differ (`pkg/apis/core/v1/conversion.go`). */
+function withPodCidrs(node: Node): Node {
+  const { podCIDRs = [], podCIDR = podCIDRs[0] } = node.spec;
+  if (podCIDR === undefined || node.spec.podCIDR === podCIDRs[0]) return node;
+  return {
+    ...node,
+    spec: { ...node.spec, podCIDR, podCIDRs: podCIDR === podCIDRs[0] ? podCIDRs : [podCIDR] },
+  };
 }
 
 export const nodes = defineResource<Node>({
@@ -104,7 +115,8 @@ export const nodes = defineResource<Node>({
     }),
   ],
   /** What a node can give is what it has, unless it says otherwise (`SetDefaults_NodeStatus`). */
-  defaults(node) {
+  defaults(given) {
+    const node = withPodCidrs(given);
     const { capacity, allocatable } = node.status ?? {};
     if (capacity === undefined || allocatable !== undefined) return node;
     return { ...node, status: { ...node.status, allocatable: capacity } };

@@ -4,6 +4,7 @@ import { integerColumn } from "../printing/cells";
 import { defineResource } from "../resource";
 import { STATUS } from "../requests/subresources";
 import type { PodDisruptionBudget } from "../types";
+import { isPathSegment } from "../validation/names";
 
 const NOT_SET = "N/A";
 export const podDisruptionBudgets = defineResource<PodDisruptionBudget>({
@@ -13,6 +14,7 @@ export const podDisruptionBudgets = defineResource<PodDisruptionBudget>({
   resource: "poddisruptionbudgets",
   shortNames: ["pdb"],
   namespaced: true,
+  nameRule: isPathSegment,
   emptyStatus: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
   subresources: { status: STATUS },
   columns: [

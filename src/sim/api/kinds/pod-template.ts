@@ -20,10 +20,7 @@ export const podTemplates = defineResource<PodTemplate>({
       description: "The labels of its pods.",
     }),
   ],
-  defaults(object) {
-    const { template } = object;
-    return template === undefined ? object : { ...object, template: defaultPodTemplate(template) };
-  },
+  defaults: (object) => ({ ...object, template: defaultPodTemplate(object.template ?? {}) }),
   counted: (object) => object.template,
   validate: (object) => validatePodTemplate(object.template ?? {}, "template"),
   warnings: templateWarnings("template", (t) => t.template),

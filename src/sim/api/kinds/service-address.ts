@@ -1,6 +1,5 @@
 /** The addresses of Services as objects: the ranges that they are taken from, and each that is taken. */
 import { ageColumn, column, nameColumn } from "../columns";
-import type { FieldError } from "../field-error";
 import { lateRules } from "../late-rules";
 import { NONE } from "../printing/cells";
 import { defineResource } from "../resource";
@@ -45,7 +44,7 @@ export const ipAddresses = defineResource<IpAddress>({
   nameRule: (name) => lateRules.given?.ipAddress.nameComplaints(name) ?? [],
   validate: (address) => lateRules.given?.ipAddress.validate(address) ?? [],
   validateUpdate(next, prev) {
-    const errors: FieldError[] = [];
+    const errors = lateRules.given?.ipAddress.validate(next) ?? [];
     immutable(next.spec.parentRef, prev.spec.parentRef, "spec.parentRef", errors);
     return errors;
   },

@@ -16,6 +16,7 @@ export const volumeAttributesClasses = defineResource<VolumeAttributesClass>({
   columns: [nameColumn(), column("DriverName", (c) => c.driverName), ageColumn()],
   validate: (attributes) => lateRules.get().volumeAttributesClass.validate(attributes),
   validateUpdate: (next, prev) => [
+    ...lateRules.get().volumeAttributesClass.validate(next),
     ...(next.driverName === prev.driverName
       ? []
       : [forbiddenField("driverName", "updates to driverName are forbidden.")]),

@@ -4,7 +4,7 @@
 export function isIp(text: string): boolean {
   if (text.includes(":")) return isIpv6(text);
   const parts = text.split(".");
-  return parts.length === 4 && parts.every((p) => p !== "" && String(Number(p)) === p && Number(p) <= 255);
+  return parts.length === 4 && parts.every((p) => /^(?:0|[1-9]\d*)$/.test(p) && Number(p) <= 255);
 }
 
 /** Up to eight groups of one to four hexadecimal digits, one run of zeros left out at most. */

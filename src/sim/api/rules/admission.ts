@@ -42,7 +42,7 @@ interface Expression {
   readonly expression?: string;
 }
 
-const OPERATIONS = ["*", "CREATE", "UPDATE", "DELETE", "CONNECT"];
+const OPERATIONS = ["*", "CONNECT", "CREATE", "DELETE", "UPDATE"];
 const SCOPES = ["*", "Cluster", "Namespaced"];
 const REVIEW_VERSIONS = ["v1", "v1beta1"];
 const FAILURE_POLICIES = ["Fail", "Ignore"];
@@ -119,6 +119,8 @@ function validateWebhook(webhook: Webhook, at: string, errors: FieldError[]): vo
   oneOf(webhook.reinvocationPolicy, REINVOCATIONS, `${at}.reinvocationPolicy`, errors);
   validateWebhookClient(webhook.clientConfig, `${at}.clientConfig`, errors);
   validateConditions(webhook.matchConditions ?? [], `${at}.matchConditions`, errors);
+  for (const [j, { expression }] of (webhook.matchConditions ?? []).entries())
+    validateLeniently(expression, NAMES, `${at}.matchConditions[${j}].expression`, errors);
 }
 
 function validateFullName(name: string, field: string, errors: FieldError[]): void {
@@ -133,6 +135,10 @@ function validateFullName(name: string, field: string, errors: FieldError[]): vo
 
 function validateReviewVersions(versions: readonly string[], field: string, errors: FieldError[]): void {
   const known = REVIEW_VERSIONS.join(", ");
+  for (const [i, version] of versions.entries()) {
+    const texts = versions.indexOf(version) < i ? ["duplicate version"] : isDns1035Label(version, false);
+    complain(texts, `${field}[${i}]`, version, errors);
+  }
   if (versions.length === 0) errors.push(required(field, `must specify one of ${known}`));
   else if (!versions.some((version) => REVIEW_VERSIONS.includes(version)))
     errors.push(invalid(field, versions, `must include at least one of ${known}`));
@@ -171,6 +177,10 @@ function validateRule(rule: Rule, at: string, errors: FieldError[]): void {
       const text = `if '*' is present, must not specify other ${what}`;
       errors.push(invalid(`${at}.${field}`, values, text));
     }
+  }
+  for (const field of ["apiVersions", "resources"] as const) {
+    for (const [i, value] of (rule[field] ?? []).entries())
+      if (value === "") errors.push(required(`${at}.${field}[${i}]`));
   }
   for (const [i, operation] of (rule.operations ?? []).entries())
     oneOf(operation, OPERATIONS, `${at}.operations[${i}]`, errors);
@@ -270,6 +280,12 @@ function validateExpression(
   if (problem !== undefined) errors.push(invalid(field, text, problem));
 }
 
+/** The same, but any function may be called: a real server has more than are known here. */
+function validateLeniently(text = "", names: readonly string[], field: string, errors: FieldError[]): void {
+  const unknown = /undeclared reference to '(\w+)'/.exec(cel.get().problem(text, names) ?? "")?.[1];
+  if (unknown === undefined || !text.includes(`${unknown}(`)) validateExpression(text, names, field, errors);
+}
+
 function validateAnnotations(name: string, list: Annotations, errors: FieldError[]): void {
   const field = "spec.auditAnnotations";
   if (list.length > ANNOTATIONS_MAX) {
@@ -339,7 +355,15 @@ export const policy: LateRules["policy"] = {
     for (const [i, validation] of validations.entries()) {
       validateValidation(validation, `spec.validations[${i}]`, errors);
       validateExpression(validation.expression, names, `spec.validations[${i}].expression`, errors);
+      validateLeniently(
+        validation.messageExpression,
+        names,
+        `spec.validations[${i}].messageExpression`,
+        errors,
+      );
     }
+    for (const [i, { valueExpression }] of auditAnnotations.entries())
+      validateLeniently(valueExpression, names, `spec.auditAnnotations[${i}].valueExpression`, errors);
     validateAnnotations(metadata.name, auditAnnotations, errors);
     return errors;
   },

@@ -15,10 +15,12 @@ export const apiService: LateRules["apiService"] = {
     const errors: FieldError[] = [];
     const { group = "", version = "", service, groupPriorityMinimum = 0, versionPriority = 0 } = spec;
     const name = `${version}.${group}`;
-    if (metadata.name !== name) {
+    if (metadata.name !== "" && metadata.name !== name) {
       const text = `must be \`spec.version+"."+spec.group\`: ${JSON.stringify(name)}`;
       errors.push(invalid("metadata.name", metadata.name, text));
     }
+    if (group === "" && version !== "v1")
+      errors.push(required("spec.group", "only v1 may have an empty group and it better be legacy kube"));
     for (const text of group === "" ? [] : isDns1123Subdomain(group, false))
       errors.push(invalid("spec.group", group, text));
     for (const text of isDns1035Label(version, false)) errors.push(invalid("spec.version", version, text));

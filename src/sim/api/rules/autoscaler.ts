@@ -1,4 +1,4 @@
-import { invalid, notSupported, required } from "../field-error";
+import { forbiddenField, invalid, notSupported, required } from "../field-error";
 import type { FieldError } from "../field-error";
 import type { LateRules } from "../late-rules";
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../types";
@@ -67,6 +67,13 @@ function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldErro
   validateGroup(scaleTargetRef?.apiVersion ?? "", before, errors);
   for (const [i, metric] of (spec.metrics ?? []).entries())
     validateMetric(metric, `spec.metrics[${i}]`, errors);
+  if (
+    minReplicas === 0 &&
+    !(spec.metrics ?? []).some(({ type }) => type === "Object" || type === "External")
+  ) {
+    const text = "must specify at least one Object or External metric to support scaling to zero replicas";
+    errors.push(forbiddenField("spec.metrics", text));
+  }
   for (const key of ["scaleUp", "scaleDown"] as const) {
     const given = spec.behavior?.[key];
     if (given !== undefined) validateRules(given, `spec.behavior.${key}`, errors);

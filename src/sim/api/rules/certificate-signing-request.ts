@@ -71,7 +71,7 @@ function validate({ spec }: CertificateSigningRequest): FieldError[] {
 }
 
 /** The name of a signer, as `example.com/name`. */
-export function validateSigner(signer: string, field: string, errors: FieldError[]): void {
+function validateSigner(signer: string, field: string, errors: FieldError[]): void {
   const slash = signer.indexOf("/");
   if (signer === "") errors.push(required(field));
   else if (slash < 0 || signer.indexOf("/", slash + 1) >= 0) {

@@ -1,17 +1,24 @@
 /** Webhooks that convert objects of custom kinds (apiextensions `validation.go` validateCustomResourceConversion). */
-import { invalid, notSupported, required, type FieldError } from "../field-error";
+import { forbiddenField, invalid, required, type FieldError } from "../field-error";
 import type { CustomResourceDefinition } from "../types";
 import { validateWebhookClient } from "./webhook-client";
+import { oneOf } from "../validation/ports";
 
 const REVIEW_VERSIONS = ["v1", "v1beta1"];
 
 export function validateConversion({ spec }: CustomResourceDefinition): FieldError[] {
   const errors: FieldError[] = [];
-  const { strategy = "None", webhook } = spec.conversion ?? {};
-  if (strategy === "None") return errors;
-  if (strategy !== "Webhook")
-    return [notSupported("spec.conversion.strategy", strategy, ["None", "Webhook"])];
+  if (spec.conversion === undefined) return errors;
+  const { strategy, webhook } = spec.conversion;
   const at = "spec.conversion";
+  oneOf(strategy, ["None", "Webhook"], `${at}.strategy`, errors);
+  if (strategy !== "Webhook") {
+    const text = "should not be set when strategy is not set to Webhook";
+    if (webhook?.clientConfig) errors.push(forbiddenField(`${at}.webhookClientConfig`, text));
+    if (webhook?.conversionReviewVersions?.length)
+      errors.push(forbiddenField(`${at}.conversionReviewVersions`, text));
+    return errors;
+  }
   if (webhook?.clientConfig === undefined)
     errors.push(required(`${at}.webhookClientConfig`, "required when strategy is set to Webhook"));
   else validateWebhookClient(webhook.clientConfig, `${at}.webhookClientConfig`, errors);

@@ -31,7 +31,8 @@ function validateOwner({ hostname, nodeName }: Owner, field: string, errors: Fie
   if (nodeName !== undefined) {
     complain(isDns1123Subdomain(nodeName, false), `${field}.nodeName`, nodeName, errors);
   }
-  if (hostname) complain(isDns1123Label(hostname, false), `${field}.hostname`, hostname, errors);
+  if (hostname !== undefined)
+    complain(isDns1123Label(hostname, false), `${field}.hostname`, hostname, errors);
 }
 
 function validateSubset(subset: Subset, field: string, errors: FieldError[]): void {

@@ -9,6 +9,7 @@ import { validateJobBody, validateJobSpecUpdate, validateJobStatus } from "../va
 import { isDns1123Label } from "../validation/names";
 import { validateLabelSelector } from "../validation/scheduling";
 import { validateJobStatusUpdate } from "./job-status";
+import { deepEqual } from "../deep-equal";
 
 /** Labels of a Job's pods, and those of old that are still set. */
 const JOB_NAME = "batch.kubernetes.io/job-name";
@@ -94,17 +95,21 @@ function validateGenerated(job: Job, errors: FieldError[]): void {
   }
 }
 
-function validate(job: Job, isNew: boolean): FieldError[] {
+/** @param isChecked whether the labels that the server made are looked at */
+function validate(job: Job, isChecked: boolean): FieldError[] {
   const errors: FieldError[] = [];
   const { spec } = job;
   const before = errors.length;
   if (spec.selector !== undefined) validateLabelSelector(spec.selector, "spec.selector", errors);
   const selects = errors.length === before;
-  if (selects && isNew) validateGenerated(job, errors);
+  if (selects && isChecked) validateGenerated(job, errors);
   validateJobBody(spec, "spec", errors);
   if (spec.selector === undefined) errors.push(required("spec.selector"));
-  else if (selects && !compileLabelSelector(spec.selector).matches(spec.template?.metadata?.labels)) {
-    const labels = spec.template?.metadata?.labels ?? {};
+  if (
+    spec.selector === undefined ||
+    (selects && !compileLabelSelector(spec.selector).matches(spec.template?.metadata?.labels))
+  ) {
+    const labels = spec.template?.metadata?.labels ?? null;
     const text = "`selector` does not match template `labels`";
     errors.push(invalid("spec.template.metadata.labels", labels, text));
   }
@@ -133,7 +138,10 @@ export const job: LateRules["job"] = {
   validate: (given) => validate(given, true),
   validateUpdate(next, prev) {
     if (next.spec === prev.spec) return [];
-    const errors = validate(next, false);
+    const errors = validate(
+      next,
+      !deepEqual(next.spec.template?.metadata?.labels, prev.spec.template.metadata?.labels),
+    );
     validateJobSpecUpdate(next.spec, prev.spec, isOpen(prev), errors);
     return errors;
   },

@@ -67,11 +67,12 @@ function validateSource(source: Source, field: string, errors: FieldError[]): vo
 
 /** Each of the two fields for a source is filled from the other. The older one alone names a claim or a snapshot. */
 function withSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
-  const { dataSource, ...spec } = claim.spec;
-  const { dataSourceRef } = spec;
+  const { dataSource, dataSourceRef, ...spec } = claim.spec;
+  // One in another namespace is dropped: its gate is off (CrossNamespaceVolumeDataSource).
+  if (dataSourceRef?.namespace)
+    return withSources({ ...claim, spec: dataSource ? { ...spec, dataSource } : spec });
   if (dataSourceRef !== undefined) {
-    const isWhole = dataSource !== undefined || dataSourceRef.namespace;
-    return isWhole ? claim : { ...claim, spec: { ...spec, dataSource: dataSourceRef } };
+    return dataSource ? claim : { ...claim, spec: { ...claim.spec, dataSource: dataSourceRef } };
   }
   if (dataSource === undefined) return claim;
   const isKnown = OLD_SOURCES.has(`${dataSource.apiGroup ?? ""}/${dataSource.kind}`);

@@ -13,6 +13,7 @@ import { validateNoBacksteps } from "./pod/paths";
 import { validateSource } from "./pod/sources";
 import { validateDriverName } from "./storage";
 import { whatChanged } from "./what-changed";
+import { goValue, NODE_SELECTOR_TERM } from "../go-value";
 
 type Spec = PersistentVolume["spec"];
 
@@ -116,7 +117,9 @@ function validateSources({ metadata, spec }: PersistentVolume, errors: FieldErro
   }
   for (const kind of others) {
     const field = kind === "cephfs" ? "spec.cephFS" : `spec.${kind}`;
-    errors.push(forbiddenField(field, "may not specify more than 1 volume type"));
+    // Upstream lets this one stand beside another.
+    if (kind === "flexVolume") validateSource(kind, { ...spec, name: metadata.name }, field, errors);
+    else errors.push(forbiddenField(field, "may not specify more than 1 volume type"));
   }
 }
 
@@ -175,7 +178,13 @@ function validateUpdate(next: PersistentVolume, prev: PersistentVolume): FieldEr
   }
   if (before.nodeAffinity !== undefined && !deepEqual(now.nodeAffinity, relabelled(before, now))) {
     const text = "field is immutable, except for updating from beta label to GA";
-    errors.push(invalid("nodeAffinity", now.nodeAffinity ?? null, text));
+    errors.push(
+      invalid(
+        "nodeAffinity",
+        goValue(now.nodeAffinity, { Required: { NodeSelectorTerms: [NODE_SELECTOR_TERM] } }),
+        text,
+      ),
+    );
   }
   if (before.volumeAttributesClassName !== undefined && now.volumeAttributesClassName === undefined) {
     const text = "update from non-nil value to nil is forbidden";

@@ -160,7 +160,7 @@ describe("objects that installers bring", () => {
     ],
     [
       "certificatesigningrequests",
-      { spec: { request: "eA==", signerName: "kubernetes.io/kube-apiserver-client" } },
+      { spec: { request: "eA==", usages: ["any"], signerName: "kubernetes.io/kube-apiserver-client" } },
       ["spec.request: Invalid value: []byte{0x78}: PEM block type must be CERTIFICATE REQUEST"],
     ],
   ])("are refused with what is wrong: %s", (resource, body, expected) => {

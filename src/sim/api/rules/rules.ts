@@ -1,6 +1,7 @@
 import { customResources } from "../custom/custom-resources";
 import { validateDefinition, validateDefinitionUpdate } from "../custom/validate-definition";
 import type { LateRules } from "../late-rules";
+import { goTypeOfField } from "../schema/go-types";
 import { podWarnings } from "../warnings/pod-spec";
 import { secretWarnings, storageWarnings } from "../warnings/data";
 import { unheededWarnings } from "../warnings/unheeded";
@@ -13,6 +14,7 @@ import { cronJob } from "./cron-job";
 import { deviceClaim } from "./device-claim";
 import { disruptionBudget } from "./disruption-budget";
 import { endpoints, endpointSlice } from "./endpoints";
+import { event } from "./event";
 import { ingress } from "./ingress";
 import { ingressClass } from "./ingress-class";
 import { job } from "./job";
@@ -22,6 +24,7 @@ import { node } from "./node";
 import { persistentVolume } from "./persistent-volume";
 import { persistentVolumeClaim } from "./persistent-volume-claim";
 import { resourceQuota } from "./resource-quota";
+import { runtimeClass } from "./runtime-class";
 import { secret } from "./secret";
 import { service } from "./service";
 import { ipAddress, serviceCidr } from "./service-address";
@@ -47,6 +50,8 @@ export const rules: LateRules = {
   disruptionBudget,
   endpoints,
   endpointSlice,
+  event,
+  goTypeOfField,
   ingress,
   ingressClass,
   ipAddress,
@@ -61,6 +66,7 @@ export const rules: LateRules = {
   policy,
   policyBinding,
   resourceQuota,
+  runtimeClass,
   secret,
   service,
   serviceCidr,

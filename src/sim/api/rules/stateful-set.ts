@@ -16,6 +16,7 @@ import {
   validateWorkloadTemplate,
 } from "../validation/workload";
 import { persistentVolumeClaim } from "./persistent-volume-claim";
+import { goValue } from "../go-value";
 
 type Spec = StatefulSet["spec"];
 type Strategy = NonNullable<Spec["updateStrategy"]>;
@@ -24,6 +25,7 @@ type Strategy = NonNullable<Spec["updateStrategy"]>;
 const REVISION_HISTORY = 10;
 const STATUS_PARTS = ["readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"];
 const RETENTION: readonly string[] = ["Retain", "Delete"];
+const STRATEGY = { Type: "", RollingUpdate: { Partition: 0, MaxUnavailable: null } };
 const CLAIM_DEFAULTS = { apiVersion: "v1", kind: "PersistentVolumeClaim" };
 
 const defaults = specDefaults<StatefulSet>((spec) => {
@@ -81,7 +83,6 @@ function validate(set: StatefulSet, isNew: boolean): FieldError[] {
   }
   validateCounts(spec, errors);
   validateNonNegative(spec.ordinals?.start, "spec.ordinals.start", errors);
-  validateNonNegative(spec.revisionHistoryLimit, "spec.revisionHistoryLimit", errors);
   if (isNew) validateServiceName(spec.serviceName, errors);
   validateSelector(spec.selector, "spec.selector", errors, "statefulset");
   validateWorkloadTemplate(asItWillBe(spec), spec.selector, "StatefulSet", errors);
@@ -97,7 +98,7 @@ function validateStrategy(strategy: Strategy, errors: FieldError[]): void {
   } else if (strategy.type === "RollingUpdate") {
     validateNonNegative(strategy.rollingUpdate?.partition, `${field}.rollingUpdate.partition`, errors);
   } else if (strategy.type === undefined || strategy.type === "") errors.push(required(field));
-  else errors.push(invalid(field, strategy, "must be 'RollingUpdate' or 'OnDelete'"));
+  else errors.push(invalid(field, goValue(strategy, STRATEGY), "must be 'RollingUpdate' or 'OnDelete'"));
 }
 
 function validateRetention(
@@ -111,20 +112,27 @@ function validateRetention(
   }
 }
 
-const templatesAsTheyWillBe = new WeakMap<PodTemplateSpec, PodTemplateSpec>();
+const NO_CLAIMS: Claim[] = [];
+const templatesAsTheyWillBe = new WeakMap<
+  PodTemplateSpec,
+  { readonly claims: unknown; readonly made: PodTemplateSpec }
+>();
 
 /** The template with the volumes that its claims will be, and without names that its pods will not have. */
-function asItWillBe({ template, volumeClaimTemplates: claims = [] }: Spec): PodTemplateSpec | undefined {
+function asItWillBe({
+  template,
+  volumeClaimTemplates: claims = NO_CLAIMS,
+}: Spec): PodTemplateSpec | undefined {
   if (template?.spec === undefined) return template;
   const { subdomain, hostname, ...rest } = template.spec;
   if (claims.length === 0 && !subdomain && !hostname) return template;
   const known = templatesAsTheyWillBe.get(template);
-  if (known !== undefined) return known;
-  const names = claims.map((claim) => claim.metadata?.name ?? "");
+  if (known?.claims === claims) return known.made;
+  const names = [...new Set(claims.map((claim) => claim.metadata?.name ?? ""))];
   const own = (template.spec.volumes ?? []).filter((volume) => !names.includes(volume.name));
   const volumes = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
   const made = { ...template, spec: { ...rest, volumes: [...volumes, ...own] } };
-  templatesAsTheyWillBe.set(template, made);
+  templatesAsTheyWillBe.set(template, { claims, made });
   return made;
 }
 

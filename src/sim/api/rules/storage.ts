@@ -65,12 +65,13 @@ function validateTopologies(terms: Terms, errors: FieldError[]): void {
         if (values.indexOf(value) < k) errors.push(duplicate(`${at}[${j}].values[${k}]`, value));
       }
       complain(isQualifiedName(key), `${at}[${j}].key`, key, errors);
-      if (list.findIndex((other) => other.key === key) < j) errors.push(duplicate(`${at}[${j}].key`, key));
+      if (list.findIndex((other) => (other.key ?? "") === key) < j)
+        errors.push(duplicate(`${at}[${j}].key`, key));
     }
     const same = terms.findIndex((other) =>
       deepEqual(meaning(other), meaning({ matchLabelExpressions: list })),
     );
-    if (same < i) errors.push(duplicate(at, ""));
+    if (same < i || list.length === 0) errors.push(duplicate(at, ""));
   }
 }
 
@@ -84,13 +85,13 @@ export const storageClass: LateRules["storageClass"] = {
     const errors: FieldError[] = [];
     validateProvisioner(given.provisioner, "provisioner", errors);
     validateParameters(parameters, errors);
-    if (reclaimPolicy !== undefined) oneOf(reclaimPolicy, RECLAIM, "reclaimPolicy", errors);
+    if (reclaimPolicy) oneOf(reclaimPolicy, RECLAIM, "reclaimPolicy", errors);
     oneOf(volumeBindingMode, BINDING_MODES, "volumeBindingMode", errors);
     validateTopologies(allowedTopologies, errors);
     return errors;
   },
   validateUpdate(next, prev) {
-    const errors: FieldError[] = [];
+    const errors = storageClass.validate(next);
     for (const key of ["parameters", "provisioner", "reclaimPolicy"] as const) {
       if (deepEqual(next[key] ?? {}, prev[key] ?? {})) continue;
       errors.push(forbiddenField(key, `updates to ${key} are forbidden.`));

@@ -61,7 +61,12 @@ export const volumeAttachment: LateRules["volumeAttachment"] = {
     const nodeName = spec.nodeName ?? "";
     complain(isDns1123Subdomain(nodeName, false), "spec.nodeName", nodeName, errors);
     validateAttachmentStatus(status, errors);
-    if (inlineVolumeSpec !== undefined) errors.push(...inlineErrors(metadata, inlineVolumeSpec));
+    if (inlineVolumeSpec !== undefined && name === undefined)
+      errors.push(...inlineErrors(metadata, inlineVolumeSpec));
+    if (name === "")
+      errors.push(
+        required("spec.source.persistentVolumeName", "must specify non empty persistentVolumeName"),
+      );
     if (name !== undefined) {
       complain(isDns1123Subdomain(name, false), "spec.source.persistentVolumeName", name, errors);
     }

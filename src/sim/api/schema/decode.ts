@@ -6,6 +6,7 @@
 import { afterFirst } from "../../../shared/path";
 import { isRecord } from "../../../shared/record";
 import { membersBefore } from "../copy";
+import { lateRules } from "../late-rules";
 import type { ApiObject } from "../types";
 import {
   plainBase64,
@@ -18,7 +19,6 @@ import {
   type Problem,
 } from "./scalars";
 import { goType } from "./shape";
-import { namedString } from "./named-strings";
 import type { ListShape, MapShape, ScalarShape, Shape, StructShape } from "./shape";
 import { shapeOf } from "./shapes";
 
@@ -125,10 +125,10 @@ function mismatch(value: unknown, shape: Shape, place: Place): DecodeError {
   return new DecodeError(text, converterText(value, shape));
 }
 
-/** The Go type of a place; strings may have names of their own, in the package of the type that has the field. */
-function typeAt({ struct, key, kind }: Place, shape: Shape): string {
-  const named = kind === "field" && shape === "string" ? namedString(struct, String(key)) : undefined;
-  return named === undefined ? goType(shape) : `v1.${named.name}`;
+/** The Go type of a place. Only people send wrong types, so the rules are there by then. */
+function typeAt(place: Place, shape: Shape): string {
+  const { struct, key } = place.kind === "item" ? (place.parent ?? place) : place;
+  return lateRules.given?.goTypeOfField(struct, String(key), shape) ?? goType(shape);
 }
 
 /** The same in the words of apimachinery `pkg/runtime/converter.go`. */
@@ -166,7 +166,7 @@ function decode(value: unknown, shape: Shape, place: Place, known?: unknown): un
 
 function decodeStruct(value: unknown, shape: StructShape, place: Place, known: unknown): unknown {
   if (!isRecord(value)) throw mismatch(value, shape, place);
-  const { fields, struct, omitted } = shape;
+  const { fields, struct, omitted, disabled } = shape;
   const before = isRecord(known) ? known : undefined;
   let made: Record<string, unknown> | undefined;
   for (const key in value) {
@@ -184,10 +184,14 @@ function decodeStruct(value: unknown, shape: StructShape, place: Place, known: u
       decoded = isThere ? decode(member, field, within(place, struct, key, "field"), was) : undefined;
     }
     if (omitted !== undefined && isZero(decoded) && omitted.has(key)) decoded = undefined;
+    if (disabled?.includes(key) === true) decoded = undefined;
     if (decoded !== member || decoded === undefined) made ??= membersBefore(value, key);
     if (made !== undefined && decoded !== undefined) made[key] = decoded;
   }
-  return made ?? value;
+  // Upstream keeps no lifecycle that had a signal and nothing else.
+  return struct === "Lifecycle" && "stopSignal" in value && isZero(made ?? value)
+    ? undefined
+    : (made ?? value);
 }
 
 /** Whether Go takes a value for nothing: false, 0, an empty text, list or map. */

@@ -51,6 +51,8 @@ export interface StructShape {
   readonly fields: Readonly<Record<string, Shape>>;
   /** Fields that are left out if their scalar is zero, or if their list or map is empty. */
   readonly omitted?: ReadonlySet<string>;
+  /** Fields that the server reads and drops. */
+  readonly disabled?: readonly string[] | undefined;
   /** One owner for the whole (`x-kubernetes-map-type: atomic`). */
   readonly atomic?: boolean;
   /** Strategic merge patch (`x-kubernetes-patch-strategy: replace`): replaced rather than merged. */

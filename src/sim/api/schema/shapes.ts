@@ -27,6 +27,16 @@ const SCALARS: Readonly<Record<string, ScalarShape>> = {
   Y: "any",
 };
 
+/** Fields whose feature gate is off, by their struct. */
+const DISABLED: Readonly<Record<string, readonly string[]>> = {
+  CSIDriverSpec: ["preventPodSchedulingIfMissing"], // VolumeLimitScaling
+  LeaseSpec: ["preferredHolder", "strategy"], // CoordinatedLeaderElection
+  Lifecycle: ["stopSignal"], // ContainerStopSignals
+  NodeSpec: ["configSource"], // DynamicKubeletConfig, which is gone
+  PodSpec: ["schedulingGroup"], // GenericWorkload
+  VolumeProjection: ["clusterTrustBundle", "podCertificate"], // ClusterTrustBundleProjection, PodCertificateRequest
+};
+
 const byKind = new Map<string, StructShape>();
 const bySchema = new Map<string, StructShape>();
 
@@ -49,7 +59,16 @@ function structShape(schema: string): StructShape {
   const fields = Object.create(null) as Record<string, Shape>;
   const { name, version, atomic } = record;
   const omitted = new Set(record.fields.filter((field) => field.omitsZero).map((field) => field.name));
-  const shape: StructShape = { struct: name, version, fields, omitted, ...(atomic ? { atomic } : {}) };
+  // Its default is for a list that is absent, not for one that is empty.
+  if (name === "HPAScalingRules") omitted.delete("policies");
+  const shape: StructShape = {
+    struct: name,
+    version,
+    fields,
+    omitted,
+    disabled: DISABLED[name],
+    ...(atomic ? { atomic } : {}),
+  };
   // Known before its fields are: types may hold themselves.
   bySchema.set(schema, shape);
   for (const field of record.fields) fields[field.name] = fieldShape(field);

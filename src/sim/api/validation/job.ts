@@ -11,6 +11,7 @@ import { isQualifiedName } from "./names";
 import { immutable } from "./object-meta";
 import { validatePodTemplate } from "./pods";
 import { validateNonNegative } from "./resources";
+import { goValue } from "../go-value";
 
 const MAX_PARALLELISM_INDEXED = 100_000;
 const MAX_FAILED_INDEXES = 100_000;
@@ -198,7 +199,9 @@ function validateSuccessPolicy(spec: JobSpec, field: string, errors: FieldError[
   const policy = spec.successPolicy;
   if (policy === undefined) return;
   if (spec.completionMode !== "Indexed") {
-    errors.push(invalid(field, policy, "requires indexed completion mode"));
+    errors.push(
+      invalid(field, goValue(policy, GO_FORMS["successPolicy"]), "requires indexed completion mode"),
+    );
     return;
   }
   const rules = policy.rules ?? [];
@@ -258,6 +261,19 @@ function validateTemplate(spec: JobSpec, field: string, errors: FieldError[]): v
   }
 }
 
+const GO_FORMS: Readonly<Record<string, object>> = {
+  podFailurePolicy: {
+    Rules: [
+      {
+        Action: "",
+        OnExitCodes: { ContainerName: null, Operator: "", Values: null },
+        OnPodConditions: [{ Type: "", Status: "" }],
+      },
+    ],
+  },
+  successPolicy: { Rules: [{ SucceededIndexes: null, SucceededCount: null }] },
+};
+
 /** Errors of what changed between two specs; `open`: what pods ask for, and their placement, may still change. */
 export function validateJobSpecUpdate(
   next: JobSpec,
@@ -276,7 +292,12 @@ export function validateJobSpecUpdate(
     "managedBy",
     "successPolicy",
   ] as const) {
-    immutable(next[key], prev[key], `spec.${key}`, errors);
+    immutable(
+      goValue(next[key], GO_FORMS[key] ?? null),
+      goValue(prev[key], GO_FORMS[key] ?? null),
+      `spec.${key}`,
+      errors,
+    );
   }
 }
 

@@ -152,6 +152,7 @@ export const isUnqualified = (finalizer: string): boolean =>
   !finalizer.includes("/") && !STANDARD_FINALIZERS.has(finalizer);
 
 function validateFinalizers(list: readonly string[], field: string, errors: FieldError[]): void {
+  for (const finalizer of list) complain(isQualifiedName(finalizer), field, finalizer, errors);
   for (const [i, finalizer] of list.entries()) validateFinalizer(finalizer, `${field}[${i}]`, errors);
 }
 

@@ -6,6 +6,7 @@ import type { FieldError } from "../field-error";
 import type { PolicyRule, RoleRef, Subject } from "../types";
 import { isDns1123Subdomain } from "./names";
 import { immutable } from "./object-meta";
+import { goValue } from "../go-value";
 
 export const RBAC_GROUP = "rbac.authorization.k8s.io";
 
@@ -90,5 +91,8 @@ function validateSubject(subject: Subject, field: string, namespaced: boolean, e
 export function validateRoleRefUpdate(next: RoleRef, prev: RoleRef, errors: FieldError[]): void {
   const changes: FieldError[] = [];
   immutable(next, prev, "roleRef", changes);
-  if (changes.length > 0) errors.push(invalid("roleRef", next, "cannot change roleRef"));
+  if (changes.length > 0)
+    errors.push(
+      invalid("roleRef", goValue(next, { APIGroup: "", Kind: "", Name: "" }), "cannot change roleRef"),
+    );
 }

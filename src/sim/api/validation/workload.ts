@@ -25,7 +25,7 @@ export function validateSelector(
   }
   const before = errors.length;
   validateLabelSelector(selector, field, errors);
-  if (errors.length > before)
+  if (errors.length > before && kind !== "daemonset")
     errors.push(invalid(field, selector, kind === "statefulset" ? "" : "invalid label selector"));
   const empty =
     Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) === 0;
@@ -154,7 +154,7 @@ export function validateAtMostAll(value: IntOrString | undefined, field: string,
 
 /** The number of an integer or a percentage, whichever it is; 0 for neither. */
 export function amountOf(value: IntOrString | undefined): number {
-  return typeof value === "number" ? value : (percentOf(value) ?? 0);
+  return typeof value === "number" ? value : (percentOf(value) ?? (Number(value) || 0));
 }
 
 /** The number before `%`; undefined if the text is no percentage. */

@@ -78,8 +78,8 @@ function nextName({ kernel }: Server, scope: Scope, prefix: string): string {
 function uidFor({ kernel }: Server, scope: Scope, name: string, generated: boolean): string {
   const key = keyOf(scope, name);
   if (scope.dryRun) return uidOfUnique(kernel, `${key}?`);
-  // Events are many, and named after the instant: nobody keeps count of them.
-  if (scope.hub === events) return uidOfUnique(kernel, `${key}@${kernel.now}`);
+  // Events are many, and named after the instant: nobody keeps count of them, nor of what has no name.
+  if (scope.hub === events || name === "") return uidOfUnique(kernel, `${key}@${kernel.now}`);
   return generated ? uidOfUnique(kernel, key) : nextUid(kernel, key);
 }
 
@@ -147,7 +147,8 @@ function* prepare(
   const escalated = checkEscalation(server.authorizer, { ...attributes, object: admitted });
   if (escalated !== undefined) return err(escalated);
   const object = hub.prepareForCreate(admitted);
-  const errors = hub.validateCreate(object);
+  const ofHub = hub.validateCreate(object);
+  const errors = scope.def.conversion?.validate?.(ofHub, object) ?? ofHub;
   if (errors.length > 0) return err(invalid(hub.group, hub.kind, name, errors));
   warnOf(scope, object, undefined);
   const judged = yield* server.admission.admit({ ...attributes, name, object }, true);

@@ -6,12 +6,8 @@ import { err, ok, type Result } from "../../../shared/result";
 import { invalid as invalidField } from "../../api/field-error";
 import { managersOf } from "../../api/fields/managers";
 import { certificateSigningRequests, withApproval } from "../../api/kinds/certificate-signing-request";
-import { customResourceDefinitions } from "../../api/kinds/custom-resource-definition";
-import { leases } from "../../api/kinds/lease";
 import { finalizeNamespace, namespaces } from "../../api/kinds/namespace";
-import { podDisruptionBudgets } from "../../api/kinds/pod-disruption-budget";
 import { services } from "../../api/kinds/service";
-import type { ResourceDefinition } from "../../api/resource";
 import { conflict, invalid, notFound } from "../../api/requests/status";
 import type { ApiObject, CertificateSigningRequest, Namespace, Service, Status, Pod } from "../../api/types";
 import { podRules } from "../../api/validation/pods";
@@ -30,8 +26,18 @@ import { groupResource, type Scope } from "./scope";
 import { warnOf } from "./warnings";
 import { requestRound } from "../request-round";
 
-/** Kinds whose updates must say which revision they are based on. */
-const CONDITIONAL = new Set<ResourceDefinition>([leases, podDisruptionBudgets, customResourceDefinitions]);
+/** Kinds whose updates must say which revision they are based on; so must those of admission, and custom ones. */
+const CONDITIONAL = new Set([
+  "APIService",
+  "CSIDriver",
+  "CSINode",
+  "CSIStorageCapacity",
+  "CustomResourceDefinition",
+  "Lease",
+  "PodDisruptionBudget",
+  "RuntimeClass",
+  "VolumeAttachment",
+]);
 
 /** Subresources that are the object itself, of which only a part may be written. */
 const DOORS = new Set(["status", "approval", "finalize"]);
@@ -125,7 +131,11 @@ function checkPreconditions(scope: Scope, wanted: ApiObject, existing: ApiObject
   const { resourceVersion, uid } = wanted.metadata;
   const { hub } = scope;
   if (resourceVersion === undefined || resourceVersion === "" || resourceVersion === "0") {
-    if (CONDITIONAL.has(hub) || hub.custom !== undefined) {
+    if (
+      CONDITIONAL.has(hub.kind) ||
+      hub.group === "admissionregistration.k8s.io" ||
+      hub.custom !== undefined
+    ) {
       const text = "must be specified for an update";
       return invalid(hub.group, hub.kind, scope.name, [invalidField("metadata.resourceVersion", 0, text)]);
     }
@@ -206,7 +216,8 @@ function* planAdmitted(
   const escalated = checkEscalation(server.authorizer, { ...attributes, object: admitted });
   if (escalated !== undefined) return err(escalated);
   const object = hub.prepareForUpdate(admitted, existing);
-  const errors = hub.validateUpdate(object, existing);
+  const ofHub = hub.validateUpdate(object, existing);
+  const errors = scope.def.conversion?.validate?.(ofHub, object, existing) ?? ofHub;
   if (errors.length > 0) return err(invalid(hub.group, hub.kind, scope.name, errors));
   const judged = yield* server.admission.admit({ ...attributes, object }, true);
   if (judged !== undefined) return err(judged);

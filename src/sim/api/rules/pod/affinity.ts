@@ -169,7 +169,7 @@ export function validateSpread(list: readonly Spread[], field: string, errors: F
       const wrong = (text: string): void => void errors.push(invalid(`${at}.minDomains`, minDomains, text));
       if (minDomains <= 0) wrong("must be greater than zero");
       if (whenUnsatisfiable !== "DoNotSchedule") {
-        wrong(`can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable}`);
+        wrong(`can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${whenUnsatisfiable ?? ""}`);
       }
     }
     for (const key of ["nodeAffinityPolicy", "nodeTaintsPolicy"] as const) {

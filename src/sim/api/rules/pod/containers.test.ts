@@ -174,7 +174,7 @@ describe("a gated pod", () => {
       'spec.nodeSelector: Invalid value: {"b":"2"}: only additions to spec.nodeSelector are allowed',
     );
     expect(updateErrors(gated, change(near(term("b"))))[0]).toContain(
-      `${A}[0]: Invalid value: {"matchExpressions"`,
+      `${A}[0]: Invalid value: {"MatchExpressions"`,
     );
     expect(updateErrors(gated, change(near(term("a"), term("b"))))[0]).toContain(`${A}: Invalid value: [{`);
   });

@@ -2,14 +2,10 @@
 import { forbiddenField, invalid, required } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Volume } from "../../types";
-import { isDns1123Subdomain } from "../../validation/names";
-import { validateLabelSelector } from "../../validation/scheduling";
-import { validateSigner } from "../certificate-signing-request";
 import { validateFilePath } from "./paths";
 import { validateFieldFile, validateItems } from "./volume-items";
 
 type Source = NonNullable<NonNullable<Volume["projected"]>["sources"]>[number];
-type Bundle = NonNullable<Source["clusterTrustBundle"]>;
 type Token = NonNullable<Source["serviceAccountToken"]>;
 
 const TOKEN_SECONDS_MIN = 600;
@@ -25,7 +21,7 @@ export function validateProjected(sources: readonly Source[], field: string, err
   };
   for (const [i, source] of sources.entries()) {
     const at = `${field}.sources[${i}]`;
-    const { secret, configMap, downwardAPI, serviceAccountToken, clusterTrustBundle } = source;
+    const { secret, configMap, downwardAPI, serviceAccountToken } = source;
     for (const [kind, ref] of Object.entries({ secret, configMap })) {
       if (ref === undefined) continue;
       if (!ref.name) errors.push(required(`${at}.${kind}.name`));
@@ -37,10 +33,6 @@ export function validateProjected(sources: readonly Source[], field: string, err
       take(file.path, file.path);
     }
     if (serviceAccountToken !== undefined) validateToken(serviceAccountToken, field, at, errors);
-    if (clusterTrustBundle !== undefined) {
-      validateBundle(clusterTrustBundle, `${at}.clusterTrustBundle`, errors);
-      take(clusterTrustBundle.path, clusterTrustBundle.path);
-    }
     if (Object.keys(source).length > 1) {
       errors.push(forbiddenField(at, "may not specify more than 1 volume type per source"));
     }
@@ -62,35 +54,4 @@ function validateToken(
   }
   if (!path) errors.push(required(`${volume}.path`));
   else validateFilePath(path, `${volume}.path`, errors);
-}
-
-function validateBundle(bundle: Bundle, field: string, errors: FieldError[]): void {
-  const { name, signerName, labelSelector, optional } = bundle;
-  const path = bundle.path ?? "";
-  if (name !== undefined && signerName !== undefined) {
-    // As the server holds it.
-    const whole = {
-      ...{ Name: name, SignerName: signerName, LabelSelector: labelSelector ?? null },
-      ...{ Optional: optional ?? null, Path: path },
-    };
-    errors.push(invalid(field, whole, "only one of name and signerName may be used"));
-  } else if (name !== undefined) {
-    if (name === "") errors.push(required(`${field}.name`, "must be a valid object name"));
-    // Bundles of a signer are called `SIGNER:NAME`.
-    for (const text of isDns1123Subdomain(name.slice(name.lastIndexOf(":") + 1), false)) {
-      errors.push(invalid(`${field}.name`, name, `not a valid clustertrustbundlename: ${text}`));
-    }
-    if (labelSelector !== undefined) {
-      const text = "labelSelector must be unset if name is specified";
-      errors.push(invalid(`${field}.labelSelector`, labelSelector, text));
-    }
-  } else if (signerName !== undefined) {
-    if (signerName === "") errors.push(required(`${field}.signerName`, "must be a valid signer name"));
-    validateSigner(signerName, `${field}.signerName`, errors);
-    if (labelSelector !== undefined) {
-      validateLabelSelector(labelSelector, `${field}.labelSelector`, errors);
-    }
-  } else errors.push(required(field, "either name or signerName must be specified"));
-  if (path === "") errors.push(required(`${field}.path`));
-  validateFilePath(path, `${field}.path`, errors);
 }

@@ -42,6 +42,7 @@ export function validatePodSpec(spec: PodSpec, field: string, pod?: string): Fie
   if (spec.topologySpreadConstraints !== undefined) {
     validateSpread(spec.topologySpreadConstraints, `${field}.topologySpreadConstraints`, errors);
   }
+  validateHostProcess(spec, field, errors);
   validateHostUsers(spec, field, errors);
   validateHostnameOverride(spec, field, errors);
   validateReference(spec.serviceAccountName, `${field}.serviceAccountName`, errors);
@@ -125,6 +126,20 @@ function validateGates(spec: PodSpec, field: string, errors: FieldError[]): void
     if (seen.has(name)) errors.push(duplicate(at, name));
     seen.add(name);
   }
+}
+
+/** On Windows all containers of a pod are processes of the host, in its network, or none is. */
+function validateHostProcess(spec: PodSpec, field: string, errors: FieldError[]): void {
+  const ofPod = spec.securityContext?.windowsOptions?.hostProcess ?? false;
+  const each = new Set(
+    [...containersOf(spec, field)].map(([one]) => one.securityContext?.windowsOptions?.hostProcess ?? ofPod),
+  );
+  if (!each.has(true)) return;
+  const when = "pod contains any hostProcess containers";
+  if (each.has(false))
+    errors.push(invalid(field, "", `If ${when} then all containers must be HostProcess containers`));
+  if (spec.hostNetwork !== true)
+    errors.push(invalid(`${field}.hostNetwork`, false, `hostNetwork must be true if ${when}`));
 }
 
 /** Users of its own go with no other room that belongs to the machine. */

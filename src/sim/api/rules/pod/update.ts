@@ -4,6 +4,7 @@ import { forbiddenField, invalid } from "../../field-error";
 import type { FieldError } from "../../field-error";
 import type { Container, NodeSelectorTerm, PodSpec, Toleration } from "../../types";
 import { whatChanged } from "../what-changed";
+import { goValue, NODE_SELECTOR_TERM } from "../../go-value";
 
 const UPDATE_FORBIDDEN =
   "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`," +
@@ -49,7 +50,13 @@ function validatePlacement(next: PodSpec, prev: PodSpec, errors: FieldError[]): 
   }
   for (const [i, old] of before.entries()) {
     if (onlyAdds(now[i]!, old)) continue;
-    errors.push(invalid(`${field}[${i}]`, now[i], "only additions are allowed (no mutations or deletions)"));
+    errors.push(
+      invalid(
+        `${field}[${i}]`,
+        goValue(now[i], NODE_SELECTOR_TERM),
+        "only additions are allowed (no mutations or deletions)",
+      ),
+    );
   }
 }
 

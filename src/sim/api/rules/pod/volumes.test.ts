@@ -121,8 +121,6 @@ describe("volumes", () => {
     withVolume({ configMap: { name: "c", items: [{ key: "k", path: "p", ...item }] } });
   const fields = (file: object): ApiObject =>
     withVolume({ downwardAPI: { items: [{ path: "p", ...file }] } });
-  const bundle = (source: object): ApiObject =>
-    withVolume({ projected: { sources: [{ clusterTrustBundle: { path: "p", ...source } }] } });
   const name = { fieldRef: { fieldPath: "metadata.name" } };
   const V = "spec.volumes[0]";
   const MODE = "must be a number between 0 and 0777 (octal), both inclusive";
@@ -134,7 +132,6 @@ describe("volumes", () => {
     ["a driver", withVolume({ csi: { driver: "Secrets-Store.csi.k8s.io" } })],
     ["an export", withVolume({ nfs: { server: "s", path: "/a" } })],
     ["a folder of the machine", withVolume({ hostPath: { path: "/a", type: "Directory" } })],
-    ["trusted certificates", bundle({ signerName: "example.com/ca", labelSelector: {} })],
     ["an own claim", withVolume({ ephemeral: { volumeClaimTemplate: { spec: claim } } })],
   ])("may have %s", (_what, object) => expect(createErrors(object)).toEqual([]));
 
@@ -206,17 +203,6 @@ describe("volumes", () => {
       withVolume({ hostPath: { path: "/a/../b", type: "Disk" } }),
       `${V}.hostPath.path: Invalid value: "/a/../b": must not contain '..'`,
       `${V}.hostPath.type: Unsupported value: "Disk": supported values: "", "BlockDevice", "CharDevice"`,
-    ],
-    [
-      "certificates of two kinds",
-      bundle({ name: "a", signerName: "example.com/ca" }),
-      `${V}.projected.sources[0].clusterTrustBundle: Invalid value: {"Name":"a","SignerName":"example.com/ca",` +
-        '"LabelSelector":null,"Optional":null,"Path":"p"}: only one of name and signerName may be used',
-    ],
-    [
-      "certificates of nobody",
-      bundle({}),
-      `${V}.projected.sources[0].clusterTrustBundle: Required value: either name or signerName must be specified`,
     ],
     [
       "one path for two files",

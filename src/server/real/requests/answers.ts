@@ -1,0 +1,47 @@
+/** What is kept of answers, and its text: a line for each subject, and below it one for each request. */
+import { compareText } from "../../../shared/compare";
+import { isRecord } from "../../../shared/record";
+import type { GeneratedRequest } from "./generator";
+
+/** From the root of the repository. */
+export const RECORD_FILE = "src/server/real/requests/record.txt";
+
+type Named = Pick<GeneratedRequest, "subject" | "change">;
+export type Answered = Named & { readonly answer: string };
+
+export function nameOf({ subject, change }: Named): string {
+  return `${subject}, ${change}`;
+}
+
+/** Code, fields and reasons, as `422 spec.ports Required`. The code 0 is a connection that broke. */
+export function summary(code: number, body: unknown): string {
+  const details = isRecord(body) ? body["details"] : undefined;
+  const causes: unknown[] = isRecord(details) && Array.isArray(details["causes"]) ? details["causes"] : [];
+  const texts = causes
+    .filter(isRecord)
+    .map(({ field = "", reason = "" }) =>
+      `${String(field).replace(/a{100,}/, "a…")} ${String(reason).replace("FieldValue", "")}`.trim(),
+    );
+  return `${code} ${[...new Set(texts)].toSorted(compareText).join("; ")}`.trim();
+}
+
+export function writeAnswers(answers: readonly Answered[]): string {
+  return answers
+    .map(
+      ({ subject, change, answer }, i) =>
+        `${subject === answers[i - 1]?.subject ? "" : `${subject}\n`}  ${change}: ${answer}\n`,
+    )
+    .join("");
+}
+
+/** The summaries, by the name of their request. */
+export function readAnswers(text: string): Map<string, string> {
+  const answers = new Map<string, string>();
+  let subject = "";
+  for (const line of text.split("\n")) {
+    const [, change, answer = ""] = /^ {2}(.*?): (.*)$/.exec(line) ?? [];
+    if (change === undefined) subject = line;
+    else answers.set(nameOf({ subject, change }), answer);
+  }
+  return answers;
+}

@@ -1,0 +1,31 @@
+/** `pkg/apis/node/validation/validation.go`. */
+import { deepEqual } from "../deep-equal";
+import { complain, duplicate, type FieldError } from "../field-error";
+import { goValue } from "../go-value";
+import type { LateRules } from "../late-rules";
+import { isDns1123Label } from "../validation/names";
+import { validateLabels } from "../validation/object-meta";
+import { validateTolerations } from "../validation/scheduling";
+import { validateResources } from "./resources";
+
+/** What tells tolerations apart. */
+const TOLERATION = { Key: "", Operator: "", Value: "", Effect: "" };
+
+export const runtimeClass: LateRules["runtimeClass"] = {
+  validate({ handler, overhead, scheduling: { nodeSelector = {}, tolerations = [] } = {} }) {
+    const errors: FieldError[] = [];
+    complain(isDns1123Label(handler ?? "", false), "handler", handler, errors);
+    validateResources({ limits: overhead?.podFixed ?? {} }, new Set(), "overhead", errors);
+    validateLabels(nodeSelector, "scheduling.nodeSelector", errors);
+    // Upstream names the field twice.
+    validateTolerations(tolerations, "scheduling.tolerations.tolerations", errors);
+    const keys = tolerations.map((one) => goValue(one, TOLERATION));
+    for (const [i, one] of tolerations.entries()) {
+      if (keys.findIndex((key) => deepEqual(key, keys[i])) === i) continue;
+      errors.push(
+        duplicate(`scheduling.tolerations[${i}]`, goValue(one, { ...TOLERATION, TolerationSeconds: null })),
+      );
+    }
+    return errors;
+  },
+};
