@@ -397,7 +397,7 @@ function withDeleter(caption: CaptionView): CaptionView {
 
 /**
  * An election is about all who could take part in it. And who ends because nothing can be written is no news beside the
- * lost majority, which is also why a request fails then.
+ * lost majority, which is also why a request waits and fails then.
  */
 function inStanding(caption: CaptionView | undefined, standing: Standing): CaptionView | undefined {
   if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(standing))
@@ -406,8 +406,14 @@ function inStanding(caption: CaptionView | undefined, standing: Standing): Capti
     const about = ["workstation", ...standing.masters.map((host) => `${host}/etcd`)];
     if (caption?.key === "no-answer")
       return { ...caption, about, values: { ...caption.values, noMajority: true } };
-    if (caption?.key === "refused" && caption.values.status >= 500)
+    if (
+      caption?.key === "refused" &&
+      (caption.values.status >= 500 || caption.values.message.startsWith("storage is"))
+    )
       return { ...caption, about, values: { ...caption.values, noMajority: true } };
+    if (caption?.key === "you-sent") return { ...caption, values: { ...caption.values, noMajority: true } };
+    if (caption?.key === "you-typed" && /\b(?:k|kubectl|helm) /.test(caption.values.line))
+      return { ...caption, values: { ...caption.values, noMajority: true } };
   }
   if (caption?.key !== "etcd-leads") return caption;
   const { mastersUp } = standing;

@@ -51,13 +51,14 @@ export interface Tellings {
   "you-slowed-disk": OfHost & { readonly factor: number };
   "you-set-traffic": { readonly rate: number };
   /** `byLesson`: at the lesson's own terminal, by nobody's hand. */
-  "you-typed": { readonly line: string; readonly byLesson?: true };
+  "you-typed": { readonly line: string; readonly byLesson?: true; readonly noMajority?: true };
   /** `client`: what it calls itself, "" for the page's own requests, of which `deed` says what they do. */
   "you-sent": {
     readonly client: string;
     readonly method: string;
     readonly path: string;
     readonly deed?: Deed;
+    readonly noMajority?: true;
   };
   /** Something else was done, of which `insteadOf` has more to say. */
   "you-did": object;

@@ -48,6 +48,7 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   if (message.startsWith("Apply failed with")) return ["storage", "owned"];
   if (MALFORMED.has(status)) return ["validation", "invalid"];
   if (status === 429 && info.subresource === "eviction") return ["admission", "budget"];
+  if (status === 429 && message.startsWith("storage is")) return ["storage", "etcd"];
   if (status === 404) return ["storage", "missing"];
   if (status === 409) return ["storage", message.includes("already exists") ? "exists" : "conflict"];
   return ["storage", lacksEtcd(round, round.process.now) ? "etcd" : "other"];

@@ -38,6 +38,7 @@ import type { CommandLine, Server } from "./server";
 import { compactor } from "./storage/compactor";
 import type { EtcdPort } from "./storage/etcd-port";
 import { EventLeases } from "./storage/event-leases";
+import { RetryingEtcd } from "./storage/retrying-etcd";
 import { Storage } from "./storage/storage";
 import { ApiServerView } from "./view";
 
@@ -143,9 +144,10 @@ function inBackground(process: Process, name: string, task: Task): void {
 function buildServer(process: Process, options: ApiServerOptions): Server {
   const { kernel } = process;
   const { extras = {} } = options;
-  const etcd =
+  const client =
     options.etcd?.(process) ??
     new EtcdClient(process, options.etcdIp ?? "127.0.0.1", { identity: APISERVER_CERTIFICATE });
+  const etcd = new RetryingEtcd(kernel, client);
   const rng = kernel.rng(`apiserver/${process.host.name}`);
   const storage = new Storage(kernel, etcd, extras.sealFor);
   const caches = new Caches();
@@ -157,6 +159,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
     kernel,
     process,
     commandLine: options.commandLine,
+    etcd,
     storage,
     caches,
     served,

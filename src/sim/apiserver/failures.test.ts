@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { ApiList, ApiObject, Status } from "../api/types";
+import type { ApiList, ApiObject } from "../api/types";
 import type { EtcdView } from "../etcd/view";
 import { MINUTE, SECOND } from "../kernel/time";
 import { MERGE } from "../testing/api-samples";
@@ -98,14 +98,37 @@ describe("without a quorum", () => {
     return world;
   }
 
-  it("writes and consistent reads fail with etcd's own words, after their time", () => {
+  it.each([
+    ["POST", "", {}, 34, "requested timeout - context deadline exceeded"],
+    ["DELETE", "/old", {}, 34, "requested timeout - context deadline exceeded"],
+    ["GET", "/old", {}, 60, "the allotted timeout"],
+    ["GET", "", {}, 60, "the allotted timeout"],
+    ["GET", "/old", { timeout: "3s" }, 3, "the allotted timeout"],
+  ] as const)("%s %s %o fails after %i s", (method, path, query, seconds, words) => {
     const world = broken();
-    const begun = world.kernel.now;
-    const answer = world.create(CONFIG_MAPS, { metadata: { name: "new" } });
-    expect(answer.status).toBeGreaterThanOrEqual(500);
-    expect((answer.body as Status).message).toMatch(/etcdserver: |Timeout: /);
-    expect(world.kernel.now - begun).toBeGreaterThan(1 * SECOND);
-    expect(world.get(`${CONFIG_MAPS}/old`).status).toBeGreaterThanOrEqual(500);
+    const answers: unknown[] = [];
+    const body = method === "POST" ? { metadata: { name: "new" } } : undefined;
+    world.send(method, CONFIG_MAPS + path, { query, body }, (answer) => answers.push(answer.body));
+    world.run((seconds - 1) * SECOND);
+    expect(answers).toEqual([]);
+    world.run(2 * SECOND);
+    expect(answers).toMatchObject([
+      { code: 504, message: `Timeout: request did not complete within ${words}` },
+    ]);
+  });
+
+  it("a write that still waits succeeds when the majority is back", () => {
+    const world = broken();
+    const statuses: number[] = [];
+    world.send("POST", CONFIG_MAPS, { body: { metadata: { name: "new" } } }, (r) => statuses.push(r.status));
+    world.run(10 * SECOND);
+    world.masters[1]?.powerOn();
+    world.run(20 * SECOND);
+    expect(statuses).toEqual([201]);
+  });
+
+  it("the checks of etcd fail", () => {
+    const world = broken();
     expect(world.get("/readyz").status).toBe(500);
     expect(world.get("/livez")).toMatchObject({
       status: 500,
@@ -116,13 +139,20 @@ describe("without a quorum", () => {
     expect(world.get("/readyz/shutdown").body).toBe("ok");
   });
 
-  it("the cache answers those who do not ask for the newest, and watches stay", () => {
+  it("the cache and its watches last for 35 s", () => {
     const world = broken();
     expect(names(world, 1, { resourceVersion: "0" })).toEqual(["old"]);
     const watching = world.watch(CONFIG_MAPS, { resourceVersion: "0" });
     expect(watching.events.map((e) => e.type)).toEqual(["ADDED"]);
-    world.run(1 * MINUTE);
+    world.run(22 * SECOND);
     expect(watching.ended).toBe(false);
+    world.run(4 * SECOND);
+    expect(watching.ended).toBe(true);
+    for (const query of [{ resourceVersion: "0" }, { labelSelector: "a", limit: "500" }, { watch: "true" }])
+      expect(world.get(CONFIG_MAPS, query).body).toMatchObject({
+        code: 429,
+        message: "storage is (re)initializing",
+      });
   });
 
   it("everything goes on when it returns", () => {
@@ -156,7 +186,7 @@ describe("when etcd's process dies", () => {
     expect(watching.ended).toBe(false);
   });
 
-  it("an API server that was away while etcd compacted reads everything anew", () => {
+  it("an API server that was cut off for long reads everything anew", () => {
     const world = new ApiWorld(3);
     const path = `${CONFIG_MAPS}/changed`;
     world.create(CONFIG_MAPS, { metadata: { name: "changed" }, data: { n: "0" } }, { server: 2 });
@@ -180,11 +210,9 @@ describe("when etcd's process dies", () => {
         world.kernel.network.setFault(other, first, { cut: false });
       }
     });
-    world.until(() => names(world, 1, { resourceVersion: "0" }).length === 1, 60 * SECOND);
-    world.run(1 * SECOND);
-    const last = new Map<string, string>();
-    for (const e of watching.events) last.set(e.object.metadata.name ?? "", e.type);
-    expect(last.get("removed")).toBe("DELETED");
+    world.run(15 * SECOND);
+    expect(watching.ended).toBe(true);
+    expect(names(world, 1, { resourceVersion: "0" })).toEqual(["changed"]);
     expect(
       (world.request("GET", path, { query: { resourceVersion: "0" } }).body as ApiObject as any).data,
     ).toEqual({ n: "1" });

@@ -16,6 +16,7 @@ import type { ServedResources } from "./served-resources";
 import type { RequestCounts } from "./http/request-counts";
 import type { ServiceAllocator } from "./registry/service-allocator";
 import type { EventLeases } from "./storage/event-leases";
+import type { RetryingEtcd } from "./storage/retrying-etcd";
 import type { Storage } from "./storage/storage";
 
 /** What a server was started with, and the files that this names. */
@@ -29,6 +30,7 @@ export interface Server {
   readonly process: Process;
   /** undefined: it runs in no container. */
   readonly commandLine: CommandLine | undefined;
+  readonly etcd: RetryingEtcd;
   readonly storage: Storage;
   readonly caches: Caches;
   /** What it serves now, custom kinds included. */

@@ -268,13 +268,17 @@ export class RestClient {
       headers: this.#headers(this.#json),
       body: undefined,
     };
-    yield* this.#throttle();
-    const exchange = this.#start(request, options.quiet, options.timeout);
-    const answer = this.#answerOf(request, exchange, yield exchange.response);
-    if (!answer.ok) return answer;
-    const response = answer.value;
-    if (response.status !== 200) return err(response.body as Status);
-    return ok(new WatchStream<T>(exchange));
+    for (let attempt = 0; ; attempt++) {
+      yield* this.#throttle();
+      const exchange = this.#start(request, options.quiet, options.timeout);
+      const answer = this.#answerOf(request, exchange, yield exchange.response);
+      if (!answer.ok) return answer;
+      const response = answer.value;
+      if (response.status === 200) return ok(new WatchStream<T>(exchange));
+      const wait = retryAfter(response);
+      if (wait === undefined || attempt >= MAX_RETRIES) return err(response.body as Status);
+      yield wait * SECOND;
+    }
   }
 
   /** Sends any request: for paths that are no resources, and for those who speak HTTP themselves. */

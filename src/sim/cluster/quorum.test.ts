@@ -9,18 +9,29 @@ describe("when two of three masters have lost their power", () => {
   it.each([
     ["1", "2"],
     ["2", "3"],
-  ])("(%s and %s) reads from the cache go on; what asks etcd fails in etcd's words", (...lost) => {
+  ])("(%s and %s) requests wait and fail, until one is back", (...lost) => {
     const world = new World();
     for (const n of lost) world.do({ type: "power-off", host: `master-${n}` });
     // A connection that leads to a master without power is noticed first.
     world.until("an answer", () => world.get(CACHED).status === 200, 15 * SECOND);
     world.run(20 * SECOND);
     const station = new KubectlStation(world);
-    for (const line of ["get pods", "get pod x", "scale deployment web --replicas=5"]) {
+    for (const [line, seconds] of [
+      ["get pods", 60],
+      ["get pod x", 60],
+      ["create namespace x", 34],
+    ] as const) {
       const asked = world.now;
-      expect(station.run(line).err).toBe("Error from server: etcdserver: request timed out\n");
-      expect((world.now - asked) / SECOND).toBeCloseTo(7, 0);
-      expect(world.get(CACHED).status).toBe(200);
+      expect(station.run(line).err).toMatch(/^Error from server \(Timeout\): /);
+      expect((world.now - asked) / SECOND).toBeCloseTo(seconds, 0);
+      expect(world.get(CACHED).status).toBe(429);
     }
+    world.do({ type: "power-on", host: `master-${lost[0]}` });
+    const back = world.now;
+    expect(station.run("scale deployment web --replicas=5").err).toBe("");
+    expect(
+      station.run("wait deployment web --for=jsonpath={.status.readyReplicas}=5 --timeout=90s").err,
+    ).toBe("");
+    expect(world.now - back).toBeLessThan(60 * SECOND);
   });
 });

@@ -13,6 +13,7 @@ import type { Future } from "../kernel/future";
 import type { ConnectOptions, Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
+import { ERR_DEADLINE } from "./errors";
 import type {
   EtcdError,
   EtcdReply,
@@ -326,7 +327,7 @@ function toOp(op: EtcdOp): Op {
 function transportFailure(error: TransportError): EtcdError {
   switch (error) {
     case "timeout":
-      return { code: "DeadlineExceeded", message: "context deadline exceeded" };
+      return ERR_DEADLINE;
     case "refused":
       return {
         code: "Unavailable",

@@ -77,7 +77,7 @@ describe("a group of three", () => {
     const local = group.do(client.range({ key: "/k", serializable: true }));
     expect(local).toMatchObject({ ok: true, value: { entries: [{ value: "old" }] } });
     group.until(() => write.value !== undefined && read.value !== undefined);
-    expect(write.value).toBe("etcdserver: request timed out");
+    expect(write.value).toBe("context deadline exceeded");
     expect(read.value).toMatchObject({ ok: false, error: { message: "etcdserver: request timed out" } });
     expect(group.kernel.now - begun).toBeGreaterThan(6900 * MS);
     expect(group.kernel.now - begun).toBeLessThan(7300 * MS);

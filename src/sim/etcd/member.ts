@@ -11,7 +11,7 @@ import { Raft } from "../raft/raft";
 import type { Ready } from "../raft/ready";
 import type { ConfChange, Entry, Message, MessageFields, Proposal, Snapshot } from "../raft/types";
 import { RaftPanic } from "../raft/types";
-import { ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED, ERR_NO_LEADER } from "./errors";
+import { ERR_DEADLINE, ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED, ERR_NO_LEADER } from "./errors";
 import { EXPIRY_CHECK } from "./lessor";
 import { CATCH_UP_ENTRIES, DATA_DIR, ELECTION_TICKS, ELECTION_TIMEOUT, NO_LEADER_TICKS } from "./options";
 import { REQUEST_TIMEOUT, SNAPSHOT_COUNT, TICK, type EtcdOptions } from "./options";
@@ -67,6 +67,7 @@ export class EtcdMember {
   #snapshotIndex = 0;
   #lead = 0;
   #wasLeader = false;
+  #proposedAt: Micros = 0;
   #leaderSince: Micros = 0;
   #ticksWithoutLeader = 0;
   #nextExpiryCheck: Micros = 0;
@@ -233,6 +234,7 @@ export class EtcdMember {
     if (raft.lead === 0 || (raft.role === "leader" && (this.#syncing || raft.transferee !== 0))) return;
     const batch = this.proposals.take();
     if (batch.length === 0) return;
+    this.#proposedAt = this.#kernel.now;
     const result = raft.propose(batch);
     if (result === "accepted") return;
     for (const p of batch) {
@@ -444,6 +446,8 @@ export class EtcdMember {
 
   /** Models etcd: v3_server.go (parseProposeCtxErr). */
   #timeoutError(started: Micros): EtcdError {
+    // It has waited for a leader all the time, and is in no log.
+    if (this.raft.lead === 0 && started > this.#proposedAt) return ERR_DEADLINE;
     const lostAt = this.#leaderSince - 2 * ELECTION_TIMEOUT;
     return started > lostAt && started < this.#leaderSince ? ERR_TIMEOUT_LEADER_FAILED : ERR_TIMEOUT;
   }

@@ -11,6 +11,7 @@ const REASONS = [
   ["invalid", /^4(?:00|22)/],
   ["budget", /^429 .*disruption budget/],
   ["etcd", /^5.*etcdserver: (?:request timed out|no leader|leader changed)/],
+  ["etcd", /^504 .*request did not complete|^429 storage is/],
   ["failed", /^5/],
 ] as const;
 

@@ -49,6 +49,18 @@ it.each([typing("kubectl create ns a"), (world: World) => world.scale("web", 4)]
   },
 );
 
+it("says at once why a request waits", () => {
+  const world = new World();
+  const builder = new SceneBuilder(world.cluster);
+  for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
+  world.run(20 * SECOND);
+  builder.listen();
+  typing("kubectl get pods")(world);
+  world.run(SECOND);
+  const typed = builder.snapshot().captions.filter(({ key }) => key === "you-typed");
+  expect(JSON.stringify(typed.map((one) => tell(one)))).toContain("etcd has no majority");
+});
+
 it("says who bound a pod by hand, and that its kubelet refuses it", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);

@@ -123,7 +123,7 @@ export class Cacher {
     if (filed.size === 0) this.#filed.delete(watcher.indexKey);
   }
 
-  /** Ends all watches: the resource is no longer served. */
+  /** Ends all watches: the resource is no longer served, or the cache is given up. */
   endWatches(): void {
     const watchers = [...this.#unfiled];
     for (const filed of this.#filed.values()) watchers.push(...filed);

@@ -1,12 +1,16 @@
 /**
  * Feeds the watch caches from one etcd watch over all keys: read everything once, then follow. When the stream
- * breaks it is taken up where it stopped; only when etcd has compacted that away is everything read again.
+ * breaks it is taken up where it stopped; everything is read again when etcd has compacted that away, or has had no
+ * leader for 30 s.
  * (Upstream has a reflector per resource, all over one gRPC stream.) As all changes come in one order, the feed's
  * revision is that of every cache, which is what consistent reads from the cache wait for.
  */
 import { assert } from "../../../shared/assert";
 import { klog } from "../../api/klog";
+import { tooManyRequests } from "../../api/requests/status";
+import type { Status } from "../../api/types";
 import type { EtcdWatch } from "../../etcd/client";
+import { ERR_NO_LEADER } from "../../etcd/errors";
 import type { KeyValue, WatchEvent } from "../../etcd/records";
 import { Future } from "../../kernel/future";
 import type { Kernel } from "../../kernel/kernel";
@@ -21,6 +25,11 @@ import type { Caches } from "./caches";
 const RETRY_MIN: Micros = 200 * MS;
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 const RETRY_MAX: Micros = 2 * SECOND;
+/** `pkg/storage/cacher/cacher.go`: MaxInternalErrorRetryDuration. */
+const NO_LEADER_LIMIT: Micros = 30 * SECOND;
+/** With each second of downtime clients are told to wait longer (`pkg/storage/cacher/util.go`). */
+const RETRY_AFTER_GROWTH = 1.0618;
+const RETRY_AFTER_MAX = 30;
 
 interface Waiting {
   readonly revision: number;
@@ -36,6 +45,8 @@ export class WatchFeed {
   readonly #etcd: EtcdPort;
   readonly #caches: Caches;
   #revision = 0;
+  #noLeaderSince: Micros | undefined;
+  #downSince: Micros | undefined;
   #lastWarning = "";
   #waiting: Waiting[] = [];
 
@@ -52,6 +63,15 @@ export class WatchFeed {
   /** The revision that the caches have reached. */
   get revision(): number {
     return this.#revision;
+  }
+
+  /** What lists and watches are told from when the caches were given up until they are filled again. */
+  notReady(): Status | undefined {
+    if (this.#downSince === undefined) return undefined;
+    let seconds = 1;
+    for (let at = this.#downSince + SECOND; at <= this.#kernel.now && seconds < RETRY_AFTER_MAX; at += SECOND)
+      seconds *= RETRY_AFTER_GROWTH;
+    return tooManyRequests("storage is (re)initializing", Math.min(Math.floor(seconds), RETRY_AFTER_MAX));
   }
 
   /** Follows etcd for ever. */
@@ -95,6 +115,7 @@ export class WatchFeed {
       for (const cacher of open) filled.add(cacher);
     }
     this.#revision = revision;
+    this.#downSince = this.#noLeaderSince = undefined;
     this.synced.resolve();
     this.#wake();
     return true;
@@ -129,6 +150,8 @@ export class WatchFeed {
   }
 
   #logFailure(message: string): void {
+    // A member that answers was reached.
+    if (message.startsWith("etcdserver:")) return;
     const to = `{Addr: "${this.#etcdIp}:2379", ServerName: "${this.#etcdIp}:2379", }`;
     const failed = `grpc: addrConn.createTransport failed to connect to ${to}. Err: ${message}`;
     const text = `[core] [Channel #1 SubChannel #2]${failed}`;
@@ -149,14 +172,28 @@ export class WatchFeed {
       if (item.type === "events") {
         for (const event of item.events) this.#apply(event);
         this.#lastWarning = "";
+        this.#noLeaderSince = undefined;
         if (item.revision > this.#revision) this.#revision = item.revision;
         this.#wake();
       } else {
         const why = item.type === "broken" ? item.message : COMPACTED;
         this.#warn("watcher.go:338", `watch chan error: ${why}`);
+        if (why === ERR_NO_LEADER.message) return this.#givesUp();
+        this.#noLeaderSince = undefined;
         return item.type === "compacted";
       }
     }
+  }
+
+  /** Bears "no leader" for a while. Then all watches end, so that nobody takes an old state for the newest. */
+  #givesUp(): boolean {
+    const { now } = this.#kernel;
+    this.#noLeaderSince ??= now;
+    if (now - this.#noLeaderSince < NO_LEADER_LIMIT) return false;
+    this.#downSince = now;
+    this.#warn("cacher.go:182", "Terminating all watchers from cacher");
+    for (const cacher of this.#caches.all()) cacher.endWatches();
+    return true;
   }
 
   #apply({ type, kv: { key, value, modRevision: revision } }: WatchEvent): void {

@@ -7,19 +7,19 @@ import { copyWith } from "../../api/copy";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { klogS } from "../../api/klog";
 import { requestInfoOf, type RequestInfo } from "../../api/requests/request-info";
-import { parseGoDuration } from "../../api/notation/go-duration";
 import { internalError, pathNotFound, tooManyRequests, unauthorized } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { Exchange } from "../../kernel/connection";
 import { FAULT } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
-import { SECOND, type Micros } from "../../kernel/time";
+import type { Micros } from "../../kernel/time";
 import type { AuthorizationAttributes } from "../auth/attributes";
 import { accessDenied } from "../auth/authorizer";
 import type { Impersonation } from "../auth/impersonation";
 import type { User } from "../auth/user";
 import { FlowControl, type Flow } from "../flow/flow-control";
 import type { Server } from "../server";
+import { timeoutOf } from "../storage/retrying-etcd";
 import { remoteFor } from "./aggregator";
 import { dispatch } from "./dispatch";
 import type { Health } from "./health";
@@ -27,8 +27,7 @@ import { lateDoors } from "./late-doors";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
 import { RequestRound, requestRound } from "../request-round";
 
-/** How long a request may take (`--request-timeout`), and the part of that for which it may wait in a queue. */
-const REQUEST_TIMEOUT: Micros = 60 * SECOND;
+/** The part of its time for which a request may wait in a queue. */
 const WAITING_PART = 4;
 const PANIC = "This request caused apiserver to panic. Look in the logs for details.";
 const LONG_RUNNING = new Set(["attach", "exec", "log", "portforward", "proxy"]);
@@ -59,7 +58,7 @@ export class HandlerChain {
   *handle(exchange: Exchange): Task {
     this.requestsTotal++;
     const request = exchange.request as ApiRequest;
-    const { kernel, process, requests, audit } = this.#server;
+    const { kernel, process, requests, audit, etcd } = this.#server;
     const { identity, source } = exchange.connection;
     const asked = kernel.now;
     let response: ApiResponse | undefined;
@@ -71,7 +70,7 @@ export class HandlerChain {
       const user = this.#whoAsks(identity, request, info, round);
       if (user.ok) {
         if (round) round.user = user.value;
-        response = yield* this.#serve(info, user.value, request, exchange);
+        response = yield* etcd.withDeadline(info, exchange, this.#serve(info, user.value, request, exchange));
         requests.count(info, response?.status ?? 200);
         audit?.(process, { info, user: user.value, request, response, source, asked });
       } else response = refusal(user.error);
@@ -207,9 +206,8 @@ function isProxied({ isResource, group, resource, subresource }: RequestInfo): b
 }
 
 /** How long a request may wait for its turn. */
-function patienceOf({ query }: RequestInfo): Micros {
-  const asked = parseGoDuration(query["timeout"] ?? "") ?? 0;
-  return Math.floor((asked > 0 ? Math.min(asked, REQUEST_TIMEOUT) : REQUEST_TIMEOUT) / WAITING_PART);
+function patienceOf(info: RequestInfo): Micros {
+  return Math.floor(timeoutOf(info) / WAITING_PART);
 }
 
 /** The answer, saying which schema and level the request was of. */

@@ -22,7 +22,7 @@ const FRESH_LIMIT = 3 * SECOND;
 export function* getObject(server: Server, scope: Scope): Task<Result<ApiObject, Status>> {
   const asked = parseRevision(scope.query["resourceVersion"]);
   if (!asked.ok) return asked;
-  if (asked.value === undefined) {
+  if (asked.value === undefined || server.feed.notReady()) {
     const read = yield* server.storage.get(keyOf(scope));
     if (!read.ok) return read;
     return read.value === undefined ? err(notFound(groupResource(scope), scope.name)) : ok(read.value);
@@ -45,7 +45,10 @@ export function* listObjects(server: Server, scope: Scope): Task<Result<ApiList,
   if (match === "Exact" && asked !== undefined) {
     return yield* listAt(server, scope, selection.value, { revision: asked, after: "", limit });
   }
-  const behind = yield* catchUp(server, asked);
+  const notReady = server.feed.notReady();
+  // Without a cache only cheap lists are passed on to etcd.
+  if (notReady && (limit === 0 || !selection.value.wholeNamespace)) return err(notReady);
+  const behind = yield* catchUp(server, notReady ? undefined : asked);
   if (behind !== undefined) return err(behind);
   const items = server.caches.of(scope.hub).list(selection.value);
   const { revision } = server.feed;

@@ -37,6 +37,8 @@ export function* watchObjects(
   const initial = initialEvents === true;
   const selection = parseSelection(scope.hub, scope.namespace, query, scope.name);
   if (!selection.ok) return selection;
+  const notReady = server.feed.notReady();
+  if (notReady) return err(notReady);
   const fromNow = asked === undefined || asked === 0 || initial;
   if (fromNow) {
     const behind = yield* catchUp(server, asked);

@@ -5,6 +5,16 @@
 import type { Status } from "../../api/types";
 import type { EtcdError } from "../../etcd/records";
 
+/** The time of a request is over (`pkg/server/filters/timeout.go`), or that of a write (`handlers/finisher`). */
+export const REQUEST_TIMED_OUT: EtcdError = {
+  code: "DeadlineExceeded",
+  message: "request did not complete within the allotted timeout",
+};
+export const WRITE_TIMED_OUT: EtcdError = {
+  code: "DeadlineExceeded",
+  message: "request did not complete within requested timeout - context deadline exceeded",
+};
+
 /** A 500 with a text and no reason. */
 export function plainError(message: string, code = 500): Status {
   return { kind: "Status", apiVersion: "v1", metadata: {}, status: "Failure", message, code };
@@ -13,7 +23,7 @@ export function plainError(message: string, code = 500): Status {
 /** What a request answers when etcd failed it. */
 export function storageFailure(failure: EtcdError): Status {
   if (failure.code === "DeadlineExceeded") {
-    const message = "Timeout: request did not complete within the allotted timeout";
+    const message = `Timeout: ${failure.message}`;
     return { ...plainError(message, 504), reason: "Timeout", details: {} };
   }
   return plainError(failure.message);

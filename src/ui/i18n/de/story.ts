@@ -52,6 +52,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   other: "lehnt deine Anfrage ab",
 };
 const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
+const waiting = (said: string, noMajority = false): string | [string, string] =>
+  noMajority ? [said, "etcd hat keine Mehrheit. Anfragen warten darauf und scheitern dann."] : said;
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
@@ -74,14 +76,17 @@ const tellings: Story["tellings"] = {
     rate === 1
       ? "Nutzer senden jetzt 1 Anfrage pro Sekunde."
       : `Nutzer senden jetzt ${rate} Anfragen pro Sekunde.`,
-  "you-typed": ({ line, byLesson = false }) =>
-    `${byLesson ? "Die Lektion hat" : "Du hast"} eingegeben: ${line}`,
-  "you-sent": ({ client, method, path, deed }) =>
-    deed
-      ? `Du hast gewählt: ${deedIn(deed, views)}`
-      : client
-        ? `${client} hat ${method} ${path} gesendet`
-        : `Du hast ${method} ${path} gesendet`,
+  "you-typed": ({ line, byLesson = false, noMajority }) =>
+    waiting(`${byLesson ? "Die Lektion hat" : "Du hast"} eingegeben: ${line}`, noMajority),
+  "you-sent": ({ client, method, path, deed, noMajority }) =>
+    waiting(
+      deed
+        ? `Du hast gewählt: ${deedIn(deed, views)}`
+        : client
+          ? `${client} hat ${method} ${path} gesendet`
+          : `Du hast ${method} ${path} gesendet`,
+      noMajority,
+    ),
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",
   "no-answer": ({ error, noMajority }) => [
     noMajority ? NO_MAJORITY : "Kein API-Server hat dir geantwortet.",

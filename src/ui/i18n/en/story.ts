@@ -65,6 +65,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   other: "refuses your request",
 };
 const NO_MAJORITY = "Your request failed: etcd has no majority.";
+const waiting = (said: string, noMajority = false): string | [string, string] =>
+  noMajority ? [said, "etcd has no majority. Requests wait for it, and then fail."] : said;
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
@@ -76,9 +78,13 @@ const tellings: Story["tellings"] = {
   "you-removed-worker": ({ host }) => `You removed ${host} for good.`,
   "you-slowed-disk": ({ host, factor }) => `The disk of ${host} is now ${factor} times as slow.`,
   "you-set-traffic": ({ rate }) => `Users now send ${rate} requests a second.`,
-  "you-typed": ({ line, byLesson = false }) => `${byLesson ? "The lesson" : "You"} typed: ${line}`,
-  "you-sent": ({ client, method, path, deed }) =>
-    deed ? `You chose: ${deedIn(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
+  "you-typed": ({ line, byLesson = false, noMajority }) =>
+    waiting(`${byLesson ? "The lesson" : "You"} typed: ${line}`, noMajority),
+  "you-sent": ({ client, method, path, deed, noMajority }) =>
+    waiting(
+      deed ? `You chose: ${deedIn(deed, views)}` : `${client || "You"} sent ${method} ${path}`,
+      noMajority,
+    ),
   "you-did": () => "You repeated an earlier action.",
   "no-answer": ({ error, noMajority }) => [noMajority ? NO_MAJORITY : "No API server answered you.", error],
   refused: ({ status, message, noMajority }) => [
