@@ -96,7 +96,6 @@ v1.ScaleIOVolumeSource fsType protectionDomain readOnly sslEnabled storageMode s
 v1.StorageOSPersistentVolumeSource fsType readOnly
 v1.StorageOSVolumeSource fsType readOnly
 v1.TypeChecking expressionWarnings
-v1.ValidatingAdmissionPolicyStatus typeChecking
 v1.ValidationRule fieldPath message messageExpression reason
 v1.VolumeMountStatus volumeStatus
 v1.VolumeProjection podCertificate

@@ -22,7 +22,6 @@ const RIGHTS: Readonly<Record<string, readonly [reads: Role, writes: Role, why: 
   "CSIStorageCapacity.storage.k8s.io": ["nobody", "nobody", "between drivers and the scheduler"],
   "Endpoints.": ["view", "nobody", "who writes them reaches pods of other namespaces"],
   "EndpointSlice.discovery.k8s.io": ["view", "nobody", "who writes them reaches pods of other namespaces"],
-  "Event.events.k8s.io": ["nobody", "nobody", "the same ones are read as events of the core group"],
   "Lease.coordination.k8s.io": ["edit", "edit", "programs that choose a leader need them, people do not"],
   "LimitRange.": ["view", "nobody", "it bounds those who edit"],
   "Namespace.": ["view", "nobody", "the roles are for what is in one"],
@@ -83,14 +82,15 @@ const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
   "persistentvolumeclaim-protection-controller": "pvc-protection-controller",
   "pod-garbage-collector-controller": "pod-garbage-collector",
   "replicationcontroller-controller": "replication-controller",
+  "resourceclaim-controller": "resource-claim-controller",
   "root-ca-certificate-publisher-controller": "root-ca-cert-publisher",
   "service-cidr-controller": "service-cidrs-controller",
   "serviceaccount-controller": "service-account-controller",
   "taint-eviction-controller": "node-controller",
   "token-cleaner-controller": "token-cleaner",
 };
-/** One makes the tokens with which the others come; the rights of the other are in the controller manager's role. */
-const WITHOUT_ROLE = new Set(["serviceaccount-token-controller", "resourceclaim-controller"]);
+/** It makes the tokens with which the others come. */
+const WITHOUT_ROLE = new Set(["serviceaccount-token-controller"]);
 
 /** The first role that may do this with a kind. */
 function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Role {
@@ -120,7 +120,7 @@ function lacksOf(kind: ResourceDefinition): string[] {
     [!virtual && !KINDS.includes(kind.kind), "its name in Help: ui/i18n/kinds.ts"],
     [
       !virtual && rights !== `${reads} reads, ${writes} writes`,
-      `rights (now: ${rights}): VIEWED, EDITED in sim/apiserver/auth/bootstrap-policy.ts`,
+      `rights (now: ${rights}): system:aggregate-to-… in sim/apiserver/auth/system-roles.ts`,
     ],
   ];
   return lacks.filter(([is]) => is).map(([, what]) => what);
@@ -147,6 +147,6 @@ it("has a role for each controller", () => {
   const lacking = names.filter(
     (name) => !roles.has(`system:controller:${ROLES_OF_CONTROLLERS[name] ?? name}`),
   );
-  expect(lacking, "its rights: sim/apiserver/auth/bootstrap-policy.ts").toEqual([]);
+  expect(lacking, "its rights: sim/apiserver/auth/controller-roles.ts").toEqual([]);
   expect(Object.keys(ROLES_OF_CONTROLLERS).filter((name) => !names.includes(name))).toEqual([]);
 });

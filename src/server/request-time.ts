@@ -2,6 +2,7 @@ import { readJson } from "../shared/read-json";
 import { isRecord } from "../shared/record";
 import { findResource } from "../sim/api/registry";
 import { isTrue, parseRequestInfo, type RequestInfo } from "../sim/api/requests/request-info";
+import { serialized } from "../sim/api/requests/serialized";
 import { withTimes, withTimesInPatch } from "../sim/api/schema/times";
 import type { ClientTime } from "./client-time";
 import { lastingOf } from "./lasting";
@@ -82,7 +83,7 @@ export class RequestTime {
     const { verb } = this.#info;
     if (verb === "list") this.#clock.pages.note(value);
     const offset = this.#clock.offsetOfAnswer(this.#key, verb === "get", this.#now());
-    return this.#clock.credentials.toClient(JSON.stringify(this.#moved(value, offset)), offset);
+    return this.#clock.credentials.toClient(JSON.stringify(serialized(this.#moved(value, offset))), offset);
   }
 
   #moved(value: unknown, offset: number): unknown {

@@ -26,6 +26,7 @@ import type { Extras } from "./extras/extras";
 import { bootstrap, keepNamespaces } from "./hooks/bootstrap";
 import { keepCustomKinds } from "./hooks/custom-kinds";
 import { ensureFlowControl, keepFlowControl } from "./hooks/flow-control";
+import { keepIdentityLease } from "./hooks/identity-lease";
 import { kubernetesService } from "./hooks/kubernetes-service";
 import { ensureServiceCidr } from "./hooks/service-cidr";
 import { HandlerChain } from "./http/handler-chain";
@@ -100,6 +101,7 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     inBackground(process, "compact", compactor(server.storage.etcd));
     inBackground(process, "namespaces", keepNamespaces(server, ensureServiceCidr));
     inBackground(process, "flow control", keepFlowControl(server));
+    inBackground(process, "identity lease", keepIdentityLease(server));
     inBackground(process, "custom kinds", keepCustomKinds(server));
     inBackground(
       process,

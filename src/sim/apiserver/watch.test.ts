@@ -95,7 +95,7 @@ describe("a watch", () => {
     world.create(`${PODS}/p/binding`, { target: { name: "n1" } });
     world.request("DELETE", `${PODS}/p`, { body: { gracePeriodSeconds: 0 } });
     world.run(1 * SECOND);
-    expect(told(here)).toEqual(["ADDED p", "DELETED p"]);
+    expect(told(here)).toEqual(["ADDED p", "MODIFIED p", "DELETED p"]);
     expect(told(there)).toEqual([]);
     expect(told(nowhere)).toEqual(["ADDED p", "DELETED p"]);
   });

@@ -11,6 +11,7 @@ import { volumeExpander } from "./volumes/expander";
 import { claimProtection, volumeProtection } from "./volumes/protection";
 import { resourceClaimController } from "./devices/resource-claim";
 import { mirroringController } from "./endpoints/mirroring";
+import { policyStatusController } from "./policies/policy-status";
 import { serviceCidrController } from "./services/service-cidrs";
 import type { ControllerEntry } from "./table";
 
@@ -29,6 +30,7 @@ export const LATE_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>>
   "persistentvolumeclaim-protection-controller": claimProtection,
   "persistentvolume-protection-controller": volumeProtection,
   "resourceclaim-controller": resourceClaimController,
+  "validatingadmissionpolicy-status-controller": policyStatusController,
   "service-cidr-controller": serviceCidrController,
   "endpointslice-mirroring-controller": mirroringController,
 };

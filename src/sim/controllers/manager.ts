@@ -83,7 +83,7 @@ export function controllerManagerProgram(options: ControllerManagerOptions = {})
       namespace: "kube-system",
       name: AGENT,
       identity,
-      recorder: new EventRecorder(electing, identity),
+      recorder: new EventRecorder(electing, AGENT),
       onStartedLeading: () => run(process, base, options, running),
     });
     process.view = new ControllerManagerView(identity, elector, running);

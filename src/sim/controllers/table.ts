@@ -1,3 +1,4 @@
+import { validatingAdmissionPolicies } from "../api/kinds/admission-policy";
 import { certificateSigningRequests } from "../api/kinds/certificate-signing-request";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../api/kinds/persistent-volume";
@@ -33,6 +34,7 @@ import { serviceAccountTokenController } from "./namespaces/serviceaccount-token
 import { statefulSetController } from "./statefulset/statefulset-controller";
 import { taintEvictionController } from "./nodes/taint-eviction";
 import { ttlAfterFinishedController } from "./garbage/ttl-after-finished";
+import { ttlController } from "./ttl/ttl";
 
 /** A controller that the manager runs: made when it begins to lead, then started once informers run. */
 export interface Controller {
@@ -72,6 +74,8 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   { name: "endpoints-controller", make: endpointsController },
   { name: "endpointslice-controller", make: endpointSliceController },
   { name: "taint-eviction-controller", make: taintEvictionController },
+  { name: "ttl-controller", make: ttlController },
+  late("validatingadmissionpolicy-status-controller", { def: validatingAdmissionPolicies }),
   late("bootstrap-signer-controller", { def: secrets, when: isBootstrapToken }),
   late("token-cleaner-controller", { def: secrets, when: isBootstrapToken }),
   late("certificatesigningrequest-signing-controller", { def: certificateSigningRequests }),

@@ -96,6 +96,7 @@ export class PodWriter {
         reason: "PreemptionByScheduler",
         message: `${SCHEDULER_NAME}: preempting to accommodate a higher priority pod`,
       };
+      if (pod.metadata.generation !== undefined) condition.observedGeneration = pod.metadata.generation;
       const marked = yield* this.#patchStatus(pod, { conditions: [condition] });
       if (!marked.ok) {
         if (isNotFound(marked.error)) continue;

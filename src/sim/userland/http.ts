@@ -19,6 +19,7 @@ import { reachOutside } from "../sites/far";
 import { resolve, type NameFailure, type Names } from "./resolver";
 import { CONNECT_TIMEOUT } from "./dial";
 import { world } from "../world";
+import { serialized } from "../api/requests/serialized";
 
 /** `USER:PASSWORD` as it goes over the wire, and into files that keep logins. */
 export const credentials = (login: string): string => encodeBase64(login);
@@ -237,7 +238,7 @@ function recordOf({ url, method = "GET", headers = {}, body }: HttpRequest): Api
 /** A body as it comes over the wire: API servers indent for people, whom they know by `user-agent`. */
 function textOf(body: unknown): string {
   if (typeof body === "string") return body;
-  return body === undefined ? "" : JSON.stringify(body, null, 2);
+  return body === undefined ? "" : JSON.stringify(serialized(body), null, 2);
 }
 
 /** Hands on what follows an answer until that ends; gives why it broke. */
@@ -252,6 +253,6 @@ function* follow(
     if ((limit === 0 ? yield* more : yield* within(more, limit)) === TIMED_OUT) return "timeout";
     const item = exchange.inbox.take();
     if (item === STREAM_END) return failureOf(exchange.endError, "timeout");
-    onPiece(typeof item === "string" ? item : `${JSON.stringify(item)}\n`);
+    onPiece(typeof item === "string" ? item : `${JSON.stringify(serialized(item))}\n`);
   }
 }

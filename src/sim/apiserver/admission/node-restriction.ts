@@ -4,6 +4,7 @@
  */
 import { compareText } from "../../../shared/compare";
 import { deepEqual } from "../../api/deep-equal";
+import { csiNodes } from "../../api/kinds/csi";
 import { leases } from "../../api/kinds/lease";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
@@ -33,7 +34,7 @@ const OWN_LABELS = new Set([
 const OWN_PREFIXES = ["kubelet.kubernetes.io/", "node.kubernetes.io/"];
 const RESTRICTED_PREFIX = "node-restriction.kubernetes.io/";
 
-const HANDLED = new Set<ResourceDefinition>([pods, nodes, leases, serviceAccounts]);
+const HANDLED = new Set<ResourceDefinition>([pods, nodes, leases, serviceAccounts, csiNodes]);
 
 export const nodeRestriction: AdmissionPlugin = {
   name: "NodeRestriction",
@@ -46,6 +47,8 @@ export const nodeRestriction: AdmissionPlugin = {
         return admitPod(attributes, node, caches);
       case "nodes":
         return admitNode(attributes, node);
+      case "csinodes":
+        return admitOwn(attributes, node, "CSINode");
       case "leases":
         return admitLease(attributes, node);
       default:
@@ -139,9 +142,13 @@ function admitLease(attributes: AdmissionAttributes, node: string): Verdict {
   if (attributes.namespace !== LEASE_NAMESPACE) {
     return refuse(attributes, `can only access leases in the ${quoted(LEASE_NAMESPACE)} system namespace`);
   }
+  return admitOwn(attributes, node, "node lease");
+}
+
+function admitOwn(attributes: AdmissionAttributes, node: string, what: string): Verdict {
   const name = attributes.name === "" ? attributes.object?.metadata.name : attributes.name;
   if (name === node) return undefined;
-  return refuse(attributes, "can only access node lease with the same name as the requesting node");
+  return refuse(attributes, `can only access ${what} with the same name as the requesting node`);
 }
 
 function admitToken(attributes: AdmissionAttributes, node: string, caches: Caches): Verdict {

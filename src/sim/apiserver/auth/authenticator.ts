@@ -82,7 +82,13 @@ export class Authenticator {
     const operator = this.#static.get(token);
     if (operator !== undefined) return operator;
     const bound = this.#tokens.authenticate(token, now);
-    return bound ?? this.#ofSecret(token) ?? this.#ofNewcomer(token, now);
+    return bound?.ok ? bound.value : (this.#ofSecret(token) ?? this.#ofNewcomer(token, now));
+  }
+
+  /** What a TokenReview says of a token that is not valid. */
+  tokenError(token: string, now: Micros): string {
+    const bound = this.#tokens.authenticate(token, now);
+    return bound?.ok === false ? `[invalid bearer token, ${bound.error}]` : "invalid bearer token";
   }
 
   /** Who joins with a bootstrap token (`plugin/pkg/auth/authenticator/token/bootstrap`). */

@@ -4,40 +4,24 @@
  */
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { pods } from "../../api/kinds/pod";
+import { volumeAttachments } from "../../api/kinds/volume-attachment";
 import { parseFieldRequirements } from "../../api/requests/field-selector";
 import { SelectorError } from "../../api/requests/selector";
 import { deviceClaimsOf } from "../../api/objects/device-claims";
 import { claimKeysOf } from "../../api/objects/pod-claims";
-import type { Pod, PolicyRule } from "../../api/types";
+import type { Pod } from "../../api/types";
 import type { Caches } from "../cache/caches";
 import { ALLOWED, NO_OPINION, type AuthorizationAttributes, type Decision } from "./attributes";
 import { ruleAllows } from "./rbac";
+import { SYSTEM_ROLES } from "./system-roles";
 import { nodeOf } from "./user";
 
 const READ = ["get", "list", "watch"];
 
-/** `plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go` NodeRules, for the kinds served here. */
-const NODE_RULES: readonly PolicyRule[] = [
-  { verbs: ["create"], apiGroups: ["authentication.k8s.io"], resources: ["tokenreviews"] },
-  {
-    verbs: ["create"],
-    apiGroups: ["authorization.k8s.io"],
-    resources: ["subjectaccessreviews", "localsubjectaccessreviews"],
-  },
-  { verbs: READ, apiGroups: [""], resources: ["services"] },
-  { verbs: ["create", "update", "patch"], apiGroups: [""], resources: ["nodes", "nodes/status"] },
-  { verbs: ["create", "update", "patch"], apiGroups: ["", "events.k8s.io"], resources: ["events"] },
-  { verbs: ["create", "delete"], apiGroups: [""], resources: ["pods"] },
-  { verbs: ["update", "patch"], apiGroups: [""], resources: ["pods/status"] },
-  { verbs: ["create"], apiGroups: [""], resources: ["pods/eviction"] },
-  { verbs: ["get"], apiGroups: [""], resources: ["endpoints"] },
-  { verbs: READ, apiGroups: ["node.k8s.io"], resources: ["runtimeclasses"] },
-  {
-    verbs: ["create", ...READ],
-    apiGroups: ["certificates.k8s.io"],
-    resources: ["certificatesigningrequests"],
-  },
-];
+const OWN_VERBS = ["get", "create", "update", "patch", "delete"];
+
+/** For all that is not decided object by object. A change of the role in the cluster does not change them. */
+const NODE_RULES = SYSTEM_ROLES.find(({ name }) => name === "system:node")?.rules ?? [];
 
 export class NodeAuthorizer {
   readonly #caches: Caches;
@@ -73,6 +57,15 @@ export class NodeAuthorizer {
         break;
       case "coordination.k8s.io/leases":
         return ownLease(node, asked);
+      case "storage.k8s.io/csinodes":
+        return ownCsiNode(node, asked);
+      case "storage.k8s.io/volumeattachments": {
+        const attachment = this.#caches.find(volumeAttachments, "", asked.name);
+        return onlyGet(asked) ?? related(node, asked, attachment?.spec.nodeName === node);
+      }
+      case "resource.k8s.io/resourceslices":
+        if (!selects(asked.fieldSelector, "spec.nodeName", node)) return NO_OPINION;
+        break;
       default:
     }
     for (const rule of NODE_RULES) if (ruleAllows(rule, asked)) return ALLOWED;
@@ -80,57 +73,56 @@ export class NodeAuthorizer {
   }
 
   #pods(node: string, asked: AuthorizationAttributes): Decision {
-    if (asked.verb === "get") {
-      const pod = this.#caches.find(pods, asked.namespace, asked.name);
-      return pod?.spec.nodeName === node ? ALLOWED : unrelated(node);
+    if (asked.verb !== "get") {
+      if (selects(asked.fieldSelector, "spec.nodeName", node)) return ALLOWED;
+      if (asked.name === "") return refused("can only list/watch pods with spec.nodeName field selector");
     }
-    if (selects(asked.fieldSelector, "spec.nodeName", node)) return ALLOWED;
-    return refused("can only list/watch pods with spec.nodeName field selector");
+    return related(node, asked, this.#caches.find(pods, asked.namespace, asked.name)?.spec.nodeName === node);
   }
 
   /** Secrets and config maps: one by name, and only if a pod of this node uses it. */
   #used(node: string, asked: AuthorizationAttributes): Decision {
-    if (asked.subresource !== "") return refused("cannot access subresources");
     if (!READ.includes(asked.verb)) return refused("can only read resources of this type");
-    if (asked.name === "") return refused("can only read namespaced object of this type");
-    for (const pod of this.#podsOf(node)) {
-      if (pod.metadata.namespace === asked.namespace && podUses(pod, asked.resource, asked.name))
-        return ALLOWED;
-    }
-    return unrelated(node);
+    if (asked.subresource !== "") return refused("cannot read subresource");
+    if (asked.namespace === "") return refused("can only read namespaced object of this type");
+    return this.#byPod(node, asked, (pod) => podUses(pod, asked.resource, asked.name));
   }
 
   /** Claims and volumes: one by name, if a pod of this node mounts it; of claims the status, too. */
   #mounted(node: string, asked: AuthorizationAttributes, isIt: (claim: string) => boolean): Decision {
-    const written = asked.subresource === "status" && ["update", "patch"].includes(asked.verb);
-    if (asked.verb !== "get" && !written) return refused("can only get individual resources of this type");
-    if (asked.subresource !== "" && !(written && asked.namespace !== "")) {
-      return refused("cannot get subresource");
-    }
-    for (const pod of this.#podsOf(node)) if (claimKeysOf(pod).some(isIt)) return ALLOWED;
-    return unrelated(node);
+    const isStatus = asked.resource === "persistentvolumeclaims" && asked.subresource === "status";
+    if (isStatus && !["update", "patch"].includes(asked.verb))
+      return refused("can only get/update/patch this type");
+    return (
+      (isStatus ? undefined : onlyGet(asked)) ??
+      this.#byPod(node, asked, (pod) => claimKeysOf(pod).some(isIt))
+    );
   }
 
   /** Claims of devices: one by name, if a pod of this node has it. */
-  #claimed(node: string, { verb, subresource, namespace, name }: AuthorizationAttributes): Decision {
-    if (verb !== "get" || subresource !== "")
-      return refused("can only get individual resources of this type");
-    for (const pod of this.#podsOf(node))
-      if (pod.metadata.namespace === namespace && [...deviceClaimsOf(pod).values()].includes(name))
-        return ALLOWED;
-    return unrelated(node);
+  #claimed(node: string, asked: AuthorizationAttributes): Decision {
+    return (
+      onlyGet(asked) ??
+      this.#byPod(node, asked, (pod) => [...deviceClaimsOf(pod).values()].includes(asked.name))
+    );
   }
 
   #serviceAccount(node: string, asked: AuthorizationAttributes): Decision {
-    const issuing = asked.subresource === "token" && asked.verb === "create";
-    if (!issuing && !(asked.subresource === "" && asked.verb === "get")) {
-      return refused("can only create tokens for individual service accounts");
+    const { verb, subresource, name } = asked;
+    if (verb !== "get" || subresource !== "") {
+      if (verb !== "create" || name === "")
+        return refused("can only create tokens for individual service accounts");
+      if (subresource !== "token") return refused("can only create token subresource of serviceaccount");
     }
-    for (const pod of this.#podsOf(node)) {
-      if (pod.metadata.namespace === asked.namespace && pod.spec.serviceAccountName === asked.name)
-        return ALLOWED;
-    }
-    return unrelated(node);
+    return this.#byPod(node, asked, (pod) => pod.spec.serviceAccountName === name);
+  }
+
+  #byPod(node: string, asked: AuthorizationAttributes, needs: (pod: Pod) => boolean): Decision {
+    const isGlobal = asked.resource === "persistentvolumes";
+    for (const pod of this.#podsOf(node))
+      if ((isGlobal || pod.metadata.namespace === asked.namespace) && needs(pod))
+        return related(node, asked, true);
+    return related(node, asked, false);
   }
 
   #podsOf(node: string): Iterable<Pod> {
@@ -142,30 +134,37 @@ function refused(reason: string): Decision {
   return { allowed: false, reason };
 }
 
-function unrelated(node: string): Decision {
-  return refused(`no relationship found between node '${node}' and this object`);
+function onlyGet({ verb, subresource }: AuthorizationAttributes): Decision | undefined {
+  if (verb !== "get") return refused("can only get individual resources of this type");
+  return subresource === "" ? undefined : refused("cannot get subresource");
 }
 
-function ownNode(node: string, asked: AuthorizationAttributes): Decision {
-  if (asked.name === node) return ALLOWED;
-  return refused(`node '${node}' cannot read '${asked.name}', only its own Node object`);
+function related(node: string, { name }: AuthorizationAttributes, isRelated: boolean): Decision {
+  if (name === "") return refused("No Object name found");
+  return isRelated ? ALLOWED : refused(`no relationship found between node '${node}' and this object`);
 }
 
-function ownLease(node: string, asked: AuthorizationAttributes): Decision {
-  if (asked.namespace !== "kube-node-lease")
+function ownNode(node: string, { name }: AuthorizationAttributes): Decision {
+  if (name === node) return ALLOWED;
+  return refused(
+    `node '${node}' cannot read ${name === "" ? "all nodes" : `'${name}'`}, only its own Node object`,
+  );
+}
+
+function ownLease(node: string, { verb, namespace, name }: AuthorizationAttributes): Decision {
+  if (!OWN_VERBS.includes(verb))
+    return refused("can only get, create, update, patch, or delete a node lease");
+  if (namespace !== "kube-node-lease")
     return refused('can only access leases in the "kube-node-lease" system namespace');
-  switch (asked.verb) {
-    case "get":
-    case "update":
-    case "patch":
-    case "delete":
-      if (asked.name === node) return ALLOWED;
-      return refused("can only access node lease with the same name as the requesting node");
-    case "create":
-      return asked.name === "" || asked.name === node ? ALLOWED : refused("can only create its own lease");
-    default:
-      return refused("can only get, create, update, patch, or delete a node lease");
-  }
+  if (verb === "create" || name === node) return ALLOWED;
+  return refused("can only access node lease with the same name as the requesting node");
+}
+
+function ownCsiNode(node: string, { verb, subresource, name }: AuthorizationAttributes): Decision {
+  if (!OWN_VERBS.includes(verb)) return refused("can only get, create, update, patch, or delete a CSINode");
+  if (subresource !== "") return refused("cannot authorize CSINode subresources");
+  if (verb === "create" || name === node) return ALLOWED;
+  return refused("can only access CSINode with the same name as the requesting node");
 }
 
 function selects(fieldSelector: string, field: string, value: string): boolean {

@@ -2,12 +2,14 @@
  * Tokens of ServiceAccounts (`pkg/serviceaccount/{jwt,claims}.go`): signed with a key that all API servers share, and
  * valid as long as what they are bound to exists.
  */
+import { err, ok, type Result } from "../../../shared/result";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { secrets } from "../../api/kinds/secret";
 import { serviceAccounts } from "../../api/kinds/service-account";
 import { EPOCH_SECONDS } from "../../api/pki/authorities";
 import { readClaims, signClaims } from "../../api/pki/signed-claims";
+import type { ApiObject } from "../../api/types";
 import { scatter } from "../../kernel/scatter";
 import { SECOND, type Micros } from "../../kernel/time";
 import type { Caches } from "../cache/caches";
@@ -49,7 +51,7 @@ interface Claims {
     readonly serviceaccount: { readonly name: string; readonly uid: string };
     readonly pod?: { readonly name: string; readonly uid: string };
     readonly secret?: { readonly name: string; readonly uid: string };
-    /** With its uid if the token is bound to it, and not to a pod there. */
+    /** Of a token that is bound to a pod, it only says where that runs. */
     readonly node?: { readonly name: string; readonly uid?: string };
   };
   readonly nbf?: number;
@@ -75,11 +77,12 @@ export class ServiceAccountTokens {
   /** A new token; times in virtual microseconds. */
   issue(subject: TokenSubject, audiences: readonly string[], now: Micros, expires: Micros): string {
     const { namespace, name, uid, pod, object } = subject;
+    const nodeUid = this.#caches.find(nodes, "", pod?.node ?? "")?.metadata.uid;
     const bound = {
       namespace,
       serviceaccount: { name, uid },
       ...(pod === undefined ? {} : { pod: { name: pod.name, uid: pod.uid } }),
-      ...(pod?.node === undefined ? {} : { node: { name: pod.node } }),
+      ...(pod?.node === undefined ? {} : { node: { name: pod.node, ...(nodeUid && { uid: nodeUid }) } }),
       ...(object === undefined ? {} : { [object.kind]: { name: object.name, uid: object.uid } }),
     };
     const seconds = EPOCH_SECONDS + Math.floor(now / SECOND);
@@ -96,26 +99,27 @@ export class ServiceAccountTokens {
     return signClaims(this.#key, claims);
   }
 
-  /** The user behind a token, or undefined if it is none of ours, expired, or what it is bound to is gone. */
-  authenticate(token: string, now: Micros): User | undefined {
+  /** The user behind a token, or why it is good no more; undefined if it is none of ours. */
+  authenticate(token: string, now: Micros): Result<User, string> | undefined {
     const verified = this.#verify(token);
     if (verified === undefined) return undefined;
     const { claims, user } = verified;
-    if (claims.exp <= EPOCH_SECONDS + now / SECOND) return undefined;
+    if (claims.exp <= EPOCH_SECONDS + now / SECOND) return err("service account token has expired");
     const { namespace, serviceaccount, pod, secret, node } = claims["kubernetes.io"];
     const account = this.#caches.find(serviceAccounts, namespace, serviceaccount.name);
-    if (account?.metadata.uid !== serviceaccount.uid) return undefined;
-    if (secret !== undefined) {
-      return this.#caches.find(secrets, namespace, secret.name)?.metadata.uid === secret.uid
-        ? user
-        : undefined;
-    }
-    if (node?.uid !== undefined) {
-      return this.#caches.find(nodes, "", node.name)?.metadata.uid === node.uid ? user : undefined;
-    }
-    if (pod === undefined) return user;
-    const bound = this.#caches.find(pods, namespace, pod.name);
-    return bound?.metadata.uid === pod.uid ? user : undefined;
+    if (account === undefined) return err(`serviceaccounts "${serviceaccount.name}" not found`);
+    if (account.metadata.uid !== serviceaccount.uid)
+      return err(
+        `service account UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`,
+      );
+    const bound = secret ?? pod ?? node;
+    if (bound === undefined) return ok(user);
+    const def = secret ? secrets : pod ? pods : nodes;
+    const uid = this.#caches.find<ApiObject>(def, def.namespaced ? namespace : "", bound.name)?.metadata.uid;
+    if (uid === undefined) return err("service account token has been invalidated");
+    if (uid === bound.uid) return ok(user);
+    const kind = def.kind.toLowerCase();
+    return err(`${kind} UID (${uid}) does not match service account ${kind} ref claim (${bound.uid})`);
   }
 
   #verify(token: string): Verified | undefined {
@@ -138,7 +142,8 @@ function userOf({ jti, "kubernetes.io": about }: Claims): User {
   if (pod !== undefined) {
     extra["authentication.kubernetes.io/pod-name"] = [pod.name];
     extra["authentication.kubernetes.io/pod-uid"] = [pod.uid];
-    if (node !== undefined) extra["authentication.kubernetes.io/node-name"] = [node.name];
   }
+  if (node !== undefined) extra["authentication.kubernetes.io/node-name"] = [node.name];
+  if (node?.uid !== undefined) extra["authentication.kubernetes.io/node-uid"] = [node.uid];
   return serviceAccountUser(namespace, serviceaccount.name, serviceaccount.uid, extra);
 }

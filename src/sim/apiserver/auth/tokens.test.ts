@@ -36,6 +36,11 @@ beforeEach(() => {
   put(pods, "p", { metadata: { uid: "pod-uid" }, spec: { nodeName: "n1" } });
 });
 
+function userOf(token: string, now: number) {
+  const known = tokens.authenticate(token, now);
+  return known?.ok ? known.value : undefined;
+}
+
 const SUBJECT = { namespace: "ns", name: "robot", uid: "sa-uid" };
 const POD = { name: "p", uid: "pod-uid", node: "n1" };
 
@@ -43,12 +48,21 @@ describe("a token of a ServiceAccount", () => {
   it("stands for it until it runs out", () => {
     const token = tokens.issue(SUBJECT, ["a"], 5 * SECOND, 605 * SECOND);
     expect(token.split(".")).toHaveLength(3);
-    expect(tokens.authenticate(token, 600 * SECOND)).toMatchObject({
+    expect(userOf(token, 600 * SECOND)).toMatchObject({
       name: "system:serviceaccount:ns:robot",
       uid: "sa-uid",
       groups: ["system:serviceaccounts", "system:serviceaccounts:ns", "system:authenticated"],
     });
-    expect(tokens.authenticate(token, 605 * SECOND)).toBeUndefined();
+    expect(userOf(token, 605 * SECOND)).toBeUndefined();
+  });
+
+  it("says why it is good no more", () => {
+    const token = tokens.issue({ ...SUBJECT, pod: POD }, [], 0, 600 * SECOND);
+    const why = (): string => new Authenticator(caches, tokens, []).tokenError(token, 0);
+    put(pods, "p", undefined);
+    expect(why()).toBe("[invalid bearer token, service account token has been invalidated]");
+    put(serviceAccounts, "robot", undefined);
+    expect(why()).toBe('[invalid bearer token, serviceaccounts "robot" not found]');
   });
 
   it("has a name of its own, and says from when on it holds", () => {
@@ -58,39 +72,41 @@ describe("a token of a ServiceAccount", () => {
     expect(first.nbf).toBe(Date.UTC(2026, 0, 1, 0, 0, 7) / 1000);
     expect(first.jti).toMatch(/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
     expect(second.jti).not.toBe(first.jti);
-    const user = tokens.authenticate(tokens.issue(SUBJECT, [], 7 * SECOND, 600 * SECOND), 8 * SECOND);
+    const user = userOf(tokens.issue(SUBJECT, [], 7 * SECOND, 600 * SECOND), 8 * SECOND);
     expect(user?.extra).toEqual({ "authentication.kubernetes.io/credential-id": [`JTI=${first.jti}`] });
   });
 
   it("is known to every server that has the key, and to no other", () => {
     const token = tokens.issue(SUBJECT, [], 0, 600 * SECOND);
-    expect(new ServiceAccountTokens("key", caches).authenticate(token, 0)?.uid).toBe("sa-uid");
+    expect(new ServiceAccountTokens("key", caches).authenticate(token, 0)).toMatchObject({
+      value: { uid: "sa-uid" },
+    });
     expect(new ServiceAccountTokens("other", caches).authenticate(token, 0)).toBeUndefined();
   });
 
   it("says which pod and node it is for, and dies with the pod", () => {
     const token = tokens.issue({ ...SUBJECT, pod: POD }, [], 0, 600 * SECOND);
-    expect(tokens.authenticate(token, 0)?.extra).toMatchObject({
+    expect(userOf(token, 0)?.extra).toMatchObject({
       "authentication.kubernetes.io/pod-name": ["p"],
       "authentication.kubernetes.io/node-name": ["n1"],
     });
     put(pods, "p", undefined);
-    expect(tokens.authenticate(token, 0)).toBeUndefined();
+    expect(userOf(token, 0)).toBeUndefined();
   });
 
   it("dies with the secret that it is bound to", () => {
     put(secrets, "s", { metadata: { uid: "secret-uid" } });
     const object = { kind: "secret", name: "s", uid: "secret-uid" } as const;
     const token = tokens.issue({ ...SUBJECT, object }, [], 0, 600 * SECOND);
-    expect(tokens.authenticate(token, 0)?.name).toBe("system:serviceaccount:ns:robot");
+    expect(userOf(token, 0)?.name).toBe("system:serviceaccount:ns:robot");
     put(secrets, "s", undefined);
-    expect(tokens.authenticate(token, 0)).toBeUndefined();
+    expect(userOf(token, 0)).toBeUndefined();
   });
 
   it("is void once the account was made anew", () => {
     const token = tokens.issue(SUBJECT, [], 0, 600 * SECOND);
     put(serviceAccounts, "robot", { metadata: { uid: "another" } });
-    expect(tokens.authenticate(token, 0)).toBeUndefined();
+    expect(userOf(token, 0)).toBeUndefined();
   });
 
   it("cannot be changed", () => {
@@ -100,9 +116,9 @@ describe("a token of a ServiceAccount", () => {
       string,
     ];
     const forged = encodeBase64Url((decodeBase64Url(body) ?? "").replace("robot", "admin"));
-    expect(tokens.authenticate(`${head}.${forged}.${signature}`, 0)).toBeUndefined();
+    expect(userOf(`${head}.${forged}.${signature}`, 0)).toBeUndefined();
     for (const junk of ["", ".", "a.b.c", `${head}.${body}.`, `${head}.${body}`]) {
-      expect(tokens.authenticate(junk, 0)).toBeUndefined();
+      expect(userOf(junk, 0)).toBeUndefined();
     }
   });
 });

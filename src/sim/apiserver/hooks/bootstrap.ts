@@ -122,7 +122,14 @@ function bindingWanted({ name, namespace, role, subjects }: BootstrapBinding): W
   const def: ResourceDefinition = namespace === "" ? clusterRoleBindings : roleBindings;
   const kind = namespace === "" ? "ClusterRole" : "Role";
   const roleRef = { apiGroup: RBAC, kind, name: role };
-  return { def, object: { ...make(def, policyMeta(name, namespace)), roleRef, subjects } as ApiObject };
+  return {
+    def,
+    object: {
+      ...make(def, policyMeta(name, namespace)),
+      roleRef,
+      ...(subjects.length > 0 && { subjects }),
+    } as ApiObject,
+  };
 }
 
 function policyMeta(name: string, namespace: string, labels?: Readonly<Record<string, string>>): ObjectMeta {

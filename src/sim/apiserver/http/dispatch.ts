@@ -5,7 +5,6 @@ import { ok, type Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import { bindings } from "../../api/kinds/virtual";
 import { pods } from "../../api/kinds/pod";
-import { serviceAccounts } from "../../api/kinds/service-account";
 import { hubOf } from "../../api/registry";
 import type { RequestInfo } from "../../api/requests/request-info";
 import type { ResourceDefinition, Subresource, Verb } from "../../api/resource";
@@ -39,6 +38,7 @@ import { updateObject, type Updated } from "../registry/update";
 import { newNotes, warn, withWarnings } from "../registry/warnings";
 import { watchObjects } from "../registry/watch";
 import type { Server } from "../server";
+import { checkAccept } from "./accept";
 import { deferredFor } from "./deferred";
 import { lateDoors } from "./late-doors";
 import {
@@ -51,8 +51,12 @@ import {
   type Presentation,
 } from "./reply";
 
-/** Kinds that answer a deletion with the object as it was. */
-const RETURN_DELETED = new Set<ResourceDefinition>([pods, serviceAccounts]);
+/** Built-in kinds that answer a deletion with the object as it was. */
+const RETURN_DELETED = new Set(
+  `CSIDriver CSINode DeviceClass PersistentVolume PersistentVolumeClaim Pod PodTemplate ResourceClaim
+  ResourceClaimTemplate ResourceQuota ResourceSlice Service ServiceAccount StorageClass VolumeAttachment
+  VolumeAttributesClass`.split(/\s+/),
+);
 
 /** What rows of tables may carry. */
 const INCLUDED = new Set(["", "Metadata", "Object", "None"]);
@@ -127,7 +131,8 @@ function checkCall({ scope, request, shown }: Call): Status | undefined {
   if (shown.table && !INCLUDED.has(shown.includeObject)) {
     return badRequest(`unrecognized includeObject value: ${JSON.stringify(shown.includeObject)}`);
   }
-  return OBJECT_DOORS.has(scope.subresource) ? checkPath(scope) : undefined;
+  if (!OBJECT_DOORS.has(scope.subresource)) return undefined;
+  return checkPath(scope) ?? checkAccept(request.headers["accept"], scope.verb);
 }
 
 const OPTIONS: Readonly<Partial<Record<string, string>>> = {
@@ -322,7 +327,7 @@ function showDeleted(call: Call, result: Result<Outcome, Status>): ApiResponse {
   if (!result.ok) return refusal(result.error);
   const { object, removed } = result.value;
   const { def } = call.scope;
-  if (!removed || RETURN_DELETED.has(def)) {
+  if (!removed || (def.custom === undefined && RETURN_DELETED.has(def.kind))) {
     return reply(200, presentObject(call.shown, object, call.server.kernel.now));
   }
   const details: NonNullable<Status["details"]> = { name: object.metadata.name ?? "", kind: def.resource };

@@ -45,10 +45,22 @@ export function* deleteObject(
 ): Task<Result<Outcome, Status>> {
   const says = options.propagationPolicy !== undefined || options.orphanDependents !== undefined;
   if (scope.hub === jobs && !says) warn(scope, PODS_STAY);
-  return yield* guaranteedUpdate(server, scope, (existing) =>
+  const first = yield* guaranteedUpdate(server, scope, (existing) =>
     admitDeletion(server, scope, options, existing),
   );
+  if (!first.ok || first.value.removed || scope.dryRun || !isDue(first.value.object)) return first;
+  const { object } = first.value;
+  const second = yield* guaranteedUpdate(server, scope, (existing) =>
+    existing?.metadata.uid === object.metadata.uid
+      ? ok({ act: "remove" })
+      : err(notFound(groupResource(scope), scope.name)),
+  );
+  // Whoever saw the mark may have been quicker.
+  return !second.ok && second.error.code === 404 ? ok({ object, removed: true }) : second;
 }
+
+const isDue = (object: ApiObject): boolean =>
+  object.metadata.deletionGracePeriodSeconds === 0 && !hasFinalizers(object);
 
 function* admitDeletion(
   server: Server,
@@ -128,10 +140,11 @@ export function planDeletion(scope: Scope, existing: ApiObject, options: DeleteO
     return planDefinition(kept as CustomResourceDefinition, existing, now);
   }
   if (scope.hub === namespaces) return planNamespace(kept as Namespace, existing, now);
-  if (!hasFinalizers(kept)) return { act: "remove" };
   const already =
     existing.metadata.deletionTimestamp !== undefined &&
     (existing.metadata.deletionGracePeriodSeconds ?? 0) === 0;
+  // A pod is marked first even if it gets no time: watchers see two changes.
+  if (!hasFinalizers(kept) && (already || grace !== 0)) return { act: "remove" };
   if (already) return changed ? put(kept) : KEEP;
   return put(markedFor(kept, 0, now));
 }

@@ -72,10 +72,10 @@ class DaemonSetController implements Controller {
       onUpdate: (_old, set) => enqueue(set),
       onDelete: (set) => backoff.forget(set.metadata.uid),
     });
+    // As upstream, a node that is deleted wakes nobody: it counts until its pod is collected.
     machines.addHandler({
       onAdd: (node) => this.#nodeChanged(undefined, node),
       onUpdate: (old, node) => this.#nodeChanged(old, node),
-      onDelete: (node) => this.#nodeChanged(node, undefined),
     });
     const wake = (revision: ControllerRevision): void => {
       const set = ownerOf(owners, revision);
@@ -85,18 +85,18 @@ class DaemonSetController implements Controller {
   }
 
   /** Wakes the sets to which the change of a node makes a difference; heartbeats make none. */
-  #nodeChanged(old: Node | undefined, node: Node | undefined): void {
+  #nodeChanged(old: Node | undefined, node: Node): void {
     const { owners } = this.#tools.managed;
     if (owners.size === 0) return;
-    if (old !== undefined && node !== undefined) {
+    if (old !== undefined) {
       const same =
         deepEqual(old.metadata.labels, node.metadata.labels) && deepEqual(old.spec.taints, node.spec.taints);
       if (same) return;
     }
     for (const set of owners.values()) {
       const before = old === undefined ? undefined : placement(set, old);
-      const after = node === undefined ? undefined : placement(set, node);
-      if (before?.run !== after?.run || before?.stay !== after?.stay) this.engine.enqueue(set);
+      const after = placement(set, node);
+      if (before?.run !== after.run || before?.stay !== after.stay) this.engine.enqueue(set);
     }
   }
 

@@ -19,6 +19,7 @@ import { HEADLESS_LABEL, serviceEngine } from "./service-engine";
 import { ServiceMembers } from "./service-members";
 import type { Controller } from "../table";
 import type { Phrase } from "../../client/phrases";
+import { TriggerTime } from "./trigger-time";
 
 const NAME = "endpoints-controller";
 const OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
@@ -38,6 +39,7 @@ export function endpointsController(context: ControllerContext): Controller {
 
 interface State {
   readonly wanted: EndpointAddresses;
+  readonly trigger: TriggerTime;
   /** Revision of the object whose content is known to be what was wanted then. */
   revision: string;
   /** What was written last: the watch may not show it yet. */
@@ -113,13 +115,14 @@ class EndpointsController {
     const subsets = wanted.subsets();
     const { round } = this.engine;
     if (round) round.addresses = { want: readyIn(subsets), have: readyIn(current?.subsets) };
-    if (current === undefined) return yield* this.#create(key, service, state, { metadata, subsets });
+    const timed = { ...metadata, annotations: state.trigger.annotate(metadata.annotations) };
+    if (current === undefined) return yield* this.#create(key, service, state, { metadata: timed, subsets });
     if (!ours && deepEqual(current.subsets ?? [], subsets) && sameMetadata(current, metadata)) {
       wrote(state, current);
       return undefined;
     }
     this.engine.decide(key, addresses(wanted.size), addresses(count(current.subsets)), "write them");
-    const next = { ...current, metadata: { ...current.metadata, ...metadata }, subsets };
+    const next = { ...current, metadata: { ...current.metadata, ...timed }, subsets };
     const written = yield* this.#client.update<Endpoints>(endpoints, next);
     if (written.ok) {
       wrote(state, written.value);
@@ -135,10 +138,16 @@ class EndpointsController {
   #refresh(key: string, service: Service, members: ReadonlyMap<string, Pod>): State {
     let state = this.#states.get(key);
     if (state === undefined) {
-      state = { wanted: new EndpointAddresses(), revision: "", written: undefined };
+      state = {
+        wanted: new EndpointAddresses(),
+        trigger: new TriggerTime(),
+        revision: "",
+        written: undefined,
+      };
       this.#states.set(key, state);
     }
     const changed = this.#changed.take(key);
+    state.trigger.observe(service, members, changed);
     if (changed === undefined) return state;
     if (changed === "all") {
       state.wanted.clear();

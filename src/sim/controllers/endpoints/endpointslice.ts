@@ -107,7 +107,7 @@ class EndpointSlices {
     const existing = this.#slices.byIndex(BY_SERVICE, key);
     const wanted = this.#refresh(key, service, members);
     const plan = planSlices(wanted.groups(), existing, ENDPOINTS_PER_SLICE);
-    const failed = yield* this.#carryOut(key, service, plan, existing);
+    const failed = yield* this.#carryOut(key, service, plan, existing, wanted);
     if (failed !== undefined && !isNamespaceTerminating(failed)) {
       const why = `Error updating Endpoint Slices for Service ${key}: ${failed.message ?? ""}`;
       this.#recorder.event(service, "Warning", "FailedToUpdateEndpointSlices", why);
@@ -120,6 +120,7 @@ class EndpointSlices {
     let wanted = this.#wanted.get(key);
     if (wanted === undefined) this.#wanted.set(key, (wanted = new SliceEndpoints()));
     const changed = this.#changed.take(key);
+    wanted.trigger.observe(service, members, changed);
     if (changed === undefined) return wanted;
     if (changed === "all") wanted.clear();
     const anywhere = service.spec.publishNotReadyAddresses === true;
@@ -141,6 +142,7 @@ class EndpointSlices {
     service: Service,
     plan: SlicePlan,
     existing: readonly EndpointSlice[],
+    { size: want, trigger }: SliceEndpoints,
   ): Task<Status | undefined> {
     const labels = sliceLabels(service);
     const updates = [...plan.updates];
@@ -161,7 +163,6 @@ class EndpointSlices {
     }
     if (count === 0) return undefined;
     const have = existing.reduce((n, slice) => n + slice.endpoints.length, 0);
-    const want = this.#wanted.get(key)?.size ?? 0;
     this.engine.decide(
       key,
       ["have", want, "endpoint"],
@@ -170,13 +171,14 @@ class EndpointSlices {
     );
     const { namespace } = service.metadata;
     for (const { ports, endpoints } of plan.creations) {
-      const draft = draftSlice(service, labels, ports, endpoints);
+      const draft = draftSlice(service, labels, trigger.annotate(), ports, endpoints);
       const made = yield* this.#client.create<EndpointSlice>(endpointSlices, namespace, draft);
       if (!made.ok) return made.error;
       this.#written.wrote(key, made.value, this.#slices.get(objectKey(made.value)));
     }
     for (const { slice, endpoints } of updates) {
-      const metadata = { ...slice.metadata, labels: labels as Record<string, string> };
+      const annotations = trigger.annotate(slice.metadata.annotations);
+      const metadata = { ...slice.metadata, annotations, labels: labels as Record<string, string> };
       const next: EndpointSlice = { ...slice, metadata, endpoints: endpoints as Endpoint[] };
       const written = yield* this.#client.update<EndpointSlice>(endpointSlices, next);
       if (!written.ok) return written.error;
@@ -214,6 +216,7 @@ function sliceLabels(service: Service): Labels {
 function draftSlice(
   service: Service,
   labels: Labels,
+  annotations: Record<string, string>,
   ports: readonly EndpointPort[],
   endpoints: readonly Endpoint[],
 ): Draft<EndpointSlice> {
@@ -225,6 +228,7 @@ function draftSlice(
       generateName: `${name}-`,
       namespace,
       labels: labels as Record<string, string>,
+      annotations,
       ownerReferences: [controllerRef(service)],
     },
     addressType: "IPv4",

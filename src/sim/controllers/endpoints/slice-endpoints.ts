@@ -3,6 +3,7 @@ import type { Pod, Service } from "../../api/types";
 import { sameEndpoint, type Endpoint, type EndpointGroup, type Wanted } from "./endpointslice-plan";
 import { isListed } from "./service-members";
 import { endpointPorts, portsKey, type EndpointPort } from "./service-ports";
+import { TriggerTime } from "./trigger-time";
 
 interface Group {
   readonly ports: readonly EndpointPort[];
@@ -15,6 +16,7 @@ export type ZoneOf = (pod: Pod) => { readonly zone: string | undefined } | undef
 
 /** The endpoints that one Service should have, changed pod by pod: nothing here walks all of them. */
 export class SliceEndpoints {
+  readonly trigger = new TriggerTime();
   readonly #groups = new Map<string, Group>();
   readonly #byPod = new Map<string, { readonly uid: string; readonly group: Group }>();
 

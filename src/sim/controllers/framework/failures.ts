@@ -97,6 +97,8 @@ const WORDS = {
     "ttlafterfinished_controller.go:217",
     "error cleaning up Job %k, will retry: %e",
   ],
+  "ttl-controller": ["ttl_controller.go:228", "%e"],
+  "validatingadmissionpolicy-status-controller": ["controller.go:136", "%e"],
 } satisfies Readonly<Record<string, Words>>;
 
 /** The loops of all controllers. */

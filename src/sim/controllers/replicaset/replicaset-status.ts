@@ -5,7 +5,7 @@ import type { Micros } from "../../kernel/time";
 import type { PodSet } from "../pods/owned-pods";
 import type { ReplicaObject } from "./replica-kinds";
 
-type ReplicaStatus = ReplicaSet["status"];
+export type ReplicaStatus = ReplicaSet["status"];
 
 /** Active pods that have been Ready for `minReadySeconds`. */
 export function countAvailable(pods: PodSet, minReadySeconds: number, now: Micros): number {
@@ -15,25 +15,28 @@ export function countAvailable(pods: PodSet, minReadySeconds: number, now: Micro
   return available;
 }
 
-/** The status that an object should have by what is known of its pods and what went wrong in this sync. */
-export function replicaStatus(
-  owner: ReplicaObject,
-  pods: PodSet,
-  failure: Status | undefined,
-  now: Micros,
-): ReplicaStatus {
-  const active = pods.active.size;
-  const before = owner.status;
-  const status: ReplicaStatus = { replicas: active };
+/** The numbers of a status, by what is known of the pods now. */
+export function replicaCounts(owner: ReplicaObject, pods: PodSet, now: Micros): ReplicaStatus {
+  const status: ReplicaStatus = { replicas: pods.active.size };
   if (pods.labeled > 0) status.fullyLabeledReplicas = pods.labeled;
   if (pods.ready > 0) status.readyReplicas = pods.ready;
   const available = countAvailable(pods, owner.spec.minReadySeconds ?? 0, now);
   if (available > 0) status.availableReplicas = available;
   const { generation } = owner.metadata;
   if (generation !== undefined) status.observedGeneration = generation;
-  const conditions = failureConditions(before.conditions, failure, active - (owner.spec.replicas ?? 1), now);
-  if (conditions !== undefined && conditions.length > 0) status.conditions = conditions;
   return status;
+}
+
+/** The status that an object should have by these numbers and by what went wrong in this sync. */
+export function replicaStatus(
+  owner: ReplicaObject,
+  counts: ReplicaStatus,
+  failure: Status | undefined,
+  now: Micros,
+): ReplicaStatus {
+  const surplus = counts.replicas - (owner.spec.replicas ?? 1);
+  const conditions = failureConditions(owner.status.conditions, failure, surplus, now);
+  return conditions === undefined || conditions.length === 0 ? counts : { ...counts, conditions };
 }
 
 type Conditions = ReplicaStatus["conditions"];

@@ -18,7 +18,7 @@ import type { PodSet } from "../pods/owned-pods";
 import { PodControl } from "../pods/pod-control";
 import { podsToDelete } from "./pod-ranking";
 import { REPLICA_SET, REPLICATION_CONTROLLER, type ReplicaKind, type ReplicaObject } from "./replica-kinds";
-import { replicaStatus, sameReplicaStatus } from "./replicaset-status";
+import { replicaCounts, replicaStatus, sameReplicaStatus, type ReplicaStatus } from "./replicaset-status";
 import type { Phrase } from "../../client/phrases";
 
 /** At most so many pods are created or deleted in one sync. */
@@ -69,13 +69,15 @@ export class ReplicaSetController {
     // Pods that have ended count for nothing, whoever owns them.
     const claimed = yield* this.#managed.claim(owner, isPodActive);
     if (claimed !== undefined) return claimed;
+    // The status tells what this sync found. What it makes of that, the next one tells.
+    const counts = replicaCounts(owner, set, this.#process.now);
     let failure: Status | undefined;
     if (!this.#control.settled(owner)) {
       this.#decide(key, owner, set, ["see", this.#control.awaited(owner), "pod"]);
     } else if (owner.metadata.deletionTimestamp === undefined) {
       failure = yield* this.#manage(key, owner, set);
     }
-    const updated = yield* this.#writeStatus(owner, set, failure);
+    const updated = yield* this.#writeStatus(owner, counts, failure);
     if (!updated.ok) return failure ?? updated.error;
     this.#awaitAvailability(key, owner, updated.value.status);
     return failure;
@@ -131,10 +133,10 @@ export class ReplicaSetController {
 
   *#writeStatus(
     owner: ReplicaObject,
-    set: PodSet,
+    counts: ReplicaStatus,
     failure: Status | undefined,
   ): Task<{ ok: true; value: ReplicaObject } | { ok: false; error: Status }> {
-    const status = replicaStatus(owner, set, failure, this.#process.now);
+    const status = replicaStatus(owner, counts, failure, this.#process.now);
     if (sameReplicaStatus(status, owner.status)) return { ok: true, value: owner };
     const { def } = this.#kind;
     const first = yield* this.#client.update(def, { ...owner, status } as ReplicaObject, {

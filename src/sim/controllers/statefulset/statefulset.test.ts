@@ -128,9 +128,7 @@ describe("StatefulSet controller", () => {
     world.api.change("pods", "default", "db-0", (p) => ({ ...p, status: { phase: "Failed" } }));
     kubelet.run(5);
     expect(pod(0).metadata.uid).not.toBe(uid);
-    expect(messages()).toContain(
-      "Warning RecreatingFailedPod StatefulSet default/db is recreating failed Pod db-0",
-    );
+    expect(messages().filter((text) => text.startsWith("Warning"))).toEqual([]);
   });
 
   it("rolls out from the top, waits for each, and stops at the partition", () => {

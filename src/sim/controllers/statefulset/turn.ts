@@ -157,11 +157,6 @@ export class Turn {
   /** A pod that has ended goes; its successor is made when it is gone. */
   *#recreate(pod: Pod): Task<Step> {
     if (isDeleting(pod)) return WAIT;
-    const failed = pod.status.phase === "Failed";
-    const { namespace, name } = this.#set.metadata;
-    const text = `StatefulSet ${namespace}/${name} is recreating ${failed ? "failed" : "terminated"} Pod `;
-    const reason = failed ? "RecreatingFailedPod" : "RecreatingTerminatedPod";
-    this.#tools.recorder.event(this.#set, failed ? "Warning" : "Normal", reason, text + pod.metadata.name);
     return { stop: true, error: yield* this.#delete(pod) };
   }
 

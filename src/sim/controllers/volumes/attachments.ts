@@ -11,9 +11,12 @@ const BY_NODE = "node";
 const OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 const SHARED: ReadonlySet<string> = new Set(["ReadOnlyMany", "ReadWriteMany"]);
 
+/** Upstream finds its attachments by the names that it gives them, and so never touches one that was made by hand. */
+const isOwn = ({ metadata }: VolumeAttachment): boolean => /^csi-[\da-f]{64}$/.test(metadata.name);
+
 export function indexAttachments(attachments: Informer<VolumeAttachment>): void {
-  attachments.index(BY_VOLUME, ({ spec }) => [spec.source.persistentVolumeName ?? ""]);
-  attachments.index(BY_NODE, ({ spec }) => [spec.nodeName]);
+  attachments.index(BY_VOLUME, (one) => (isOwn(one) ? [one.spec.source.persistentVolumeName ?? ""] : []));
+  attachments.index(BY_NODE, (one) => (isOwn(one) ? [one.spec.nodeName] : []));
 }
 
 export function attachmentsOf(attachments: Informer<VolumeAttachment>, volume: string): VolumeAttachment[] {

@@ -10,6 +10,7 @@ import { findObjects, type Selection } from "../resource/builder";
 import { kindName, NAMELESS, pathOf, refOf, type AnyObject, type Info } from "../resource/info";
 import { about, cascadeOf, CASCADE_FLAG } from "./delete-flags";
 import { FOR_EVER, waitForObject } from "./waiting";
+import { serialized } from "../../api/requests/serialized";
 
 export const deleteCommand: Command = {
   name: "delete",
@@ -124,7 +125,7 @@ function checkFlags(context: Context, { gracePeriod }: DeleteOptions): void {
 
 function* deleteRaw(context: Context): Task<number> {
   const body = yield* context.rest.call("DELETE", context.flags.string("raw"));
-  context.out(typeof body === "string" ? body : `${JSON.stringify(body)}\n`);
+  context.out(typeof body === "string" ? body : `${JSON.stringify(serialized(body))}\n`);
   return 0;
 }
 

@@ -14,6 +14,7 @@ import { sortBy } from "../print/sort";
 import { TablePrinter, type ServerTable } from "../print/table";
 import { formatPrinter, isHuman, selectionOf, tableOf, tableOptions } from "./get-options";
 import { watchObjects } from "./get-watch";
+import { serialized } from "../../api/requests/serialized";
 
 export const get: Command = {
   name: "get",
@@ -176,6 +177,6 @@ function* raw(context: Context): Task<number> {
     if (key !== "") query[decodeURIComponent(key)] = decodeURIComponent(value);
   }
   const body = yield* context.rest.get(path ?? "", query);
-  context.out(typeof body === "string" ? body : `${JSON.stringify(body)}\n`);
+  context.out(typeof body === "string" ? body : `${JSON.stringify(serialized(body))}\n`);
   return 0;
 }

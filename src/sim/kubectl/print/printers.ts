@@ -15,6 +15,7 @@ import { toKyaml } from "./kyaml";
 import { toYaml } from "./yaml";
 
 export type { ObjectPrinter, PrintRequest } from "./request";
+import { withNullTimes } from "../../api/requests/serialized";
 
 type MakePrinter = (argument: string, request: PrintRequest, context: Context) => ObjectPrinter;
 
@@ -102,7 +103,8 @@ export function objectPrinter(
   if (make === undefined) throw noSuchFormat(output, [...OBJECT_FORMATS, ...more]);
   const template = at < 0 ? request.template : output.slice(at + 1);
   if (template === "") throw fail("template format specified but no template given");
-  return make(template, request, context);
+  const print = make(template, request, context);
+  return (object) => print(withNullTimes(object));
 }
 
 /** Formats that take no argument. */
@@ -116,7 +118,8 @@ function noSuchFormat(output: string, formats: readonly string[]): Error {
 }
 
 /** Without the bookkeeping of who manages what, unless it is asked for. */
-export function visible(object: AnyObject, request: Pick<PrintRequest, "showManagedFields">): AnyObject {
+export function visible(given: AnyObject, request: Pick<PrintRequest, "showManagedFields">): AnyObject {
+  const object = withNullTimes(given);
   if (request.showManagedFields) return object;
   const bare = withoutManagedFields(object);
   const items = itemsOf(object);

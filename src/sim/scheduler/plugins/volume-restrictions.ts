@@ -12,7 +12,7 @@ const IN_USE = new Rejection(
 );
 
 /**
- * Keeps a pod waiting whose claim is for one pod alone while another one has it
+ * Keeps a pod waiting whose claim is missing, or is for one pod alone while another one has it
  * (upstream `plugins/volumerestrictions`).
  */
 class OnePodFilter implements NodeFilter {
@@ -50,7 +50,15 @@ export function volumeRestrictions(
   { pod }: PodInfo,
   snapshot: Snapshot,
   stores: Stores,
-): NodeFilter | undefined {
+): NodeFilter | Rejection | undefined {
+  for (const { persistentVolumeClaim: source } of pod.spec.volumes ?? []) {
+    if (source === undefined || stores.claims.get(`${pod.metadata.namespace}/${source.claimName}`)) continue;
+    return new Rejection(
+      NAME,
+      "UnschedulableAndUnresolvable",
+      `persistentvolumeclaim "${source.claimName}" not found`,
+    );
+  }
   const exclusive = claimKeysOf(pod).filter(
     (key) => stores.claims.get(key)?.spec.accessModes?.includes("ReadWriteOncePod") === true,
   );

@@ -4,7 +4,7 @@
  */
 import { Late } from "../../../shared/late";
 import { claimsDevices, deviceClaimsOf } from "../../api/objects/device-claims";
-import { hasClaims } from "../../api/objects/pod-claims";
+import { claimKeysOf, hasClaims } from "../../api/objects/pod-claims";
 import type { Node, Pod } from "../../api/types";
 import type { InformerFactory } from "../../client/informer-factory";
 import type { RestClient } from "../../client/rest-client";
@@ -74,12 +74,21 @@ const STORAGE_CHANGED: EventInterest = {
   kinds: STORAGE,
   helps: (pod, event) => event.what === "storage" && (event.claim === undefined || event.claim(pod)),
 };
+/** One of the pod's claims appeared or changed, or another pod that had it went. */
+const OWN_CLAIM: EventInterest = {
+  kinds: STORAGE | POD_DELETED,
+  helps(pod, event) {
+    if (event.what === "storage") return event.claim?.(pod) === true;
+    const freed = event.what === "pod" && event.old ? claimKeysOf(event.old) : [];
+    return claimKeysOf(pod).some((key) => freed.includes(key));
+  },
+};
 const NODES_CHANGED: EventInterest = { kinds: NODE_ADDED | NODE_LABELS };
 
 export class PodVolumes {
   /** For the profile, in its order. */
   readonly plugins: readonly Plugin[] = [
-    this.#plugin("VolumeRestrictions", [STORAGE_CHANGED, { kinds: POD_DELETED }]),
+    this.#plugin("VolumeRestrictions", [OWN_CLAIM, { kinds: NODE_ADDED }]),
     this.#plugin("VolumeBinding", [STORAGE_CHANGED, NODES_CHANGED]),
     this.#plugin("VolumeZone", [STORAGE_CHANGED, NODES_CHANGED]),
     {

@@ -1,0 +1,41 @@
+/**
+ * What Go's encoder makes of an answer. Inside the simulation objects are shared and never written out, so this is
+ * for the places where an answer becomes text.
+ */
+import { at, isRecord } from "../../../shared/record";
+import { resources } from "../registry";
+
+/** An object, a list or an event of a watch. Items of built-in kinds do not say their type. */
+export function serialized(body: unknown): unknown {
+  if (!isRecord(body)) return body;
+  if (body["kind"] === undefined && isRecord(body["object"]))
+    return { ...body, object: withNullTimes(body["object"]) };
+  const whole = withNullTimes(body);
+  const { items, apiVersion, kind } = whole;
+  if (
+    !Array.isArray(items) ||
+    !resources.some((def) => def.apiVersion === apiVersion && `${def.kind}List` === kind)
+  )
+    return whole;
+  return { ...whole, items: items.map(withoutType) };
+}
+
+function withoutType(item: unknown): unknown {
+  if (!isRecord(item)) return item;
+  const { apiVersion: _version, kind: _kind, ...rest } = item;
+  return rest;
+}
+
+/** In the conditions of pods and claims, a time that is not set is `null`. */
+export function withNullTimes<T>(object: T): T {
+  if (!isRecord(object) || object["apiVersion"] !== "v1") return object;
+  const { kind, items, status } = object;
+  if (Array.isArray(items)) return { ...object, items: items.map(withNullTimes<unknown>) };
+  const known = at(status, "conditions");
+  if ((kind !== "Pod" && kind !== "PersistentVolumeClaim") || !isRecord(status) || !Array.isArray(known))
+    return object;
+  const conditions = known.map((one: unknown) =>
+    isRecord(one) ? { lastProbeTime: null, lastTransitionTime: null, ...one } : one,
+  );
+  return { ...object, status: { ...status, conditions } };
+}
