@@ -8,7 +8,42 @@ export interface Difference {
   readonly reason: { readonly gate: string } | { readonly change: string } | { readonly help: string };
 }
 
-const IN_STORIES: readonly Difference[] = [];
+function story(pattern: RegExp, reason: Difference["reason"]): Difference {
+  return { in: "stories", pattern, reason };
+}
+
+const RARE_MESSAGE = { help: "text of a few rare messages" };
+
+const IN_STORIES: readonly Difference[] = [
+  story(/^job-suspend \| suspended: jobs .* real: \.status\.startTime/, {
+    gate: "MutableSchedulingDirectivesForSuspendedJobs",
+  }),
+  story(/^accounts \| kubectl get sa,secrets .* (NAME|serviceaccount\/default) /, {
+    change: "The table of ServiceAccounts has lost its column SECRETS.",
+  }),
+  story(/^roles .* (\S*(admin|edit|view)|system:node) \| simulated: events\.k8s\.io\/events/, {
+    change: "Since 1.35 these roles also name the group events.k8s.io.",
+  }),
+  story(/^roles .* simulated: \S+resourceclaims\/binding/, { change: "This subresource is new in 1.36." }),
+  story(/^roles .*system:controller:.* simulated: \.subjects\[system:kube-controller-manager\]/, {
+    help: "All controllers share one identity",
+  }),
+  story(/^roles .* simulated: metrics\.k8s\.io\//, { help: "metrics-server work from the start" }),
+  story(/^roles .* system:cloud-controller-manager \| simulated: is there/, {
+    help: "The cloud-controller-manager runs as a static pod",
+  }),
+  story(/^quorum \| (seconds: )?write without a majority /, {
+    change: "With etcd 3.6 such a write is repeated until its time is over: see sim/apiserver/README.md.",
+  }),
+  // After 60 s two timeouts race in a real server: it answers 504, or it hangs up. The time is compared.
+  story(
+    /^quorum \| (get|list) without a majority \| (real: \.status = 0|simulated: .*(504|allotted timeout))/,
+    RARE_MESSAGE,
+  ),
+  story(/^budgets \| watched .* UnmanagedPods .*selector: &LabelSelector/, RARE_MESSAGE),
+  // Both refuse for the same reasons, and print the template in another form.
+  story(/^refusals .*: \* spec\.template: Invalid value: \{.*field is immutable$/, RARE_MESSAGE),
+];
 
 function requests(reason: Difference["reason"], ...patterns: readonly RegExp[]): Difference[] {
   return patterns.map((pattern) => ({ in: "requests", pattern, reason }));

@@ -1,4 +1,5 @@
 import { setImmediate } from "node:timers";
+import { serialized } from "../../sim/api/requests/serialized";
 import { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { ADDRESSES } from "../../sim/cluster/topology";
@@ -36,7 +37,7 @@ export class SimulatedTarget implements Target {
     const sent = { ...spec, headers: headersOf(spec), body: copied(spec.body) };
     return this.#until((done) =>
       this.cluster.kernel.external(() =>
-        this.#client.submit(sent, (answer) => done({ ...answer, body: copied(answer.body) })),
+        this.#client.submit(sent, (answer) => done({ ...answer, body: copied(serialized(answer.body)) })),
       ),
     );
   }
@@ -129,11 +130,12 @@ export class SimulatedTarget implements Target {
   #advance(): void {
     const { kernel } = this.cluster;
     const { size } = this.#waiting;
+    const { length } = this.#timers;
     if (size === 0) return;
     const end = Math.min(kernel.now + LIMIT, ...this.#timers.map(({ at }) => at));
     while ((kernel.nextTime() ?? end) < end) {
       kernel.step();
-      if (this.#waiting.size < size) return;
+      if (this.#waiting.size !== size || this.#timers.length !== length) return;
     }
     kernel.runUntil(end);
     if (this.#timers.length === 0) throw new Error("The simulation does not answer.");

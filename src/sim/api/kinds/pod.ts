@@ -16,6 +16,7 @@ function initialStatus(pod: Pod): PodStatus {
   const condition = {
     type: "PodScheduled",
     status: "False",
+    lastTransitionTime: pod.metadata.creationTimestamp,
     reason: "SchedulingGated",
     message: "Scheduling is blocked due to non-empty scheduling gates",
   };

@@ -121,8 +121,11 @@ function admitNode(attributes: AdmissionAttributes, node: string): Verdict {
 function refuseLabels(attributes: AdmissionAttributes, node: string, changed: readonly string[]): Verdict {
   const bad = changed.filter(isForbiddenLabel).sort(compareText);
   if (bad.length === 0) return undefined;
-  const verb = attributes.operation === "CREATE" ? "set the following" : "modify";
-  return refuse(attributes, `node ${quoted(node)} is not allowed to ${verb} labels: ${bad.join(", ")}`);
+  const what =
+    attributes.operation === "CREATE"
+      ? `node ${quoted(node)} is not allowed to set the following`
+      : "is not allowed to modify";
+  return refuse(attributes, `${what} labels: ${bad.join(", ")}`);
 }
 
 function isForbiddenLabel(key: string): boolean {

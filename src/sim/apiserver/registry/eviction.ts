@@ -40,7 +40,7 @@ export function* evictPod(server: Server, asked: Scope, body: unknown): Task<Res
   const deletion: Scope = { ...scope, verb: "evict", subresource: "" };
   if (pod !== undefined && !canIgnoreBudget(pod)) {
     const budgets = budgetsOf(server, pod);
-    if (budgets.length > 1) return err({ ...plainError(SEVERAL), reason: "InternalError" });
+    if (budgets.length > 1) return err(plainError(SEVERAL));
     const budget = budgets[0];
     if (budget !== undefined && !unhealthyMayGo(budget, pod)) {
       const taken = yield* takeDisruption(server, scope, budget, pod);

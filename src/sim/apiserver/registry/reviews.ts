@@ -17,6 +17,7 @@ import type {
 } from "../../api/types";
 import type { AuthorizationAttributes } from "../auth/attributes";
 import { makeUser, nodeOf, type User } from "../auth/user";
+import { ISSUER } from "../auth/service-account-tokens";
 import type { Server } from "../server";
 import type { Scope } from "./scope";
 
@@ -56,11 +57,15 @@ export function answerReview(server: Server, scope: Scope, body: unknown): Resul
 }
 
 function reviewToken(server: Server, review: TokenReview): TokenReview {
-  const user = server.authenticator.ofToken(review.spec?.token ?? "", server.kernel.now);
+  const token = review.spec?.token ?? "";
+  const user = server.authenticator.ofToken(token, server.kernel.now);
   if (user === undefined) {
-    return { ...review, status: { authenticated: false, error: "invalid bearer token" } };
+    return {
+      ...review,
+      status: { user: {}, error: server.authenticator.tokenError(token, server.kernel.now) },
+    };
   }
-  return { ...review, status: { authenticated: true, user: userInfo(user) } };
+  return { ...review, status: { authenticated: true, user: userInfo(user), audiences: [ISSUER] } };
 }
 
 function userInfo({ name: username, uid, groups, extra }: User) {

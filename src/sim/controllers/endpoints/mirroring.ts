@@ -47,7 +47,7 @@ function slicesOf(source: Endpoints): readonly Draft<EndpointSlice>[] {
       return {
         apiVersion: "discovery.k8s.io/v1",
         kind: "EndpointSlice",
-        metadata: { name: `${name}-${end}`, namespace, labels, ownerReferences },
+        metadata: { name: `${name}-${end}`, generateName: `${name}-`, namespace, labels, ownerReferences },
         addressType,
         ports: ports.map((port) => ({ name: "", ...port })),
         endpoints: own,

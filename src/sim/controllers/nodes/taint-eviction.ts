@@ -229,6 +229,7 @@ class TaintEviction {
       reason: "DeletionByTaintManager",
       message: "Taint manager: deleting due to NoExecute taint",
     };
+    if (pod.metadata.generation !== undefined) condition.observedGeneration = pod.metadata.generation;
     const marked = yield* this.#client.patch(pods, namespace, name, {
       type: "strategic",
       body: { metadata: { uid }, status: { conditions: [condition] } },

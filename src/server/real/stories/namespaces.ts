@@ -1,0 +1,120 @@
+/** Owners, finalizers, and what a namespace admits and holds. */
+import { cpu, deployment, labelled, NEVER_READY, object, pod, service, SLEEPER } from "./manifests";
+import { nameOf, type Step, type Stories } from "./play";
+import { apply, gone, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";
+
+const HELD = { finalizers: ["example.com/hold"] };
+const FREE = { finalizers: null };
+const NOBODY = { apiVersion: "v1", kind: "Pod", name: "none", uid: "11111111-1111-1111-1111-111111111111" };
+const LIMIT = { type: "Container", max: { cpu: "50m" }, min: { cpu: "10m" }, defaultRequest: { cpu: "20m" } };
+
+const port = (containerPort: number): object => ({ ports: [{ name: "http", containerPort }] });
+
+function patchThePod(metadata: object): Step {
+  return (play) => play.compare(patch(`pod ${nameOf(play.one("pods"))}`, { metadata }));
+}
+
+export const NAMESPACES: Stories = {
+  "no-such-node": [
+    apply(pod("lost", { nodeName: "absent" })),
+    mark,
+    3,
+    "get pods",
+    timed("it is collected", gone("pods"), 20),
+  ],
+  foreground: [
+    apply(deployment("web")),
+    rolledOut(),
+    patchThePod(HELD),
+    "delete deploy web --cascade=foreground --wait=false",
+    6,
+    snapshot("held"),
+    "get deploy,rs,pods",
+    patchThePod(FREE),
+    until("it is gone", gone("deployments")),
+  ],
+  orphan: [
+    apply(deployment("web", { replicas: 2 })),
+    rolledOut(),
+    "delete deploy web --cascade=orphan",
+    2,
+    snapshot("orphaned"),
+    apply(deployment("web", { replicas: 2 })),
+    rolledOut(),
+    snapshot("adopted"),
+    "delete deploy web",
+    until("the pods are gone", gone("pods")),
+    apply(object("v1", "ConfigMap", "stray", {}, { ownerReferences: [NOBODY] })),
+    3,
+    "get cm",
+  ],
+  namespace: [
+    apply(deployment("web"), service("web"), object("v1", "ConfigMap", "held", {}, HELD)),
+    rolledOut(),
+    "delete ns namespace --wait=false",
+    mark,
+    1,
+    "create cm late",
+    timed("the pods are gone", gone("pods"), 3),
+    until("the service is gone", gone("services")),
+    15,
+    snapshot("held"),
+    patch("cm held", { metadata: FREE }),
+    until("it is gone", gone("namespaces")),
+    "delete ns default --dry-run=server",
+  ],
+  quota: [
+    "create quota q --hard pods=3,requests.cpu=50m,count/configmaps=2,services.nodeports=0",
+    3,
+    apply(pod("bare")),
+    apply(deployment("web", { replicas: 3 }, {}, cpu("20m"))),
+    ready(2),
+    10,
+    "create cm a",
+    "create cm b",
+    apply(service("web", "web", { type: "NodePort" })),
+    "describe quota",
+    "get quota",
+    snapshot("full"),
+    "delete deploy web",
+    5,
+  ],
+  limits: [
+    apply(object("v1", "LimitRange", "l", { spec: { limits: [LIMIT] } })),
+    1,
+    apply(pod("plain")),
+    apply(pod("big", {}, { resources: { limits: { cpu: "1" } } })),
+    apply(pod("odd", {}, cpu("60m"))),
+    ready(1),
+    "label ns limits pod-security.kubernetes.io/enforce=restricted pod-security.kubernetes.io/warn=restricted",
+    1,
+    apply(pod("root")),
+    apply(deployment("web")),
+    3,
+  ],
+  endpoints: [
+    apply(
+      service("web", "web", { ports: [{ port: 80, targetPort: "http" }] }),
+      service("all", "web", { publishNotReadyAddresses: true }),
+      service("empty", "none"),
+      service("manual", "", { selector: undefined }),
+      service("outside", "web", { type: "ExternalName", externalName: "a.example" }),
+      object("v1", "Endpoints", "manual", {
+        subsets: [{ addresses: [{ ip: "192.0.2.1" }], ports: [{ port: 80 }] }],
+      }),
+    ),
+    apply(pod("one", { terminationGracePeriodSeconds: 8 }, { ...port(80), ...SLEEPER }, labelled("web"))),
+    ready(1),
+    apply(pod("two", {}, port(8080), labelled("web"))),
+    ready(2),
+    apply(pod("unready", {}, { ...port(80), ...NEVER_READY }, labelled("web"))),
+    6,
+    snapshot("first"),
+    "get endpoints",
+    "delete pod one --wait=false",
+    3,
+    snapshot("ending"),
+    ready(1),
+    "delete svc web",
+  ],
+};

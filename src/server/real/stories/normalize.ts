@@ -1,0 +1,42 @@
+/** What must differ between two clusters is taken out here, and what kubelets and the cloud write. */
+import { isRecord, textIn } from "../../../shared/record";
+
+const LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
+const REPLACED: readonly (readonly [RegExp, string])[] = [
+  [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "UID"],
+  [/\d{4}-\d\d-\d\dT[\d:.]+Z|\w{3}, \d\d \w{3} \d{4} [\d:]+ \+0000/g, "TIME"],
+  [/\b10\.(244|9[6-9]|10\d|11[01])\.\d+\.\d+\b/g, "IP"],
+  [new RegExp(`(?<![\\w.])(${LETTER}{6,10}|\\d{8})\\b`, "g"), "HASH"],
+  [new RegExp(`-(${LETTER}{5}|[0-9a-f]{5})\\b`, "g"), "-*"],
+  [/(?<=\s|\()(\d+m)?\d+[sm](?= ago|\s*$|\s{2,})/gm, "AGE"],
+  [/(?<=assigned \S+ to )\S+/g, "NODE"],
+];
+
+export const plain = (text: string): string =>
+  REPLACED.reduce((so, [from, to]) => so.replace(from, to), text);
+
+/** Bookkeeping, secrets, and the choice among equal nodes. */
+const NEVER =
+  /\.(managedFields|resourceVersion|uid|creationTimestamp|token|ca\.crt|nodeName|zone|matchFields)$/;
+const NOT_OF_OBJECTS = /^\.(kind|apiVersion|metadata\.(name|namespace))$|last-applied-configuration$/;
+const NOT_OF: Readonly<Record<string, RegExp>> = {
+  pods: /^\.status\.(?!phase|qosClass|conditions)|Ready\w*\]|Initialized|Scheduled\]\.observed|-access-\w+\]\.(?!name)/,
+  nodes:
+    /^\.metadata|^\.spec\.(?!taints|unschedulable)|^\.status\.(?!conditions($|\[Ready))|message$|cloudprovider/,
+  // It grows with each write, and how many changes one write holds is a race.
+  endpointslices: /^\.metadata\.generation$/,
+};
+
+/** A value as lines of `path = value`. Null, empty and absent are the same. */
+export function flatten(value: unknown, plural?: string, path = ""): string[] {
+  if (plural !== undefined && [NEVER, NOT_OF_OBJECTS, NOT_OF[plural]].some((it) => it?.test(path))) return [];
+  if (value === undefined || value === null || value === "") return [];
+  if (Array.isArray(value))
+    return value.flatMap((item) => {
+      const key = textIn(item, "type") || textIn(item, "name") || textIn(item, "key");
+      return flatten(item, plural, `${path}[${key}]`);
+    });
+  if (isRecord(value))
+    return Object.entries(value).flatMap(([key, it]) => flatten(it, plural, `${path}.${key}`));
+  return [plain(`${path || "it"} = ${JSON.stringify(value)}`)];
+}

@@ -1,0 +1,86 @@
+/** What of a take is compared. */
+import { at, recordsIn, textIn, textsIn } from "../../../shared/record";
+import { flatten, plain } from "./normalize";
+import { nameOf, type Change, type Take, type Timing } from "./play";
+import { evicts, has, isDeleted } from "./steps";
+
+/** Sets of lines, by what they are about. */
+export type Observations = Map<string, Set<string>>;
+
+/** Events and passing states: a race can add one, so only those of the record are asked for. */
+export const WATCHED = "watched";
+/** Begins the times that are one range over all stories. */
+export const ANY_NODE = "any node";
+
+const NOT_COMPARED = /^(kubelet|kube-proxy|route_controller|cloud-|service-controller)/;
+
+/** A line for each resource, however the rules are grouped. */
+function rightsOf(role: unknown): string[] {
+  const verbs = new Map<string, string[]>();
+  for (const rule of recordsIn(at(role, "rules"))) {
+    const of = (field: string): readonly string[] => textsIn(rule[field]);
+    const resources = of("apiGroups").flatMap((group) => of("resources").map((name) => `${group}/${name}`));
+    for (const resource of [...resources, ...of("nonResourceURLs")]) {
+      const key = [resource, ...of("resourceNames")].join(" ");
+      verbs.set(key, [...(verbs.get(key) ?? []), ...of("verbs")]);
+    }
+  }
+  return [...verbs].map(([key, all]) => `${key} = ${[...new Set(all)].sort().join()}`);
+}
+
+function watched({ plural, type, object }: Change): string[] {
+  if (plural !== "events")
+    return type === "MODIFIED" && isDeleted(object)
+      ? [`${plural} ${nameOf(object)} is marked as deleted`]
+      : [];
+  const source = textIn(at(object, "source"), "component") || textIn(object, "reportingComponent");
+  const fields = ["involvedObject.kind", "involvedObject.name", "type", "reason", "message"];
+  return NOT_COMPARED.test(source)
+    ? []
+    : [`${source}: ${fields.map((field) => String(at(object, field))).join(" ")}`];
+}
+
+export function observe(take: Take): Observations {
+  const seen: Observations = new Map();
+  const add = (key: string, lines: readonly string[]): void =>
+    void seen.set(key, new Set([...(seen.get(key) ?? []), ...lines]));
+  const fresh = (key: string): string => (seen.has(key) ? fresh(`${key}'`) : key);
+  for (const { line, code, stdout, stderr } of take.commands) {
+    const lines = plain(`${stdout}\n${stderr}`)
+      .split("\n")
+      .map((it) => it.trim().replace(/\s+/g, " "));
+    add(fresh(plain(`kubectl ${line}`)), [`exit = ${code}`, ...lines.filter((it) => it !== "")]);
+  }
+  for (const { what, value } of take.notes) add(fresh(what), flatten(value));
+  for (const { what, objects } of take.snapshots)
+    for (const { plural, object } of objects) {
+      const namespace = plural.startsWith("role") ? `${textIn(at(object, "metadata"), "namespace")}/` : "";
+      const lines = plural.endsWith("roles") ? rightsOf(object) : flatten(object, plural);
+      add(`${what}: ${plural} ${namespace}${plain(nameOf(object))}`, ["is there", ...lines]);
+    }
+  add(
+    WATCHED,
+    take.changes.flatMap(watched).map((line) => plain(line).replace(/\s+/g, " ").trim()),
+  );
+  return seen;
+}
+
+/** The times that steps have taken, and those of the first node that fell silent. */
+export function timingsOf({ timings, changes }: Take): Timing[] {
+  const nodes = changes.filter(({ plural }) => plural === "nodes");
+  const unknown = nodes.find(({ object }) => has(object, "Ready", "Unknown"));
+  if (unknown === undefined) return timings;
+  const renewal = changes.findLast(
+    ({ plural, object, time }) =>
+      plural === "leases" && nameOf(object) === nameOf(unknown.object) && time < unknown.time,
+  );
+  const between = (what: string, from?: Change, to?: Change): Timing[] =>
+    from && to ? [{ what, seconds: to.time - from.time, tolerance: 1 }] : [];
+  const isAlone = nodes.every(({ object }) => nameOf(object) === nameOf(unknown.object));
+  const tainted = isAlone ? nodes.find(({ object }) => evicts(object)) : undefined;
+  return [
+    ...timings,
+    ...between(`${ANY_NODE}, from its last renewal to Unknown`, renewal, unknown),
+    ...between("from Unknown to NoExecute", unknown, tainted),
+  ];
+}

@@ -1,0 +1,27 @@
+import { SimulatedTarget } from "../simulated-target";
+import { daemonSet, SLEEPER } from "./manifests";
+import { Play, playSuite, type Take } from "./play";
+import { apply } from "./steps";
+import { suitesOf } from "./suites";
+
+/** The stand-in of the real side needs no time for images. */
+const PULL_IMAGES = [
+  apply(
+    daemonSet("a"),
+    daemonSet("b", {}, {}, { image: "nginx:1.28" }),
+    daemonSet("c", {}, { terminationGracePeriodSeconds: 1 }, SLEEPER),
+  ),
+  20,
+  "delete ds a b c",
+];
+
+/** Plays these stories in the simulation. */
+export async function simulate(names: readonly string[], seed: number): Promise<Map<string, Take>> {
+  const takes = new Map<string, Take>();
+  for (const suite of suitesOf(names)) {
+    const target = new SimulatedTarget(suite.layout, seed);
+    await new Play(target, "default").run(PULL_IMAGES);
+    await playSuite(target, suite, (name, take) => takes.set(name, take));
+  }
+  return takes;
+}

@@ -1,0 +1,85 @@
+/** The steps that many stories take. */
+import { at, listIn, recordsIn } from "../../../shared/record";
+import type { HttpRequestSpec } from "../../../sim/cluster/commands";
+import type { Play, Step } from "./play";
+
+type Test = (play: Play) => boolean | Promise<boolean>;
+
+export const has = (object: unknown, type: string, status = "True"): boolean =>
+  recordsIn(at(object, "status.conditions")).some((c) => c["type"] === type && c["status"] === status);
+export const isDeleted = (object: unknown): boolean => at(object, "metadata.deletionTimestamp") !== undefined;
+export const evicts = (node: unknown): boolean =>
+  recordsIn(at(node, "spec.taints")).some(({ effect }) => effect === "NoExecute");
+
+/** A line that reads these objects. */
+export function piped(line: string, ...items: object[]): Step {
+  return (play) => play.compare(`${line} -f -`, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+}
+
+export const apply = (...items: object[]): Step => piped("apply", ...items);
+export const patch = (what: string, body: object, type = "merge"): string =>
+  `patch ${what} --type ${type} -p '${JSON.stringify(body)}'`;
+
+/** A line whose answer is not compared. */
+export function quietly(line: string): Step {
+  return (play) => play.kubectl(line);
+}
+
+export function note(what: string, look: (play: Play) => unknown): Step {
+  return async (play) => play.note(what, await look(play));
+}
+
+/** Compares the code of the answer, and these fields of it. */
+export function request(spec: HttpRequestSpec, ...fields: string[]): Step {
+  return note(`${spec.method} ${spec.path}`, async ({ target }) => {
+    const { status, body } = await target.request(spec);
+    return { code: status, ...Object.fromEntries(fields.map((field) => [field, at(body, field)])) };
+  });
+}
+
+/** Compares all objects of the story as they are now. */
+export function snapshot(what: string): Step {
+  return (play) => play.snapshot(what);
+}
+
+/** Nodes and volumes of these names belong to the story. */
+export function also(names: RegExp): Step {
+  return async (play) => {
+    play.also = names;
+    for (const object of listIn(at(await play.get("/api/v1/nodes"), "items")))
+      play.hear({ time: play.target.now(), plural: "nodes", type: "ADDED", object });
+  };
+}
+
+export const mark: Step = (play) => (play.marked = play.target.now());
+
+export const until = (what: string, holds: Test, limit?: number): Step =>
+  note(`until ${what}`, (play) => play.until(() => holds(play), limit));
+
+/** As `until`, and compares the time since `mark`. */
+export function timed(what: string, holds: Test, tolerance: number, limit?: number): Step {
+  return [until(what, holds, limit), (play) => play.time(what, tolerance)];
+}
+
+export function gone(plural: string, name?: string): Test {
+  return (play) => play.one(plural, name) === undefined;
+}
+
+/** Until so many pods are ready and none is ending, and controllers have had time to say so. */
+export function ready(count: number): Step {
+  const holds: Test = (play) =>
+    play.all("pods").filter((pod) => has(pod, "Ready")).length === count && !play.all("pods").some(isDeleted);
+  return [until(`${count} pods are ready`, holds), 2];
+}
+
+export function rolledOut(what = "deploy/web"): Step {
+  const last = async (play: Play): Promise<string> => {
+    const { stdout, stderr } = await play.kubectl(`rollout status ${what} --timeout 90s`);
+    return `${stdout}${stderr}`.trim().replace(/^.*\n/s, "");
+  };
+  return [note(`rollout of ${what}`, last), 3];
+}
+
+export function power(on: "on" | "off", ...nodes: string[]): Step {
+  return ({ target }) => nodes.forEach((node) => target.power(node, on === "on"));
+}

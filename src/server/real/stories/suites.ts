@@ -1,0 +1,34 @@
+import { ACCESS } from "./access";
+import { API } from "./api";
+import { ETCD } from "./etcd";
+import { JOBS } from "./jobs";
+import { LEADERS } from "./leaders";
+import { NAMESPACES } from "./namespaces";
+import { NODES, SILENT, ZONES } from "./nodes";
+import type { Suite } from "./play";
+import { SCHEDULING } from "./scheduling";
+import { STORAGE } from "./storage";
+import { WORKLOADS } from "./workloads";
+
+const SUITES: readonly Suite[] = [
+  { layout: { workers: 9 }, atOnce: 1, stories: ZONES },
+  { layout: { workers: 3 }, atOnce: 1, stories: SILENT },
+  { layout: { workers: 3 }, atOnce: 1, stories: { ...SCHEDULING, ...NODES } },
+  {
+    layout: { workers: 3 },
+    atOnce: 7,
+    stories: { ...JOBS, ...WORKLOADS, ...NAMESPACES, ...STORAGE, ...ACCESS, ...API },
+  },
+  { layout: { workers: 1, replicated: "etcd" }, atOnce: 1, stories: ETCD },
+  { layout: { workers: 1, replicated: "managers" }, atOnce: 2, stories: LEADERS },
+];
+
+export const STORY_NAMES = SUITES.flatMap(({ stories }) => Object.keys(stories));
+
+/** The suites with only these stories in them, the longest first. */
+export function suitesOf(names: readonly string[]): Suite[] {
+  return SUITES.flatMap((suite) => {
+    const chosen = Object.entries(suite.stories).filter(([name]) => names.includes(name));
+    return chosen.length === 0 ? [] : { ...suite, stories: Object.fromEntries(chosen) };
+  });
+}

@@ -1,0 +1,32 @@
+/** The takes of the real side, as they came. They are large, and stay out of the repository. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { RealTarget } from "../real-target";
+import { inParallel, playSuite, type Take } from "./play";
+import { suitesOf } from "./suites";
+
+const FOLDER = "reports/real";
+const TAKES = [1, 2, 3];
+
+const fileOf = (story: string, take: number): string => `${FOLDER}/${story}.${take}.json`;
+
+/** Plays each story three times, on at most so many clusters side by side. */
+export async function makeTakes(binaries: string, names: readonly string[], clusters: number): Promise<void> {
+  mkdirSync(FOLDER, { recursive: true });
+  const runs = suitesOf(names).flatMap((suite) => TAKES.map((number) => ({ suite, number })));
+  let turn: Promise<unknown> = Promise.resolve();
+  await inParallel(runs, clusters, async ({ suite, number }) => {
+    // One boots after the other, so that those which play already are not slowed down.
+    const booting = turn.then(() => RealTarget.start(binaries, suite.layout));
+    turn = booting;
+    const target = await booting;
+    await playSuite(target, suite, (name, take) => {
+      writeFileSync(fileOf(name, number), JSON.stringify(take));
+      console.log(`${name}: take ${number}`);
+    });
+    target.close();
+  });
+}
+
+export function readTakes(story: string): Take[] {
+  return TAKES.map((number): Take => JSON.parse(readFileSync(fileOf(story, number), "utf8")));
+}
