@@ -8,7 +8,7 @@ import { folderProvisioner } from "./volumes/folders";
 import { attachDetachController } from "./volumes/attach-detach";
 import { ephemeralVolumeController } from "./volumes/ephemeral";
 import { volumeExpander } from "./volumes/expander";
-import { claimProtection, volumeProtection } from "./volumes/protection";
+import { attributesClassProtection, claimProtection, volumeProtection } from "./volumes/protection";
 import { resourceClaimController } from "./devices/resource-claim";
 import { mirroringController } from "./endpoints/mirroring";
 import { policyStatusController } from "./policies/policy-status";
@@ -29,6 +29,7 @@ export const LATE_CONTROLLERS: Readonly<Record<string, ControllerEntry["make"]>>
   "ephemeral-volume-controller": ephemeralVolumeController,
   "persistentvolumeclaim-protection-controller": claimProtection,
   "persistentvolume-protection-controller": volumeProtection,
+  "volumeattributesclass-protection-controller": attributesClassProtection,
   "resourceclaim-controller": resourceClaimController,
   "validatingadmissionpolicy-status-controller": policyStatusController,
   "service-cidr-controller": serviceCidrController,

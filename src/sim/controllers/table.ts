@@ -35,6 +35,7 @@ import { statefulSetController } from "./statefulset/statefulset-controller";
 import { taintEvictionController } from "./nodes/taint-eviction";
 import { ttlAfterFinishedController } from "./garbage/ttl-after-finished";
 import { ttlController } from "./ttl/ttl";
+import { volumeAttributesClasses } from "../api/kinds/volume-attributes-class";
 
 /** A controller that the manager runs: made when it begins to lead, then started once informers run. */
 export interface Controller {
@@ -87,6 +88,7 @@ export const CONTROLLERS: readonly ControllerEntry[] = [
   late("ephemeral-volume-controller", { def: pods, when: hasEphemeralVolumes }),
   late("persistentvolumeclaim-protection-controller", { def: persistentVolumeClaims }),
   late("persistentvolume-protection-controller", { def: persistentVolumes }),
+  late("volumeattributesclass-protection-controller", { def: volumeAttributesClasses }),
   late("resourceclaim-controller", { def: pods, when: claimsDevices }, { def: resourceClaims }),
   late("service-cidr-controller", {
     def: serviceCidrs,

@@ -14,6 +14,7 @@ const SHOWN = ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnceP
 
 /** Finalizers of claims and volumes, which go when nobody uses them any more. */
 export const PROTECTION = {
+  attributesClass: "kubernetes.io/vac-protection",
   claim: "kubernetes.io/pvc-protection",
   volume: "kubernetes.io/pv-protection",
 } as const;

@@ -2,21 +2,26 @@ import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim"
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
 import { PROTECTION } from "../../api/kinds/volume-parts";
 import type { AdmissionPlugin } from "./plugin";
+import { volumeAttributesClasses } from "../../api/kinds/volume-attributes-class";
+
+const FINALIZERS = new Map<object, string>([
+  [persistentVolumeClaims, PROTECTION.claim],
+  [persistentVolumes, PROTECTION.volume],
+  [volumeAttributesClasses, PROTECTION.attributesClass],
+]);
 
 /**
- * New volumes and claims get the finalizer that keeps them while they are used
+ * New volumes, claims and their attributes classes get the finalizer that keeps them while they are used
  * (`plugin/pkg/admission/storage/storageobjectinuseprotection`).
  */
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: "StorageObjectInUseProtection",
   handles: (def, subresource, operation) =>
-    (def === persistentVolumeClaims || def === persistentVolumes) &&
-    subresource === "" &&
-    operation === "CREATE",
+    FINALIZERS.has(def) && subresource === "" && operation === "CREATE",
   admit(attributes) {
     const { object, def } = attributes;
-    if (object === undefined) return undefined;
-    const finalizer = def === persistentVolumes ? PROTECTION.volume : PROTECTION.claim;
+    const finalizer = FINALIZERS.get(def);
+    if (object === undefined || finalizer === undefined) return undefined;
     const { finalizers = [] } = object.metadata;
     if (finalizers.includes(finalizer)) return undefined;
     const metadata = { ...object.metadata, finalizers: [...finalizers, finalizer] };

@@ -99,6 +99,10 @@ const WORDS = {
   ],
   "ttl-controller": ["ttl_controller.go:228", "%e"],
   "validatingadmissionpolicy-status-controller": ["controller.go:136", "%e"],
+  "volumeattributesclass-protection-controller": [
+    "vac_protection_controller.go:234",
+    "VAC %k failed with : %e",
+  ],
 } satisfies Readonly<Record<string, Words>>;
 
 /** The loops of all controllers. */

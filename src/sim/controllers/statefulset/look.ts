@@ -73,6 +73,7 @@ export class StatefulSetLook {
   ): Task<SyncError> {
     const live = new Set([names.current, names.update, ...members.map(revisionOf)]);
     const limit = this.#set.spec.revisionHistoryLimit ?? 10;
+    if (limit < 0) return undefined;
     return yield* revisions.prune(old, limit, (revision) => live.has(revision.metadata.name));
   }
 

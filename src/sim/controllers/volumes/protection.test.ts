@@ -5,6 +5,7 @@ import { pods } from "../../api/kinds/pod";
 import { PROTECTION } from "../../api/kinds/volume-parts";
 import { podWorld } from "../../testing/run-controllers";
 import { CONTROLLERS } from "../table";
+import { volumeAttributesClasses } from "../../api/kinds/volume-attributes-class";
 
 /** The controllers as the manager has them: they begin when there is something to protect. */
 function setup() {
@@ -34,7 +35,11 @@ function setup() {
 
 it("costs nothing until there is a claim, and shows itself all the same", () => {
   const { world, controllers, claim } = setup();
-  const names = ["persistentvolumeclaim-protection-controller", "persistentvolume-protection-controller"];
+  const names = [
+    "persistentvolumeclaim-protection-controller",
+    "persistentvolume-protection-controller",
+    "volumeattributesclass-protection-controller",
+  ];
   expect(controllers.map(({ engine }) => engine)).toMatchObject(names.map((name) => ({ name })));
   expect(controllers[0]!.engine).not.toHaveProperty("queue");
   claim();
@@ -88,4 +93,22 @@ it("keeps a volume that is bound", () => {
   phase("Released");
   world.run(1);
   expect(api.get("persistentvolumes", "", "disk")).toBeUndefined();
+});
+
+it("keeps an attributes class that is deleted as long as a claim names it", () => {
+  const { world, api, claim } = setup();
+  const { apiVersion, kind, resource } = volumeAttributesClasses;
+  api.create(volumeAttributesClasses, { apiVersion, kind, metadata: { name: "fast" }, driverName: "a" });
+  claim();
+  api.change("persistentvolumeclaims", "default", "data", (one) => ({
+    ...one,
+    spec: { volumeAttributesClassName: "fast" },
+  }));
+  world.run(1);
+  api.delete(resource, "", "fast");
+  world.run(5);
+  expect(api.get(resource, "", "fast")?.metadata.finalizers).toEqual([PROTECTION.attributesClass]);
+  api.delete("persistentvolumeclaims", "default", "data");
+  world.run(1);
+  expect(api.get(resource, "", "fast")).toBeUndefined();
 });

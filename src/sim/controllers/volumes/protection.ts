@@ -1,6 +1,6 @@
 /**
  * Keeps volumes and claims that are deleted while somebody uses them: a finalizer goes only when nobody does any more
- * (`pkg/controller/volume/{pvcprotection,pvprotection}`).
+ * (`pkg/controller/volume/{pvcprotection,pvprotection,vacprotection}`).
  */
 import { persistentVolumeClaims } from "../../api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../api/kinds/persistent-volume";
@@ -19,6 +19,7 @@ import { Engine, type SyncError } from "../framework/engine";
 import type { EngineName } from "../framework/failures";
 import type { Controller } from "../table";
 import { indexByClaim, podsOfClaim, usesClaim } from "./claims-of-pods";
+import { volumeAttributesClasses } from "../../api/kinds/volume-attributes-class";
 
 /** What protects objects of one kind. */
 class Protection<T extends ApiObject> implements Controller {
@@ -112,4 +113,29 @@ export function volumeProtection(context: ControllerContext): Controller {
   return new Protection(name, context, persistentVolumes, PROTECTION.volume, function* (volume) {
     return volume.status.phase === "Bound";
   });
+}
+
+/** Protects attributes classes that claims or volumes name. */
+export function attributesClassProtection(context: ControllerContext): Controller {
+  const name = "volumeattributesclass-protection-controller";
+  const users = [
+    context.informers.informer(persistentVolumeClaims),
+    context.informers.informer(persistentVolumes),
+  ];
+  const made = new Protection(
+    name,
+    context,
+    volumeAttributesClasses,
+    PROTECTION.attributesClass,
+    function* (one) {
+      return users.some((all) =>
+        all.list().some(({ spec }) => spec.volumeAttributesClassName === one.metadata.name),
+      );
+    },
+  );
+  const free = ({ spec }: { spec: { volumeAttributesClassName?: string } }): void => {
+    if (spec.volumeAttributesClassName) made.engine.queue.add(spec.volumeAttributesClassName);
+  };
+  for (const informer of users) informer.addHandler({ onUpdate: free, onDelete: free });
+  return { engine: made.engine, start: () => made.engine.start(users.map(({ synced }) => synced)) };
 }
