@@ -102,7 +102,7 @@ function placement(
   return isRejected ? say("pods-rejected", { pods, host, reason }, 2, about) : undefined;
 }
 
-function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sentence {
+function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sentence | undefined {
   const about = [pod.metadata.uid];
   const host = pod.spec.nodeName ?? "";
   const disruption = findCondition(pod.status.conditions, "DisruptionTarget");
@@ -111,7 +111,10 @@ function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sent
   if (disruption?.reason === "PreemptionByScheduler") return say("pods-preempted", { pods }, 1, about);
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (disruption?.reason === "EvictionByEvictionAPI") return say("pods-moved-on", { pods, host }, 1, about);
-  return say("pods-deleted", { pods, seconds, byYou: user === "kubernetes-admin" }, 1, about);
+  const byYou = user === "kubernetes-admin";
+  // A controller tidies up a pod that does not run: nothing has to stop.
+  if (seconds === 0 && !byYou) return undefined;
+  return say("pods-deleted", { pods, seconds, byYou }, 1, about);
 }
 
 /** How long it puts up with a node that is silent or not ready. */

@@ -38,7 +38,7 @@ const IN_STORIES: readonly Difference[] = [
   // After 60 s two timeouts race in a real server: it answers 504, or it hangs up. The time is compared.
   story(
     /^quorum \| (get|list) without a majority \| (real: \.status = 0|simulated: .*(504|allotted timeout))/,
-    RARE_MESSAGE,
+    { help: "A real server may hang up instead" },
   ),
   story(/^budgets \| watched .* UnmanagedPods .*selector: &LabelSelector/, RARE_MESSAGE),
   // Both refuse for the same reasons, and print the template in another form.

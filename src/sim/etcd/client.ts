@@ -1,5 +1,5 @@
 import { PORTS } from "../api/ports";
-import { ERR_COMPACTED, NO_END, prefixEnd } from "./client/wire";
+import { ERR_COMPACTED, ERR_DEADLINE, NO_END, prefixEnd } from "./client/wire";
 import type { Result } from "../../shared/result";
 import { err, ok } from "../../shared/result";
 import {
@@ -13,7 +13,6 @@ import type { Future } from "../kernel/future";
 import type { ConnectOptions, Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
-import { ERR_DEADLINE } from "./errors";
 import type {
   EtcdError,
   EtcdReply,

@@ -1,9 +1,7 @@
 import type { EtcdError } from "./records";
 
 /** Errors with etcd's own texts. Models etcd: api/v3rpc/rpctypes/error.go. */
-export const ERR_NO_LEADER: EtcdError = { code: "Unavailable", message: "etcdserver: no leader" };
 export const ERR_TIMEOUT: EtcdError = { code: "Unavailable", message: "etcdserver: request timed out" };
-export const ERR_DEADLINE: EtcdError = { code: "DeadlineExceeded", message: "context deadline exceeded" };
 export const ERR_TIMEOUT_LEADER_FAILED: EtcdError = {
   code: "Unavailable",
   message: "etcdserver: request timed out, possibly due to previous leader failure",

@@ -5,15 +5,10 @@ import type { Exchange } from "../kernel/connection";
 import { Channel } from "../kernel/connection";
 import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
+import { ERR_NO_LEADER } from "./client/wire";
 import { REQUEST_TIMEOUT, MAX_PENDING, type EtcdOptions } from "./options";
 import { ERR_BAD_TRANSFEREE, ERR_LEARNER_NOT_READY, ERR_LEASE_NOT_FOUND, ERR_MEMBER_EXISTS } from "./errors";
-import {
-  ERR_MEMBER_NOT_FOUND,
-  ERR_NO_LEADER,
-  ERR_NOT_LEADER,
-  ERR_TIMEOUT,
-  ERR_TOO_MANY_REQUESTS,
-} from "./errors";
+import { ERR_MEMBER_NOT_FOUND, ERR_NOT_LEADER, ERR_TIMEOUT, ERR_TOO_MANY_REQUESTS } from "./errors";
 import { RaftPanic } from "../raft/types";
 import { EtcdMember } from "./member";
 import { panicked } from "./member-log";

@@ -10,7 +10,7 @@ import { klog } from "../../api/klog";
 import { tooManyRequests } from "../../api/requests/status";
 import type { Status } from "../../api/types";
 import type { EtcdWatch } from "../../etcd/client";
-import { ERR_NO_LEADER } from "../../etcd/errors";
+import { ERR_NO_LEADER } from "../../etcd/client/wire";
 import type { KeyValue, WatchEvent } from "../../etcd/records";
 import { Future } from "../../kernel/future";
 import type { Kernel } from "../../kernel/kernel";

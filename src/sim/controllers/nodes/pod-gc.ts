@@ -107,7 +107,7 @@ function outOfService(node: Node): boolean {
 
 /** `disruption`: what has put an end to it, if that was a disruption. */
 function* markFailed(client: RestClient, pod: Pod, now: Micros, disruption?: string): Task<boolean> {
-  const { namespace, name, uid } = pod.metadata;
+  const { namespace, name, uid, generation } = pod.metadata;
   const { conditions } = pod.status;
   const status: Pod["status"] = { phase: "Failed" };
   if (disruption !== undefined)
@@ -116,6 +116,7 @@ function* markFailed(client: RestClient, pod: Pod, now: Micros, disruption?: str
       status: "True",
       reason: "DeletionByPodGC",
       message: disruption,
+      ...(generation !== undefined && { observedGeneration: generation }),
       lastTransitionTime: formatTime(now),
     });
   const body = { metadata: { uid }, status };

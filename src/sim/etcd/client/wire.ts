@@ -17,3 +17,5 @@ export const ERR_COMPACTED: EtcdError = {
 };
 
 export const ERR_LEADER_CHANGED: EtcdError = { code: "Unavailable", message: "etcdserver: leader changed" };
+export const ERR_NO_LEADER: EtcdError = { code: "Unavailable", message: "etcdserver: no leader" };
+export const ERR_DEADLINE: EtcdError = { code: "DeadlineExceeded", message: "context deadline exceeded" };

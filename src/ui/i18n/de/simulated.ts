@@ -30,6 +30,7 @@ export const simulated: Words["simulated"] = {
         besteht Prüfungen, an denen das echte Programm scheitern kann.`,
       `Bei seltenen Feldern prüft der API-Server den Typ, aber nicht jeden Wert: Er nimmt vielleicht, was ein echter
         ablehnt.`,
+      "Die Control Plane ist mit einer echten verglichen. Kubelet, kube-proxy, Cloud und Netzwerk sind es nicht.",
       "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
       "Schlüssel und Zertifikate haben ihre echte Form, aber ihre Zahlen sind Rauschen: nichts ist verschlüsselt.",
       "Platten werden nie voll, also gibt es keinen DiskPressure. Alle Uhren gehen gleich, was date -s auch sagt.",
@@ -72,6 +73,7 @@ export const simulated: Words["simulated"] = {
       `Eigene Arten (CRDs): Muster mit mehr als einigen Tausend Teilen werden abgelehnt. Ihre Regeln in CEL werden auf
         unbekannte Felder und einfache Typfehler geprüft; Kosten werden zu niedrig geschätzt.`,
       "Eine abgelehnte Änderung an Pod, Claim oder Volume zeigt nur die Felder, die abweichen, ohne Zeilennummern.",
+      "Ein Lesen, auf das etcd nicht antwortet, endet nach 60 s mit 504. Ein echter Server legt manchmal auf.",
       `Prioritätsstufen des API-Servers leihen einander keine Plätze, und faire Warteschlangen zählen alle Anfragen
         als gleich lang.`,
       `Für einen Provider der Art kms gibt es kein Plugin: Schreiben damit scheitert. --runtime-config schaltet keine
@@ -120,8 +122,7 @@ export const simulated: Words["simulated"] = {
       `Von den Capabilities von root im Container ändern nur CHOWN, NET_ADMIN und SYS_TIME, was er darf. Nur Container
         zeigen Geräte in /dev, und darunter keine Festplatten und Links.`,
       `Geräte kommen nur vom Beispieltreiber. Claims kennen Selektoren, Anzahlen, Alternativen und matchAttribute;
-        keine Konfiguration, Taints, Teile und Admin-Zugriffe. ResourceSlices und DeviceClasses prüft die API nicht.
-        Der Controller für Claims hat keine eigene Rolle: Seine Rechte stehen in system:kube-controller-manager.`,
+        keine Konfiguration, Taints, Teile und Admin-Zugriffe. ResourceSlices und DeviceClasses prüft die API nicht.`,
       `Eigene CPUs (cpuManagerPolicy: static) machen einen Container nicht schneller. Die Policies für Topologie tun
         nichts. Der Memory Manager kennt einen NUMA-Knoten und keine Huge Pages und führt nur seine Datei.`,
       `Credential Provider des Kubelets sind eigene Skripte und bekommen keine Tokens. Von seinen Feature Gates ändert
@@ -181,8 +182,8 @@ export const simulated: Words["simulated"] = {
         Konfigurationsdatei liest init die Subnetze, die Version, die Adressen, zusätzliche Flags, Variablen und
         Volumes sowie die Konfiguration der Kubelets; seine Phase certs liest certSANs. Kubelets beantragen ein
         Serverzertifikat nur mit serverTLSBootstrap, antworten auch ohne es und erneuern es nicht. Das für die API
-        beantragt kubeadm join, und sie erneuern es; die Rollen dafür kommen mit dem ersten Token. Ein Cluster behält
-        seine Zertifizierungsstelle, was auch in ihre Dateien geschrieben wird.`,
+        beantragt kubeadm join, und sie erneuern es; die Bindings dafür kommen mit dem ersten Token. Ein Cluster
+        behält seine Zertifizierungsstelle, was auch in ihre Dateien geschrieben wird.`,
       `Auf Maschinen hat apt Kubernetes bis zur nächsten Minor-Version; jede verhält sich wie 1.36. Server wie nginx,
         vsftpd und cri-dockerd laufen und halten ihren Port, lesen aber keine Konfiguration; Apache liest seinen Port.
         Geänderte Units gelten auch ohne daemon-reload. Eigene Dienste laufen als root, ohne Reihenfolge, und starten

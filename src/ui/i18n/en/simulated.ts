@@ -14,6 +14,7 @@ const overview: Sections = {
     `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
       that the real program may fail.`,
     "For rare fields, the API server checks the type but not every value. It may accept what a real one refuses.",
+    "The control plane is compared with a real one. Kubelet, kube-proxy, cloud and network never were.",
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
     "Keys and certificates look real, but nothing is encrypted.",
     "Disks never fill up, so nodes know no DiskPressure. All clocks agree, whatever date -s says.",
@@ -55,6 +56,7 @@ const topics: Sections = {
     `Custom resources (CRDs): patterns of more than some thousand parts are refused. Rules in CEL are checked for
       unknown fields and plain mistakes of type; costs are estimated too low.`,
     "A refused change of a pod, a claim or a volume shows only the fields that differ, without numbers of lines.",
+    "A read that etcd does not answer ends after 60 s with 504. A real server may hang up instead.",
     "Priority levels of the API server lend each other no seats, and fair queues count all requests as equally long.",
     `There is no plugin for a provider of the kind kms: writes through it fail. --runtime-config switches no alpha
       or beta versions on, and a warning says so.`,
@@ -100,8 +102,7 @@ const topics: Sections = {
     `Of root’s capabilities in a container only CHOWN, NET_ADMIN and SYS_TIME change what it can do. Only containers
       list devices in /dev, and no disks or links among them.`,
     `Devices come from the example driver alone. Claims know selectors, counts, alternatives and matchAttribute; no
-      configuration, taints, parts or admin access. The API checks no ResourceSlices and DeviceClasses. The
-      controller of claims has no role of its own: its rights are in system:kube-controller-manager.`,
+      configuration, taints, parts or admin access. The API checks no ResourceSlices and DeviceClasses.`,
     `CPUs that a container has to itself (cpuManagerPolicy: static) make it no faster. The policies for topology do
       nothing. The memory manager knows one NUMA node and no huge pages, and only keeps its file.`,
     `Credential providers of the kubelet are your own scripts, and get no tokens. Of its feature gates only
@@ -158,7 +159,7 @@ const topics: Sections = {
       file, init reads the subnets, the version, the addresses, extra flags, variables and volumes, and the
       kubelets’ configuration; its phase certs reads certSANs. Kubelets ask for a server certificate only with
       serverTLSBootstrap, answer without it too, and do not renew it. kubeadm join asks for the one for the API, and
-      they renew that; the roles for this come with the first token. A cluster keeps its authority, whatever is
+      they renew that; the bindings for this come with the first token. A cluster keeps its authority, whatever is
       written over its files.`,
     `On machines apt has Kubernetes up to the next minor version; each behaves as 1.36 does. Servers such as nginx,
       vsftpd and cri-dockerd run and hold their port, but read no configuration; Apache reads its port. A changed
