@@ -25,7 +25,7 @@ const LATER_KIB = new Map([
   ["machines", 52],
   ["guards", 22],
   ["expressions", 48],
-  ["kinds", 117],
+  ["kinds", 121],
   ["requests", 34],
   ["images", 281],
   ["sessions", 5],

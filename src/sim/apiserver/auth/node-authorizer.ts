@@ -16,9 +16,9 @@ import { ruleAllows } from "./rbac";
 import { SYSTEM_ROLES } from "./system-roles";
 import { nodeOf } from "./user";
 
-const READ = ["get", "list", "watch"];
+const READ = new Set(["get", "list", "watch"]);
 
-const OWN_VERBS = ["get", "create", "update", "patch", "delete"];
+const OWN_VERBS = new Set(["get", "create", "update", "patch", "delete"]);
 
 /** For all that is not decided object by object. A change of the role in the cluster does not change them. */
 const NODE_RULES = SYSTEM_ROLES.find(({ name }) => name === "system:node")?.rules ?? [];
@@ -50,10 +50,10 @@ export class NodeAuthorizer {
       case "/serviceaccounts":
         return this.#serviceAccount(node, asked);
       case "/nodes":
-        if (READ.includes(asked.verb) && asked.subresource === "") return ownNode(node, asked);
+        if (READ.has(asked.verb) && asked.subresource === "") return ownNode(node, asked);
         break;
       case "/pods":
-        if (READ.includes(asked.verb) && asked.subresource === "") return this.#pods(node, asked);
+        if (READ.has(asked.verb) && asked.subresource === "") return this.#pods(node, asked);
         break;
       case "coordination.k8s.io/leases":
         return ownLease(node, asked);
@@ -82,7 +82,7 @@ export class NodeAuthorizer {
 
   /** Secrets and config maps: one by name, and only if a pod of this node uses it. */
   #used(node: string, asked: AuthorizationAttributes): Decision {
-    if (!READ.includes(asked.verb)) return refused("can only read resources of this type");
+    if (!READ.has(asked.verb)) return refused("can only read resources of this type");
     if (asked.subresource !== "") return refused("cannot read subresource");
     if (asked.namespace === "") return refused("can only read namespaced object of this type");
     return this.#byPod(node, asked, (pod) => podUses(pod, asked.resource, asked.name));
@@ -152,8 +152,7 @@ function ownNode(node: string, { name }: AuthorizationAttributes): Decision {
 }
 
 function ownLease(node: string, { verb, namespace, name }: AuthorizationAttributes): Decision {
-  if (!OWN_VERBS.includes(verb))
-    return refused("can only get, create, update, patch, or delete a node lease");
+  if (!OWN_VERBS.has(verb)) return refused("can only get, create, update, patch, or delete a node lease");
   if (namespace !== "kube-node-lease")
     return refused('can only access leases in the "kube-node-lease" system namespace');
   if (verb === "create" || name === node) return ALLOWED;
@@ -161,7 +160,7 @@ function ownLease(node: string, { verb, namespace, name }: AuthorizationAttribut
 }
 
 function ownCsiNode(node: string, { verb, subresource, name }: AuthorizationAttributes): Decision {
-  if (!OWN_VERBS.includes(verb)) return refused("can only get, create, update, patch, or delete a CSINode");
+  if (!OWN_VERBS.has(verb)) return refused("can only get, create, update, patch, or delete a CSINode");
   if (subresource !== "") return refused("cannot authorize CSINode subresources");
   if (verb === "create" || name === node) return ALLOWED;
   return refused("can only access CSINode with the same name as the requesting node");
