@@ -30,9 +30,9 @@ export const simulated: Words["simulated"] = {
         besteht Prüfungen, an denen das echte Programm scheitern kann.`,
       `Bei seltenen Feldern prüft der API-Server den Typ, aber nicht jeden Wert: Er nimmt vielleicht, was ein echter
         ablehnt.`,
-      "Die Control Plane ist mit einer echten verglichen. Kubelet, kube-proxy, Cloud und Netzwerk sind es nicht.",
+      "Die Control Plane wurde mit einer echten (1.34) verglichen; Kubelet, kube-proxy, Cloud und Netzwerk nicht.",
       "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
-      "Schlüssel und Zertifikate haben ihre echte Form, aber ihre Zahlen sind Rauschen: nichts ist verschlüsselt.",
+      "Schlüssel und Zertifikate sehen echt aus, aber nichts ist verschlüsselt.",
       "Platten werden nie voll, also gibt es keinen DiskPressure. Alle Uhren gehen gleich, was date -s auch sagt.",
     ],
   },

@@ -139,7 +139,7 @@ const tellings: Story["tellings"] = {
     ),
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${all(processes)}.`,
-    "Der alte Leader hat den Lease, das Recht zu führen, nicht erneuert. Wer ihn zuerst nimmt, führt.",
+    "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
   ],
   "etcd-leads": ({ host, votes, members }) => [
     votes > 0
@@ -339,7 +339,7 @@ const tellings: Story["tellings"] = {
     "Ihre Pakete werden auf den Nodes der Pods verworfen. Niemand sagt es ihnen: Sie warten, bis sie aufgeben.",
   ],
   "users-let-in": ({ name }) => `${name} ist wieder offen für Nutzer.`,
-  "users-fail": ({ error }) => ["Einige Nutzer bekommen Fehler.", `Der neueste: ${error}.`],
+  "users-fail": ({ error }) => ["Einige Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
   "not-let-in": ({ from, to, policies }) => [
     `${from} erreicht ${to} nicht: ${policy(policies)} ihn nicht herein.`,
     "Das Paket wird auf dem Node des Empfängers verworfen. Der Absender erfährt es nicht: Er wartet, bis er aufgibt.",

@@ -135,7 +135,7 @@ export const text: Words["text"] = {
   terminal: {
     label: "Terminal der Workstation. Escape verlässt es, Tab ergänzt.",
     greeting: "Tab ergänzt, Strg+R sucht, `help` zeigt, was es gibt.",
-    fromStage: "# auf der Bühne getan",
+    fromStage: "# von der Bühne gesendet",
     rewound: (when) => `zurück auf ${when}: Was danach eingegeben wurde, ist nicht geschehen`,
     another: "ein anderer Cluster",
     stays: "Das Terminal bleibt; schließe das Dock, um es wegzulegen.",

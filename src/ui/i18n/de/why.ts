@@ -29,7 +29,7 @@ const reasons: WhyWords["reasons"] = {
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
-    `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben werden.`,
+    `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
   "no-api": () => "Kein API-Server ist erreichbar.",
 
   "not-recorded": () => "In etcd steht nichts davon.",

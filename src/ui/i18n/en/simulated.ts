@@ -14,7 +14,7 @@ const overview: Sections = {
     `No real image runs. Known programs are small models. For the others a stand-in (≈) runs, which passes checks
       that the real program may fail.`,
     "For rare fields, the API server checks the type but not every value. It may accept what a real one refuses.",
-    "The control plane is compared with a real one. Kubelet, kube-proxy, cloud and network never were.",
+    "The control plane was compared with a real one (1.34). Kubelet, kube-proxy, cloud and network were not.",
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
     "Keys and certificates look real, but nothing is encrypted.",
     "Disks never fill up, so nodes know no DiskPressure. All clocks agree, whatever date -s says.",

@@ -125,7 +125,7 @@ const tellings: Story["tellings"] = {
     `${host} could not renew its lease: its ${all(processes)} ${it(processes, "stops", "stop")} leading.`,
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${it([...new Set(hosts)], "leads", "lead")} now: ${all(processes)}.`,
-    "The old leader did not renew its lease, the right to lead. The first to take it leads.",
+    "The lease, the right to lead, was not renewed in time. The first to take it leads.",
   ],
   "etcd-leads": ({ host, votes, members }) => [
     votes > 0
@@ -315,7 +315,7 @@ const tellings: Story["tellings"] = {
     "The nodes of the pods drop their packets. Nobody tells the users: they wait until they give up.",
   ],
   "users-let-in": ({ name }) => `${name} is open to users again.`,
-  "users-fail": ({ error }) => ["Some users get errors.", `The newest: ${error}.`],
+  "users-fail": ({ error }) => ["Some users get errors.", `The last error: ${error}.`],
   "not-let-in": ({ from, to, policies }) => [
     `${from} does not reach ${to}: ${policy(policies, "does", "do")} not let it in.`,
     "The receiver’s node drops the packet. Nobody tells the sender: it waits until it gives up.",

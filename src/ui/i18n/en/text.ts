@@ -134,7 +134,7 @@ export const text = {
   terminal: {
     label: "Terminal of the workstation. Escape leaves it, Tab completes.",
     greeting: "Tab completes, Ctrl+R searches, `help` lists what there is.",
-    fromStage: "# done on the stage",
+    fromStage: "# sent from the stage",
     rewound: (when: string) => `rewound to ${when}: what was typed after it has not happened`,
     another: "another cluster",
     stays: "The terminal stays open. Close the dock to hide it.",

@@ -61,7 +61,7 @@ const reasons: WhyWords["reasons"] = {
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
-    `etcd has no majority (${alive} of ${members}): nobody can write anything.`,
+    `etcd has no majority (${alive} of ${members}): nobody can write anything. Most reads fail, too.`,
   "no-api": () => "No API server can be reached.",
 
   "not-recorded": () => "etcd has no record of it.",
