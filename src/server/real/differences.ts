@@ -13,6 +13,8 @@ function story(pattern: RegExp, reason: Difference["reason"]): Difference {
 }
 
 const RARE_MESSAGE = { help: "text of a few rare messages" };
+/** What is immutable in a suspended Job is `spec.template.spec` since 1.36, and was `spec.template`. */
+const SUSPENDED_JOB = { gate: "MutablePodResourcesForSuspendedJobs" };
 
 const IN_STORIES: readonly Difference[] = [
   story(/^job-suspend \| suspended: jobs .* real: \.status\.startTime/, {
@@ -41,8 +43,10 @@ const IN_STORIES: readonly Difference[] = [
     { help: "A real server may hang up instead" },
   ),
   story(/^budgets \| watched .* UnmanagedPods .*selector: &LabelSelector/, RARE_MESSAGE),
-  // Both refuse for the same reasons, and print the template in another form.
-  story(/^refusals .*: \* spec\.template: Invalid value: \{.*field is immutable$/, RARE_MESSAGE),
+  story(
+    /^refusals .* (real: \* spec\.template|simulated: \* spec\.template\.spec): Invalid .*immutable$/,
+    SUSPENDED_JOB,
+  ),
 ];
 
 function requests(reason: Difference["reason"], ...patterns: readonly RegExp[]): Difference[] {
@@ -58,6 +62,11 @@ const IN_REQUESTS: readonly Difference[] = [
   ...requests(
     { gate: "DRANodeAllocatableResources" },
     / ResourceSlice add, \S*nodeAllocatableResourceMappings/,
+  ),
+  // All other causes must be the same.
+  ...requests(
+    SUSPENDED_JOB,
+    / Job update .*: real (422.*) spec\.template Invalid;?(.*?)(.*), simulated \1\2 spec\.template\.spec Invalid;?\3$/,
   ),
   ...requests({ gate: "EnvFiles" }, /^v1 Pod add, \S*\.fileKeyRef\./),
   ...requests({ gate: "ImageVolume" }, /^v1 Pod add, spec\.volumes\.image\./),

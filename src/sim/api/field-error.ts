@@ -1,6 +1,7 @@
 /**
  * Errors of validation: one a field, with upstream's wording (apimachinery `pkg/util/validation/field/errors.go`).
  */
+import { isRecord } from "../../shared/record";
 import type { StatusCause } from "./types";
 
 type FieldErrorType =
@@ -41,13 +42,20 @@ function fieldError(type: FieldErrorType, field: string, detail: string, value?:
   return { type, field, message: detail === "" ? head : `${head}: ${detail}` };
 }
 
+/** Fields that hold labels. They are maps, which Go writes in the order of their keys. */
+const LABELS = /(labels|matchLabels|nodeSelector)(\[.*])?$/;
+
 /** A text that was left out is empty in Go. Callers give `0` for a number that was, and `null` for anything else. */
-function shown(value: unknown = ""): string {
-  return JSON.stringify(value);
+function shown(value: unknown = "", field = ""): string {
+  return JSON.stringify(value, (key, member: unknown) =>
+    isRecord(member) && LABELS.test(key || field)
+      ? Object.fromEntries(Object.entries(member).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : member,
+  );
 }
 
 export function invalid(field: string, value: unknown, detail: string): FieldError {
-  return fieldError("FieldValueInvalid", field, detail, shown(value));
+  return fieldError("FieldValueInvalid", field, detail, shown(value, field));
 }
 
 /** One error for each thing that is wrong with a value. */

@@ -70,6 +70,22 @@ export const ACCESS: Stories = {
     3,
     "get sa,secrets",
   ],
+  rights: [
+    "create rolebinding view --clusterrole view --user viewer",
+    "create rolebinding edit --clusterrole edit --user editor",
+    1,
+    ["viewer", "editor", "system:kube-scheduler", "system:kube-proxy"].map((user) =>
+      ["get secrets", "create pods --subresource exec", "delete pods", "list nodes", "create roles"].map(
+        (deed) => `auth can-i ${deed} --as ${user}`,
+      ),
+    ),
+    ["kube-scheduler", "kube-controller-manager"].map(
+      (lease) => `auth can-i update leases/${lease} -n kube-system --as system:kube-scheduler`,
+    ),
+    "auth can-i --list --as system:kube-proxy",
+    "get pods --as system:anonymous",
+    "get ipaddress 10.96.0.1",
+  ],
   roles: [
     "auth can-i patch nodes --as system:kube-scheduler",
     "get clusterrole system:node-bootstrapper system:kubelet-api-admin -o name",

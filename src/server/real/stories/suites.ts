@@ -9,6 +9,7 @@ import type { Suite } from "./play";
 import { SCHEDULING } from "./scheduling";
 import { STORAGE } from "./storage";
 import { WORKLOADS } from "./workloads";
+import { WRITES } from "./writes";
 
 const SUITES: readonly Suite[] = [
   { layout: { workers: 9 }, atOnce: 1, stories: ZONES },
@@ -19,6 +20,7 @@ const SUITES: readonly Suite[] = [
     atOnce: 7,
     stories: { ...JOBS, ...WORKLOADS, ...NAMESPACES, ...STORAGE, ...ACCESS, ...API },
   },
+  { layout: { workers: 1 }, atOnce: 5, stories: WRITES },
   { layout: { workers: 1, replicated: "etcd" }, atOnce: 1, stories: ETCD },
   { layout: { workers: 1, replicated: "managers" }, atOnce: 2, stories: LEADERS },
 ];

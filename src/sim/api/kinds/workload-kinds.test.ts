@@ -169,7 +169,7 @@ describe("refusals", () => {
     [
       "Job",
       job({ selector: { matchLabels: { a: "b" } } }),
-      'spec.selector: Invalid value: {"matchLabels":{"batch.kubernetes.io/controller-uid":"u-1","a":"b"}}: ' +
+      'spec.selector: Invalid value: {"matchLabels":{"a":"b","batch.kubernetes.io/controller-uid":"u-1"}}: ' +
         "`selector` not auto-generated",
     ],
     [
@@ -243,7 +243,7 @@ describe("refusals", () => {
       },
     });
     const refused = updateErrors("Job", job({ suspend: true }), other);
-    expect(refused.join()).toMatch(/^spec.template: .*"hostname":"a".*field is immutable$/);
+    expect(refused.join()).toMatch(/^spec.template.spec: .*"hostname":"a".*field is immutable$/);
   });
 });
 

@@ -73,6 +73,6 @@ it("a suspended Job may ask for more, and for other nodes, but not for another i
   expect(updateErrors(job({ suspend: true }), more)).toEqual([]);
   expect(updateErrors(job(), more)[0]).toContain("spec.template: Invalid value");
   expect(updateErrors(job({ suspend: true }), change({ image: "busybox" }))[0]).toContain(
-    "spec.template: Invalid",
+    "spec.template.spec: Invalid",
   );
 });

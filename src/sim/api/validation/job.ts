@@ -283,8 +283,10 @@ export function validateJobSpecUpdate(
 ): void {
   validateCompletions(next, prev, errors);
   immutable(next.selector, prev.selector, "spec.selector", errors);
-  const before = open ? withPlacement(prev.template, next.template) : prev.template;
-  immutable(next.template, before, "spec.template", errors);
+  if (open) {
+    const before = withPlacement(prev.template, next.template);
+    immutable(next.template?.spec, before, "spec.template.spec", errors);
+  } else immutable(next.template, prev.template, "spec.template", errors);
   for (const key of [
     "completionMode",
     "podFailurePolicy",
@@ -312,9 +314,9 @@ function validateCompletions(next: JobSpec, prev: JobSpec, errors: FieldError[])
   errors.push(invalid("spec.completions", next.completions, text));
 }
 
-/** The old template with what a suspended Job that has not begun may change, its labels too, taken from the new one. */
-function withPlacement(prev: PodTemplateSpec, next: PodTemplateSpec | undefined): PodTemplateSpec {
-  if (prev.spec === undefined || next?.spec === undefined || deepEqual(prev, next)) return prev;
+/** The old spec of the pods with what a suspended Job may change taken from the new one. */
+function withPlacement(prev: PodTemplateSpec, next: PodTemplateSpec | undefined): PodTemplateSpec["spec"] {
+  if (prev.spec === undefined || next?.spec === undefined || deepEqual(prev, next)) return prev.spec;
   const { nodeSelector, tolerations, schedulingGates, affinity } = next.spec;
   const { nodeAffinity: _mine, ...others } = prev.spec.affinity ?? {};
   const nodeAffinity = affinity?.nodeAffinity;
@@ -328,7 +330,7 @@ function withPlacement(prev: PodTemplateSpec, next: PodTemplateSpec | undefined)
   spec.containers = withResources(prev.spec.containers, next.spec.containers);
   const inits = prev.spec.initContainers;
   if (inits !== undefined) spec.initContainers = withResources(inits, next.spec.initContainers);
-  return { ...next, spec };
+  return spec;
 }
 
 function withResources(prev: Container[], next: readonly Container[] = []): Container[] {

@@ -183,13 +183,20 @@ function markedFor(object: ApiObject, grace: number, now: Micros): ApiObject {
 function planDefinition(crd: CustomResourceDefinition, existing: ApiObject, now: Micros): Plan {
   if (existing.metadata.deletionTimestamp !== undefined) {
     if (!hasFinalizers(crd)) return { act: "remove" };
-    return crd === existing ? KEEP : put(crd);
+    return crd === existing && crd.metadata.deletionGracePeriodSeconds === 0
+      ? KEEP
+      : put(markedFor(crd, 0, now));
   }
   const others = (crd.metadata.finalizers ?? []).filter((f) => f !== CLEANUP_FINALIZER);
-  const marked = markedFor(withFinalizers(crd, [...others, CLEANUP_FINALIZER]), 0, now);
+  // Unlike other kinds it keeps its generation, and has no grace period until it is deleted again.
+  const metadata = {
+    ...crd.metadata,
+    finalizers: [...others, CLEANUP_FINALIZER],
+    deletionTimestamp: formatTime(now),
+  };
   const message = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon";
   const verdict = { status: "True", reason: "InstanceDeletionPending", message };
-  return put(withTermination(marked as CustomResourceDefinition, verdict, now));
+  return put(withTermination({ ...crd, metadata }, verdict, now));
 }
 
 /** A namespace is Terminating until its controller has emptied it (`pkg/registry/core/namespace/storage`). */
