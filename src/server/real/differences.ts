@@ -88,13 +88,13 @@ const IN_REQUESTS: readonly Difference[] = [
     / (ResourceSlice|DeviceClass) (add|create|update).*real 422/,
   ),
   ...requests(
-    { help: "Of rarer fields the API server checks the type but not every value" },
+    { help: "For rare fields, the API server checks the type but not every value" },
     / ResourceClaim(Template)? (add|create|update)/,
     /^v1 Pod add, spec\.volumes\.azureDisk\./,
   ),
   // A real server stores `limits: []` as null, so to apply it again is a conflict.
   ...requests(
-    { help: "it may take what a real one refuses" },
+    { help: "It may accept what a real one refuses" },
     / LimitRange life, apply.*real 409 \.spec\.limits/,
   ),
   // Both refuse these, with other causes.

@@ -71,6 +71,8 @@ export const ETCD: Stories = {
     timed("the cache gives up", answers(CACHED, 429), 3, 45),
     10,
     ask("cached list", CACHED),
+    // One at a time: side by side, the real answers vary.
+    ["livez", "readyz"].map((check) => [3, ask(check, { method: "GET", path: `/${check}` })]),
     recover,
   ],
   quorum: [

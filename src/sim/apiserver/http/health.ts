@@ -74,12 +74,12 @@ export class Health {
     if (checks.length === 0) return undefined;
     const excluded = query["exclude"]?.split(",") ?? [];
     const failed: Check[] = [];
-    // etcd is asked once, for both of its checks.
-    let hasEtcd: boolean | undefined;
+    // One answer of etcd serves both of its checks. Without one, each waits its own 2 s.
+    let hasEtcd = false;
     for (const check of checks) {
       if (excluded.includes(check.name)) continue;
       const outcome = check.run();
-      if (!(typeof outcome === "boolean" ? outcome : (hasEtcd ??= yield* outcome))) failed.push(check);
+      if (!(typeof outcome === "boolean" ? outcome : (hasEtcd ||= yield* outcome))) failed.push(check);
     }
     if (failed.length === 0 && query["verbose"] === undefined) return FINE;
     const lines = checks.map((check) => {
