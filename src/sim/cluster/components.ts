@@ -21,11 +21,18 @@ const REGISTRY = "registry.k8s.io";
 
 const TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
-/** A scheduler in a pod like any other has its account's token, and its name from the file that it is given. */
+/** A scheduler in a pod like any other has its account's token, and its settings from the file that it is given. */
 function secondScheduler({ container, files }: ContainerContext): SchedulerOptions {
   const path = /--config[= ](\S+)/.exec([...container.command, ...container.args].join(" "))?.[1];
-  const name = /\bschedulerName:\s*["']?([\w.-]+)/.exec(files.read(path ?? "") ?? "")?.[1];
-  return { token: () => files.read(TOKEN), ...(name === undefined ? {} : { name }) };
+  const config = files.read(path ?? "") ?? "";
+  const field = (key: string): string | undefined =>
+    new RegExp(`\\b${key}:\\s*["']?([\\w.-]+)`).exec(config)?.[1];
+  return {
+    token: () => files.read(TOKEN),
+    name: field("schedulerName"),
+    leaderElect: field("leaderElect") !== "false",
+    leaseName: field("resourceName"),
+  };
 }
 
 /** What the images of the components run on a host, by repository: the only place where all of them meet. */

@@ -44,7 +44,7 @@ const before = Cluster.replay({ ...elsewhere(), engine: ENGINE });
 const [OLD, OTHER] = ["zzzzz", "zzzz2"].map((end) => `web-${hash(before)}-${end}`) as [string, string];
 
 describe("a history of another build", () => {
-  const LEFT = ["web-6bd9785cd7-c7lsg", "web-6bd9785cd7-xdjts"];
+  const LEFT = ["web-6bd9785cd7-c7lsg", "web-6bd9785cd7-z8lvl"];
 
   it("of version 1 is lived through whole, and is a history of this build then", () => {
     const { history, time } = saved("history-1.json");

@@ -45,8 +45,11 @@ export interface SchedulerOptions {
   readonly identity?: ClientCertificate;
   /** What a pod shows in place of a certificate. */
   readonly token?: () => string | undefined;
-  /** What pods call it, and the lease that it holds; default: the cluster's own. */
-  readonly name?: string;
+  /** What pods call it; default: the cluster's own. */
+  readonly name?: string | undefined;
+  /** False: it works at once, without a lease. */
+  readonly leaderElect?: boolean;
+  readonly leaseName?: string | undefined;
   /** Does it answer health checks at 127.0.0.1 alone? */
   readonly isLocal?: boolean;
 }
@@ -83,7 +86,7 @@ export function schedulerProgram(options: SchedulerOptions = {}): Program {
     const healthy = { status: 200, headers: {}, body: "ok" };
     process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED, options.isLocal);
     klogServing(process, HEALTH_PORT, options.isLocal);
-    yield* made.run();
+    yield* made.run(options.leaderElect ?? true);
     klogS(process, "E", "server.go:301", "Leaderelection lost");
     process.exit(1, "Error");
   };
@@ -151,7 +154,7 @@ class Scheduler {
       client.sibling({ userAgent: "kube-scheduler/leader-election" }),
       {
         namespace: "kube-system",
-        name: options.name ?? "kube-scheduler",
+        name: options.leaseName ?? "kube-scheduler",
         identity: candidateName(process),
         recorder,
         onStartedLeading: () => this.#lead(),
@@ -180,14 +183,14 @@ class Scheduler {
   }
 
   /** Follows the cluster, waits to lead, leads; returns when the lease is lost. */
-  *run(): Task {
+  *run(leaderElect: boolean): Task {
     this.#watcher.connect({ cache: this.#cache, nominator: this.#nominator, queue: this.#queue });
     this.#informers.start(this.#process);
     // Followers keep their queues in order as well, so that whoever takes over can begin at once.
     this.#process.spawn("flush back-off", this.#flush(BACKOFF_FLUSH_PERIOD));
     this.#process.spawn("flush unschedulable", this.#flush(UNSCHEDULABLE_FLUSH_PERIOD));
     yield* this.#informers.waitForSync();
-    yield* this.#elector.run();
+    yield* leaderElect ? this.#elector.run() : this.#schedule();
   }
 
   #lead(): void {
