@@ -36,6 +36,7 @@ const LATER_KIB = new Map([
   ["sites", 91],
   ["twin", 8],
   ["inside", 13],
+  ["diagrams", 14],
 ]);
 
 /** Texts that survive minification and that only one side may hold. */

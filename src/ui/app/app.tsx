@@ -11,6 +11,7 @@ import { useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { leaveInside, useInside } from "../store/inside";
 import { embedded, toast, useUi } from "../store/ui-store";
+import { useViewState } from "../store/view";
 import { Doings } from "../stage/doings";
 import { Pocket } from "../stage/pocket";
 import { SideBelow } from "../stage/side";
@@ -51,6 +52,7 @@ const Legend = lazy(() => import("../help/legend").then((m) => ({ default: m.Leg
 const HelpOverlay = lazy(() => import("../help/help-overlay").then((m) => ({ default: m.HelpOverlay })));
 const Compare = lazy(() => import("../stage/compare").then((m) => ({ default: m.Compare })));
 const Inside = lazy(() => import("../inside/inside").then((m) => ({ default: m.Inside })));
+const Diagram = lazy(() => import("./diagram").then((m) => ({ default: m.Diagram })));
 const WhatIf = lazy(() => import("../futures/what-if").then((m) => ({ default: m.WhatIf })));
 const TwinRow = lazy(() => import("./twin-mark").then((m) => ({ default: m.TwinRow })));
 const LessonPanel = lazy(() => import("../lessons/lesson-panel").then((m) => ({ default: m.LessonPanel })));
@@ -141,6 +143,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
   const comparing = useUi((state) => state.comparing);
   const wondering = useUi((state) => state.wondering);
   const inside = useInside((state) => state.place);
+  const view = useViewState((state) => state.view);
   const known = useCluster(
     ({ branches }) => branches.current !== comparing && branches.branches.some(({ id }) => id === comparing),
   );
@@ -158,6 +161,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
       </Part>
     );
   if (running && inside) return part(<Inside place={inside} />);
+  if (running && view !== "machines") return part(<Diagram small={small} />);
   if (!small) {
     return (
       <Stage alone={taught}>

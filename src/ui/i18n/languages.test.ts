@@ -6,12 +6,16 @@ import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/words";
 import { classroom } from "./en/classroom";
 import { desk } from "./en/console";
+import { exporting } from "./en/exporting";
 import { futures } from "./en/futures";
+import { gap } from "./en/gap";
 import { inside } from "./en/inside/words";
 import { keeping } from "./en/keeping";
 import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
+import { objects } from "./en/objects";
 import { phrases } from "./en/phrases";
+import { sequence } from "./en/sequence";
 import { simulated } from "./en/simulated";
 import { story } from "./en/story";
 import { text as english } from "./en/text";
@@ -45,6 +49,10 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     lessonFiles: {},
     classroom,
     inside,
+    objects,
+    sequence,
+    gap,
+    exporting,
     desk,
     twin,
     browser,

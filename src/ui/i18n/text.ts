@@ -3,6 +3,10 @@
  *
  * Names of components, kinds, reasons and kubectl stay English in every language.
  */
+import type { ExportWords } from "./en/exporting";
+import type { GapWords } from "./en/gap";
+import type { ObjectsWords } from "./en/objects";
+import type { SequenceWords } from "./en/sequence";
 import { text as english } from "./en/text";
 import type { BrowserWords } from "./en/browser";
 import type { ClassroomWords } from "./en/classroom";
@@ -41,6 +45,10 @@ export interface Words {
   readonly lessonFiles: Readonly<Record<string, string>>;
   readonly classroom: ClassroomWords;
   readonly inside: InsideWords;
+  readonly objects: ObjectsWords;
+  readonly sequence: SequenceWords;
+  readonly gap: GapWords;
+  readonly exporting: ExportWords;
   readonly desk: DeskWords;
   readonly twin: TwinWords;
   readonly browser: BrowserWords;

@@ -13,6 +13,9 @@ import type {
   FromWorker,
   HistoryAnswer,
   InsideView,
+  GapView,
+  SequenceView,
+  ObjectsView,
   Inspection,
   LineEnd,
   PageRequest,
@@ -31,6 +34,9 @@ interface ReplyValues {
   readonly request: ApiAnswer;
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
+  readonly objects: ObjectsView | null;
+  readonly sequence: SequenceView | null;
+  readonly gap: GapView | null;
   readonly history: HistoryAnswer;
   readonly save: string;
   /** How long it waited in vain (µs), if it did. */

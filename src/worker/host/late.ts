@@ -62,6 +62,9 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "future":
     case "inspect":
     case "inside":
+    case "gap":
+    case "sequence":
+    case "objects":
       return true;
     case "init":
       return request.config.twin !== undefined;

@@ -1,3 +1,4 @@
+import { diagrams } from "../../scene/diagrams";
 import { twinFaults } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -205,6 +206,9 @@ export class Session {
     "shell-state": ({ session }) => shellState(this.#need(), session),
     unfinished: ({ line }) => this.#desk.unfinished(line),
     inspect: ({ target, at }) => inspector.get()(this.#need(), target, at),
+    objects: ({ query }) => diagrams.get().objectsOf(this.#need(), query),
+    sequence: ({ query }) => diagrams.get().sequenceOf(this.#need(), query),
+    gap: ({ query }) => diagrams.get().gapOf(this.#need(), query),
     inside: ({ query }) => {
       const cluster = this.#need();
       if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";

@@ -150,7 +150,10 @@ self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping>) => {
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
   else if (parts.keeps(data.request))
-    parts.whenThere(() => receive(data), ["inspect", "inside"].includes(data.request.t));
+    parts.whenThere(
+      () => receive(data),
+      ["inspect", "inside", "objects", "sequence", "gap"].includes(data.request.t),
+    );
   else {
     receive(data);
     later ??= setTimeout(() => void parts.fetch(), ALONE_MS);

@@ -5,6 +5,9 @@
  * per animation frame, and the next only after the page's `ack`, so a slow or hidden tab coalesces changes
  * instead of queueing them.
  */
+import type { GapQuery } from "../../scene/gap/types";
+import type { ObjectsQuery } from "../../scene/objects/types";
+import type { SequenceQuery } from "../../scene/sequence/types";
 import type { Part } from "./pieces";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
@@ -25,6 +28,9 @@ export type * from "../../sim/cluster/commands";
 export type * from "../../scene/deeds";
 export type * from "../../scene/types";
 export type { Places };
+export type { ObjectsView } from "../../scene/objects/types";
+export type { SequenceView } from "../../scene/sequence/types";
+export type { GapView } from "../../scene/gap/types";
 export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspect-types";
 export type * from "../../scene/why/reasons";
@@ -136,6 +142,9 @@ export type PageRequest =
   | { readonly t: "unfinished"; readonly line: string }
   /** The recorded object, its events, and why-facts, for the inspector; as of now, or of an earlier time. */
   | { readonly t: "inspect"; readonly target: InspectTarget; readonly at?: number }
+  | { readonly t: "objects"; readonly query: ObjectsQuery }
+  | { readonly t: "sequence"; readonly query: SequenceQuery }
+  | { readonly t: "gap"; readonly query: GapQuery }
   /** What happens inside a component; null: nobody looks any more. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
   /** Time stands while the stations of a round are told, as it does for a beat. */

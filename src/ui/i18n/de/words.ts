@@ -3,13 +3,17 @@ import type { Words } from "../text";
 import { browser } from "./browser";
 import { classroom } from "./classroom";
 import { desk } from "./console";
+import { exporting } from "./exporting";
 import { futures } from "./futures";
+import { gap } from "./gap";
 import { inside } from "./inside/words";
 import { lessonFiles } from "./lesson-files";
 import { keeping } from "./keeping";
 import { legend } from "./legend";
 import { lessons } from "./lessons";
+import { objects } from "./objects";
 import { phrases } from "./phrases";
+import { sequence } from "./sequence";
 import { simulated } from "./simulated";
 import { story } from "./story";
 import { text } from "./text";
@@ -31,6 +35,10 @@ export const german: Words = {
   lessonFiles,
   classroom,
   inside,
+  objects,
+  sequence,
+  gap,
+  exporting,
   desk,
   twin,
   browser,

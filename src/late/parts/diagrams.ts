@@ -1,0 +1,6 @@
+import { diagrams } from "../../scene/diagrams";
+import { gapOf } from "../../scene/gap/gap";
+import { objectsOf } from "../../scene/objects/objects";
+import { sequenceOf } from "../../scene/sequence/sequence";
+
+diagrams.provide({ gapOf, objectsOf, sequenceOf });

@@ -1,0 +1,12 @@
+import { Late } from "../shared/late";
+import type { gapOf } from "./gap/gap";
+import type { objectsOf } from "./objects/objects";
+import type { sequenceOf } from "./sequence/sequence";
+
+interface Diagrams {
+  readonly gapOf: typeof gapOf;
+  readonly objectsOf: typeof objectsOf;
+  readonly sequenceOf: typeof sequenceOf;
+}
+
+export const diagrams = new Late<Diagrams>("what makes the diagrams");

@@ -1,0 +1,7 @@
+export interface SequenceQuery {
+  readonly at?: number | undefined;
+}
+
+export interface SequenceView {
+  readonly time: number;
+}

@@ -1,0 +1,38 @@
+/** Objects or Sequence in the place of the machines, with the same sentence and the same actions. */
+import { lazy } from "react";
+import type { ReactNode } from "react";
+import { Part } from "../components/part";
+import { text } from "../i18n/text";
+import { entityHandlers } from "../stage/entity";
+import { usePointed } from "../stage/use-pointed";
+import { useUi } from "../store/ui-store";
+import { useViewState } from "../store/view";
+import { Caption } from "../story/caption";
+import { partMissing } from "./part-missing";
+import "./diagram.css";
+
+const Objects = lazy(() => import("../objects/objects").then((m) => ({ default: m.Objects })));
+const Sequence = lazy(() => import("../sequence/sequence").then((m) => ({ default: m.Sequence })));
+
+export function Diagram({ small }: { readonly small: boolean }): ReactNode {
+  usePointed();
+  const view = useViewState((state) => state.view);
+  const inspecting = useUi((state) => state.inspecting);
+  const captioned = useUi(({ present, dock }) => small || present || dock === null);
+  return (
+    <section
+      id="stage"
+      className="stage diagram"
+      aria-label={text.stage.label}
+      tabIndex={-1}
+      data-view={view}
+      data-inspecting={inspecting}
+      {...entityHandlers}
+    >
+      <div className="diagram-body">
+        <Part failed={partMissing}>{view === "objects" ? <Objects /> : <Sequence />}</Part>
+      </div>
+      {captioned && <Caption />}
+    </section>
+  );
+}

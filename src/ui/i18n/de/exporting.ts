@@ -1,0 +1,3 @@
+import type { ExportWords } from "../en/exporting";
+
+export const exporting: ExportWords = {};

@@ -1,0 +1,3 @@
+import type { GapWords } from "../en/gap";
+
+export const gap: GapWords = {};

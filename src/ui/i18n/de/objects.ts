@@ -1,0 +1,3 @@
+import type { ObjectsWords } from "../en/objects";
+
+export const objects: ObjectsWords = {};

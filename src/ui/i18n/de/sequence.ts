@@ -1,0 +1,3 @@
+import type { SequenceWords } from "../en/sequence";
+
+export const sequence: SequenceWords = {};

@@ -1,0 +1,3 @@
+export const exporting = {};
+
+export type ExportWords = typeof exporting;

@@ -1,0 +1,3 @@
+export const gap = {};
+
+export type GapWords = typeof gap;

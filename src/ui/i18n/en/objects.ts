@@ -1,0 +1,3 @@
+export const objects = {};
+
+export type ObjectsWords = typeof objects;

@@ -1,0 +1,3 @@
+export const sequence = {};
+
+export type SequenceWords = typeof sequence;
