@@ -1,6 +1,87 @@
+/** What followed from one action, or from one thing that time alone did, as the rows of a sequence diagram. */
+import type { Depth } from "../../shared/views";
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { SequenceQuery, SequenceView } from "./types";
+import { detailOf } from "./detail";
+import { lanesOf } from "./lanes";
+import { CAMPAIGN } from "./messages";
+import { Replay } from "./replay";
+import { rootsOf, type Action } from "./roots";
+import { rowOf } from "./rows";
+import { groupsAt, isWhole, MOST_ROWS, stretchAt } from "./stretch";
+import type { Root, SequenceQuery, SequenceView } from "./types";
 
-export function sequenceOf(cluster: Cluster, { at }: SequenceQuery): SequenceView | null {
-  return { time: at ?? cluster.kernel.now };
+/** Of actions, and as many of what time did. */
+const MOST_ROOTS = 8;
+
+const replays = new WeakMap<Cluster, Replay>();
+
+/** The last action. Among messages, the election that it has brought about: all others would bury it. */
+function defaultRoot(roots: readonly Root[], time: number, depth: Depth): Root | undefined {
+  const past = roots.filter(({ at }) => at <= time);
+  const action = past.findLast(({ deed }) => deed);
+  if (!action) return past.at(-1);
+  const next = roots
+    .slice(roots.indexOf(action) + 1)
+    .find(({ deed, label }) => deed ?? label.key === "leads");
+  return depth === "messages" && next && !next.deed && next.at - action.at < CAMPAIGN ? next : action;
+}
+
+/** A replay is kept until another root needs one. */
+function replayOf(cluster: Cluster, root: Root, isWanted: boolean): Replay | undefined {
+  if (replays.get(cluster)?.root.id !== root.id) replays.delete(cluster);
+  if (isWanted && !replays.has(cluster)) replays.set(cluster, new Replay(cluster, root));
+  const replay = replays.get(cluster);
+  replay?.work();
+  return replay;
+}
+
+/** @returns null if nothing has changed since the answer that the query knows */
+export function sequenceOf(
+  cluster: Cluster,
+  query: SequenceQuery,
+  actions: readonly Action[],
+): SequenceView | null {
+  const { at = Infinity, depth = "decisions", open = null } = query;
+  const all = rootsOf(cluster, cluster.kernel.trace.factsAfter(0), actions);
+  const root = all.find(({ id }) => id === query.root) ?? defaultRoot(all, at, depth);
+  let stretch = root && stretchAt(cluster, root, all);
+  const replay =
+    root && !isWhole(stretch, depth) ? replayOf(cluster, root, query.replay === true) : undefined;
+  if (root && replay?.cluster) stretch = stretchAt(replay.cluster, root, all);
+  const source = replay?.cluster ?? cluster;
+  const progress = replay?.cluster ? undefined : replay?.progress;
+  const isForgotten = root !== undefined && !replay?.cluster && !isWhole(stretch, depth);
+  const { facts = [], messages = [] } = stretch ?? {};
+  const stamp = [
+    depth,
+    root?.id,
+    all.at(-1)?.id,
+    facts.length,
+    messages.length,
+    open,
+    progress,
+    isForgotten,
+  ].join(" ");
+  if (stamp === query.known) return null;
+  const groups = progress === undefined ? groupsAt(source, stretch, depth) : [];
+  const shown = groups.slice(0, MOST_ROWS);
+  const opened = shown[open ?? -1]?.[0];
+  const newest = new Set([
+    root,
+    ...all.filter(({ deed }) => deed).slice(-MOST_ROOTS),
+    ...all.filter(({ deed }) => !deed).slice(-MOST_ROOTS),
+  ]);
+  return {
+    stamp,
+    depth,
+    root,
+    began: Math.min(stretch?.first.at ?? 0, shown[0]?.[0].at ?? Infinity),
+    roots: all.filter((one) => newest.has(one)),
+    lanes: lanesOf(shown.flat().flatMap(({ from, to }) => (from && to ? [from, to] : []))),
+    rows: shown.map(rowOf),
+    isCut: groups.length > MOST_ROWS || replay?.isCut === true,
+    isForgotten,
+    progress,
+    detail: opened && detailOf(source, opened, messages, open ?? 0),
+  };
 }

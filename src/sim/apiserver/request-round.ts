@@ -38,6 +38,7 @@ export const roundOfRefusal = (body: unknown): Round | undefined =>
 export class RequestRound extends Round {
   readonly info: RequestInfo;
   readonly client: Process;
+  readonly request: unknown;
   readonly steps: Step[] = [];
   /** Who has proved to be the sender, and by what. */
   sender: User | undefined;
@@ -57,12 +58,13 @@ export class RequestRound extends Round {
   readonly watchers = new Map<string, number>();
   answer: { readonly status: number; readonly message: string; readonly items: number } | undefined;
 
-  constructor(process: Process, { connection: { client }, call }: Exchange, info: RequestInfo) {
+  constructor(process: Process, { connection: { client }, call, request }: Exchange, info: RequestInfo) {
     // What the operator asks is never the system's own business, whatever its namespace.
     const namespace = client.host.kind === "workstation" ? "" : info.namespace;
     super(process, "", namespace === "" ? info.name : `${namespace}/${info.name}`, call?.round);
     this.info = info;
     this.client = client;
+    this.request = request;
   }
 
   enter(gate: Gate, plugin = "", verdict?: Status): void {

@@ -82,6 +82,7 @@ export class Kernel {
     this.#onFault = options.onFault;
     this.trace = new Trace({
       messages: options.traceMessages ?? 1024,
+      longer: options.rounds,
       facts: options.traceFacts ?? 8000,
       slim: options.slimFact,
     });

@@ -42,9 +42,14 @@ const SLACK = 1.25;
 /** Of quiet messages so many times fewer are kept: most are quiet, and the newest few will do. */
 const QUIET_SHARE = 4;
 
+/** Where sequences may be drawn, `loudSince` reaches so many times farther back. */
+const LONGER = 8;
+
 export interface TraceOptions {
   /** Messages that are kept, quiet ones not counted. */
   readonly messages: number;
+  /** See `LONGER`. */
+  readonly longer?: boolean | undefined;
   /** Facts that are kept at least. */
   readonly facts: number;
   /**
@@ -76,9 +81,17 @@ class Ring {
     this.#numbers[at] = number;
   }
 
+  /** When the oldest one was sent, if any before it is forgotten. */
+  get forgottenAt(): Micros {
+    return this.#messages[this.#added % this.#capacity]?.sent ?? -1;
+  }
+
   /** Those from number `cursor` on, the newest first. */
-  *since(cursor: number): Generator<{ message: Message; number: number }, void, undefined> {
-    const oldest = Math.max(0, this.#added - this.#capacity);
+  *since(
+    cursor: number,
+    most = this.#capacity,
+  ): Generator<{ message: Message; number: number }, void, undefined> {
+    const oldest = Math.max(0, this.#added - most);
     for (let i = this.#added - 1; i >= oldest; i--) {
       const at = i % this.#capacity;
       const number = this.#numbers[at] as number;
@@ -95,6 +108,7 @@ class Ring {
 export class Trace {
   readonly #loud: Ring;
   readonly #quiet: Ring;
+  readonly #recent: number;
   #messages = 0;
   readonly #factsKept: number;
   #facts: Fact[] = [];
@@ -103,7 +117,8 @@ export class Trace {
   readonly #fresh: number;
 
   constructor(options: TraceOptions) {
-    this.#loud = new Ring(options.messages);
+    this.#recent = options.messages;
+    this.#loud = new Ring(options.messages * (options.longer ? LONGER : 1));
     this.#quiet = new Ring(Math.ceil(options.messages / QUIET_SHARE));
     this.#factsKept = options.facts;
     this.#slim = options.slim;
@@ -127,8 +142,19 @@ export class Trace {
   /** The kept messages from number `cursor` (a former `messageCount`) on, oldest first. */
   messagesSince(cursor: number): Message[] {
     if (cursor >= this.#messages) return [];
-    const found = [...this.#loud.since(cursor), ...this.#quiet.since(cursor)];
+    const found = [...this.#loud.since(cursor, this.#recent), ...this.#quiet.since(cursor)];
     return found.sort((a, b) => a.number - b.number).map(({ message }) => message);
+  }
+
+  /** The messages from a time on that are not quiet, oldest first; undefined when some of them are forgotten. */
+  loudSince(time: Micros): Message[] | undefined {
+    if (this.#loud.forgottenAt >= time) return undefined;
+    const found: Message[] = [];
+    for (const { message } of this.#loud.since(0)) {
+      if (message.sent < time) break;
+      found.push(message);
+    }
+    return found.reverse();
   }
 
   addFact<K extends FactKind>(fact: Omit<FactOf<K>, "id">): Fact {

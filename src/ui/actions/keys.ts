@@ -5,12 +5,12 @@
 import { text } from "../i18n/text";
 import { keyText } from "../i18n/views";
 import { listsOf, useCluster } from "../store/cluster-store";
-import { useInside } from "../store/inside";
+import { hasSteps, useInside } from "../store/inside";
 import { select, useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
 import { performByKey } from "./ask-first";
 import { globalActions, terminalAction } from "./global-actions";
-import { insideKeyActions, presentActions } from "./present";
+import { insideKeyActions, presentActions, stepKeyActions } from "./present";
 import { scaleDownAction, scaleUpAction } from "./pod-actions";
 import { actionsFor, allActions, contextOf, isEnabled } from "./registry";
 import type { Action, ActionContext } from "./types";
@@ -73,8 +73,8 @@ export function meaningOf(press: KeyPress): Action | undefined {
   if (press.altKey || isOff(key)) return undefined;
   const first = press.shiftKey
     ? withKey(globalActions, `Shift+${key}`)
-    : ((useInside.getState().place && withKey(insideKeyActions, key)) ??
-      (useUi.getState().present && withKey(presentActions, key)));
+    : (hasSteps() && withKey(useInside.getState().place ? insideKeyActions : stepKeyActions, key)) ||
+      (useUi.getState().present && withKey(presentActions, key));
   return first || (withKey(anywhere, key) ?? withKey(actionsFor(contextOf()), key));
 }
 

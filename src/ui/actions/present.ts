@@ -31,16 +31,18 @@ const nextAction = presenting(
   },
 );
 
-/** The station before, or on the stage the sentence before. */
+/** The station or row before, or on the stage the sentence before. */
 export function stepBack(): void {
-  if (useInside.getState().place) stepInside(-1);
-  else previousBeat();
+  if (!stepInside(-1) && !useInside.getState().place) previousBeat();
 }
 
 const previousAction = presenting("previous-beat", ["←", "PageUp"], () => text.help.previousBeat, stepBack);
 
-/** Inside a component these go first, whether somebody presents or not. */
-export const insideKeyActions: readonly Action[] = [nextAction, previousAction, closeAction];
+/** In a view that has steps these go first, whether somebody presents or not. */
+export const stepKeyActions: readonly Action[] = [nextAction, previousAction];
+
+/** And these inside a component. */
+export const insideKeyActions: readonly Action[] = [...stepKeyActions, closeAction];
 
 /** They go before what the same keys mean elsewhere. */
 export const presentActions: readonly Action[] = [

@@ -1,5 +1,147 @@
+/** Who told whom, and in which order. */
+import { useCallback, useEffect, useState } from "react";
 import type { ReactNode } from "react";
+import type { Detail, SequenceView } from "../../scene/sequence/types";
+import { Button } from "../components/button";
+import { styleVars } from "../components/style-vars";
+import { sequenceWords } from "../i18n/sequence";
+import type { Spoken } from "../i18n/tell";
+import { recorded } from "../store/picture";
+import { lookAt } from "../store/time-travel";
+import { setView, useMermaid, useViewState } from "../store/view";
+import { Chart } from "./chart";
+import { toMermaid } from "./mermaid";
+import { Tools } from "./tools";
+import { useSequence } from "./use-sequence";
+import { stepRow, useWalk } from "./use-walk";
+import { sentenceOf } from "./wording";
+import "./sequence.css";
+
+/** In the place of the story's sentence. */
+function Sentence({
+  said: { sentence, subject, more },
+  rows,
+}: {
+  readonly said: Spoken;
+  readonly rows: number;
+}): ReactNode {
+  const words = sequenceWords();
+  const [before, ...after] = subject === "" ? [sentence] : sentence.split(subject);
+  return (
+    <div className="seq-sentence">
+      <div className="caption" data-sequence-caption aria-hidden>
+        <p className="said" style={styleVars({ "--letters": sentence.length })}>
+          {before}
+          {after.length > 0 && <em>{subject}</em>}
+          {after.join(subject)}
+        </p>
+        <p className="more" style={styleVars({ "--letters": more.length })}>
+          {more}
+        </p>
+      </div>
+      <Button icon label={words.previous} onClick={() => stepRow(-1, rows)}>
+        ‹
+      </Button>
+      <Button icon label={words.next} onClick={() => stepRow(1, rows)}>
+        ›
+      </Button>
+    </div>
+  );
+}
+
+function Exchange({ detail, onClose }: { readonly detail: Detail; readonly onClose: () => void }): ReactNode {
+  const words = sequenceWords();
+  return (
+    <div className="seq-exchange">
+      {(["request", "answer"] as const).map((side) => (
+        <section key={side} aria-label={words[side]} tabIndex={0}>
+          <b>{words[side]}</b>
+          <pre>{detail[side] || words.none}</pre>
+        </section>
+      ))}
+      <Button icon label={words.close} onClick={onClose}>
+        ×
+      </Button>
+    </div>
+  );
+}
+
+function Notice({ view, replay }: { readonly view: SequenceView; readonly replay: () => void }): ReactNode {
+  const words = sequenceWords();
+  if (view.progress !== undefined)
+    return (
+      <>
+        {words.replaying} <progress aria-label={words.replay} value={view.progress} />
+      </>
+    );
+  if (view.isForgotten)
+    return (
+      <>
+        {words.forgotten} <Button onClick={replay}>{words.replay}</Button>
+      </>
+    );
+  return view.isCut ? words.cut(view.rows.length) : !view.root && words.empty;
+}
+
+/** Escape does this before what it means elsewhere, except in a menu or a field. */
+function useEscape(leave: (() => void) | undefined): void {
+  useEffect(() => {
+    if (!leave) return;
+    const onKey = (event: KeyboardEvent): void => {
+      const isOurs = event.target instanceof Element && event.target.matches("body, main, #stage, #stage *");
+      if (event.key !== "Escape" || event.defaultPrevented || !isOurs) return;
+      event.preventDefault();
+      leave();
+    };
+    document.addEventListener("keydown", onKey);
+    return () => document.removeEventListener("keydown", onKey);
+  }, [leave]);
+}
 
 export function Sequence(): ReactNode {
-  return null;
+  const row = useViewState((state) => state.row);
+  const [isOpen, setOpen] = useState(false);
+  if (isOpen && row === null) setOpen(false);
+  const { view, replay } = useSequence(isOpen ? row : null);
+  const told = view?.rows[row ?? -1];
+  const said = view && told && sentenceOf(told, view);
+  useWalk(view);
+  useEscape(told && (() => (isOpen ? setOpen(false) : setView({ row: view?.rows.length ?? null }))));
+  useEffect(() => {
+    if (!view || view.rows.length === 0) return;
+    useMermaid.setState({ toMermaid: () => toMermaid(view) });
+    return () => useMermaid.setState({ toMermaid: null });
+  }, [view]);
+  const onOpen = useCallback(
+    (index: number): void => {
+      const { at = 0, from } = view?.rows[index] ?? {};
+      // At that instant another action may be the last.
+      setView({ root: view?.root?.id ?? null, row: index });
+      setOpen(from !== "");
+      const instant = recorded()?.after(at);
+      if (instant) lookAt(instant);
+    },
+    [view],
+  );
+  return (
+    <>
+      <Tools view={view} />
+      <p className="seq-notice" role="status">
+        {view && <Notice view={view} replay={replay} />}
+      </p>
+      {view?.root && (
+        <Chart
+          key={`${view.root.id} ${view.depth}`}
+          view={view}
+          current={told && (row ?? 0)}
+          onOpen={onOpen}
+        />
+      )}
+      {isOpen && view?.detail && <Exchange detail={view.detail} onClose={() => setOpen(false)} />}
+      <div className="sr-only" aria-live="polite" aria-atomic>
+        {said && `${said.sentence} ${said.more}`}
+      </div>
+      {said && <Sentence said={said} rows={view.rows.length} />}
+    </>
+  );
 }

@@ -41,7 +41,10 @@ export function takeSteps(taken: Stepper): () => void {
   return () => (stepper = undefined);
 }
 
-/** To the next station, or to the one before. @returns false where there is none: the key is then for others */
+/** Is a view open that the next key walks through? */
+export const hasSteps = (): boolean => stepper !== undefined || useInside.getState().place !== null;
+
+/** To the next station or row, or to the one before. @returns false where there is none: the key is then for others */
 export const stepInside: Stepper = (by) =>
   // A view that is still on its way lets no key pass.
   stepper?.(by) ?? useInside.getState().place !== null;

@@ -207,7 +207,7 @@ export class Session {
     unfinished: ({ line }) => this.#desk.unfinished(line),
     inspect: ({ target, at }) => inspector.get()(this.#need(), target, at),
     objects: ({ query }) => diagrams.get().objectsOf(this.#need(), query),
-    sequence: ({ query }) => diagrams.get().sequenceOf(this.#need(), query),
+    sequence: ({ query }) => diagrams.get().sequenceOf(this.#need(), query, this.#chronicle.marks),
     gap: ({ query }) => diagrams.get().gapOf(this.#need(), query),
     inside: ({ query }) => {
       const cluster = this.#need();

@@ -1,0 +1,33 @@
+/** The view Sequence, with the keyboard alone. */
+import { expect } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
+
+test("a scale is walked row by row, and an arrow shows its request", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("/?view=sequence&present=1");
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await page.keyboard.press("+");
+  const arrows = page.locator("[data-arrow]");
+  await expect(arrows.first()).toContainText("scale web to 4");
+  await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 8e6));
+  await expect(arrows).toHaveCount(10);
+  await expect(arrows.last()).toBeInViewport({ ratio: 0.9 });
+
+  for (let row = 0; row < 8; row++) await page.keyboard.press("PageDown");
+  await expect(page.locator("[data-sequence-caption]")).toContainText(
+    /The kubelet on worker-\d finds its pod/,
+  );
+  await arrows.nth(7).press("ArrowUp");
+  await expect(arrows.nth(6)).toBeFocused();
+  await expect(arrows.nth(6)).toHaveAccessibleName(/Scheduler .* to API server .* bind web-/);
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("region", { name: "Request" })).toContainText(/POST \S+\/binding/);
+  await expect(page.getByRole("region", { name: "Answer" })).toContainText("201");
+  expect(await faults(page, "#stage")).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("region", { name: "Answer" })).toBeHidden();
+
+  await page.locator("[data-lane^=kube-scheduler]").press("Enter");
+  await expect(page.locator("[data-component=kube-scheduler]")).toBeVisible();
+});

@@ -1,0 +1,80 @@
+/** The request and the answer behind an arrow, as text. */
+import { at, textIn } from "../../shared/record";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Message } from "../../sim/kernel/message";
+import { requestBehind } from "./lanes";
+import type { Step } from "./step";
+import type { Detail } from "./types";
+
+const MOST = { values: 400, items: 20, letters: 400 };
+/** Long, or the simulation's own bookkeeping. */
+const LEFT_OUT: ReadonlySet<string> = new Set(["managedFields", "write", "cause", "quiet"]);
+
+/** JSON of a bounded length. */
+function jsonOf(value: unknown): string {
+  let left = MOST.values;
+  const cut = (one: unknown): unknown => {
+    if (left-- <= 0 || ArrayBuffer.isView(one)) return "…";
+    if (typeof one === "bigint") return String(one);
+    if (typeof one === "string" && one.length > MOST.letters) return `${one.slice(0, MOST.letters)}…`;
+    if (typeof one !== "object" || one === null) return one;
+    if (Array.isArray(one))
+      return [...one.slice(0, MOST.items).map(cut), ...(one.length > MOST.items ? ["…"] : [])];
+    return Object.fromEntries(
+      Object.entries(one).flatMap(([key, part]) => (LEFT_OUT.has(key) ? [] : [[key, cut(part)]])),
+    );
+  };
+  return value === undefined ? "" : JSON.stringify(cut(value), undefined, 2);
+}
+
+/** What is HTTP has its first line, and then its body. */
+function textOf(payload: unknown): string {
+  const [path, status] = [textIn(payload, "path"), at(payload, "status")];
+  const query = Object.entries(at(payload, "query") ?? {})
+    .map((pair) => pair.join("="))
+    .join("&");
+  const head =
+    path === ""
+      ? typeof status === "number"
+        ? `HTTP ${status}`
+        : ""
+      : `${textIn(payload, "method")} ${path}${query && `?${query}`}`;
+  return head === "" ? jsonOf(payload) : `${head}\n${jsonOf(at(payload, "body"))}`.trim();
+}
+
+function payloadsOf(
+  cluster: Cluster,
+  { kind, fact, message }: Step,
+  messages: readonly Message[],
+): readonly unknown[] {
+  const answerTo = (request: unknown): unknown =>
+    messages.find(
+      (one) =>
+        one.kind === "response" &&
+        !one.dropped &&
+        (message ? one.exchange === message.exchange : one.exchange?.request === request),
+    )?.payload;
+  if (message?.exchange)
+    return [message.exchange.request, message.kind === "request" ? answerTo(undefined) : message.payload];
+  if (message) {
+    // Raft's messages belong to no exchange: the answer is the next one of its type that comes back.
+    const fits = (asked: Message, answer: Message): boolean =>
+      !asked.dropped &&
+      asked.to === answer.from &&
+      asked.from === answer.to &&
+      asked.received <= answer.sent &&
+      `${textIn(asked.payload, "type")}Resp` === textIn(answer.payload, "type");
+    return kind === "answer"
+      ? [messages.findLast((one) => fits(one, message))?.payload, message.payload]
+      : [message.payload, messages.find((one) => fits(message, one))?.payload];
+  }
+  if (fact?.kind !== "object") return [];
+  if (kind === "watch") return [undefined, fact.data.next ?? fact.data.prev];
+  const round = requestBehind(cluster, fact);
+  return round ? [round.request, answerTo(round.request) ?? round.answer] : [];
+}
+
+export function detailOf(cluster: Cluster, step: Step, messages: readonly Message[], row: number): Detail {
+  const [request, answer] = payloadsOf(cluster, step, messages);
+  return { row, request: textOf(request), answer: textOf(answer) };
+}

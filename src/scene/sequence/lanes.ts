@@ -1,0 +1,91 @@
+/** Who stands at the ends of arrows, and in which order from left to right. */
+import { isComponent } from "../../shared/components";
+import { afterFirst, baseName, firstPart } from "../../shared/path";
+import { at, textIn } from "../../shared/record";
+import { RequestRound } from "../../sim/apiserver/request-round";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Round } from "../../sim/kernel/round";
+import type { Fact } from "../../sim/kernel/trace";
+import { pathOf } from "../path";
+import { shortPodName } from "../pod-name";
+import type { Lane } from "./types";
+
+export const API_SERVER = "kube-apiserver";
+export const YOU = "you";
+
+/** One process, or one controller in it. Those with the same `lane` are drawn as one. */
+export interface Party {
+  readonly lane: string;
+  readonly id: string;
+  readonly host: string;
+  readonly process: string;
+  readonly loop: string;
+}
+
+/** From the id of a process. It shares the lane with its like on other machines. */
+export function partyOf(id: string, loop = ""): Party {
+  const [host, name] = [firstPart(id), afterFirst(id)];
+  if (host === "workstation") return { lane: YOU, id, host, process: "", loop: "" };
+  const process = isComponent(baseName(name)) ? baseName(name) : shortPodName(firstPart(name));
+  return { lane: `${process}/${loop}`, id, host, process, loop };
+}
+
+/** With a lane of its own. */
+export function processParty(id: string): Party {
+  const party = partyOf(id);
+  return party.lane === YOU ? party : { ...party, lane: id };
+}
+
+/** A controller says its name in its requests. */
+export function senderOf(id: string, request: unknown, caller: Round | undefined): Party {
+  if (!id.endsWith("controller-manager")) return partyOf(id);
+  const [, named = ""] = textIn(at(request, "headers"), "user-agent").split("/");
+  return partyOf(id, firstPart(caller?.loop ?? "") || (named.includes("controller") ? named : ""));
+}
+
+export function requestBehind({ kernel }: Cluster, { id }: Fact): RequestRound | undefined {
+  const round = kernel.rounds?.behind.get(id);
+  return round instanceof RequestRound ? round : undefined;
+}
+
+export function writerOf(cluster: Cluster, fact: Fact<"object">): Party {
+  const round = requestBehind(cluster, fact);
+  return round && round.user?.name === fact.data.user
+    ? senderOf(round.client.id, round.request, round.caller)
+    : partyOf(pathOf(cluster, fact)[0] ?? "");
+}
+
+const ORDER = [
+  "",
+  API_SERVER,
+  "etcd",
+  "kube-controller-manager",
+  "cloud-controller-manager",
+  "kube-scheduler",
+  "kubelet",
+  "containerd",
+];
+
+const rankOf = ({ process }: Lane): number =>
+  ORDER.includes(process) ? ORDER.indexOf(process) : ORDER.length;
+
+/** Controllers stand in the order in which they come up, the same processes in that of their machines. */
+export function lanesOf(parties: Iterable<Party>): Lane[] {
+  const found = new Map<string, { party: Party; hosts: Set<string> }>();
+  for (const party of parties)
+    found.set(party.lane, {
+      party,
+      hosts: (found.get(party.lane)?.hosts ?? new Set<string>()).add(party.host),
+    });
+  const lanes = [...found.values()].map(({ party: { lane, process, loop, host }, hosts }): Lane => ({
+    id: lane,
+    process,
+    loop,
+    hosts: [...hosts],
+    place: isComponent(process) ? { component: process, host, loop: loop || undefined } : null,
+  }));
+  const nameOf = ({ id, loop }: Lane): string => (loop === "" ? id : "~");
+  return lanes.sort(
+    (a, b) => rankOf(a) - rankOf(b) || Number(nameOf(a) > nameOf(b)) - Number(nameOf(a) < nameOf(b)),
+  );
+}

@@ -1,0 +1,78 @@
+/** The depth Every message, and an election of etcd. */
+import { at, listIn, textIn } from "../../shared/record";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Message } from "../../sim/kernel/message";
+import { SECOND } from "../../sim/kernel/time";
+import type { Fact } from "../../sim/kernel/trace";
+import { messageView } from "../message-view";
+import { shortPodName } from "../pod-name";
+import type { Consequences } from "./causes";
+import { processParty } from "./lanes";
+import { noteOf } from "./notes";
+import { inOrder, label, type Step } from "./step";
+import type { RaftKey } from "./types";
+
+function raftKeyOf({ kind, payload }: Message): RaftKey | undefined {
+  if (kind !== "datagram") return undefined;
+  const isNo = at(payload, "reject") === true;
+  switch (textIn(payload, "type")) {
+    case "MsgPreVote":
+      return "pre-vote";
+    case "MsgPreVoteResp":
+      return isNo ? "no-vote" : "would-vote";
+    case "MsgVote":
+      return "ask-vote";
+    case "MsgVoteResp":
+      return isNo ? "no-vote" : "vote";
+    case "MsgApp":
+      return listIn(at(payload, "entries")).length > 0 ? "append" : "commit";
+    case "MsgAppResp":
+      return isNo ? undefined : "ack";
+    default:
+      return undefined;
+  }
+}
+
+const termOf = ({ payload }: Message): number => Number(at(payload, "term"));
+
+function stepOf(message: Message): Step | [] {
+  const view = messageView(message);
+  if (!view) return [];
+  const raft = raftKeyOf(message);
+  const isAnswer = message.kind === "response" || message.kind === "end" || view.shape === "raft-reply";
+  const words = view.label.replace("/default", "").split(" ").map(shortPodName).join(" ");
+  return {
+    kind: isAnswer ? "answer" : view.shape === "watch" ? "watch" : "request",
+    at: message.sent,
+    from: processParty(view.from),
+    to: processParty(view.to),
+    label: raft ? label(raft, "", termOf(message)) : label("raw", words),
+    isLost: message.dropped || view.stopped !== undefined,
+    message,
+  };
+}
+
+export const messageSteps = ({ facts, messages = [] }: Consequences, most: number): Step[] =>
+  inOrder([...facts.flatMap((fact) => noteOf(fact) ?? []), ...messages.slice(0, most).flatMap(stepOf)]);
+
+/** Rounds of voting that are older belong to no election that is told. */
+export const CAMPAIGN = 10 * SECOND;
+
+/** The votes before a member leads, and its first entry to each of the others with their answers. */
+export function electionOf(
+  { kernel: { trace, now } }: Cluster,
+  won: Fact<"raft-leader">,
+  fault: Fact | undefined,
+): Consequences {
+  const before = trace.factsAfter(0).findLast(({ id, kind }) => kind === "raft-leader" && id < won.id);
+  const since = Math.max(fault?.at ?? won.at - CAMPAIGN, (before?.at ?? 0) + 1);
+  const ways = new Set<string>();
+  const messages = trace.loudSince(since)?.filter((message) => {
+    const key = message.received <= now && message.sent < won.at + SECOND ? raftKeyOf(message) : undefined;
+    if (key === undefined || termOf(message) > won.data.term) return false;
+    if (key.endsWith("vote")) return true;
+    const way = message.route.map(({ name }) => name).join(" ");
+    return termOf(message) === won.data.term && !ways.has(way) && Boolean(ways.add(way));
+  });
+  return { facts: fault ? [fault, won] : [won], messages };
+}

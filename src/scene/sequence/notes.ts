@@ -1,0 +1,28 @@
+/** Rows that are no arrows: the action, and what happens to machines and processes. */
+import type { Fact } from "../../sim/kernel/trace";
+import { captionOf } from "../captions";
+import type { Deed } from "../deeds";
+import { labelOf } from "./labels";
+import { YOU } from "./lanes";
+import { label, type Step } from "./step";
+
+export function noteOf(fact: Fact): Step | undefined {
+  const { kind, at } = fact;
+  if (kind === "object" || kind === "command" || kind === "backend") return undefined;
+  const told = captionOf(fact);
+  // The write of the lease has said so.
+  if (!told || told.key === "leases-taken") return undefined;
+  return { kind: "note", at, label: labelOf(fact), told, fact };
+}
+
+/** An action that is no request stands first, in the place of what it did at once. */
+export function withAction(steps: readonly Step[], fact: Fact, deed: Deed | undefined): readonly Step[] {
+  if (!deed || steps[0]?.from?.lane === YOU) return steps;
+  const isSame = (step: Step): boolean => step.kind === "note" && step.at === fact.at;
+  const same = steps.filter(isSame);
+  const told = same.length === 1 ? same[0]?.told : captionOf(fact);
+  return [
+    { kind: "note", at: fact.at, label: label("told"), deed, told, fact },
+    ...steps.filter((step) => !isSame(step)),
+  ];
+}

@@ -1,0 +1,64 @@
+/** Writes that an API server has refused. They leave no fact, so they are read off the messages. */
+import { baseName } from "../../shared/path";
+import { at, textIn } from "../../shared/record";
+import { parsePath } from "../../sim/api/requests/request-info";
+import type { Message } from "../../sim/kernel/message";
+import { apiCallOf } from "../message-view";
+import { shortPodName } from "../pod-name";
+import { API_SERVER, partyOf, senderOf } from "./lanes";
+import { label, type Step } from "./step";
+
+export interface Refusal {
+  readonly asked: Step;
+  readonly answered: Step;
+  readonly path: string;
+}
+
+export function refusalsAmong(messages: readonly Message[]): Refusal[] {
+  const requests = new Map<unknown, Message>();
+  return messages.flatMap((message): Refusal | [] => {
+    const { kind, exchange, from, received, dropped } = message;
+    if (kind === "request") requests.set(exchange, message);
+    const sent =
+      kind === "response" && !dropped && baseName(from.name) === API_SERVER && requests.get(exchange);
+    if (!sent) return [];
+    const {
+      request,
+      response: { status = 0, body },
+    } = apiCallOf(message);
+    if (status < 400 || request.method === "GET") return [];
+    const { resource, name, subresource, path } = parsePath(request.path);
+    const what =
+      `${textIn(request.body, "kind") || resource} ${shortPodName(name || textIn(at(request.body, "metadata"), "name"))}`.trim();
+    const verb = request.method === "POST" ? "create" : request.method === "DELETE" ? "delete" : "change";
+    const [client, server] = [senderOf(sent.from.id, request, exchange?.call?.round), partyOf(from.id)];
+    const wish = label(subresource === "status" ? "status" : verb, what);
+    const asked: Step = {
+      kind: "request",
+      at: sent.sent,
+      from: client,
+      to: server,
+      label: wish,
+      message: sent,
+    };
+    const reason = textIn(body, "reason");
+    const said = label(
+      reason === "Conflict" ? "conflict" : "refused",
+      `${status} ${reason}`,
+      textIn(body, "message"),
+    );
+    return {
+      asked,
+      path,
+      answered: {
+        kind: "answer",
+        at: received,
+        from: server,
+        to: client,
+        label: said,
+        message,
+        cause: asked,
+      },
+    };
+  });
+}

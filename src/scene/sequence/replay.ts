@@ -1,0 +1,41 @@
+/** Lives a stretch again in a second cluster, for what the trace has forgotten. The one on the stage is not touched. */
+import { Cluster } from "../../sim/cluster/cluster";
+import { AFTERMATH } from "./causes";
+import type { Root } from "./types";
+
+/** Events in one slice: some milliseconds of work. */
+const SLICE = 1500;
+/** It stops so many facts after the root, before its own trace begins to forget. */
+const MOST_FACTS = 2500;
+const OPTIONS = { rounds: true, traceMessages: 16_384, onFault: (): void => undefined };
+
+export class Replay {
+  readonly root: Root;
+  /** Once it is there. */
+  cluster: Cluster | undefined;
+  progress = 0;
+  isCut = false;
+  readonly #until: number;
+  readonly #life: Generator<Cluster, Cluster, undefined>;
+  #factsBefore = 0;
+  #executed = 0;
+
+  constructor({ history, kernel }: Cluster, root: Root) {
+    this.root = root;
+    this.#until = Math.min(kernel.now, root.at + AFTERMATH);
+    this.#life = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
+  }
+
+  work(): void {
+    const limit = this.#executed + SLICE;
+    while (!this.cluster && this.#executed < limit) {
+      const { done, value } = this.#life.next();
+      const { now, executed, trace } = value.kernel;
+      if (now <= this.root.at) this.#factsBefore = trace.lastFact;
+      this.#executed = executed;
+      this.progress = now / this.#until;
+      this.isCut = trace.lastFact - this.#factsBefore > MOST_FACTS;
+      if (done === true || this.isCut) this.cluster = value;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+/** What a sequence can begin with. Ids come from the history and the trace, so they are the same on every device. */
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SECOND } from "../../sim/kernel/time";
+import type { Fact } from "../../sim/kernel/trace";
+import { captionOf } from "../captions";
+import type { Deed } from "../deeds";
+import { isOfLoop } from "./causes";
+import { labelOf } from "./labels";
+import { label } from "./step";
+import type { Root } from "./types";
+import { isDecision } from "./writes";
+
+/** An action, and its place in the history. */
+export interface Action {
+  readonly at: number;
+  readonly deed: Deed;
+  readonly done: number;
+}
+
+/** What comes so long after its cause, time alone has done. */
+const ALONE = 10 * SECOND;
+
+/** Actions have the even ids. */
+const rootOfFact = (fact: Fact): Root => ({
+  id: 2 * fact.id + 1,
+  at: fact.at,
+  label: labelOf(fact),
+  told: captionOf(fact),
+});
+
+/** Oldest first. */
+export function rootsOf(
+  { kernel: { trace }, openedAt }: Cluster,
+  facts: readonly Fact[],
+  actions: readonly Action[],
+): Root[] {
+  const timed = facts.filter((fact) => {
+    if (
+      fact.at <= openedAt ||
+      (fact.kind !== "object" && fact.kind !== "raft-leader" && fact.kind !== "process-exit")
+    )
+      return false;
+    if (!isOfLoop(fact) && fact.at - (trace.fact(fact.cause)?.at ?? -Infinity) < ALONE) return false;
+    return fact.kind === "object" ? isDecision(fact) : captionOf(fact) !== undefined;
+  });
+  const done = actions.map(({ at, deed, done }): Root => ({ id: 2 * done, at, deed, label: label("told") }));
+  return [...done, ...timed.map(rootOfFact)].sort((a, b) => a.at - b.at);
+}
+
+/** undefined when it is forgotten. Each entry of the history has left one fact. */
+export function factOfRoot({ kernel: { trace }, history }: Cluster, id: number): Fact | undefined {
+  if (id % 2 === 1) return trace.fact((id - 1) / 2);
+  const commands = trace.factsAfter(0).filter(({ kind }) => kind === "command");
+  return commands[commands.length - history.entries.length + id / 2];
+}

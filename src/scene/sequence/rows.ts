@@ -1,0 +1,107 @@
+/** From steps to rows: pods alike are one arrow, and a long wait is one row. */
+import { at, textsIn } from "../../shared/record";
+import { MS, SECOND } from "../../sim/kernel/time";
+import type { Told } from "../tellings";
+import { label, type Step } from "./step";
+import type { Row, WaitKey } from "./types";
+
+/** A pause has a row from this length on, and from the shorter one if it is known what was waited for. */
+const LONG = 4.5 * SECOND;
+const SHORT = 500 * MS;
+
+/** The steps of one row. */
+export type Group = [Step, ...Step[]];
+
+function awaitedBy({ kind, label: { key }, from, fact }: Step): WaitKey | undefined {
+  if (key === "silent") return "heartbeat";
+  if (key === "lease") return "expiry";
+  if (key === "pre-vote") return "timeout";
+  if (kind === "write" && from?.loop.startsWith("taint-eviction")) return "toleration";
+  if (fact?.kind === "container-start" && fact.data.attempt > 1) return "back-off";
+  return undefined;
+}
+
+/** @param last when the newest step before it was */
+function waitBefore(step: Step, last: number, began: number, told: Set<string>): Step | undefined {
+  const key = awaitedBy(step);
+  // A timer runs on while other things happen.
+  const since = key === undefined || key === "timeout" ? last : (step.cause?.at ?? began);
+  const isKnown = key !== undefined && !told.has(`${key} ${since}`);
+  const span = step.at - (isKnown ? since : last);
+  if (step.at - last < SHORT || span < (key === "timeout" ? SHORT : LONG)) return undefined;
+  told.add(`${key} ${since}`);
+  return {
+    kind: "wait",
+    at: step.at - 1,
+    span,
+    label: label(isKnown ? key : step.label.key === "remove" ? "shutdown" : "time"),
+  };
+}
+
+/** The same for steps that can be one row; "" for one that stays alone. */
+function likenessOf({ kind, from, to, label: { key, name }, fact, told, isRetry }: Step): string {
+  if (!fact || isRetry) return "";
+  if (told?.key === "processes-run") return `${told.key} ${fact.host}`;
+  if (key !== "event" && !fact.subject.startsWith("pods/")) return "";
+  const family = key === "event" ? name : fact.subject.replace(/-[^-/]+$/, "");
+  return [kind, from?.lane, to?.lane, key, told?.key, family].join(" ");
+}
+
+export function groupsOf(steps: readonly Step[], began: number): Group[] {
+  const groups: Group[] = [];
+  const places = new Map<Step | undefined, number>();
+  const alike = new Map<string, number>();
+  const told = new Set<string>();
+  let last = steps[0]?.at ?? began;
+  for (const step of steps) {
+    const wait = waitBefore(step, last, began, told);
+    last = Math.max(last, step.at);
+    if (wait) {
+      groups.push([wait]);
+      alike.clear();
+    }
+    const likeness = likenessOf(step);
+    let place = alike.get(likeness) ?? -1;
+    const group = groups[place];
+    // Nothing moves above its cause, and two steps of one pod stay two.
+    const joins =
+      place >= (places.get(step.cause) ?? 0) &&
+      group?.every(({ fact }) => fact?.subject !== step.fact?.subject);
+    if (joins) group?.push(step);
+    else place = groups.push([step]) - 1;
+    places.set(step, place);
+    if (likeness !== "") alike.set(likeness, place);
+  }
+  return groups;
+}
+
+/** `web-a` and `web-b`: `web-…`. */
+function common(texts: readonly string[]): string {
+  let [start = ""] = texts;
+  if (texts.every((text) => text === start)) return start;
+  while (!texts.every((text) => text.startsWith(start))) start = start.replace(/[^-]*-?$/, "");
+  return `${start}…`;
+}
+
+/** The lists among its values are those of all. */
+function toldOfAll(told: Told, group: Group): Told {
+  const values = Object.entries(told.values).map(([name, value]): [string, unknown] => [
+    name,
+    Array.isArray(value)
+      ? [...new Set(group.flatMap((step) => textsIn(at(step.told?.values, name))))]
+      : value,
+  ]);
+  return Object.assign({}, told, { values: Object.fromEntries(values) });
+}
+
+export function rowOf(group: Group): Row {
+  const [{ from, to, fact: _fact, message: _message, cause: _cause, ...content }] = group;
+  const row = { from: from?.lane ?? "", to: to?.lane ?? "", count: group.length, ...content };
+  if (group.length === 1) return row;
+  const ofAll = (part: "name" | "value"): string => common(group.map((step) => step.label[part]));
+  return {
+    ...row,
+    label: label(row.label.key, ofAll("name"), ofAll("value")),
+    told: row.told && toldOfAll(row.told, group),
+  };
+}

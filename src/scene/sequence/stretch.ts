@@ -1,0 +1,104 @@
+/** The part of the trace that is told from a root on, and its steps. */
+import { baseName } from "../../shared/path";
+import type { Depth } from "../../shared/views";
+import { parsePath } from "../../sim/api/requests/request-info";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Message } from "../../sim/kernel/message";
+import type { Fact } from "../../sim/kernel/trace";
+import { consequencesOf, faultsAmong, type Consequences } from "./causes";
+import { YOU } from "./lanes";
+import { CAMPAIGN, electionOf, messageSteps } from "./messages";
+import { withAction } from "./notes";
+import { refusalsAmong } from "./refusals";
+import { factOfRoot } from "./roots";
+import { groupsOf, type Group } from "./rows";
+import type { Root } from "./types";
+import { writeSteps } from "./writes";
+
+export const MOST_ROWS = 2000;
+
+/** `first`: the action or the fact that it begins with. */
+interface Stretch extends Consequences {
+  readonly first: Root;
+}
+
+/** So many actions back a conflict is looked for: people edit files between their tries. */
+const TRIES = 8;
+
+/** A conflict of the user's is told with the write that came first and with the next try, though each is an action. */
+function withConflict(
+  cluster: Cluster,
+  stretchOf: (roots: readonly Root[]) => Stretch | undefined,
+  actions: readonly Root[],
+): Stretch | undefined {
+  const last = actions.slice(-TRIES);
+  const kept = last.reduce<readonly Message[] | undefined>(
+    (found, { at }) => found ?? cluster.kernel.trace.loudSince(at),
+    undefined,
+  );
+  const conflicts = refusalsAmong(kept ?? []).filter(
+    ({ asked, answered }) => asked.from?.lane === YOU && answered.label.key === "conflict",
+  );
+  if (conflicts.length === 0) return undefined;
+  // One letter for each action: its conflict, a write of that object, another deed, or none outside the workstation.
+  const letters = last.map((root) => {
+    const { facts = [], messages = [] } = stretchOf([root]) ?? {};
+    if (conflicts.some(({ asked }) => messages.some((message) => message === asked.message))) return "c";
+    const first = facts.find(({ host }) => host !== "" && host !== "workstation");
+    if (!first) return root.deed?.key === "typed" || root.deed?.key === "write-file" ? "-" : "o";
+    const paths = conflicts.map(({ path }) => parsePath(path));
+    return paths.some(
+      ({ resource, name }) => first.subject.startsWith(resource) && baseName(first.subject) === name,
+    )
+      ? "w"
+      : "o";
+  });
+  const story = /(?:w-*)?c[c-]*w?$/.exec(letters.join(""));
+  return story ? stretchOf(last.slice(story.index)) : undefined;
+}
+
+export function stretchAt(cluster: Cluster, root: Root, roots: readonly Root[]): Stretch | undefined {
+  const faults = faultsAmong(cluster, cluster.kernel.trace.factsAfter(0));
+  const actions = roots.slice(0, roots.indexOf(root) + 1).filter(({ deed }) => deed);
+  const fact = factOfRoot(cluster, root.id);
+  if (fact?.kind === "raft-leader") {
+    const action = actions.findLast(({ at }) => root.at - at < CAMPAIGN);
+    const done = action && factOfRoot(cluster, action.id);
+    const fault = faults.find((one) => one === done);
+    return { ...electionOf(cluster, fact, fault), first: (fault && action) ?? root };
+  }
+  const stretchOf = ([first, ...later]: readonly Root[]): Stretch | undefined => {
+    const begins = first && factOfRoot(cluster, first.id);
+    return (
+      first &&
+      begins && {
+        first,
+        ...consequencesOf(
+          cluster,
+          begins,
+          faults,
+          later.flatMap(({ id }) => factOfRoot(cluster, id) ?? []),
+        ),
+      }
+    );
+  };
+  return (root.deed && withConflict(cluster, stretchOf, actions)) ?? stretchOf([root]);
+}
+
+const isSlim = (fact: Fact): boolean => fact.kind === "object" && !fact.data.prev && !fact.data.next;
+
+export const isWhole = (stretch: Stretch | undefined, depth: Depth): boolean =>
+  stretch !== undefined &&
+  !stretch.facts.some(isSlim) &&
+  (depth === "decisions" || stretch.messages !== undefined);
+
+/** The steps of each row, with what the trace has of them. */
+export function groupsAt(cluster: Cluster, stretch: Stretch | undefined, depth: Depth): Group[] {
+  const fact = stretch?.facts[0];
+  if (!stretch || !fact) return [];
+  const steps =
+    depth === "messages"
+      ? messageSteps(stretch, MOST_ROWS + 1)
+      : writeSteps(cluster, stretch, depth === "writes");
+  return groupsOf(withAction(steps, fact, stretch.first.deed), fact.at);
+}

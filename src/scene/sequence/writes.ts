@@ -1,0 +1,182 @@
+/** The depths Decisions and All writes: each write, and the watch by which its writer heard of the reason. */
+import { baseName } from "../../shared/path";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Message } from "../../sim/kernel/message";
+import { SECOND } from "../../sim/kernel/time";
+import type { Fact } from "../../sim/kernel/trace";
+import { captionOf } from "../captions";
+import { shortPodName } from "../pod-name";
+import { isOfLoop, type Consequences } from "./causes";
+import { heardLabel, writeLabel } from "./labels";
+import { partyOf, requestBehind, writerOf, YOU, type Party } from "./lanes";
+import { noteOf } from "./notes";
+import { refusalsAmong, type Refusal } from "./refusals";
+import { label, type Step } from "./step";
+
+type Write = Fact<"object">;
+
+const BOOKKEEPING = /^(?:events|endpoints|endpointslices|controllerrevisions|leases|ipaddresses)\//;
+
+/** What the story tells, and the like of kinds that it has no words for. */
+export function isDecision(fact: Write): boolean {
+  const told = captionOf(fact);
+  if (told) return told.key === "pods-gone" || (told.weight > 0 && told.key !== "deployments-done");
+  const { prev, next } = fact.data;
+  if (BOOKKEEPING.test(fact.subject)) return isOfLoop(fact) && writeLabel(fact).key === "lease";
+  if (!prev || !next) return prev !== next;
+  return (
+    writeLabel(fact).key === "scale" ||
+    prev.metadata.ownerReferences?.length !== next.metadata.ownerReferences?.length
+  );
+}
+
+const isOfSystem = ({ subject }: Fact): boolean => /^(?!leases)[^/]+\/kube-system\//.test(subject);
+
+class Writes {
+  readonly #cluster: Cluster;
+  readonly #facts: ReadonlyMap<number, Fact>;
+  /** Watch events by the write and the receiver; answers by the time and the sender. */
+  readonly #messages: Map<string, Message> | undefined;
+  readonly #steps: Step[] = [];
+  /** By the id of a fact: its step, or the nearest among its causes. */
+  readonly #nearest = new Map<number, Step | undefined>();
+  readonly #heard = new Map<string, Step>();
+  readonly #conflicts = new Map<string, Step>();
+
+  constructor(cluster: Cluster, { facts, messages }: Consequences) {
+    this.#cluster = cluster;
+    this.#facts = new Map(facts.map((fact) => [fact.id, fact]));
+    this.#messages = messages && new Map();
+    for (const message of messages ?? []) {
+      const { kind, story, to, from, sent, dropped } = message;
+      const key =
+        kind === "stream" ? `${story} to ${to?.id}` : kind === "response" ? `${sent} from ${from.id}` : "";
+      if (key !== "" && !dropped && !this.#messages?.has(key)) this.#messages?.set(key, message);
+    }
+  }
+
+  /** The decisions, and the writes that were their reasons. */
+  decisions(): ReadonlySet<Fact> {
+    const facts = [...this.#facts.values()];
+    const hasPeoples = facts.some((fact) => fact.subject.startsWith("pods/") && !isOfSystem(fact));
+    const chosen = new Set<Fact>();
+    for (const fact of facts.reverse()) {
+      const actor = this.#actorOf(fact);
+      const matters = (fact.kind !== "object" || isDecision(fact)) && !(hasPeoples && isOfSystem(fact));
+      if (!matters && actor?.lane !== YOU && !chosen.has(fact)) continue;
+      chosen.add(fact);
+      const reason = actor && this.#reasonOf(fact, actor);
+      if (reason) chosen.add(reason);
+    }
+    return chosen;
+  }
+
+  /** @param chosen undefined: all */
+  steps(chosen: ReadonlySet<Fact> | undefined, refusals: Refusal[]): Step[] {
+    const refuseUntil = (time: number): void => {
+      const later = refusals.findIndex(({ answered }) => answered.at > time);
+      for (const { asked, answered, path } of refusals.splice(0, later < 0 ? Infinity : later)) {
+        this.#steps.push(asked, answered);
+        if (answered.label.key === "conflict")
+          this.#conflicts.set(`${asked.from?.lane} ${asked.from?.host} ${path}`, answered);
+      }
+    };
+    for (const fact of this.#facts.values()) {
+      refuseUntil(fact.at);
+      const cause = isOfLoop(fact) ? undefined : this.#nearest.get(fact.cause);
+      const step = chosen?.has(fact) === false ? undefined : this.#stepOf(fact, cause, chosen === undefined);
+      if (step) this.#steps.push(step);
+      this.#nearest.set(fact.id, step ?? cause);
+    }
+    refuseUntil(Infinity);
+    return this.#steps;
+  }
+
+  #stepOf(fact: Fact, before: Step | undefined, isAll: boolean): Step | undefined {
+    const { at, host, subject } = fact;
+    const from = this.#actorOf(fact);
+    const cause = (from && this.#hear(fact, from)) ?? before;
+    if (from && fact.kind === "container-start") {
+      const to = partyOf(`${host}/containerd`);
+      const message = this.#messages?.get(`${at} from ${to.id}`);
+      return {
+        kind: "request",
+        at,
+        from,
+        to,
+        label: label("start", shortPodName(baseName(subject))),
+        fact,
+        message,
+        cause,
+      };
+    }
+    if (!from || fact.kind !== "object") {
+      const note = noteOf(fact);
+      const isDrawn = note?.told?.key === "refused" && this.#steps.at(-1)?.kind === "answer";
+      return note && !isDrawn ? { ...note, cause } : undefined;
+    }
+    const told = captionOf(fact);
+    // The watch says it better than the status that the kubelet writes.
+    if (told?.key === "pods-found" && !isAll) return undefined;
+    const to = partyOf(`${host}/${fact.process}`);
+    const tried = `${from.lane} ${from.host} ${requestBehind(this.#cluster, fact)?.info.path}`;
+    const conflict = this.#conflicts.get(tried);
+    this.#conflicts.delete(tried);
+    const isRetry = conflict !== undefined && !isOfLoop(fact);
+    return { kind: "write", at, from, to, label: writeLabel(fact, told), told, fact, cause, isRetry };
+  }
+
+  #actorOf(fact: Fact): Party | undefined {
+    if (fact.kind === "object") return writerOf(this.#cluster, fact);
+    if (fact.kind === "schedule-decision") return partyOf(`${fact.host}/${fact.process}`);
+    return fact.kind === "container-start" ? partyOf(`${fact.host}/kubelet`) : undefined;
+  }
+
+  /** The write of somebody else that an actor had heard of when it did this. */
+  #reasonOf(fact: Fact, actor: Party): Write | undefined {
+    if (actor.lane === YOU || isOfLoop(fact) || fact.subject.startsWith("events/")) return undefined;
+    for (
+      let cause = this.#facts.get(fact.cause);
+      cause && !isOfLoop(cause);
+      cause = this.#facts.get(cause.cause)
+    ) {
+      if (cause.kind !== "object" || writerOf(this.#cluster, cause).lane === actor.lane) continue;
+      return this.#messages?.has(`${cause.id} to ${actor.id}`) === false ? undefined : cause;
+    }
+    return undefined;
+  }
+
+  /** Draws the watch, once for all that followed from it. */
+  #hear(fact: Fact, to: Party): Step | undefined {
+    const reason = this.#reasonOf(fact, to);
+    if (!reason) return undefined;
+    const from = partyOf(`${reason.host}/${reason.process}`);
+    const key = `${reason.id} ${to.lane} ${to.id}`;
+    if (from.lane === to.lane) return undefined;
+    if (this.#heard.has(key)) return fact.cause === reason.id ? this.#heard.get(key) : undefined;
+    const message = this.#messages?.get(`${reason.id} to ${to.id}`);
+    const at = message?.received ?? reason.at;
+    const step: Step = {
+      kind: "watch",
+      at,
+      from,
+      to,
+      label: heardLabel(reason, to.process),
+      fact: reason,
+      message,
+      cause: this.#nearest.get(reason.id),
+    };
+    // It stands right above what it led to, unless that took its time.
+    this.#steps.splice(this.#steps.findLastIndex((one) => one.at < at + SECOND) + 1, 0, step);
+    this.#heard.set(key, step);
+    return step;
+  }
+}
+
+export function writeSteps(cluster: Cluster, consequences: Consequences, isAll: boolean): Step[] {
+  const writes = new Writes(cluster, consequences);
+  const refusals = refusalsAmong(consequences.messages ?? []).filter(
+    ({ asked }) => isAll || asked.from?.lane === YOU,
+  );
+  return writes.steps(isAll ? undefined : writes.decisions(), refusals);
+}

@@ -1,0 +1,162 @@
+/** Lanes and rows. Only what is in sight is in the document. */
+import { useLayoutEffect, useMemo, useRef } from "react";
+import type { KeyboardEvent, ReactNode, RefObject } from "react";
+import type { SequenceView } from "../../scene/sequence/types";
+import { styleVars } from "../components/style-vars";
+import { sequenceWords } from "../i18n/sequence";
+import { useCluster } from "../store/cluster-store";
+import { setView } from "../store/view";
+import { Heads } from "./heads";
+import { HEAD, layoutOf, topOfRow, type Layout, type Section } from "./layout";
+import { Legend } from "./legend";
+import { SequenceRow } from "./row";
+import { useViewport, type Viewport } from "./use-viewport";
+import { timeText } from "./wording";
+
+/** So much more than is seen is drawn above and below, in em. */
+const OVERSCAN = 12;
+const MOVES: Readonly<Partial<Record<string, number>>> = {
+  ArrowDown: 1,
+  ArrowUp: -1,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+/** Brings a row into sight, with the next two, whenever it is another one. */
+function useInSight(
+  ref: RefObject<HTMLElement | null>,
+  layout: Layout,
+  { em, height }: Viewport,
+  row: number | undefined,
+): void {
+  const top = row === undefined ? undefined : topOfRow(layout, row);
+  const { rowHeight } = layout;
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element || top === undefined) return;
+    const least = (top + 3 * rowHeight - height) * em;
+    element.scrollTop = Math.min(Math.max(element.scrollTop, least), (top - HEAD - rowHeight) * em);
+  }, [ref, top, rowHeight, em, height]);
+}
+
+/** Scrolls to new rows, if that was wanted before they came. */
+function useFollow(ref: RefObject<HTMLElement | null>, rows: number, isWanted: boolean): void {
+  const wasWanted = useRef(false);
+  useLayoutEffect(() => {
+    if (ref.current && wasWanted.current) ref.current.scrollTop = ref.current.scrollHeight;
+  }, [ref, rows]);
+  useLayoutEffect(() => void (wasWanted.current = isWanted));
+}
+
+function move(event: KeyboardEvent, current: number | undefined, rows: number): void {
+  const by = MOVES[event.key];
+  if (by === undefined) return;
+  event.preventDefault();
+  event.stopPropagation();
+  setView({ row: Math.max(0, Math.min(rows - 1, (current ?? -1) + by)) });
+}
+
+/** Those that are in sight, and the current one: it may have the focus. */
+function rowsOf(
+  { start, end, top }: Section,
+  { rowHeight }: Layout,
+  seen: readonly [number, number],
+  current = -1,
+): number[] {
+  const rowAt = (y: number): number => start + Math.floor((y - top - HEAD) / rowHeight);
+  const [first, last] = [rowAt(seen[0] - OVERSCAN), rowAt(seen[1] + OVERSCAN)];
+  const all = Array.from({ length: end - start }, (_, at) => start + at);
+  return all.filter((at) => at === current || (at >= first && at <= last));
+}
+
+/** A time stands at the first row that has it. */
+function timeAt({ rows, began, depth }: SequenceView, index: number): string {
+  const [before, own = ""] = [rows[index - 1], rows[index]].map((row) =>
+    !row || row.kind === "wait" || (row.kind === "watch" && depth !== "messages")
+      ? ""
+      : timeText(row.at - began),
+  );
+  return own === before ? "" : own;
+}
+
+interface ChartProps {
+  readonly view: SequenceView;
+  /** The row that is told. */
+  readonly current: number | undefined;
+  readonly onOpen: (row: number) => void;
+}
+
+export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
+  const { rows, lanes } = view;
+  const ref = useRef<HTMLDivElement>(null);
+  const viewport = useViewport(ref);
+  const { width, height, top, em } = viewport;
+  const layout = useMemo(() => layoutOf(lanes, rows, { width, height }), [lanes, rows, width, height]);
+  const reached = useCluster(({ looking }) =>
+    looking ? rows.findLastIndex(({ at }) => at <= looking.time) : undefined,
+  );
+  const plays = useCluster(({ clock }) => clock.playing);
+  const seesEnd = top + height > layout.height - 1;
+  useInSight(ref, layout, viewport, current ?? reached);
+  useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
+  const keepsFocus = ref.current?.querySelector("[data-row]:focus") instanceof Element;
+  useLayoutEffect(() => {
+    if (keepsFocus)
+      ref.current?.querySelector<HTMLElement>(`[data-row="${current}"]`)?.focus({ preventScroll: true });
+  }, [current, keepsFocus]);
+
+  const drawn =
+    em === 0
+      ? []
+      : layout.sections
+          .map((section) => ({ section, shown: rowsOf(section, layout, [top, top + height], current) }))
+          .filter(({ shown }) => shown.length > 0);
+  const told = rows[current ?? -1];
+  const sizes = {
+    "--height": layout.height,
+    "--row": layout.rowHeight,
+    "--head": HEAD,
+    "--times": layout.times,
+  };
+  return (
+    <div
+      ref={ref}
+      className="seq-chart"
+      role="presentation"
+      onKeyDown={(event) => move(event, current, rows.length)}
+    >
+      <div style={styleVars(sizes)} data-roomy={layout.rowHeight > 2.4 && layout.times > 0}>
+        {drawn.map(({ section, shown }) => (
+          <div
+            key={section.start}
+            className="seq-section"
+            style={styleVars({ "--top": section.top, "--height": section.height })}
+          >
+            <Heads section={section} lit={told?.kind === "watch" ? told.to : told?.from} />
+            <ol aria-label={sequenceWords().title}>
+              {shown.map(
+                (at) =>
+                  rows[at] && (
+                    <SequenceRow
+                      key={at}
+                      row={rows[at]}
+                      index={at}
+                      count={rows.length}
+                      section={section}
+                      time={timeAt(view, at)}
+                      state={
+                        at === current ? "current" : at > (current ?? reached ?? Infinity) ? "ahead" : "past"
+                      }
+                      isTabStop={at === (current ?? drawn[0]?.shown[0])}
+                      onOpen={onOpen}
+                    />
+                  ),
+              )}
+            </ol>
+          </div>
+        ))}
+        {em > 0 && <Legend rows={rows} layout={layout} />}
+      </div>
+    </div>
+  );
+}

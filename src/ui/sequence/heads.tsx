@@ -1,0 +1,40 @@
+/** The heads of a section's lanes, and their lifelines. */
+import type { ReactNode } from "react";
+import { openInside } from "../actions/inside-actions";
+import { styleVars } from "../components/style-vars";
+import { sequenceWords } from "../i18n/sequence";
+import type { Section } from "./layout";
+import { fullName, isHub, nameOf } from "./wording";
+
+interface HeadsProps {
+  readonly section: Section;
+  /** The lane that is told of. */
+  readonly lit: string | undefined;
+}
+
+export function Heads({ section, lit }: HeadsProps): ReactNode {
+  const columns = [...section.columns.values()];
+  return (
+    <>
+      <div className="seq-heads">
+        {columns.map(({ lane, x, width }) => (
+          <button
+            key={lane.id}
+            type="button"
+            data-lane={lane.id}
+            data-told={lane.id === lit}
+            disabled={!lane.place}
+            title={lane.place ? sequenceWords().lookInside(fullName(lane)) : fullName(lane)}
+            style={styleVars({ "--x": x, "--width": width })}
+            onClick={() => lane.place && openInside(lane.place)}
+          >
+            <b>{nameOf(lane).title}</b> <span>{nameOf(lane).below}</span>
+          </button>
+        ))}
+      </div>
+      {columns.map(({ lane, x }) => (
+        <i key={lane.id} className="seq-lifeline" data-hub={isHub(lane)} style={styleVars({ "--x": x })} />
+      ))}
+    </>
+  );
+}

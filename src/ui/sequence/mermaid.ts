@@ -1,0 +1,33 @@
+/** A sequence as the text of a Mermaid diagram. */
+import type { Row, RowKind, SequenceView } from "../../scene/sequence/types";
+import { mermaidText } from "../../shared/mermaid";
+import { sequenceWords } from "../i18n/sequence";
+import { fullName, rowText } from "./wording";
+
+const ARROWS: Readonly<Partial<Record<RowKind, string>>> = {
+  write: "->>",
+  request: "->>",
+  answer: "-->>",
+  watch: "--)",
+};
+
+export function toMermaid({ lanes, rows, isCut }: Pick<SequenceView, "lanes" | "rows" | "isCut">): string {
+  const words = sequenceWords();
+  const ids = new Map(lanes.map(({ id }, at) => [id, `p${at}`]));
+  // A note needs somebody to stand over.
+  const names = lanes.length > 0 ? lanes.map(fullName) : [words.you];
+  const note = (text: string): string =>
+    `Note over p0${names.length > 1 ? `,p${names.length - 1}` : ""}: ${mermaidText(text)}`;
+  const lineOf = (row: Row): string => {
+    const arrow = row.isLost ? "-x" : ARROWS[row.kind];
+    return arrow
+      ? `${ids.get(row.from)}${arrow}${ids.get(row.to)}: ${mermaidText(rowText(row))}`
+      : note(rowText(row));
+  };
+  const lines = [
+    ...names.map((name, at) => `participant p${at} as ${mermaidText(name)}`),
+    ...rows.map(lineOf),
+    ...(isCut ? [note(words.cut(rows.length))] : []),
+  ];
+  return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;
+}

@@ -1,0 +1,51 @@
+/** The first line: what the sequence begins with, and how much it shows. */
+import type { ReactNode } from "react";
+import type { SequenceView } from "../../scene/sequence/types";
+import { DEPTHS } from "../../shared/views";
+import { Button } from "../components/button";
+import { Choice, Drop } from "../components/menu";
+import { sequenceWords } from "../i18n/sequence";
+import { setView, useViewState } from "../store/view";
+import { rootText } from "./wording";
+
+export function Tools({ view }: { readonly view: SequenceView | undefined }): ReactNode {
+  const { depth, root } = useViewState();
+  const words = sequenceWords();
+  const options = (view?.roots ?? []).map((one) => ({
+    value: String(one.id),
+    label: one.deed ? words.youDid(rootText(one)) : rootText(one),
+  }));
+  return (
+    <div className="view-tools seq-tools">
+      <div role="group" aria-label={words.depth}>
+        {DEPTHS.map((one) => (
+          <Button
+            key={one}
+            data-depth={one}
+            aria-pressed={one === depth}
+            title={one === "messages" ? words.quiet : undefined}
+            onClick={() => setView({ depth: one, row: null })}
+          >
+            {words.depths[one]}
+          </Button>
+        ))}
+      </div>
+      {view?.root && (
+        <Drop
+          trigger={
+            <Button tone="plain" className="seq-root">
+              <span>{words.since(rootText(view.root))}</span>
+              <span aria-hidden>▾</span>
+            </Button>
+          }
+        >
+          <Choice
+            value={String(root ?? "last")}
+            options={[{ value: "last", label: words.lastAction }, ...options.reverse()]}
+            onChoose={(id) => setView({ root: id === "last" ? null : Number(id), row: null })}
+          />
+        </Drop>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,97 @@
+/** The words for lanes and rows. */
+import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
+import { controllerName } from "../i18n/controllers";
+import { sequenceWords } from "../i18n/sequence";
+import { withShortNames } from "../i18n/short-names";
+import { span } from "../i18n/span";
+import { tell, type Spoken } from "../i18n/tell";
+import { deedText } from "../i18n/views";
+import { useCluster } from "../store/cluster-store";
+
+export interface LaneName {
+  readonly title: string;
+  readonly below: string;
+  /** Within a sentence. */
+  readonly spoken: string;
+}
+
+const short = (words: string): string => withShortNames(useCluster.getState().config)(words);
+const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+
+const TITLES: ReadonlyMap<string, string> = new Map([
+  ["kube-scheduler", "Scheduler"],
+  ["kube-controller-manager", "Controllers"],
+  ["cloud-controller-manager", "Cloud"],
+  ["endpointslice-controller", "EndpointSlice"],
+  ["cronjob-controller", "CronJob"],
+  ["horizontal-pod-autoscaler-controller", "Autoscaler"],
+]);
+
+/** All API servers in one. */
+export const isHub = ({ id }: Lane): boolean => id === "kube-apiserver/";
+
+export function nameOf(lane: Lane): LaneName {
+  const { process, loop, hosts } = lane;
+  const words = sequenceWords();
+  if (process === "") return { title: words.you, below: "kubectl", spoken: "kubectl" };
+  if (isHub(lane))
+    return { title: words.apiServer, below: words.withEtcd, spoken: words.the(words.apiServer) };
+  if (loop !== "") {
+    const title = TITLES.get(loop) ?? capital(controllerName(loop));
+    return { title, below: words.controller, spoken: words.theController(title) };
+  }
+  const title = process === "kube-apiserver" ? words.apiServer : (TITLES.get(process) ?? process);
+  const name =
+    title === process && process !== "kubelet"
+      ? title
+      : words.the(process.endsWith("manager") ? process : title);
+  if (hosts.length > 1) return { title, below: words.machines(hosts.length), spoken: name };
+  const below = short(hosts[0] ?? "");
+  return { title, below, spoken: words.on(name, below) };
+}
+
+export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(lane).below}`;
+
+/** 12 ms, 1.26 s, 346 s. */
+export const timeText = (us: number): string =>
+  us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : span(us);
+
+export function rootText({ label: { key, name, value }, told, deed }: Omit<Root, "id">): string {
+  if (deed) return short(deedText(deed));
+  if (key === "told") return told ? short(tell(told).sentence) : "";
+  return short(key === "raw" ? name : sequenceWords().labels[key](name, value));
+}
+
+export function rowText(row: Row): string {
+  const { youDid, again } = sequenceWords();
+  const what = rootText(row);
+  if (row.span !== undefined) return `${timeText(row.span)}: ${what}`;
+  if (row.kind === "note") return row.deed ? youDid(what) : what;
+  return `${row.isRetry ? again(what) : what}${row.count > 1 ? ` ×${row.count}` : ""}`;
+}
+
+/** That of the story, where it has one. */
+export function sentenceOf(row: Row, { lanes }: SequenceView): Spoken {
+  const words = sequenceWords();
+  const [from, to] = [row.from, row.to].map((id) => lanes.filter((lane) => lane.id === id).map(nameOf)[0]);
+  const aside = row.isLost ? words.isLost(to?.spoken ?? "") : row.isRetry ? words.retried : undefined;
+  if (row.told) {
+    const { subject, sentence, more } = tell(row.told);
+    return { subject: short(subject), sentence: short(sentence), more: aside ?? short(more) };
+  }
+  const [sentence, more] = (words.byLabel[row.label.key] ?? words.byKind[row.kind])({
+    from: from?.spoken ?? "",
+    to: to?.spoken ?? "",
+    what: rootText(row),
+    name: short(row.label.name),
+    value: row.span === undefined ? row.label.value : timeText(row.span),
+  });
+  const actor = row.kind === "watch" ? to : from;
+  // The names of programs keep their small letter.
+  const isName = lanes.some(({ process }) => sentence.startsWith(`${process || "kubectl"} `));
+  return {
+    subject: actor?.title ?? "",
+    sentence: isName ? sentence : capital(sentence),
+    more: aside ?? more,
+  };
+}
