@@ -8,6 +8,7 @@ import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
 import { cost, heapMb, type Measurement } from "./measure";
 import { crowdCase, insideCase, pageCase, timeCase } from "./page";
+import { sequenceCase } from "./sequence";
 
 /** One measurement (or some that belong together), run in a process of its own. */
 export interface Case {
@@ -133,6 +134,7 @@ export const CASES: readonly Case[] = [
   { name: "page", run: pageCase },
   { name: "crowd", run: crowdCase },
   { name: "inside", run: insideCase },
+  { name: "sequence", run: sequenceCase },
   { name: "time", run: timeCase },
   { name: "http.creates", run: createsCase },
   { name: "http.table", run: tableCase },

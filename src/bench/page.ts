@@ -22,7 +22,7 @@ const TIMES = 5;
 const LOOKS = 200;
 
 /** What the cases use of the page's handle. */
-interface Handle {
+export interface Handle {
   readonly ready: Promise<void>;
   scene(): { readonly time: number; readonly openedAt: number };
   run(command: Command): Promise<unknown>;
@@ -37,7 +37,7 @@ interface Handle {
 declare const kubarium: Handle;
 
 /** Builds the page, serves it and opens a browser; `work` gets an empty tab and the address. */
-async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>): Promise<T> {
+export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>): Promise<T> {
   await build({ logLevel: "error" });
   const server: PreviewServer = await preview({
     logLevel: "error",
@@ -152,7 +152,7 @@ interface TraceEvent {
 const CATEGORIES = ["toplevel", "disabled-by-default-devtools.timeline", "__metadata"];
 
 /** The longest task of the page's own thread, by processor time: how long `work` ever keeps a user waiting. */
-async function longestTaskMs(page: Page, work: () => Promise<unknown>): Promise<number> {
+export async function longestTaskMs(page: Page, work: () => Promise<unknown>): Promise<number> {
   const browser = page.context().browser() as Browser;
   await browser.startTracing(page, { categories: CATEGORIES });
   await work();

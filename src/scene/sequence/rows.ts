@@ -1,6 +1,7 @@
 /** From steps to rows: pods alike are one arrow, and a long wait is one row. */
 import { at, textsIn } from "../../shared/record";
 import { MS, SECOND } from "../../sim/kernel/time";
+import { captionOf } from "../captions";
 import type { Told } from "../tellings";
 import { label, type Step } from "./step";
 import type { Row, WaitKey } from "./types";
@@ -21,6 +22,11 @@ function awaitedBy({ kind, label: { key }, from, fact }: Step): WaitKey | undefi
   return undefined;
 }
 
+function pauseBefore({ told }: Step): WaitKey {
+  if (told?.key === "pods-ready") return "readiness";
+  return told?.key === "pods-gone" ? "shutdown" : "time";
+}
+
 /** @param last when the newest step before it was */
 function waitBefore(step: Step, last: number, began: number, told: Set<string>): Step | undefined {
   const key = awaitedBy(step);
@@ -34,7 +40,7 @@ function waitBefore(step: Step, last: number, began: number, told: Set<string>):
     kind: "wait",
     at: step.at - 1,
     span,
-    label: label(isKnown ? key : step.label.key === "remove" ? "shutdown" : "time"),
+    label: label(isKnown ? key : pauseBefore(step)),
   };
 }
 
@@ -56,10 +62,6 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
   for (const step of steps) {
     const wait = waitBefore(step, last, began, told);
     last = Math.max(last, step.at);
-    if (wait) {
-      groups.push([wait]);
-      alike.clear();
-    }
     const likeness = likenessOf(step);
     let place = alike.get(likeness) ?? -1;
     const group = groups[place];
@@ -67,7 +69,11 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
     const joins =
       place >= (places.get(step.cause) ?? 0) &&
       group?.every(({ fact }) => fact?.subject !== step.fact?.subject);
-    if (joins) group?.push(step);
+    // A pod that is only slower than the others opens no wait.
+    if (wait && (!joins || awaitedBy(step))) {
+      place = groups.push([wait], [step]) - 1;
+      alike.clear();
+    } else if (joins) group?.push(step);
     else place = groups.push([step]) - 1;
     places.set(step, place);
     if (likeness !== "") alike.set(likeness, place);
@@ -96,7 +102,16 @@ function toldOfAll(told: Told, group: Group): Told {
 
 export function rowOf(group: Group): Row {
   const [{ from, to, fact: _fact, message: _message, cause: _cause, ...content }] = group;
-  const row = { from: from?.lane ?? "", to: to?.lane ?? "", count: group.length, ...content };
+  const sentences = group.flatMap(({ fact, told }) => (fact && told ? fact.id : []));
+  const about = group.flatMap(({ fact }) => (fact && captionOf(fact)?.about.filter(Boolean)) ?? []);
+  const row = {
+    sentences,
+    about,
+    from: from?.lane ?? "",
+    to: to?.lane ?? "",
+    count: group.length,
+    ...content,
+  };
   if (group.length === 1) return row;
   const ofAll = (part: "name" | "value"): string => common(group.map((step) => step.label[part]));
   return {

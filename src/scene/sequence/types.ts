@@ -43,7 +43,15 @@ export type RaftKey =
   | "append"
   | "commit"
   | "ack";
-export type WaitKey = "heartbeat" | "toleration" | "expiry" | "timeout" | "back-off" | "shutdown" | "time";
+export type WaitKey =
+  | "heartbeat"
+  | "toleration"
+  | "expiry"
+  | "timeout"
+  | "back-off"
+  | "readiness"
+  | "shutdown"
+  | "time";
 export type HeardKey = "added" | "changed" | "deleted" | "tainted" | "unbound" | "bound";
 /** `raw`: the words of a protocol, in `name`. `told`: the sentence of the story. */
 export type LabelKey =
@@ -98,6 +106,9 @@ export interface Row extends RowContent {
   readonly to: string;
   /** How many alike it stands for. */
   readonly count: number;
+  /** Ids of the story's sentences that tell it, and of what can be selected on the stage. */
+  readonly sentences: readonly number[];
+  readonly about: readonly string[];
 }
 
 /** What a sequence can begin with: an action, or what time alone did. */

@@ -4,12 +4,13 @@ import type { KeyboardEvent, ReactNode, RefObject } from "react";
 import type { SequenceView } from "../../scene/sequence/types";
 import { styleVars } from "../components/style-vars";
 import { sequenceWords } from "../i18n/sequence";
-import { useCluster } from "../store/cluster-store";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
 import { setView } from "../store/view";
 import { Heads } from "./heads";
 import { HEAD, layoutOf, topOfRow, type Layout, type Section } from "./layout";
 import { Legend } from "./legend";
-import { SequenceRow } from "./row";
+import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
 import { timeText } from "./wording";
 
@@ -43,9 +44,17 @@ function useInSight(
 function useFollow(ref: RefObject<HTMLElement | null>, rows: number, isWanted: boolean): void {
   const wasWanted = useRef(false);
   useLayoutEffect(() => {
-    if (ref.current && wasWanted.current) ref.current.scrollTop = ref.current.scrollHeight;
+    if (ref.current && wasWanted.current && rows > 0) ref.current.scrollTop = ref.current.scrollHeight;
   }, [ref, rows]);
   useLayoutEffect(() => void (wasWanted.current = isWanted));
+}
+
+/** If a row has the focus, that goes along with the current one. */
+function useRovingFocus(ref: RefObject<HTMLElement | null>, current: number | undefined): void {
+  useLayoutEffect(() => {
+    if (ref.current?.querySelector("[data-row]:focus"))
+      ref.current.querySelector<HTMLElement>(`[data-row="${current}"]`)?.focus({ preventScroll: true });
+  }, [ref, current]);
 }
 
 function move(event: KeyboardEvent, current: number | undefined, rows: number): void {
@@ -71,12 +80,38 @@ function rowsOf(
 
 /** A time stands at the first row that has it. */
 function timeAt({ rows, began, depth }: SequenceView, index: number): string {
-  const [before, own = ""] = [rows[index - 1], rows[index]].map((row) =>
+  const [earlier, before, own = ""] = [rows[index - 2], rows[index - 1], rows[index]].map((row) =>
     !row || row.kind === "wait" || (row.kind === "watch" && depth !== "messages")
       ? ""
       : timeText(row.at - began),
   );
-  return own === before ? "" : own;
+  return own === (before || earlier) ? "" : own;
+}
+
+interface Scrolling extends Viewport {
+  readonly layout: Layout;
+  /** The last row that had happened at the earlier instant that is looked at. */
+  readonly reached: number | undefined;
+}
+
+function useScrolling(
+  ref: RefObject<HTMLElement | null>,
+  view: SequenceView,
+  current: number | undefined,
+): Scrolling {
+  const { rows, lanes } = view;
+  const viewport = useViewport(ref);
+  const { width, height, top } = viewport;
+  const layout = useMemo(() => layoutOf(lanes, rows, { width, height }), [lanes, rows, width, height]);
+  const reached = useCluster(({ looking }) =>
+    looking ? rows.findLastIndex(({ at }) => at <= looking.time) : undefined,
+  );
+  const plays = useCluster(({ clock }) => clock.playing);
+  const seesEnd = top + height > layout.height - 1;
+  useInSight(ref, layout, viewport, current ?? reached);
+  useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
+  useRovingFocus(ref, current);
+  return { ...viewport, layout, reached };
 }
 
 interface ChartProps {
@@ -87,31 +122,23 @@ interface ChartProps {
 }
 
 export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
-  const { rows, lanes } = view;
+  const { rows } = view;
   const ref = useRef<HTMLDivElement>(null);
-  const viewport = useViewport(ref);
-  const { width, height, top, em } = viewport;
-  const layout = useMemo(() => layoutOf(lanes, rows, { width, height }), [lanes, rows, width, height]);
-  const reached = useCluster(({ looking }) =>
-    looking ? rows.findLastIndex(({ at }) => at <= looking.time) : undefined,
-  );
-  const plays = useCluster(({ clock }) => clock.playing);
-  const seesEnd = top + height > layout.height - 1;
-  useInSight(ref, layout, viewport, current ?? reached);
-  useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
-  const keepsFocus = ref.current?.querySelector("[data-row]:focus") instanceof Element;
-  useLayoutEffect(() => {
-    if (keepsFocus)
-      ref.current?.querySelector<HTMLElement>(`[data-row="${current}"]`)?.focus({ preventScroll: true });
-  }, [current, keepsFocus]);
-
+  const { layout, reached, top, height, em } = useScrolling(ref, view, current);
   const drawn =
     em === 0
       ? []
       : layout.sections
           .map((section) => ({ section, shown: rowsOf(section, layout, [top, top + height], current) }))
           .filter(({ shown }) => shown.length > 0);
-  const told = rows[current ?? -1];
+  const beat = useCluster((state) => sceneOf(state)?.beat?.id ?? 0);
+  const selected = useUi((state) => state.selected?.id ?? "");
+  const lit = current ?? rows.findIndex(({ sentences }) => sentences.includes(beat));
+  const told = rows[lit];
+  const stateOf = (at: number): RowState => {
+    if (at === lit) return at === current ? "current" : "lit";
+    return at > (current ?? reached ?? Infinity) ? "ahead" : "past";
+  };
   const sizes = {
     "--height": layout.height,
     "--row": layout.rowHeight,
@@ -144,9 +171,8 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
                       count={rows.length}
                       section={section}
                       time={timeAt(view, at)}
-                      state={
-                        at === current ? "current" : at > (current ?? reached ?? Infinity) ? "ahead" : "past"
-                      }
+                      state={stateOf(at)}
+                      isSelected={rows[at].about.includes(selected)}
                       isTabStop={at === (current ?? drawn[0]?.shown[0])}
                       onOpen={onOpen}
                     />

@@ -16,7 +16,7 @@ export function Heads({ section, lit }: HeadsProps): ReactNode {
   const columns = [...section.columns.values()];
   return (
     <>
-      <div className="seq-heads">
+      <div className="seq-heads" data-wide={section.isWide}>
         {columns.map(({ lane, x, width }) => (
           <button
             key={lane.id}

@@ -33,6 +33,8 @@ export interface Section {
   readonly end: number;
   readonly top: number;
   readonly height: number;
+  /** There is room for larger names of lanes. */
+  readonly isWide: boolean;
   readonly columns: ReadonlyMap<string, Column>;
 }
 
@@ -93,7 +95,7 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
     });
     const height = HEAD + (end - start) * rowHeight + FOOT;
     top += height;
-    return { start, end, top: top - height, height, columns: new Map(columns) };
+    return { start, end, top: top - height, height, isWide: spare > 2.6, columns: new Map(columns) };
   });
   return { sections, rowHeight, times, width: size.width, height: top };
 }

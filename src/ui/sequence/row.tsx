@@ -9,6 +9,9 @@ import { fullName, rowText } from "./wording";
 /** A lost message ends so far before its receiver, in em. */
 const SHORT_OF = 1.6;
 
+/** `lit`: the story tells of it, while nobody walks. */
+export type RowState = "past" | "current" | "lit" | "ahead";
+
 interface RowProps {
   readonly row: Row;
   readonly index: number;
@@ -16,13 +19,14 @@ interface RowProps {
   readonly section: Section;
   /** "" where it has none of its own. */
   readonly time: string;
-  readonly state: "past" | "current" | "ahead";
+  readonly state: RowState;
+  readonly isSelected: boolean;
   readonly isTabStop: boolean;
   readonly onOpen: (index: number) => void;
 }
 
 export const SequenceRow = memo(function SequenceRow(props: RowProps): ReactNode {
-  const { row, index, count, section, time, state, isTabStop, onOpen } = props;
+  const { row, index, count, section, time, state, isSelected, isTabStop, onOpen } = props;
   const words = sequenceWords();
   const [from, to] = [section.columns.get(row.from), section.columns.get(row.to)];
   const [start, goal] = [from?.x ?? 0, to?.x ?? 0];
@@ -45,6 +49,7 @@ export const SequenceRow = memo(function SequenceRow(props: RowProps): ReactNode
         data-arrow={from && row.kind}
         data-way={from && way}
         data-lost={row.isLost || undefined}
+        data-about-selected={isSelected || undefined}
         data-step={state}
         aria-current={state === "current" ? "step" : undefined}
         tabIndex={isTabStop ? 0 : -1}

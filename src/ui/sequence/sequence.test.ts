@@ -12,6 +12,8 @@ const arrow = (from: string, to: string, name = ""): Row => ({
   from,
   to,
   count: 1,
+  sentences: [],
+  about: [],
   label: { key: "raw", name, value: "" },
 });
 

@@ -34,7 +34,11 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
         <Drop
           trigger={
             <Button tone="plain" className="seq-root">
-              <span>{words.since(rootText(view.root))}</span>
+              <span>
+                {view.root.label.key === "leads"
+                  ? words.election(view.root.label.value)
+                  : words.since(rootText(view.root))}
+              </span>
               <span aria-hidden>▾</span>
             </Button>
           }

@@ -65,6 +65,7 @@ const labels: Readonly<Record<Exclude<LabelKey, "raw" | "told">, (name: string, 
   expiry: () => "the Lease runs out",
   timeout: () => "the election timeout",
   "back-off": () => "the back-off",
+  readiness: () => "not ready yet",
   shutdown: () => "the pod shuts down",
   time: () => "time passes",
 };
@@ -147,6 +148,7 @@ const byLabel: Readonly<Record<SaidKey, Saying> & Partial<Record<LabelKey, Sayin
     "Each member waits for a random time, so that one of them is first.",
   ],
   "back-off": ({ value }) => [`The kubelet waits ${value}.`, "It waits longer after each failure."],
+  readiness: ({ value }) => [`${value} pass until the pod is ready.`, "To run is not yet to be ready."],
   shutdown: ({ value }) => [`${value} pass until the pod has ended.`, ""],
   time: ({ value }) => [`${value} pass.`, "Rows are steps, not seconds."],
 };
@@ -159,6 +161,7 @@ export const sequence = {
   depth: "How much is shown",
   depths: { decisions: "Decisions", writes: "All writes", messages: "Every message" },
   since: (what: string) => `since: ${what}`,
+  election: (term: string) => `the election of term ${term}`,
   lastAction: "The last action",
   you: "you",
   youDid: (what: string) => `you: ${what}`,
@@ -175,7 +178,7 @@ export const sequence = {
   again: (what: string) => `again: ${what}`,
   retried: "The second try succeeds: it builds on the new version.",
   lost: "lost",
-  isLost: (to: string) => `It never reaches ${to}.`,
+  isLost: (to: string) => `This message never reaches ${to}.`,
   legend: {
     request: "asks or writes",
     watch: "hears by a watch",
