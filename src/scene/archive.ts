@@ -1,4 +1,5 @@
 import type { ApiObject, Event, Node, Pod } from "../sim/api/types";
+import { decode, StoredValue } from "../sim/apiserver/storage/stored-value";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
 
@@ -31,6 +32,8 @@ class Archive {
   #limit = MOST_VERSIONS;
   /** Nothing is known of the time before. */
   #since: Micros = 0;
+  /** `Recorded.startedOver` when etcd was last read whole. */
+  #startedOver: number | undefined;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -41,12 +44,36 @@ class Archive {
     if (trace.lastFact === this.#lastFact) return;
     for (const { kind, subject, at, data } of trace.factsAfter(this.#lastFact)) {
       if (kind !== "object") continue;
-      const { next, type } = data;
+      const { prev, next, type } = data;
+      // What a twin begins with was written by nobody.
+      if (prev && !this.#versions.has(subject)) this.#add(subject, { at: 0, object: prev });
       // Of what happened too long ago, facts hold no objects any more.
       if (next !== undefined || type === "delete") this.#add(subject, { at, object: next });
     }
     this.#lastFact = trace.lastFact;
+    this.#readEtcd();
     if (this.#count > this.#limit) this.#forgetOld();
+  }
+
+  /** No fact tells of what a twin begins with, nor of what a restored backup brings and takes. */
+  #readEtcd(): void {
+    const { recorded, kernel } = this.#cluster;
+    recorded.refresh();
+    if (recorded.startedOver === this.#startedOver || recorded.revision <= 1) return;
+    const isFirst = this.#startedOver === undefined;
+    this.#startedOver = recorded.startedOver;
+    const at = isFirst ? 0 : kernel.now;
+    if (!isFirst) for (const subject of this.#versions.keys()) this.#add(subject, { at, object: undefined });
+    for (const { value, modRevision } of recorded.entries()) {
+      if (!(value instanceof StoredValue)) continue;
+      const { subject } = value.write;
+      if (subject === "" || (isFirst && this.#versions.has(subject))) continue;
+      this.#add(subject, { at, object: decode(value, modRevision) });
+    }
+  }
+
+  subjects(): readonly string[] {
+    return [...this.#versions.keys()];
   }
 
   /** Undefined for a time so long ago that it was forgotten. */
@@ -123,4 +150,16 @@ export function lastRecordOf(cluster: Cluster, uid: string, time: Micros): Pod |
 export function recordsAt(cluster: Cluster, time: Micros): Records | undefined {
   keepRecords(cluster);
   return archiveOf(cluster).at(time);
+}
+
+/** The same for all kinds, each object with its subject. */
+export function archivedAt(cluster: Cluster, time: Micros): (readonly [string, ApiObject])[] | undefined {
+  const records = recordsAt(cluster, time);
+  if (records === undefined) return undefined;
+  return archiveOf(cluster)
+    .subjects()
+    .flatMap((subject) => {
+      const object = records.get(subject);
+      return object ? [[subject, object] as const] : [];
+    });
 }

@@ -9,6 +9,8 @@ export type InspectTarget =
   | { readonly kind: "workload"; readonly id: string }
   | { readonly kind: "service"; readonly id: string }
   | { readonly kind: "policy"; readonly id: string }
+  /** Of any kind, as facts name it: `configmaps/default/settings`. */
+  | { readonly kind: "object"; readonly id: string }
   | { readonly kind: "volume"; readonly id: string };
 
 /** What a row of the summary is about. */

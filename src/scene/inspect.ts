@@ -12,9 +12,11 @@ import { eventsOf, timeOf } from "./events";
 import type { Inspection, InspectTarget, Relation, Row } from "./inspect-types";
 import { lore } from "./lore";
 import { loopsOf } from "./loops";
+import { storedAt } from "./objects/stored";
 import { sourceOf, subjectOf, type Source } from "./source";
 import { ways } from "./ways";
 import { whyHost } from "./why/host";
+import { whyObject } from "./why/object";
 import { whyPod } from "./why/pod";
 import { whyProcess } from "./why/process";
 import { because, type ReasonKey, type Why } from "./why/reasons";
@@ -92,6 +94,14 @@ function inspectTarget(source: Source, target: InspectTarget): Inspection {
       const base = inspectObject(source, service, target.id);
       if (service === undefined) return base;
       return { ...base, relations: serviceRelations(source, service), why: whyService(source, service) };
+    }
+    case "object": {
+      const stored = storedAt(source.cluster, source.time);
+      const object = stored?.get(target.id);
+      const base = inspectObject(source, object, target.id);
+      if (stored === undefined || object === undefined) return base;
+      const owners = (object.metadata.ownerReferences ?? []).map(({ kind, name }) => `${kind} ${name}`);
+      return { ...base, relations: [["owner", owners.join("\n")]], why: whyObject(source, stored, object) };
     }
     case "policy": {
       const policy = source.get(`networkpolicies/${target.id}`) as NetworkPolicy | undefined;

@@ -1,6 +1,117 @@
+/** What the view Objects shows of an instant. */
+import { compareText } from "../../shared/compare";
+import { FNV_START, hex8, mixText } from "../../shared/hash";
+import { isOfSystem } from "../../shared/system-namespace";
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { ObjectsQuery, ObjectsView } from "./types";
+import { fold } from "./fold";
+import { graphOf } from "./graph";
+import { markOf } from "./object-node";
+import { storedAt, type Stored } from "./stored";
+import type { ObjectGraph, ObjectNode, ObjectsQuery, ObjectsView, WorkloadRow } from "./types";
+import { Workloads } from "./workloads";
 
-export function objectsOf(cluster: Cluster, { at }: ObjectsQuery): ObjectsView | null {
-  return { time: at ?? cluster.kernel.now };
+const MOST_WORKLOADS = 12;
+const MOST_CARDS = 200;
+
+const EMPTY = { namespaces: [], workloads: [], cards: [], edges: [], omitted: 0 };
+
+/** That of what is selected, else told, else shown before, else one with pods. News of the system moves nobody. */
+function namespaceOf(stored: Stored, { selected, told = [], lastNamespace }: ObjectsQuery): string {
+  let ofTold: string | undefined;
+  const withPods = new Set<string>();
+  for (const [subject, object] of stored) {
+    const { namespace, uid = "" } = object.metadata;
+    if (namespace === undefined) continue;
+    const mark = markOf(subject, object);
+    if (mark === selected) return namespace;
+    if (isOfSystem({ namespace })) continue;
+    if (object.kind === "Pod") withPods.add(namespace);
+    const isTold = told.includes(uid) || told.includes(mark.slice(mark.indexOf(":") + 1));
+    if (isTold && (ofTold === undefined || namespace === lastNamespace)) ofTold = namespace;
+  }
+  const [first = "default"] = withPods.has("default") ? [] : [...withPods].sort(compareText);
+  return ofTold ?? (stored.has(`namespaces/${lastNamespace}`) ? lastNamespace : undefined) ?? first;
+}
+
+const isDeadEnd = ({ missing }: ObjectNode): boolean => missing !== undefined && missing.key !== "optional";
+
+function rowsOf({ nodes }: ObjectGraph, { members }: Workloads): WorkloadRow[] {
+  if (members.size - Number(members.has("rest")) <= MOST_WORKLOADS) return [];
+  return [...members].map(([id, ids]) => {
+    const all = [...ids].flatMap((one) => nodes.get(one) ?? []);
+    const pods = all.filter(({ role, missing }) => role === "pod" && !missing).length;
+    return { id, pods, deadEnds: all.filter(isDeadEnd).length };
+  });
+}
+
+function drawn(
+  graph: ObjectGraph,
+  query: ObjectsQuery,
+): Pick<ObjectsView, "workloads" | "cards" | "edges" | "omitted"> {
+  const workloads = new Workloads(graph);
+  const rows = rowsOf(graph, workloads);
+  const all = [...graph.nodes.values()];
+  const open = [...workloads.members].flatMap(([id, ids]) =>
+    rows.length === 0 || id === query.workload ? [ids] : [],
+  );
+  const selected = all.find(({ mark }) => mark !== "" && mark === query.selected)?.id ?? "";
+  const chosen = open.filter((ids) => ids.has(selected));
+  const nodes = all.filter((node) => {
+    const isDetail = node.role === "config" && !isDeadEnd(node) && workloads.edgesFrom(node.id).length === 0;
+    return (isDetail ? chosen : open).some((ids) => ids.has(node.id));
+  });
+  const folded = fold(nodes, workloads);
+  // Past the limit, claims go first: each pod among the squares may have one.
+  const rank = (card: ObjectNode): number => (isDeadEnd(card) ? 0 : card.role === "claim" ? 2 : 1);
+  const kept = new Set(
+    folded.cards
+      .toSorted((a, b) => rank(a) - rank(b))
+      .slice(0, MOST_CARDS)
+      .map(({ id }) => id),
+  );
+  const inChosen = (id: string): boolean => chosen.some((ids) => ids.has(id));
+  const cards = new Map(folded.cards.filter(({ id }) => kept.has(id)).map((card) => [card.id, card]));
+  const edges = folded.edges.filter((edge) => {
+    const [from, to] = [cards.get(edge.from), cards.get(edge.to)];
+    if (from === undefined || to === undefined) return false;
+    // Other workloads use the same account.
+    return (
+      edge.type !== "uses" ||
+      to.role !== "config" ||
+      isDeadEnd(to) ||
+      inChosen((from.folded?.members[0] ?? from).id)
+    );
+  });
+  return { workloads: rows, cards: [...cards.values()], edges, omitted: folded.cards.length - kept.size };
+}
+
+/** Null while the page has it already. */
+export function objectsOf(cluster: Cluster, query: ObjectsQuery): ObjectsView | null {
+  const stored = storedAt(cluster, query.at);
+  if (stored === undefined)
+    return {
+      ...EMPTY,
+      version: "",
+      namespace: query.namespace ?? query.lastNamespace ?? "default",
+      forgotten: true,
+    };
+  const namespace = query.namespace ?? namespaceOf(stored, query);
+  const namespaces: string[] = [];
+  let hash = mixText(FNV_START, `${namespace} ${query.workload} ${query.selected}`);
+  for (const [subject, { kind, metadata }] of stored) {
+    if (subject.startsWith("namespaces/")) namespaces.push(metadata.name ?? "");
+    // Leases are renewed all the time, and no card shows that.
+    hash = mixText(
+      hash,
+      kind === "Lease" ? `${metadata.ownerReferences?.[0]?.uid}` : (metadata.resourceVersion ?? ""),
+    );
+  }
+  const version = hex8(hash);
+  if (version === query.known) return null;
+  return {
+    version,
+    namespace,
+    namespaces: namespaces.sort(compareText),
+    ...drawn(graphOf(stored, namespace), query),
+  };
 }

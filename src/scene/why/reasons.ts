@@ -72,6 +72,15 @@ export interface Reasons {
   static: OfHost;
   yours: { readonly name: string };
 
+  // Objects of any kind.
+  owned: { readonly kind: string; readonly name: string };
+  "owner-gone": { readonly kind: string; readonly name: string };
+  unowned: object;
+  finalizers: { readonly text: string };
+  "names-missing": { readonly kind: string; readonly name: string };
+  "matches-none": { readonly selector: string };
+  "used-by": { readonly pods: number };
+
   // What keeps pods.
   paused: object;
   rolling: {

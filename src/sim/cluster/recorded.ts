@@ -200,6 +200,11 @@ export class Recorded {
     for (const kv of store.list(ALL)) this.#tables.find((t) => t.owns(kv.key))?.put(kv);
   }
 
+  /** Every key, of whatever kind. */
+  entries(): readonly KeyValue[] {
+    return this.#store?.list(ALL) ?? [];
+  }
+
   podByUid(uid: string): Pod | undefined {
     for (const p of this.pods.values()) if (p.metadata.uid === uid) return p;
     return undefined;

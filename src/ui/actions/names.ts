@@ -1,3 +1,4 @@
+import { baseName } from "../../shared/path";
 import { text } from "../i18n/text";
 import { currentScene } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
@@ -9,13 +10,15 @@ export function nameOf(entity: Entity): string {
     case "pod":
       return scene?.pods[entity.id]?.name ?? "";
     case "workload":
-      return scene?.workloads[entity.id]?.name ?? "";
+      return scene?.workloads[entity.id]?.name ?? baseName(entity.id);
     case "service":
       return scene?.services[entity.id]?.name ?? "";
     case "policy":
       return scene?.policies[entity.id]?.name ?? "";
     case "volume":
       return scene?.volumes[entity.id]?.name ?? "";
+    case "object":
+      return baseName(entity.id);
     case "link":
       return entity.id.replace("|", " — ").replace("*", text.inspector.everyone);
     case "host":

@@ -7,7 +7,7 @@ import { useUi } from "../store/ui-store";
 import { bindAction } from "./binding";
 import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";
-import { namespaceFlag } from "./kubectl-words";
+import { namespaceFlag, objectWords } from "./kubectl-words";
 import { prompt } from "./prompt";
 import { ask, attempt, deletePodRequest, isScalable, setImage } from "./requests";
 import { isOffered, scaleBy, scaleTo, scaleWords, wantedOf } from "./scaling";
@@ -189,6 +189,7 @@ function describeWords(scene: ActionContext["scene"], entity: ActionContext["ent
     const { kind, name, namespace } = workload;
     return `kubectl describe ${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}`;
   }
+  if (entity.kind === "object") return `kubectl describe ${objectWords(entity.id)}`;
   const policy = entity.kind === "policy" ? scene.policies[entity.id] : undefined;
   if (policy) return `kubectl describe networkpolicy ${policy.name}${namespaceFlag(policy.namespace)}`;
   if (entity.kind === "volume") {

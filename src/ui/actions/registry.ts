@@ -30,9 +30,12 @@ export const contextOf = (entity: Entity | null = useUi.getState().selected): Ac
   entity,
 });
 
+/** Those that the open view brings along. */
+export const viewActions = new Set<Action>();
+
 /** The rows of the menu of one thing. */
 export const actionsFor = (context: ActionContext): readonly Action[] =>
-  [terminalAction, ...entityActions].filter((action) => action.shown?.(context) ?? false);
+  [terminalAction, ...entityActions, ...viewActions].filter((action) => action.shown?.(context) ?? false);
 
 /** An action together with what it would act on. */
 export interface Offer {

@@ -1,5 +1,78 @@
+/** The view Objects: who owns whom and who finds whom, in one namespace. */
+import { useEffect } from "react";
 import type { ReactNode } from "react";
+import type { ObjectsView } from "../../scene/objects/types";
+import type { CaptionView } from "../../scene/types";
+import { viewActions } from "../actions/registry";
+import { objectsWords } from "../i18n/objects";
+import { useLit } from "../stage/use-lit";
+import { setView, useMermaid } from "../store/view";
+import { Graph } from "./graph";
+import { objectsMermaid } from "./mermaid";
+import { objectActions } from "./object-actions";
+import { useObjects } from "./use-objects";
+import { openWorkload, WorkloadList } from "./workload-list";
+import "./objects.css";
+
+const NOTHING_TOLD: readonly CaptionView[] = [];
+
+function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
+  const { namespace, namespaces, workloads, cards, omitted } = view;
+  const words = objectsWords();
+  return (
+    <div className="view-tools objects-tools">
+      <label>
+        {words.namespace}
+        <select
+          value={namespace}
+          onChange={({ target }) => setView({ namespace: target.value, workload: null })}
+        >
+          {[...new Set([...namespaces, namespace])].map((name) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+      </label>
+      {workloads.length > 0 && cards.length > 0 && (
+        <button type="button" onClick={() => openWorkload(null)}>
+          {words.all}
+        </button>
+      )}
+      {omitted > 0 && <span>{words.omitted(omitted)}</span>}
+    </div>
+  );
+}
+
+/** Gives the rest of the page the actions and the Mermaid text of what is drawn. */
+function useOffers(view: ObjectsView | undefined): void {
+  useEffect(() => {
+    if (!view || view.cards.length === 0) return;
+    const actions = objectActions(view);
+    for (const action of actions) viewActions.add(action);
+    useMermaid.setState({ toMermaid: () => objectsMermaid(view) });
+    return () => {
+      for (const action of actions) viewActions.delete(action);
+      useMermaid.setState({ toMermaid: null });
+    };
+  }, [view]);
+}
 
 export function Objects(): ReactNode {
-  return null;
+  const told = useLit()?.captions ?? NOTHING_TOLD;
+  const view = useObjects(told);
+  useOffers(view instanceof Error ? undefined : view);
+  if (view === undefined) return null;
+  if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
+  const words = objectsWords();
+  return (
+    <>
+      <Tools view={view} />
+      {view.cards.length > 0 ? (
+        <Graph key={view.namespace} view={view} told={told} />
+      ) : view.workloads.length > 0 ? (
+        <WorkloadList rows={view.workloads} />
+      ) : (
+        <p className="objects-note">{view.forgotten ? words.forgotten : words.empty}</p>
+      )}
+    </>
+  );
 }

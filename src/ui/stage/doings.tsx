@@ -6,11 +6,13 @@ import type { Entity } from "../store/entity-mark";
 import { onSlowPaint, wakeSlowly } from "../store/ticker";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
+import { useViewState } from "../store/view";
 import { beside, type Bar, type Other } from "./beside";
 import { areHandsBusy, lastPress } from "./hands";
 import { entityMark } from "./entity";
 import type { Rect } from "./layout/geometry";
 import { Actions, viewOf } from "./selection-bar";
+import { usePodFlight } from "./use-pod-flight";
 
 const rectOf = (element: Element): Rect => {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -19,7 +21,7 @@ const rectOf = (element: Element): Rect => {
 
 /** What a class reads meanwhile, or clicks next. */
 const COVERED =
-  "[data-pod], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
+  "[data-pod], [data-object], [data-process], [data-cut], .card-head > *, .outside, .lb, .health-fact, " +
   ".caption :is(.said, .more, .invitation)";
 
 /** Half of what a finger covers (pixels). */
@@ -101,6 +103,9 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
       const around = current?.parentElement;
       if (!current || !around) return;
       const thing = drawn(around, entity);
+      // The other views leave much out, and the machines have no place for most objects.
+      const isAway = !thing && (entity.kind === "object" || useViewState.getState().view !== "machines");
+      current.style.visibility = isAway ? "hidden" : "";
       const room = rectOf(around);
       const { w, h } = rectOf(current);
       let at: Bar = { x: room.x + 16, y: room.y + 16 };
@@ -136,6 +141,7 @@ function Beside({ entity, onDone }: BesideProps): ReactNode {
 }
 
 export function Doings(): ReactNode {
+  usePodFlight();
   const selected = useUi((state) => state.selected);
   const cutting = useUi((state) => state.cutting);
   const there = useCluster((state) => viewOf(state, selected)) !== undefined;

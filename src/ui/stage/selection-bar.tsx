@@ -32,6 +32,8 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
       return scene.policies[entity.id];
     case "volume":
       return scene.volumes[entity.id];
+    case "object":
+      return entity;
     case "link":
       return scene.links;
   }

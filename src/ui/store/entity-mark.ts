@@ -12,6 +12,8 @@ export const ENTITY_KINDS = {
   service: { keeps: true },
   policy: { keeps: true },
   volume: { keeps: true },
+  /** Any other object of the API: its id is `resource/namespace/name`. */
+  object: { keeps: true },
   /** A cut: its id is both ends, `a|b`; `*` is everyone. */
   link: { keeps: false },
 } as const;

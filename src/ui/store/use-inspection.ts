@@ -20,13 +20,11 @@ export function targetOf(entity: Entity): InspectTarget | undefined {
       return { kind: "process", host: entity.id.slice(0, slash), process: entity.id.slice(slash + 1) };
     }
     case "workload":
-      return { kind: "workload", id: entity.id };
     case "service":
-      return { kind: "service", id: entity.id };
     case "policy":
-      return { kind: "policy", id: entity.id };
     case "volume":
-      return { kind: "volume", id: entity.id };
+    case "object":
+      return { kind: entity.kind, id: entity.id };
     case "link":
       return undefined;
   }

@@ -27,6 +27,13 @@ const WORDS: Readonly<Record<string, readonly Word[]>> = {
   Service: ["service", "selector", "endpoint"],
   Ingress: ["ingress", "service"],
   Gateway: ["gateway", "service"],
+  replicasets: ["replicaSet", "owner", "selector"],
+  configmaps: ["configMap"],
+  secrets: ["secret"],
+  serviceaccounts: ["serviceAccount"],
+  horizontalpodautoscalers: ["autoscaler"],
+  poddisruptionbudgets: ["podDisruptionBudget"],
+  endpointslices: ["endpoint", "service"],
   policy: ["networkPolicy", "label"],
   volume: ["claim", "volume", "storageClass", "csi"],
 };
@@ -38,6 +45,7 @@ function sortOf({ kind, id }: Entity, hostKind: string | undefined): string {
     case "process":
       return afterFirst(id);
     case "workload":
+    case "object":
       return id.split("/")[0] ?? "";
     case "service":
       return id.split("/").length > 2 ? (id.split("/")[0] ?? "") : "Service";

@@ -1,3 +1,46 @@
 import type { ObjectsWords } from "../en/objects";
+import { plural } from "./plural";
 
-export const objects: ObjectsWords = {};
+export const objects: ObjectsWords = {
+  graph: (namespace) => `Objekte im Namespace ${namespace}`,
+  namespace: "Namespace",
+  owning: "Wer besitzt wen",
+  finding: "Wer findet wen",
+  labels: "Labels",
+  empty: "In diesem Namespace gibt es keine Workloads und keine Services.",
+  forgotten: "Was vor so langer Zeit aufgezeichnet wurde, ist nicht mehr da.",
+  many: (count) => `${count} Workloads sind zu viele für ein Bild. Wähle einen.`,
+  all: "Alle Workloads",
+  barePods: "Pods ohne Besitzer",
+  rest: "Objekte ohne Workload",
+  omitted: (count) => `${plural(count, "weiteres Objekt", "weitere Objekte")} nicht gezeichnet`,
+  pods: (count) => plural(count, "Pod", "Pods"),
+  deadEnds: (count) => plural(count, "Sackgasse", "Sackgassen"),
+  more: (count) => `und ${count} weitere`,
+  oldSets: (count) => plural(count, "altes Set", "alte Sets"),
+  revisions: (count) => plural(count, "Revision", "Revisionen"),
+  wants: "will",
+  of: "×",
+  notes: { yours: "deins", old: "alt", new: "neu", ending: "endet" },
+  states: { ready: "bereit", unready: "nicht bereit", ending: "im Abbau" },
+  missing: {
+    "no-object": () => "gibt es nicht",
+    optional: () => "optional, fehlt",
+    "owner-gone": () => "ist weg",
+    "no-pod": (near) => (near === "" ? "passt zu keinem Pod" : `passt zu keinem Pod. Es gibt ${near}`),
+    "no-port": (port) => `hat keinen Port ${port}`,
+    "no-key": (key) => `hat keinen Schlüssel ${key}`,
+  },
+  selector: "Selektor",
+  edges: {
+    owns: "besitzt",
+    selects: "wählt",
+    lists: "listet",
+    routes: "führt zu",
+    attaches: "gehört zu",
+    uses: "nutzt",
+    scales: "skaliert",
+  },
+  delete: (kind) => `${kind} löschen`,
+  orphan: "Löschen, aber behalten, was dazugehört",
+};

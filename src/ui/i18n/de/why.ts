@@ -76,6 +76,15 @@ const reasons: WhyWords["reasons"] = {
   static: ({ host }) => `Weil das Manifest auf ${host} liegt: Das Kubelet dort hält den Pod am Laufen.`,
   yours: () => "Weil du den Pod erstellt hast. Niemand ersetzt ihn, wenn er weg ist.",
 
+  owned: ({ kind, name }) => `Das Objekt gehört ${kind} ${name}. Sind alle Besitzer weg, wird es gelöscht.`,
+  "owner-gone": ({ kind, name }) =>
+    `Der Besitzer, ${kind} ${name}, ist weg. Darum kümmert sich der Garbage Collector.`,
+  unowned: () => "Das Objekt hat keinen Besitzer. Es bleibt, bis jemand es löscht.",
+  finalizers: ({ text }) => `Das Objekt wurde gelöscht und wartet auf seine Finalizer: ${text}.`,
+  "names-missing": ({ kind, name }) => `Das Objekt nennt ${kind} ${name}, doch das gibt es nicht.`,
+  "matches-none": ({ selector }) => `Kein Pod passt zum Selektor ${selector || "{}"}.`,
+  "used-by": ({ pods }) => (pods === 1 ? "Ein Pod nutzt das Objekt." : `${pods} Pods nutzen das Objekt.`),
+
   paused: () => "Der Rollout ist angehalten.",
   rolling: ({ held, minAvailable, maxTotal }) => {
     const keeps = `Mindestens ${minAvailable} müssen verfügbar sein: Deshalb bleiben die alten Pods.`;

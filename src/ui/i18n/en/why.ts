@@ -107,6 +107,15 @@ const reasons: WhyWords["reasons"] = {
   static: ({ host }) => `Because a file on ${host} describes it: the kubelet there keeps it running.`,
   yours: () => "Because you created it. If it goes, nobody replaces it.",
 
+  owned: ({ kind, name }) => `The ${kind} ${name} owns it. When all its owners are gone, it is deleted.`,
+  "owner-gone": ({ kind, name }) =>
+    `Its owner, the ${kind} ${name}, is gone. That is work for the garbage collector.`,
+  unowned: () => "It has no owner. It stays until somebody deletes it.",
+  finalizers: ({ text }) => `It was deleted, and waits for its finalizers: ${text}.`,
+  "names-missing": ({ kind, name }) => `It names the ${kind} ${name}, which does not exist.`,
+  "matches-none": ({ selector }) => `No pod fits its selector ${selector || "{}"}.`,
+  "used-by": ({ pods }) => (pods === 1 ? "One pod uses it." : `${pods} pods use it.`),
+
   paused: () => "The rollout is paused.",
   rolling: ({ held, minAvailable, maxTotal }) => {
     const keeps = `At least ${minAvailable} must be available, so the old pods stay`;

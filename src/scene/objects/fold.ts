@@ -1,0 +1,103 @@
+/** From objects to cards: many pods become squares, old sets a pile, and edges that say the same become one. */
+import { groupBy } from "../../shared/group-by";
+import type { Card, ObjectEdge, ObjectNode } from "./types";
+import type { Workloads } from "./workloads";
+
+const MOST_NAMED_PODS = 8;
+/** Of all owners together. */
+const MOST_SQUARES = 600;
+
+export interface Folded {
+  readonly cards: readonly Card[];
+  readonly edges: readonly ObjectEdge[];
+}
+
+function isRetired({ id, kind, note, summary }: ObjectNode, workloads: Workloads): boolean {
+  if (workloads.parentOf(id) === undefined || workloads.edgesFrom(id).length > 0) return false;
+  return kind === "ControllerRevision" || (note === "old" && summary?.key === "keeps" && summary.want === 0);
+}
+
+/** Where not all have room, those that do not simply run come first. */
+function firstOf(pods: readonly ObjectNode[], most: number): readonly ObjectNode[] {
+  if (pods.length <= most) return pods;
+  const rank = ({ summary }: ObjectNode): number =>
+    Number(summary?.key === "text" && summary.text.startsWith("Running"));
+  return pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, most);
+}
+
+/** The card of each object, by the object's id. */
+function cardsOf(nodes: readonly ObjectNode[], workloads: Workloads): Map<string, Card> {
+  const cards = new Map<string, Card>(
+    nodes.map((node) => [node.id, { ...node, parent: workloads.parentOf(node.id) }]),
+  );
+  const gather = (as: "squares" | "pile", all: readonly ObjectNode[], least: number): void => {
+    for (const [parent, group] of groupBy(all, ({ id }) => workloads.parentOf(id))) {
+      const [first] = group;
+      if (first === undefined || group.length < least) continue;
+      const members = firstOf(group, Math.ceil((MOST_SQUARES * group.length) / all.length));
+      const names = { kind: first.kind, name: "", shortName: "", subject: "", apiVersion: "", mark: "" };
+      const folded = { as, count: group.length, members };
+      const card: Card = { id: `${as}/${parent ?? ""}`, ...names, role: first.role, parent, folded };
+      for (const { id } of group) cards.set(id, card);
+    }
+  };
+  gather(
+    "squares",
+    nodes.filter(({ role, missing }) => role === "pod" && !missing),
+    MOST_NAMED_PODS + 1,
+  );
+  gather(
+    "pile",
+    nodes.filter((node) => isRetired(node, workloads)),
+    1,
+  );
+  return cards;
+}
+
+/** A Service reaches pods by way of its slices. It has an edge of its own to a pod that they do not list. */
+function serviceEdges(
+  edges: readonly ObjectEdge[],
+  workloads: Workloads,
+  cards: ReadonlyMap<string, Card>,
+): ObjectEdge[] {
+  const slices = edges
+    .filter(({ type, to }) => type === "owns" && cards.get(to)?.role === "slice")
+    .map(({ to }) => to);
+  const listed = new Set(slices.flatMap((id) => workloads.edgesFrom(id)).map(({ to }) => cards.get(to)));
+  return edges.filter(({ type, to }) => type !== "selects" || !listed.has(cards.get(to)));
+}
+
+/** A budget that selects all pods of a workload is about that workload. */
+function ruleEdges(
+  edges: readonly ObjectEdge[],
+  workloads: Workloads,
+  nodes: readonly ObjectNode[],
+): ObjectEdge[] {
+  const selected = new Set(edges.map(({ to }) => to));
+  const others = nodes.filter(({ id, role }) => role === "pod" && !selected.has(id));
+  const partly = new Set(others.map(({ id }) => workloads.rootOf(id)));
+  return edges.map((edge) => {
+    const root = workloads.rootOf(edge.to);
+    return edge.type === "selects" && !partly.has(root) ? { ...edge, to: root } : edge;
+  });
+}
+
+export function fold(nodes: readonly ObjectNode[], workloads: Workloads): Folded {
+  const cards = cardsOf(nodes, workloads);
+  const edges = new Map<string, ObjectEdge>();
+  for (const node of nodes) {
+    let own = workloads.edgesFrom(node.id);
+    if (node.role === "service") own = serviceEdges(own, workloads, cards);
+    if (node.role === "rule") own = ruleEdges(own, workloads, nodes);
+    for (const edge of own) {
+      const [from, to] = [cards.get(edge.from), cards.get(edge.to)];
+      if (from === undefined || to === undefined) continue;
+      const key = `${from.id} ${edge.type} ${to.id}`;
+      // Requests go along an edge to squares while any of them is ready.
+      if (!edges.has(key) || edge.state === undefined) edges.set(key, { ...edge, from: from.id, to: to.id });
+      if (from.role === "rule" && to.role === "owner")
+        cards.set(from.id, { ...from, parent: from.parent ?? to.id });
+    }
+  }
+  return { cards: [...new Set(cards.values())], edges: [...edges.values()] };
+}

@@ -1,0 +1,189 @@
+/** All owners, selections and names of one namespace, with nothing folded. */
+import { compareText } from "../../shared/compare";
+import { editDistance } from "../../shared/edit-distance";
+import { groupBy } from "../../shared/group-by";
+import { at, isRecord, textIn } from "../../shared/record";
+import { controllerOf } from "../../sim/api/objects/meta";
+import type { ApiObject } from "../../sim/api/types";
+import { endpointState, objectNode, roleOf, selectorOf, shortNameOf } from "./object-node";
+import { listAt, referencesOf, templateReferencesOf, type Reference } from "./references";
+import { builtInKind, isKind, type Stored } from "./stored";
+import type { Missing, ObjectEdge, ObjectGraph, ObjectNode } from "./types";
+
+type Entry = readonly [subject: string, object: ApiObject];
+
+const idOf = ([subject, { metadata }]: Entry): string => metadata.uid ?? subject;
+
+const byAge = ([a, first]: Entry, [b, second]: Entry): number =>
+  compareText(first.metadata.creationTimestamp ?? "", second.metadata.creationTimestamp ?? "") ||
+  compareText(a, b);
+
+const revisionOf = (object: ApiObject): number =>
+  Number(object.metadata.annotations?.["deployment.kubernetes.io/revision"] ?? 0);
+
+/** What an object lacks of that which is asked of it. */
+function lackOf(object: ApiObject, { keys = [], port, optional }: Reference): Missing | undefined {
+  const data = [at(object, "data"), at(object, "binaryData")].filter(isRecord);
+  const key = keys.find((one) => !data.some((part) => Object.hasOwn(part, one)));
+  if (key !== undefined && !optional) return { key: "no-key", part: key };
+  if (typeof port !== "string" && typeof port !== "number") return undefined;
+  if (!isKind(object, "Service") || object.spec.type === "ExternalName") return undefined;
+  const isThere = object.spec.ports?.some((one) => one.port === port || one.name === port);
+  return isThere ? undefined : { key: "no-port", part: String(port) };
+}
+
+class GraphBuilder {
+  readonly nodes = new Map<string, ObjectNode>();
+  readonly edges = new Map<string, ObjectEdge>();
+  readonly #namespace: string;
+  readonly #byName: ReadonlyMap<string | undefined, readonly Entry[]>;
+  readonly #own: readonly Entry[];
+  readonly #pods: readonly Entry[];
+
+  constructor(stored: Stored, namespace: string) {
+    this.#namespace = namespace;
+    this.#byName = groupBy(stored, ([, { metadata }]) => metadata.name);
+    this.#own = [...stored].filter(([, { metadata }]) => metadata.namespace === namespace).sort(byAge);
+    this.#pods = this.#own.filter(([, object]) => isKind(object, "Pod"));
+    for (const entry of this.#own) this.#add(entry);
+    for (const entry of this.#own) {
+      this.#owners(entry);
+      this.#selection(entry);
+      this.#endpoints(entry);
+      for (const reference of referencesOf(...entry)) this.#refer(idOf(entry), reference);
+    }
+    this.#templates();
+    this.#revisions();
+  }
+
+  #add(entry: Entry): string {
+    const id = idOf(entry);
+    if (this.nodes.has(id)) return id;
+    const node = objectNode(...entry);
+    const { namespace = this.#namespace } = entry[1].metadata;
+    this.nodes.set(
+      id,
+      namespace === this.#namespace ? node : { ...node, shortName: `${namespace}/${node.name}` },
+    );
+    return id;
+  }
+
+  #addMissing(kind: string, name: string, missing: Missing, uid?: string): string {
+    const id = uid ?? `${missing.key}/${kind}/${name}/${"part" in missing ? missing.part : ""}`;
+    const names = { kind, name, shortName: shortNameOf(kind, name), subject: "", apiVersion: "", mark: "" };
+    if (!this.nodes.has(id)) this.nodes.set(id, { id, ...names, role: roleOf(kind), missing });
+    return id;
+  }
+
+  #connect(edge: ObjectEdge): void {
+    this.edges.set(`${edge.from} ${edge.type} ${edge.to}`, edge);
+  }
+
+  /** In that namespace, or in none. */
+  #find(kind: string, name: string, namespace = this.#namespace): readonly Entry[] {
+    return (this.#byName.get(name) ?? []).filter(
+      ([, object]) => object.kind === kind && (object.metadata.namespace ?? namespace) === namespace,
+    );
+  }
+
+  #owners(entry: Entry): void {
+    // The controller first: an object stands with its first owner.
+    const owners = (entry[1].metadata.ownerReferences ?? []).toSorted(
+      (a, b) => Number(b.controller ?? false) - Number(a.controller ?? false),
+    );
+    for (const { kind, name, uid } of owners) {
+      const owner = this.#find(kind, name).find((one) => idOf(one) === uid);
+      const from = owner ? this.#add(owner) : this.#addMissing(kind, name, { key: "owner-gone" }, uid);
+      this.#connect({ from, to: idOf(entry), type: "owns" });
+    }
+  }
+
+  #selection(entry: Entry): void {
+    const selector = selectorOf(entry[1]);
+    if (selector === undefined) return;
+    const found = this.#pods.filter(([, { metadata }]) => selector.matches(metadata.labels)).map(idOf);
+    if (found.length === 0) {
+      const text = selector.toString();
+      found.push(this.#addMissing("Pod", text, { key: "no-pod", near: this.#nearLabels(text) }));
+    }
+    for (const to of found) this.#connect({ from: idOf(entry), to, type: "selects" });
+  }
+
+  /** What a selector with a typing mistake may have meant. */
+  #nearLabels(selector: string): string {
+    const keys = new Set(selector.split(",").map((term) => term.split(/[ =]/)[0]));
+    const labels = this.#pods.map(([, { metadata }]) =>
+      Object.entries(metadata.labels ?? {})
+        .flatMap(([key, value]) => (keys.has(key) ? `${key}=${value}` : []))
+        .join(","),
+    );
+    const distances = [...new Set(labels)]
+      .filter(Boolean)
+      .map((one) => [one, editDistance(one, selector)] as const);
+    return distances.sort((a, b) => a[1] - b[1])[0]?.[0] ?? "";
+  }
+
+  #endpoints(entry: Entry): void {
+    const [, slice] = entry;
+    if (!isKind(slice, "EndpointSlice")) return;
+    const from = idOf(entry);
+    for (const endpoint of listAt(slice, "endpoints")) {
+      const target = (field: string): string => textIn(endpoint["targetRef"], field);
+      if (target("kind") !== "Pod") continue;
+      const pods = this.#find("Pod", target("name"), target("namespace") || undefined);
+      const pod = pods.find((one) => target("uid") === "" || idOf(one) === target("uid"));
+      const to = pod
+        ? this.#add(pod)
+        : this.#addMissing("Pod", target("name"), { key: "no-object" }, target("uid") || undefined);
+      this.#connect({ from, to, type: "lists", state: endpointState(endpoint) });
+    }
+    // A slice that people wrote belongs to its Service by a label alone.
+    const name = slice.metadata.labels?.["kubernetes.io/service-name"] ?? "";
+    if (controllerOf(slice)?.kind !== "Service")
+      this.#refer(from, { type: "attaches", kind: "Service", name });
+  }
+
+  #refer(from: string, reference: Reference): void {
+    const { type, kind, name, namespace, optional } = reference;
+    if (name === "") return;
+    const all = this.#find(kind, name, namespace || undefined);
+    const found = all.find(([, object]) => builtInKind(object) !== "") ?? all[0];
+    const missing: Missing | undefined = found
+      ? lackOf(found[1], reference)
+      : { key: optional ? "optional" : "no-object" };
+    if (missing) this.#connect({ from, to: this.#addMissing(kind, name, missing), type });
+    else if (found) this.#connect({ from, to: this.#add(found), type });
+  }
+
+  /** A workload may have no pods just because its template names what is not there. */
+  #templates(): void {
+    const owners = groupBy(
+      [...this.edges.values()].filter(({ type }) => type === "owns"),
+      ({ to }) => to,
+    );
+    const withPods = new Set(this.#pods.map(idOf));
+    for (const id of withPods) for (const { from } of owners.get(id) ?? []) withPods.add(from);
+    for (const entry of this.#own) {
+      const id = idOf(entry);
+      if (withPods.has(id) || (owners.has(id) && ["ReplicaSet", "Job"].includes(entry[1].kind))) continue;
+      for (const reference of templateReferencesOf(entry[1])) this.#refer(id, reference);
+    }
+  }
+
+  #revisions(): void {
+    const sets = this.#own.filter(([, object]) => builtInKind(object) === "ReplicaSet");
+    for (const [owner, all] of groupBy(sets, ([, set]) => controllerOf(set)?.uid)) {
+      if (owner === undefined || all.length < 2) continue;
+      const newest = all.toSorted(([, a], [, b]) => revisionOf(a) - revisionOf(b)).at(-1);
+      for (const entry of all) {
+        const node = this.nodes.get(idOf(entry));
+        if (node) this.nodes.set(node.id, { ...node, note: node.note ?? (entry === newest ? "new" : "old") });
+      }
+    }
+  }
+}
+
+export function graphOf(stored: Stored, namespace: string): ObjectGraph {
+  const { nodes, edges } = new GraphBuilder(stored, namespace);
+  return { nodes, edges: [...edges.values()] };
+}

@@ -1,0 +1,150 @@
+/** What the graph says of one object. */
+import { own } from "../../shared/own";
+import { afterFirst, baseName } from "../../shared/path";
+import { at, textIn, textsIn } from "../../shared/record";
+import { controllerOf } from "../../sim/api/objects/meta";
+import { podSummary } from "../../sim/api/printing/pod";
+import { compileLabelMap, compileLabelSelector, type Selector } from "../../sim/api/requests/selector";
+import type { ApiObject } from "../../sim/api/types";
+import { shortPodName } from "../pod-name";
+import { isGatewayApi, listAt } from "./references";
+import { builtInKind, isKind } from "./stored";
+import type { ObjectEdge, ObjectNode, Role, Summary } from "./types";
+
+const ROLES: Readonly<Record<string, Role>> = {
+  ReplicaSet: "set",
+  ControllerRevision: "set",
+  Pod: "pod",
+  EndpointSlice: "slice",
+  Endpoints: "slice",
+  Service: "service",
+  Ingress: "route",
+  Gateway: "route",
+  HorizontalPodAutoscaler: "rule",
+  PodDisruptionBudget: "rule",
+  NetworkPolicy: "policy",
+  PersistentVolumeClaim: "claim",
+  ConfigMap: "config",
+  Secret: "config",
+  ServiceAccount: "config",
+};
+
+export const roleOf = (kind: string): Role => own(ROLES, kind) ?? "owner";
+
+/** By which labels it finds pods, if it does. */
+export function selectorOf(object: ApiObject): Selector | undefined {
+  if (isKind(object, "NetworkPolicy")) return compileLabelSelector(object.spec.podSelector ?? {});
+  if (isKind(object, "PodDisruptionBudget"))
+    return object.spec.selector && compileLabelSelector(object.spec.selector);
+  if (!isKind(object, "Service")) return undefined;
+  const { selector = {}, type } = object.spec;
+  return type === "ExternalName" || Object.keys(selector).length === 0
+    ? undefined
+    : compileLabelMap(selector);
+}
+
+export function endpointState(endpoint: unknown): ObjectEdge["state"] {
+  if (at(endpoint, "conditions.ready") !== false) return undefined;
+  return at(endpoint, "conditions.terminating") === true ? "ending" : "unready";
+}
+
+/** What the stage knows too has the same mark in both views. */
+export function markOf(subject: string, object: ApiObject): string {
+  const key = afterFirst(subject);
+  const { kind } = object;
+  switch (isGatewayApi(subject) ? kind : builtInKind(object)) {
+    case "Pod":
+      return `pod:${object.metadata.uid}`;
+    case "Service":
+      return `service:${key}`;
+    case "Ingress":
+    case "Gateway":
+      return `service:${kind}/${key}`;
+    case "NetworkPolicy":
+      return `policy:${key}`;
+    case "PersistentVolumeClaim":
+      return `volume:Volume/${key}`;
+    case "ReplicaSet":
+      return controllerOf(object) ? `object:${subject}` : `workload:${kind}/${key}`;
+    case "Deployment":
+    case "StatefulSet":
+    case "DaemonSet":
+    case "ReplicationController":
+    case "Job":
+      return `workload:${kind}/${key}`;
+    default:
+      return `object:${subject}`;
+  }
+}
+
+/** In the API's own words. */
+function factsOf(object: ApiObject): readonly string[] {
+  const field = (path: string): string => {
+    const value = at(object, path);
+    return typeof value === "string" || typeof value === "number" ? String(value) : "";
+  };
+  if (isKind(object, "Pod")) return [podSummary(object).status, field("spec.nodeName")];
+  switch (builtInKind(object)) {
+    case "Service":
+    case "NetworkPolicy":
+      return [selectorOf(object)?.toString() ?? field("spec.externalName")];
+    case "Ingress":
+      return listAt(object, "spec.rules").map((rule) => textIn(rule, "host"));
+    case "HorizontalPodAutoscaler":
+      return [`${field("spec.minReplicas")} … ${field("spec.maxReplicas")}`];
+    case "PodDisruptionBudget":
+      return ["minAvailable", "maxUnavailable"].map(
+        (key) => field(`spec.${key}`) && `${key} ${field(`spec.${key}`)}`,
+      );
+    case "Job":
+      return [`${field("status.succeeded") || 0}/${field("spec.completions") || 1}`];
+    default:
+      return [field("spec.schedule"), field("status.phase"), ...textsIn(at(object, "spec.hostnames"))];
+  }
+}
+
+function summaryOf(object: ApiObject): Summary | undefined {
+  if (isKind(object, "EndpointSlice")) {
+    const states = listAt(object, "endpoints").map(endpointState);
+    const count = (state: ObjectEdge["state"]): number => states.filter((one) => one === state).length;
+    return { key: "endpoints", ready: count(undefined), unready: count("unready"), ending: count("ending") };
+  }
+  const want = at(object, "spec.replicas") ?? at(object, "status.desiredNumberScheduled");
+  const image = baseName(textIn(listAt(object, "spec.template.spec.containers")[0], "image"));
+  if (typeof want === "number") return { key: object.kind === "ReplicaSet" ? "keeps" : "wants", want, image };
+  const text = factsOf(object).filter(Boolean).join(" · ");
+  return text === "" ? undefined : { key: "text", text };
+}
+
+function noteOf({ metadata }: ApiObject): ObjectNode["note"] {
+  if (metadata.deletionTimestamp !== undefined) return "ending";
+  const writers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource);
+  const isWritten = writers.some(({ manager = "" }) => /^(?:kubectl|helm)/.test(manager));
+  return isWritten && !metadata.ownerReferences?.length ? "yours" : undefined;
+}
+
+/** Five letters of a template's hash tell ReplicaSets apart. */
+export const shortNameOf = (kind: string, name: string): string =>
+  kind === "ReplicaSet"
+    ? name.replace(/(-[4-9bcdf]{5})[4-9bcdf]{1,5}$/, "$1")
+    : kind === "Pod"
+      ? shortPodName(name)
+      : name;
+
+export function objectNode(subject: string, object: ApiObject): ObjectNode {
+  const { kind, apiVersion } = object;
+  const { uid = subject, name = "" } = object.metadata;
+  const summary = summaryOf(object);
+  return {
+    id: uid,
+    kind,
+    name,
+    shortName: shortNameOf(kind, name),
+    role: isGatewayApi(subject) ? "route" : roleOf(builtInKind(object)),
+    subject,
+    apiVersion,
+    mark: markOf(subject, object),
+    note: noteOf(object),
+    ...(summary && { summary }),
+  };
+}

@@ -1,0 +1,110 @@
+/** Which other objects an object names. A custom kind may hold anything, so no field is taken for granted. */
+import { firstPart } from "../../shared/path";
+import { at, isRecord, recordsIn, textIn } from "../../shared/record";
+import { claimNameOf } from "../../sim/api/objects/pod-claims";
+import type { ApiObject } from "../../sim/api/types";
+import { isKind } from "./stored";
+import type { EdgeType } from "./types";
+
+export interface Reference {
+  readonly type: EdgeType;
+  readonly kind: string;
+  readonly name: string;
+  /** Where it is not that of the object. */
+  readonly namespace?: string;
+  readonly optional?: boolean;
+  /** What the other must have: keys of its data, or a port's name or number. */
+  readonly keys?: readonly string[];
+  readonly port?: unknown;
+}
+
+export const listAt = (value: unknown, path: string): readonly Record<string, unknown>[] =>
+  recordsIn(at(value, path));
+
+export const isGatewayApi = (subject: string): boolean =>
+  firstPart(subject).endsWith(".gateway.networking.k8s.io");
+
+/** Fields of volumes, of their projected sources, and of variables. */
+const SOURCES = {
+  ConfigMap: ["configMap", "configMapRef", "valueFrom.configMapKeyRef"],
+  Secret: ["secret", "secretRef", "valueFrom.secretKeyRef"],
+};
+
+const uses = (kind: string, name: string): Reference => ({ type: "uses", kind, name });
+
+function sourcesIn(part: unknown): Reference[] {
+  return Object.entries(SOURCES).flatMap(([kind, fields]) =>
+    recordsIn(fields.map((field) => at(part, field))).map((source) => ({
+      ...uses(kind, textIn(source, "name") || textIn(source, "secretName")),
+      optional: source["optional"] === true,
+      keys: [source, ...listAt(source, "items")].flatMap((one) => textIn(one, "key") || []),
+    })),
+  );
+}
+
+function ofPodSpec(spec: unknown): Reference[] {
+  // Admission gives this volume to every pod. The edge to the account stands for it.
+  const volumes = listAt(spec, "volumes").filter(
+    (one) => !textIn(one, "name").startsWith("kube-api-access-"),
+  );
+  const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")];
+  return [
+    ...volumes.flatMap((one) => [one, ...listAt(one, "projected.sources")]).flatMap(sourcesIn),
+    ...containers.flatMap((one) => [...listAt(one, "env"), ...listAt(one, "envFrom")]).flatMap(sourcesIn),
+    ...volumes.map((one) => uses("PersistentVolumeClaim", textIn(one["persistentVolumeClaim"], "claimName"))),
+    ...listAt(spec, "imagePullSecrets").map((one) => uses("Secret", textIn(one, "name"))),
+    uses("ServiceAccount", textIn(spec, "serviceAccountName")),
+  ];
+}
+
+function ofIngress(ingress: ApiObject): Reference[] {
+  const paths = listAt(ingress, "spec.rules").flatMap((rule) => listAt(rule, "http.paths"));
+  const services = [
+    ...paths.map((path) => at(path, "backend.service")),
+    at(ingress, "spec.defaultBackend.service"),
+  ];
+  return [
+    ...services.map((service): Reference => {
+      const port = at(service, "port.number") || at(service, "port.name");
+      return { type: "routes", kind: "Service", name: textIn(service, "name"), port };
+    }),
+    ...listAt(ingress, "spec.tls").map((tls) => uses("Secret", textIn(tls, "secretName"))),
+  ];
+}
+
+const named = (type: EdgeType, kind: string, to: unknown): Reference => ({
+  type,
+  kind: textIn(to, "kind") || kind,
+  name: textIn(to, "name"),
+  namespace: textIn(to, "namespace"),
+  port: at(to, "port"),
+});
+
+function ofGatewayApi(object: ApiObject): Reference[] {
+  const backends = listAt(object, "spec.rules").flatMap((rule) => listAt(rule, "backendRefs"));
+  const certificates = listAt(object, "spec.listeners").flatMap((one) => listAt(one, "tls.certificateRefs"));
+  return [
+    ...backends.map((to) => named("routes", "Service", to)),
+    ...listAt(object, "spec.parentRefs").map((to) => named("attaches", "Gateway", to)),
+    ...certificates.map((to) => named("uses", "Secret", to)),
+  ];
+}
+
+/** Some have the name "": the field is not set. */
+export function referencesOf(subject: string, object: ApiObject): readonly Reference[] {
+  if (isKind(object, "Pod")) {
+    const claims = (object.spec.volumes ?? []).filter(({ ephemeral }) => ephemeral);
+    return [
+      ...ofPodSpec(object.spec),
+      ...claims.map((one) => uses("PersistentVolumeClaim", claimNameOf(object, one) ?? "")),
+    ];
+  }
+  if (subject.startsWith("ingresses/")) return ofIngress(object);
+  if (isGatewayApi(subject)) return ofGatewayApi(object);
+  const target = at(object, "spec.scaleTargetRef");
+  return isRecord(target) ? [named("scales", "Deployment", target)] : [];
+}
+
+/** What its pods will name, once it has some. */
+export const templateReferencesOf = (object: ApiObject): readonly Reference[] =>
+  ofPodSpec(at(object, "spec.template.spec") ?? at(object, "spec.jobTemplate.spec.template.spec"));

@@ -1,0 +1,58 @@
+/** Every object in etcd but the Events, of whatever kind. */
+import { findKind } from "../../sim/api/registry";
+import type {
+  ApiObject,
+  EndpointSlice,
+  NetworkPolicy,
+  Pod,
+  PodDisruptionBudget,
+  Service,
+} from "../../sim/api/types";
+import { decode, StoredValue } from "../../sim/apiserver/storage/stored-value";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { archivedAt } from "../archive";
+
+/** By subject, as facts name them: `pods/default/web-1`, `shirts.example.com/default/blue`. */
+export type Stored = ReadonlyMap<string, ApiObject>;
+
+interface Kinds {
+  readonly Pod: Pod;
+  readonly Service: Service;
+  readonly EndpointSlice: EndpointSlice;
+  readonly NetworkPolicy: NetworkPolicy;
+  readonly PodDisruptionBudget: PodDisruptionBudget;
+}
+
+/** "" for a custom kind, which may have the name of one that is built in. */
+export const builtInKind = ({ apiVersion, kind }: ApiObject): string =>
+  findKind(apiVersion, kind) ? kind : "";
+
+export const isKind = <K extends keyof Kinds>(object: ApiObject, kind: K): object is ApiObject & Kinds[K] =>
+  object.kind === kind && builtInKind(object) === kind;
+
+const subjects = new WeakMap<ApiObject, string>();
+
+function subjectAt(key: string, object: ApiObject): string {
+  const { namespace, name } = object.metadata;
+  const [, , group, plural] = key.split("/");
+  const resource = findKind(object.apiVersion, object.kind)?.resource ?? `${plural}.${group}`;
+  const subject = namespace ? `${resource}/${namespace}/${name}` : `${resource}/${name}`;
+  subjects.set(object, subject);
+  return subject;
+}
+
+/** Undefined for a time so long ago that it was forgotten. */
+export function storedAt(cluster: Cluster, at?: number): Stored | undefined {
+  if (at !== undefined && at < cluster.kernel.now) {
+    const archived = archivedAt(cluster, at);
+    return archived && new Map(archived.filter(([subject]) => !subject.startsWith("events/")));
+  }
+  const stored = new Map<string, ApiObject>();
+  cluster.recorded.refresh();
+  for (const { key, value, modRevision } of cluster.recorded.entries()) {
+    if (!(value instanceof StoredValue) || key.startsWith("/registry/events/")) continue;
+    const object = decode(value, modRevision);
+    stored.set(subjects.get(object) ?? subjectAt(key, object), object);
+  }
+  return stored;
+}

@@ -1,0 +1,83 @@
+/** Which objects of a graph belong together: an owner, all below it, and what finds or serves those. */
+import { groupBy } from "../../shared/group-by";
+import type { ObjectEdge, ObjectGraph, ObjectNode } from "./types";
+
+/** Built-in kinds that are worth a card without any edge. */
+const STANDS_ALONE = /^(?:Deployment|StatefulSet|DaemonSet|ReplicationController|Job|CronJob)$/;
+
+/** Every cluster has these, and nobody wrote them. */
+const API_SERVICE = /^(?:services|endpointslices)\/default\/kubernetes$/;
+
+const isInTree = ({ role, missing }: ObjectNode): boolean =>
+  (role === "owner" || role === "set" || role === "pod") &&
+  (missing === undefined || missing.key === "owner-gone");
+
+export class Workloads {
+  /** Ids of objects, by the id of a `WorkloadRow`. One object can belong to several. */
+  readonly members = new Map<string, ReadonlySet<string>>();
+  readonly #graph: ObjectGraph;
+  readonly #parents = new Map<string, string>();
+  readonly #into: ReadonlyMap<string, readonly ObjectEdge[]>;
+  readonly #outOf: ReadonlyMap<string, readonly ObjectEdge[]>;
+
+  constructor(graph: ObjectGraph) {
+    this.#graph = graph;
+    this.#into = groupBy(graph.edges, ({ to }) => to);
+    this.#outOf = groupBy(graph.edges, ({ from }) => from);
+    for (const { from, to, type } of graph.edges) {
+      const isFirst = type === "owns" && !this.#parents.has(to) && this.#isInTree(from) && this.#isInTree(to);
+      // Owners can form a circle.
+      if (isFirst && this.rootOf(from) !== to) this.#parents.set(to, from);
+    }
+    const nodes = [...graph.nodes.values()].filter((node) => this.#matters(node));
+    for (const [id, tree] of groupBy(nodes.filter(isInTree), (node) => this.#workloadOf(node)))
+      this.members.set(id, this.#around(tree));
+    const taken = new Set([...this.members.values()].flatMap((ids) => [...ids]));
+    const rest = nodes.filter(({ id }) => !taken.has(id));
+    if (rest.length > 0) this.members.set("rest", this.#around(rest));
+  }
+
+  parentOf(id: string): string | undefined {
+    return this.#parents.get(id);
+  }
+
+  rootOf(id: string): string {
+    const parent = this.#parents.get(id);
+    return parent === undefined ? id : this.rootOf(parent);
+  }
+
+  edgesFrom(id: string): readonly ObjectEdge[] {
+    return this.#outOf.get(id) ?? [];
+  }
+
+  #isInTree(id: string): boolean {
+    const node = this.#graph.nodes.get(id);
+    return node !== undefined && isInTree(node);
+  }
+
+  #matters({ id, kind, role, subject }: ObjectNode): boolean {
+    if (API_SERVICE.test(subject)) return false;
+    if (this.#into.has(id) || this.#outOf.has(id)) return true;
+    const isCustom = /^[^/]*\./.test(subject);
+    return role === "owner" ? isCustom || STANDS_ALONE.test(kind) : role !== "config" && kind !== "Endpoints";
+  }
+
+  #workloadOf(node: ObjectNode): string {
+    const { kind, name, role } = this.#graph.nodes.get(this.rootOf(node.id)) ?? node;
+    return role === "pod" ? kind : `${kind}/${name}`;
+  }
+
+  #around(nodes: readonly ObjectNode[]): ReadonlySet<string> {
+    const ids = new Set(nodes.map(({ id }) => id));
+    for (const id of ids)
+      for (const { from } of this.#into.get(id) ?? []) if (!this.#isInTree(from)) ids.add(from);
+    for (const id of ids) {
+      for (const { to, type } of this.edgesFrom(id)) {
+        // The other Services of an Ingress belong to other workloads.
+        const isOthers = this.#isInTree(to) || (type === "routes" && this.#outOf.has(to));
+        if (!isOthers) ids.add(to);
+      }
+    }
+    return ids;
+  }
+}

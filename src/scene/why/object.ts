@@ -1,0 +1,61 @@
+/** Why an object of any kind is there, and what it lacks: from its edges in the graph of objects. */
+import { textIn } from "../../shared/record";
+import type { ApiObject } from "../../sim/api/types";
+import { graphOf } from "../objects/graph";
+import { listAt } from "../objects/references";
+import { builtInKind, isKind, type Stored } from "../objects/stored";
+import type { ObjectNode } from "../objects/types";
+import type { Source } from "../source";
+import { because, type Reason, type Why } from "./reasons";
+import { whyService } from "./service";
+import { whyWorkload } from "./workload";
+
+/** Conditions that are bad news when they are False. */
+const GOOD = /^(?:Ready|Available|Accepted|ResolvedRefs|AbleToScale|ScalingActive|DisruptionAllowed)$/;
+
+function complaints(object: ApiObject): Reason[] {
+  const ofParents = listAt(object, "status.parents").flatMap((parent) => listAt(parent, "conditions"));
+  return [...listAt(object, "status.conditions"), ...ofParents]
+    .filter((one) => GOOD.test(textIn(one, "type")) && one["status"] === "False")
+    .map((one) => `${textIn(one, "type")}=False: ${textIn(one, "message") || textIn(one, "reason")}`)
+    .map((message) => because("in-its-words", { message }));
+}
+
+function deadEnd({ kind, name, missing }: ObjectNode): Reason[] {
+  if (missing === undefined || missing.key === "optional") return [];
+  if (missing.key === "no-pod") return [because("matches-none", { selector: name })];
+  return [because("names-missing", { kind, name: "part" in missing ? `${name}:${missing.part}` : name })];
+}
+
+export function whyObject(source: Source, stored: Stored, object: ApiObject): Why {
+  const {
+    uid = "",
+    namespace = "",
+    deletionTimestamp,
+    finalizers = [],
+    ownerReferences = [],
+  } = object.metadata;
+  const { nodes, edges } = graphOf(stored, namespace);
+  const targets = edges.flatMap(({ from, to }) => (from === uid ? (nodes.get(to) ?? []) : []));
+  const users = edges.filter(
+    ({ from, to, type }) => to === uid && type === "uses" && nodes.get(from)?.role === "pod",
+  );
+  const owner = stored.get(nodes.get(ownerReferences[0]?.uid ?? "")?.subject ?? "");
+  const ofService = owner && isKind(owner, "Service") ? whyService(source, owner) : undefined;
+  const more = builtInKind(object) === "ReplicaSet" ? whyWorkload(source, object) : ofService;
+  const reasons = [
+    ...(deletionTimestamp && finalizers.length > 0
+      ? [because("finalizers", { text: finalizers.join(", ") })]
+      : []),
+    ...targets.flatMap(deadEnd),
+    ...complaints(object),
+    ...(users.length > 0 ? [because("used-by", { pods: users.length })] : []),
+    ...ownerReferences.map(({ kind, name, uid }) =>
+      because(nodes.get(uid)?.missing ? "owner-gone" : "owned", { kind, name }),
+    ),
+    ...(ownerReferences.length === 0 ? [because("unowned", {})] : []),
+    ...(more?.reasons ?? []),
+  ];
+  const from = [uid, ...(more?.from ?? [])];
+  return { time: source.time, really: more?.really ?? [], reasons, from, verdicts: [] };
+}

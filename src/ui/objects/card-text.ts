@@ -1,0 +1,40 @@
+/** What a card says: on the stage, to screen readers, and in Mermaid. */
+import type { Card, Missing, ObjectEdge, Summary } from "../../scene/objects/types";
+import { objectsWords } from "../i18n/objects";
+
+export function headOf({ kind, note, missing, folded }: Card): string {
+  const words = objectsWords();
+  if (folded?.as === "squares") return words.pods(folded.count);
+  if (folded) return (kind === "ReplicaSet" ? words.oldSets : words.revisions)(folded.count);
+  if (missing?.key === "no-pod") return words.selector;
+  return note ? `${kind} · ${words.notes[note]}` : kind;
+}
+
+const missingText = (missing: Missing): string =>
+  objectsWords().missing[missing.key](
+    "near" in missing ? missing.near : "part" in missing ? missing.part : "",
+  );
+
+/** The words before and behind the number of copies. */
+export function aroundCount({ key, image }: Extract<Summary, { want: number }>): readonly [string, string] {
+  const words = objectsWords();
+  return key === "keeps" ? [`${image} · `, ""] : [`${words.wants} `, image && ` ${words.of} ${image}`];
+}
+
+export function linesOf({ summary, missing }: Card): readonly string[] {
+  if (missing) return [missingText(missing)];
+  if (summary === undefined) return [];
+  if (summary.key === "text") return [summary.text];
+  if (summary.key !== "endpoints") return [aroundCount(summary).join(String(summary.want))];
+  return (["ready", "unready", "ending"] as const)
+    .filter((state) => state === "ready" || summary[state] > 0)
+    .map((state) => `${summary[state]} ${objectsWords().states[state]}`);
+}
+
+export const cardText = (card: Card): readonly string[] =>
+  [headOf(card), card.name, ...linesOf(card)].filter(Boolean);
+
+export function edgeText({ type, state }: ObjectEdge): string {
+  const { edges, states } = objectsWords();
+  return state ? `${edges[type]} (${states[state]})` : edges[type];
+}

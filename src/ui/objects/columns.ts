@@ -1,0 +1,62 @@
+/** Columns go by role. Where there is too little room, roles share one. The unit is 1/16 em. */
+import type { Card } from "../../scene/objects/types";
+
+export interface Column {
+  readonly x: number;
+  readonly w: number;
+}
+
+export interface Columns {
+  /** By how many owners are above. */
+  readonly owners: readonly Column[];
+  readonly pods: Column;
+  /** Slices, Services, routes. */
+  readonly finders: readonly Column[];
+  readonly gap: number;
+}
+
+/** Edges within a column run round its outer side. */
+export const BRACKET = 20;
+const LEAST = { owner: 168, set: 146, pod: 174, finder: 138, gap: 30 };
+const MOST_STRETCH = 1.4;
+
+const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
+
+const widthsOf = (owners: number, finders: number): number[] => [
+  ...Array.from({ length: owners }, (_, at) => (at === 0 ? LEAST.owner : LEAST.set)),
+  LEAST.pod,
+  ...Array.from({ length: finders }, () => (finders === 1 ? LEAST.set : LEAST.finder)),
+];
+
+const needOf = (widths: readonly number[]): number => sum(widths) + (widths.length - 1) * LEAST.gap;
+
+/** @param depth of the longest chain of owners above a pod */
+export function columnsOf(cards: readonly Card[], depth: number, width: number): Columns {
+  const room = width - 2 * (BRACKET + 2);
+  let owners = Math.max(2, depth);
+  let finders = cards.some(({ role }) => role === "route") ? 3 : 2;
+  while (needOf(widthsOf(owners, finders)) > room && owners + finders > 2) {
+    if (finders > 1) finders--;
+    else owners--;
+  }
+  const widths = widthsOf(owners, finders);
+  const share = room / needOf(widths);
+  // Of room to spare, the edges get their part.
+  const stretch = Math.min(MOST_STRETCH, share > 1 ? 1 + (share - 1) * 0.7 : share);
+  const gap = (room - sum(widths) * stretch) / (widths.length - 1);
+  const columnAt = (at: number): Column => ({
+    x: Math.round(BRACKET + 2 + sum(widths.slice(0, at)) * stretch + at * gap),
+    w: Math.round((widths[at] ?? 0) * stretch),
+  });
+  const all = widths.map((_, at) => columnAt(at));
+  return { owners: all.slice(0, owners), pods: columnAt(owners), finders: all.slice(owners + 1), gap };
+}
+
+export function columnOf({ owners, pods, finders }: Columns, { role }: Card, depth: number): Column {
+  const among = (all: readonly Column[], at: number): Column => all[Math.min(at, all.length - 1)] ?? pods;
+  if (role === "pod") return pods;
+  if (role === "owner") return among(owners, depth);
+  if (role === "set") return among(owners, Math.max(1, depth));
+  if (role === "rule") return among(owners, Math.max(0, depth - 1));
+  return among(finders, role === "route" ? 2 : role === "service" ? 1 : 0);
+}

@@ -1,0 +1,113 @@
+/** Cards and their places as the nodes and edges of React Flow. */
+import { Position } from "@xyflow/react";
+import type { Card, ObjectNode, ObjectsView } from "../../scene/objects/types";
+import type { CaptionView } from "../../scene/types";
+import { groupBy } from "../../shared/group-by";
+import { entityOfMark } from "../store/entity-mark";
+import type { CardNode } from "./card-node";
+import { cardText, edgeText, headOf } from "./card-text";
+import type { Layout } from "./layout";
+import type { RelationEdge } from "./relation-edge";
+
+export interface Elements {
+  readonly nodes: CardNode[];
+  readonly edges: RelationEdge[];
+}
+
+const isAbout = ({ about }: CaptionView, { id, mark }: ObjectNode): boolean =>
+  about.includes(id) || about.includes(entityOfMark(mark)?.id ?? id);
+
+function countBefore(card: Card, told: readonly CaptionView[]): number | undefined {
+  const last = told.findLast((caption) => isAbout(caption, card));
+  return last?.key === "replicaset-scaled" || last?.key === "deployment-scaled"
+    ? last.values.before
+    : undefined;
+}
+
+function nodesOf(view: ObjectsView, { places, isCompact }: Layout, told: readonly CaptionView[]): CardNode[] {
+  const cards = new Map(view.cards.map((card) => [card.id, card]));
+  const outOf = groupBy(view.edges, ({ from }) => from);
+  const named = (card: Card | undefined): string =>
+    card?.missing
+      ? cardText(card).join(" ")
+      : card?.folded
+        ? headOf(card)
+        : `${card?.kind} ${card?.shortName}`;
+  return [...places].flatMap(([id, { x, y, w: width, h: height }]): CardNode[] => {
+    const card = cards.get(id);
+    if (card === undefined) return [];
+    const lit = (card.folded?.members ?? [card]).filter((one) =>
+      told.some((caption) => isAbout(caption, one)),
+    );
+    const description = (outOf.get(id) ?? [])
+      .map((edge) => `${edgeText(edge)} ${named(cards.get(edge.to))}`)
+      .join(", ");
+    const data = {
+      card,
+      isCompact,
+      lit: lit.map((one) => one.id),
+      before: countBefore(card, told),
+      description,
+    };
+    // With sizes and handles given, an edge need not wait until its cards are measured.
+    const handles = [Position.Left, Position.Right].map((position, side) => ({
+      id: position,
+      type: "source" as const,
+      position,
+      x: side * (width - 1),
+      y: height / 2,
+    }));
+    return [
+      { id, type: "card", position: { x, y }, width, height, measured: { width, height }, handles, data },
+    ];
+  });
+}
+
+function edgesOf(view: ObjectsView, { columns }: Layout, all: readonly CardNode[]): RelationEdge[] {
+  const nodes = new Map(all.map((node) => [node.id, node]));
+  return view.edges.flatMap((edge): RelationEdge[] => {
+    const [from, to] = [nodes.get(edge.from), nodes.get(edge.to)];
+    if (!from || !to) return [];
+    const side = ({ position: { x } }: CardNode, { position: other }: CardNode): Position =>
+      (x === other.x ? x < columns.pods.x : x > other.x) ? Position.Left : Position.Right;
+    const isLit = edge.type === "owns" && to.data.lit.length > 0;
+    const missing = from.data.card.missing ?? to.data.card.missing;
+    return [
+      {
+        id: `${from.id} ${edge.type} ${to.id}`,
+        type: "relation",
+        source: from.id,
+        target: to.id,
+        sourceHandle: side(from, to),
+        targetHandle: side(to, from),
+        // Each card says its edges.
+        domAttributes: { "aria-hidden": true },
+        data: {
+          edge,
+          gap: columns.gap,
+          isLit,
+          isDeadEnd: missing !== undefined && missing.key !== "optional",
+        },
+      },
+    ];
+  });
+}
+
+/** What is as it was keeps its identity, and is not drawn again. */
+function reusing<T extends { readonly id: string }>(next: readonly T[], before: readonly T[] = []): T[] {
+  const known = new Map(before.map((one) => [one.id, one]));
+  return next.map((one) => {
+    const was = known.get(one.id);
+    return was && JSON.stringify(was) === JSON.stringify(one) ? was : one;
+  });
+}
+
+export function elementsOf(
+  view: ObjectsView,
+  layout: Layout,
+  told: readonly CaptionView[],
+  before?: Elements,
+): Elements {
+  const nodes = reusing(nodesOf(view, layout, told), before?.nodes);
+  return { nodes, edges: reusing(edgesOf(view, layout, nodes), before?.edges) };
+}

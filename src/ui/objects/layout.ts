@@ -1,0 +1,205 @@
+/**
+ * Where each card stands. Owners and pods are trees, one below the other; all else stands beside what it is about.
+ * A card keeps the place that it had, unless one above needs the room, or gaps would push others out of sight.
+ */
+import type { Card, ObjectsView } from "../../scene/objects/types";
+import { groupBy } from "../../shared/group-by";
+import { columnOf, columnsOf, type Column, type Columns } from "./columns";
+
+export interface Place extends Column {
+  readonly y: number;
+  readonly h: number;
+  /** Where the band begins that it shares with all that it owns. */
+  readonly top: number;
+}
+
+export interface Room {
+  readonly w: number;
+  readonly h: number;
+}
+
+export interface Layout {
+  /** In the order of the Tab key. */
+  readonly places: ReadonlyMap<string, Place>;
+  readonly columns: Columns;
+  readonly height: number;
+  /** Pods have one line. */
+  readonly isCompact: boolean;
+}
+
+type Graph = Pick<ObjectsView, "cards" | "edges">;
+
+const LINE = 21;
+const PADDING = 14;
+const GAP = 10;
+/** With the gap to the next. */
+const SQUARE = 24;
+/** So far a card may be left from what it is about. */
+const SLACK = 260;
+/** Of a letter, on average. */
+const LETTER = 9;
+
+function heightOf({ role, folded, summary, missing }: Card, width: number, isCompact: boolean): number {
+  const lines = (count: number): number => count * LINE + PADDING;
+  if (folded?.as === "pile") return lines(1);
+  if (folded) {
+    const rows = Math.ceil(folded.members.length / Math.max(1, Math.floor((width - 16) / SQUARE)));
+    return lines(folded.count > folded.members.length ? 2 : 1) + rows * SQUARE;
+  }
+  if (missing) {
+    const detail = "near" in missing ? missing.near : "part" in missing ? missing.part : "";
+    const letters =
+      detail === ""
+        ? missing.key === "owner-gone" || missing.key === "no-object"
+          ? 12
+          : 19
+        : 26 + detail.length;
+    return lines(2 + Math.min(4, Math.ceil((letters * LETTER) / (width - 20))));
+  }
+  if (role === "pod") return isCompact ? LINE + 8 : lines(2);
+  if (summary?.key === "endpoints") return lines(3 + Math.sign(summary.unready) + Math.sign(summary.ending));
+  return lines(summary && role !== "claim" ? 3 : 2);
+}
+
+const isInTree = ({ role, missing }: Card): boolean =>
+  role === "pod" ? missing?.key !== "no-object" : role === "owner" || role === "set" || role === "rule";
+
+class Placer {
+  readonly places = new Map<string, Place>();
+  readonly columns: Columns;
+  readonly #children: ReadonlyMap<string | undefined, readonly Card[]>;
+  readonly #before: ReadonlyMap<string, Place> | undefined;
+  readonly #isCompact: boolean;
+
+  constructor(graph: Graph, width: number, isCompact: boolean, before?: Layout) {
+    const tree = graph.cards.filter(isInTree);
+    const ids = new Set<string | undefined>(tree.map(({ id }) => id));
+    this.#children = groupBy(tree, ({ parent }) => (ids.has(parent) ? parent : undefined));
+    this.#before = before?.places;
+    this.#isCompact = isCompact;
+    this.columns = columnsOf(graph.cards, this.#depthBelow(undefined), width);
+    this.#stack(this.#children.get(undefined) ?? [], 0, GAP);
+    this.#besides(graph);
+  }
+
+  #depthBelow(id: string | undefined): number {
+    const owners = (this.#children.get(id) ?? []).filter(({ role }) => role === "owner" || role === "set");
+    return Math.max(0, ...owners.map((card) => 1 + this.#depthBelow(card.id)));
+  }
+
+  /** Infinity for what is new. A pile fills any gap. */
+  #topBefore({ id, folded }: Card): number {
+    const own = folded?.as === "pile" ? undefined : this.#before?.get(id)?.top;
+    return own ?? Math.min(...(this.#children.get(id) ?? []).map((child) => this.#topBefore(child)));
+  }
+
+  /** One below the other; a new one takes the first gap that it fits. @returns where the next may begin */
+  #stack(cards: readonly Card[], depth: number, top: number): number {
+    const all = cards.map((card) => ({ card, was: this.#topBefore(card) }));
+    const known = all.filter(({ was }) => was < Infinity).sort((a, b) => a.was - b.was);
+    const fresh = all.filter(({ was }) => was === Infinity).map(({ card }) => card);
+    fresh.sort((a, b) => Number(a.folded?.as === "pile") - Number(b.folded?.as === "pile"));
+    let next = top;
+    for (const { card, was } of known) {
+      while (fresh[0] !== undefined && next < was) {
+        const end = this.#tree(fresh[0], depth, next);
+        if (end > was) break;
+        next = end;
+        fresh.shift();
+      }
+      next = this.#tree(card, depth, Math.max(next, was));
+    }
+    for (const card of fresh) next = this.#tree(card, depth, next);
+    return next;
+  }
+
+  #tree(card: Card, depth: number, top: number): number {
+    const column = columnOf(this.columns, card, depth);
+    const h = heightOf(card, column.w, this.#isCompact);
+    const children = this.#children.get(card.id) ?? [];
+    const isBelow = (child: Card): boolean => columnOf(this.columns, child, depth + 1).x <= column.x;
+    const [beside, below] = [children.filter((child) => !isBelow(child)), children.filter(isBelow)];
+    this.places.set(card.id, { ...column, y: top, h, top });
+    // A single pod stands level with its owner.
+    const inset = beside[0]?.role === "pod" && !beside[0].folded && !this.#isCompact ? LINE / 2 : 0;
+    const end = this.#stack(beside, depth + 1, top + inset);
+    const middles = beside.flatMap(({ id, folded }) => (folded?.as === "pile" ? [] : this.#middleOf(id)));
+    const level = middles.length === 0 ? top : (Math.min(...middles) + Math.max(...middles) - h) / 2;
+    const was = card.folded?.as === "pile" ? undefined : this.#before?.get(card.id);
+    const y = Math.max(top, was ? was.y + top - was.top : level);
+    this.places.set(card.id, { ...column, y, h, top });
+    const next = y + h + (this.#isCompact && card.role === "pod" ? GAP / 2 : GAP);
+    const hasOnlyRules = below.every(({ role }) => role === "rule");
+    return Math.max(end, this.#stack(below, depth + 1, hasOnlyRules ? next : Math.max(next, end)));
+  }
+
+  #middleOf(id: string): number[] {
+    const place = this.places.get(id);
+    return place ? [place.y + place.h / 2] : [];
+  }
+
+  /** Outwards from the pods; those that had a place choose first. */
+  #besides({ cards, edges }: Graph): void {
+    const ends = edges.flatMap(({ from, to }) => [
+      { from, to },
+      { from: to, to: from },
+    ]);
+    const neighbours = groupBy(ends, ({ from }) => from);
+    const levels = ({ id }: Card): number[] =>
+      (neighbours.get(id) ?? []).flatMap(({ to }) => this.#middleOf(to));
+    const rank = ({ id, role }: Card): number =>
+      this.#before?.has(id) ? 0 : role === "claim" ? 1 : role === "slice" ? 2 : 3;
+    const waiting = cards.filter((card) => !isInTree(card)).sort((a, b) => rank(a) - rank(b));
+    while (waiting.length > 0) {
+      const [card] = waiting.splice(
+        Math.max(
+          0,
+          waiting.findIndex((one) => levels(one).length > 0),
+        ),
+        1,
+      );
+      if (card) this.#beside(card, levels(card));
+    }
+  }
+
+  #beside(card: Card, levels: readonly number[]): void {
+    const column = columnOf(this.columns, card, 0);
+    const h = heightOf(card, column.w, this.#isCompact);
+    const { summary } = card;
+    // An empty slice makes way for the edge from its Service.
+    const isEmpty = summary?.key === "endpoints" && summary.ready + summary.unready + summary.ending === 0;
+    const level =
+      levels.length === 0
+        ? undefined
+        : (Math.min(...levels) + Math.max(...levels) - h) / 2 + (isEmpty ? h : 0);
+    const was = this.#before?.get(card.id)?.y;
+    const stays = was !== undefined && Math.abs(was - (level ?? was)) < SLACK;
+    const wanted = Math.max(GAP, stays ? was : (level ?? bottomOf(this.places)));
+    const others = [...this.places.values()].filter(({ x }) => x === column.x);
+    const isFree = (y: number): boolean =>
+      y >= GAP && others.every((one) => y >= one.y + one.h + GAP || y + h + GAP <= one.y);
+    const tried = [wanted, ...others.flatMap((one) => [one.y + one.h + GAP, one.y - h - GAP])];
+    const y = tried.sort((a, b) => Math.abs(a - wanted) - Math.abs(b - wanted)).find(isFree) ?? wanted;
+    this.places.set(card.id, { ...column, y, h, top: y });
+  }
+}
+
+const bottomOf = (places: ReadonlyMap<string, Place>): number =>
+  Math.max(0, ...[...places.values()].map(({ y, h }) => y + h)) + GAP;
+
+/** Where nothing fits, gaps stay until they make it so much higher. */
+const LOOSEST = 1.4;
+
+export function layoutOf(graph: Graph, room: Room, before?: Layout): Layout {
+  const placed = (isCompact: boolean, from?: Layout): Layout => {
+    const { places, columns } = new Placer(graph, room.w, isCompact, from);
+    return { places, columns, height: bottomOf(places), isCompact };
+  };
+  const roomy = placed(false);
+  const compact = roomy.height > room.h ? placed(true) : roomy;
+  const fresh = compact.height < roomy.height ? compact : roomy;
+  if (before === undefined || before.columns.owners.length !== fresh.columns.owners.length) return fresh;
+  if (before.isCompact && roomy.height < room.h * 0.75) return fresh;
+  const kept = placed(before.isCompact, before);
+  return kept.height <= (fresh.height <= room.h ? room.h : fresh.height * LOOSEST) ? kept : fresh;
+}

@@ -1,0 +1,47 @@
+/** An owner, a selection or a name as an edge of React Flow. */
+import { getBezierPath, getSmoothStepPath, Position } from "@xyflow/react";
+import type { Edge, EdgeProps } from "@xyflow/react";
+import { memo } from "react";
+import type { ReactNode } from "react";
+import type { ObjectEdge } from "../../scene/objects/types";
+import { BRACKET } from "./columns";
+
+export type RelationEdge = Edge<{
+  readonly edge: ObjectEdge;
+  /** Between two columns. An edge bends in the first such gap, and goes straight from there. */
+  readonly gap: number;
+  readonly isLit: boolean;
+  readonly isDeadEnd: boolean;
+}>;
+
+const TIP = 10;
+
+function Relation({ data, ...ends }: EdgeProps<RelationEdge>): ReactNode {
+  if (!data) return null;
+  const { sourceX, targetX, targetY, sourcePosition, targetPosition } = ends;
+  const { edge, gap, isLit, isDeadEnd } = data;
+  const way = targetPosition === Position.Left ? 1 : -1;
+  const base = targetX - way * TIP;
+  const path =
+    sourcePosition === targetPosition
+      ? getSmoothStepPath({ ...ends, offset: BRACKET - 2, borderRadius: 8 })[0]
+      : `${getBezierPath({ ...ends, targetX: sourceX + way * (gap - TIP) })[0]} L${base},${targetY}`;
+  // No request goes to an endpoint that is not ready: its edge ends in a bar.
+  const tip = edge.state
+    ? `M${base},${targetY - 8} h${way * 3} v16 h${way * -3}z`
+    : `M${base},${targetY - 6} L${targetX},${targetY} L${base},${targetY + 6}z`;
+  return (
+    <g
+      className="relation"
+      data-relation={edge.type}
+      data-state={edge.state}
+      data-lit={isLit || undefined}
+      data-dead-end={isDeadEnd || undefined}
+    >
+      <path d={path} />
+      <path d={tip} className="relation-tip" />
+    </g>
+  );
+}
+
+export const EDGE_TYPES = { relation: memo(Relation) };

@@ -1,0 +1,44 @@
+/** The objects of the instant that the stage shows. */
+import { useCallback, useRef } from "react";
+import type { ObjectsView } from "../../scene/objects/types";
+import type { CaptionView } from "../../scene/types";
+import { currentScene, isHeld, useCluster } from "../store/cluster-store";
+import { entityMark } from "../store/entity-mark";
+import { useUi } from "../store/ui-store";
+import { useQuery } from "../store/use-query";
+import { useViewState } from "../store/view";
+import { tell } from "../store/wire";
+
+export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
+  const namespace = useViewState((state) => state.namespace);
+  const workload = useViewState((state) => state.workload);
+  const selected = useUi((state) =>
+    state.selected ? entityMark(state.selected.kind, state.selected.id) : "",
+  );
+  const last = useRef<{ readonly view: ObjectsView; readonly epoch: number }>(undefined);
+  return useQuery(
+    useCallback(
+      async (looked) => {
+        const state = useCluster.getState();
+        // While a sentence is read, the cluster may be a moment further than its picture.
+        const at = looked ?? (isHeld(state) ? currentScene()?.time : undefined);
+        const before = last.current;
+        const known = before?.epoch === state.epoch ? before.view.version : undefined;
+        const told = captions.flatMap(({ about }) => about);
+        const query = {
+          at,
+          namespace,
+          workload,
+          selected,
+          told,
+          known,
+          lastNamespace: before?.view.namespace,
+        };
+        const view = (await tell({ t: "objects", query })) ?? before?.view;
+        if (view) last.current = { view, epoch: state.epoch };
+        return view ?? null;
+      },
+      [namespace, workload, selected, captions],
+    ),
+  );
+}

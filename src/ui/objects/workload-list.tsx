@@ -1,0 +1,41 @@
+/** A namespace with many workloads opens as a list of them. */
+import type { ReactNode } from "react";
+import type { WorkloadRow } from "../../scene/objects/types";
+import { objectsWords } from "../i18n/objects";
+import { usePortions } from "../stage/use-portions";
+import { setView } from "../store/view";
+import { ObjectName } from "./object-name";
+
+export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }): ReactNode {
+  const words = objectsWords();
+  return (
+    <div className="objects-list">
+      <p>{words.many(rows.filter(({ id }) => id !== "rest").length)}</p>
+      <ul>
+        {usePortions(rows).map(({ id, pods, deadEnds }) => {
+          const [kind, name] = id.split("/");
+          return (
+            <li key={id}>
+              <button type="button" className="object" onClick={() => openWorkload(id)}>
+                <span className="object-kind">
+                  {name ? kind : id === "rest" ? words.rest : words.barePods}
+                </span>
+                {name && <ObjectName name={name} />}
+                <span className="object-line">
+                  {words.pods(pods)}{" "}
+                  {deadEnds > 0 && <b className="text-bad">· {words.deadEnds(deadEnds)}</b>}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </div>
+  );
+}
+
+/** The button that was pressed goes, so the stage takes the focus. */
+export function openWorkload(workload: string | null): void {
+  setView({ workload });
+  document.getElementById("stage")?.focus();
+}

@@ -1,0 +1,53 @@
+/** Pods fly from their places in one view to those in the next. Copies do, as cards clip what is in them. */
+
+const MOST = 30;
+const FLIGHT = { duration: 550, easing: "ease-in-out" };
+/** So long the next view may take to draw a pod (ms). */
+const PATIENCE = 1200;
+
+const frameOf = ({ x, y, width, height }: DOMRect): Keyframe => ({
+  translate: `${x}px ${y}px`,
+  width: `${width}px`,
+  height: `${height}px`,
+});
+
+const isInSight = ({ width, top, bottom }: DOMRect): boolean => width > 0 && bottom > 0 && top < innerHeight;
+
+function copyOf(pod: Element, from: DOMRect): HTMLElement {
+  const copy = document.createElement("div");
+  copy.className = "pod";
+  copy.ariaHidden = "true";
+  copy.textContent = pod.querySelector(".podname, .object-name")?.textContent ?? "";
+  for (const name of ["data-look", "data-fill"]) copy.setAttribute(name, pod.getAttribute(name) ?? "");
+  copy.dataset["flying"] = "";
+  copy.style.cssText =
+    "position:fixed;top:0;left:0;z-index:9;align-content:center;font-size:16px;pointer-events:none";
+  Object.assign(copy.style, frameOf(from));
+  document.querySelector("main")?.append(copy);
+  return copy;
+}
+
+/** @param starts the pods of the view that goes, and where they were */
+export function fly(starts: ReadonlyMap<Element, DOMRect>): void {
+  const seen = [...starts].filter(([, from]) => isInSight(from));
+  const waiting = new Map(seen.slice(0, MOST));
+  const end = performance.now() + PATIENCE;
+  const look = (): void => {
+    // All places are read before anything is written.
+    const arrived = [...waiting].flatMap(([pod, from]) => {
+      const mark = CSS.escape(pod.getAttribute("data-entity") ?? "");
+      const target = document.querySelector(`#stage .pod[data-entity="${mark}"]`);
+      if (target === pod || !target?.checkVisibility({ visibilityProperty: true })) return [];
+      return { pod, from, target, to: target.getBoundingClientRect() };
+    });
+    for (const { pod, from, target, to } of arrived) {
+      waiting.delete(pod);
+      if (!isInSight(to)) continue;
+      const copy = copyOf(pod, from);
+      target.animate({ opacity: [0, 0, 0, 0, 1] }, FLIGHT);
+      copy.animate([frameOf(to)], FLIGHT).addEventListener("finish", () => copy.remove());
+    }
+    if (waiting.size > 0 && performance.now() < end) requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}
