@@ -1,0 +1,59 @@
+/** The view Objects: a rolling update before a class, and the way to any object by keyboard. */
+import { expect, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
+
+const pass = (page: Page, seconds: number): Promise<unknown> =>
+  page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
+
+/** Words that are too small, cut short or out of sight. */
+const unreadable = (page: Page): Promise<(string | null)[]> =>
+  page.locator(".objects").evaluate((view) =>
+    [...view.querySelectorAll<HTMLElement>(".object :is(span, b):not(:empty)")]
+      .filter((word) => {
+        const { height, bottom } = word.getBoundingClientRect();
+        const size = (parseFloat(getComputedStyle(word).fontSize) * height) / word.offsetHeight;
+        return (
+          size < 15.9 || word.scrollWidth > word.clientWidth || bottom > view.getBoundingClientRect().bottom
+        );
+      })
+      .map((word) => word.textContent),
+  );
+
+test("a rolling update can be read beside a lesson, and the keyboard reaches every object", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto("/?present=1&lesson=01-want-three-have-three");
+  await page.evaluate(() => window.kubarium.ready);
+  await page.getByText("Objects", { exact: true }).click();
+  await expect(page.locator(".objects [data-pod]")).toHaveCount(3);
+  await page.evaluate(async () => {
+    await window.kubarium.request({
+      method: "PATCH",
+      path: "/apis/apps/v1/namespaces/default/deployments/web",
+      headers: { "content-type": "application/strategic-merge-patch+json" },
+      body: { spec: { template: { spec: { containers: [{ name: "web", image: "kubarium/web:2.0" }] } } } },
+    });
+    await window.kubarium.pause();
+  });
+  await pass(page, 1);
+  const old = page.getByRole("button", { name: /^ReplicaSet · old/ });
+  await expect(page.getByRole("button", { name: /^ReplicaSet · new/ })).toContainText("web:2.0");
+  await expect(old).toHaveAccessibleDescription(/^owns Pod web-/);
+  await expect.poll(() => unreadable(page)).toEqual([]);
+  expect(await faults(page, "#stage")).toEqual([]);
+
+  const deployment = page.locator('[data-object="Deployment/web"]');
+  await deployment.press("Shift+ArrowRight");
+  await expect(old).toBeFocused();
+  await page.keyboard.press("Enter");
+  await page.locator("[data-action=why]").press("Enter");
+  await expect(page.locator("[data-inspector]")).toContainText("The Deployment web owns it.");
+
+  await deployment.press("Enter");
+  await page.locator("[data-action=orphan-object]").press("Enter");
+  await pass(page, 3);
+  await expect(deployment).toHaveCount(0);
+  await expect(page.locator('[data-object^="ReplicaSet/"]')).toHaveCount(2);
+});
