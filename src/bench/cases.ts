@@ -7,6 +7,7 @@ import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
 import { cost, heapMb, type Measurement } from "./measure";
+import { objectsCase } from "./objects";
 import { crowdCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
 
@@ -132,6 +133,7 @@ export const CASES: readonly Case[] = [
   { name: "idle.100", run: () => idleCase(100) },
   { name: "churn", run: churnCase },
   { name: "page", run: pageCase },
+  { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },
   { name: "inside", run: insideCase },
   { name: "sequence", run: sequenceCase },

@@ -200,7 +200,7 @@ export const pageCase = (): Promise<Measurement[]> =>
     ];
   });
 
-async function openWith(page: Page, url: string, workers: number): Promise<void> {
+export async function openWith(page: Page, url: string, workers: number): Promise<void> {
   await page.goto(url);
   await page.evaluate(async (count) => {
     await kubarium.ready;

@@ -18,7 +18,7 @@ const isAbout = ({ about }: CaptionView, { id, mark }: ObjectNode): boolean =>
   about.includes(id) || about.includes(entityOfMark(mark)?.id ?? id);
 
 function countBefore(card: Card, told: readonly CaptionView[]): number | undefined {
-  const last = told.findLast((caption) => isAbout(caption, card));
+  const last = told.findLast((caption) => caption.key.endsWith("-scaled") && isAbout(caption, card));
   return last?.key === "replicaset-scaled" || last?.key === "deployment-scaled"
     ? last.values.before
     : undefined;

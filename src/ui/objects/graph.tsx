@@ -14,14 +14,16 @@ import { elementsOf, type Elements } from "./elements";
 import { layoutOf, type Layout, type Room } from "./layout";
 import { EDGE_TYPES } from "./relation-edge";
 
-/** A room that is wider and higher than this enlarges the graph. */
-const AMPLE = { w: 1120, h: 470 };
+/** A room that is wider and higher than this enlarges the graph, while all of it fits. */
+const AMPLE = { w: 1120, h: 480 };
 /** Of the line of headings. */
 const HEADINGS = 30;
 
 interface ZoomedRoom extends Room {
   /** Pixels for one unit of the layout. */
   readonly zoom: number;
+  /** The same room with larger units. */
+  readonly enlarged?: ZoomedRoom;
 }
 
 function useRoom(around: RefObject<HTMLElement | null>): ZoomedRoom | undefined {
@@ -31,8 +33,9 @@ function useRoom(around: RefObject<HTMLElement | null>): ZoomedRoom | undefined 
       if (!entry || entry.contentRect.width === 0) return;
       const { width, height } = entry.contentRect;
       const least = parseFloat(getComputedStyle(entry.target).fontSize) / 16;
-      const zoom = Math.max(least, Math.min(width / AMPLE.w, height / AMPLE.h));
-      setRoom({ w: width / zoom, h: height / zoom - HEADINGS, zoom });
+      const most = Math.min(width / AMPLE.w, height / AMPLE.h);
+      const roomAt = (zoom: number): ZoomedRoom => ({ w: width / zoom, h: height / zoom - HEADINGS, zoom });
+      setRoom({ ...roomAt(least), ...(most > least && { enlarged: roomAt(most) }) });
     });
     if (around.current) observer.observe(around.current);
     return () => observer.disconnect();
@@ -46,11 +49,17 @@ interface GraphProps {
 }
 
 type FlowProps = GraphProps & { readonly room: ZoomedRoom };
-type Picture = FlowProps & Elements & { readonly layout: Layout };
+type Picture = FlowProps & Elements & { readonly layout: Layout; readonly taken: ZoomedRoom };
 
 function pictureOf(props: FlowProps, before?: Picture): Picture {
-  const layout = layoutOf(props.view, props.room, before?.layout);
-  return { ...props, layout, ...elementsOf(props.view, layout, props.told, before) };
+  const { view, room, told } = props;
+  const { enlarged } = room;
+  // Once small, it waits for room to spare: the size must not swing with each pod.
+  const share = before?.taken === room ? 0.6 : 1;
+  const fits = enlarged && layoutOf(view, { ...enlarged, h: Infinity }).height <= enlarged.h * share;
+  const taken = fits ? enlarged : room;
+  const layout = layoutOf(view, taken, before?.taken.zoom === taken.zoom ? before.layout : undefined);
+  return { ...props, layout, taken, ...elementsOf(view, layout, told, before) };
 }
 
 /** Each picture is made from the one before. */
@@ -62,7 +71,7 @@ function usePicture(props: FlowProps): Picture {
 }
 
 function Flow(props: FlowProps): ReactNode {
-  const { layout, room, ...all } = usePicture(props);
+  const { layout, taken: room, ...all } = usePicture(props);
   const nodes = usePortions(all.nodes);
   const edges = useMemo(() => {
     const ids = new Set(nodes.map(({ id }) => id));

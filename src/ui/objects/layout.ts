@@ -53,7 +53,7 @@ function heightOf({ role, folded, summary, missing }: Card, width: number, isCom
         ? missing.key === "owner-gone" || missing.key === "no-object"
           ? 12
           : 19
-        : 26 + detail.length;
+        : 32 + detail.length;
     return lines(2 + Math.min(4, Math.ceil((letters * LETTER) / (width - 20))));
   }
   if (role === "pod") return isCompact ? LINE + 8 : lines(2);

@@ -2,19 +2,17 @@
 import { useEffect } from "react";
 import type { ReactNode } from "react";
 import type { ObjectsView } from "../../scene/objects/types";
-import type { CaptionView } from "../../scene/types";
 import { viewActions } from "../actions/registry";
 import { objectsWords } from "../i18n/objects";
-import { useLit } from "../stage/use-lit";
+import { SelectionBar } from "../stage/selection-bar";
 import { setView, useMermaid } from "../store/view";
 import { Graph } from "./graph";
 import { objectsMermaid } from "./mermaid";
 import { objectActions } from "./object-actions";
 import { useObjects } from "./use-objects";
+import { useTold } from "./use-told";
 import { openWorkload, WorkloadList } from "./workload-list";
 import "./objects.css";
-
-const NOTHING_TOLD: readonly CaptionView[] = [];
 
 function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
   const { namespace, namespaces, workloads, cards, omitted } = view;
@@ -57,7 +55,7 @@ function useOffers(view: ObjectsView | undefined): void {
 }
 
 export function Objects(): ReactNode {
-  const told = useLit()?.captions ?? NOTHING_TOLD;
+  const told = useTold();
   const view = useObjects(told);
   useOffers(view instanceof Error ? undefined : view);
   if (view === undefined) return null;
@@ -73,6 +71,9 @@ export function Objects(): ReactNode {
       ) : (
         <p className="objects-note">{view.forgotten ? words.forgotten : words.empty}</p>
       )}
+      <div className="objects-selection">
+        <SelectionBar plain />
+      </div>
     </>
   );
 }

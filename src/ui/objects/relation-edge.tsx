@@ -18,14 +18,17 @@ const TIP = 10;
 
 function Relation({ data, ...ends }: EdgeProps<RelationEdge>): ReactNode {
   if (!data) return null;
-  const { sourceX, targetX, targetY, sourcePosition, targetPosition } = ends;
+  const { sourceX, sourceY, targetX, sourcePosition, targetPosition } = ends;
   const { edge, gap, isLit, isDeadEnd } = data;
+  const isBracket = sourcePosition === targetPosition;
+  // Within a column, an owner's edge has a lane of its own, and what arrives is apart from what leaves.
+  const offset = edge.type === "owns" ? TIP + 3 : BRACKET - 1;
+  const targetY = ends.targetY + (isBracket ? TIP * Math.sign(sourceY - ends.targetY) : 0);
   const way = targetPosition === Position.Left ? 1 : -1;
   const base = targetX - way * TIP;
-  const path =
-    sourcePosition === targetPosition
-      ? getSmoothStepPath({ ...ends, offset: BRACKET - 2, borderRadius: 8 })[0]
-      : `${getBezierPath({ ...ends, targetX: sourceX + way * (gap - TIP) })[0]} L${base},${targetY}`;
+  const path = isBracket
+    ? getSmoothStepPath({ ...ends, targetY, offset, borderRadius: 8 })[0]
+    : `${getBezierPath({ ...ends, targetX: sourceX + way * (gap - TIP) })[0]} L${base},${targetY}`;
   // No request goes to an endpoint that is not ready: its edge ends in a bar.
   const tip = edge.state
     ? `M${base},${targetY - 8} h${way * 3} v16 h${way * -3}z`
