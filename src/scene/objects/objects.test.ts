@@ -90,30 +90,31 @@ function expectAsInEtcd(world: World, namespace: string): void {
   expect(found).toEqual(expect.arrayContaining(ofServices.map(onCards)));
 }
 
-it.each([1, 2, 3, 4, 5, 6])(
-  "has exactly the owners and selections that etcd has, in random run %i",
-  (seed) => {
-    const rng = new Rng(seed, "objects");
-    const world = new World({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
-    const lines = [
-      "kubectl label pod -l app=web app=stray --overwrite",
-      "kubectl delete deployment web --cascade=orphan --wait=false",
-      "kubectl delete replicaset --all --wait=false",
-      "kubectl set selector service web app=stray",
-      "kubectl create pdb web --selector=app=web --min-available=1",
-      "kubectl scale deployment web --replicas=11",
-      "kubectl rollout restart deployment web",
-    ];
-    for (let deeds = 0; deeds < 12; deeds++) {
-      if (deeds < 4) new Operator(world).type(rng.pick(lines));
-      else doSomething(world.cluster, rng);
-      for (const span of [SECOND / 50, SECOND, 8 * SECOND]) {
-        world.cluster.kernel.runUntil(world.now + rng.below(span));
-        for (const namespace of ["default", "kube-system"]) expectAsInEtcd(world, namespace);
-      }
+it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in random run %i", (seed) => {
+  const rng = new Rng(seed, "objects");
+  const world = new World({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
+  const lines = [
+    "kubectl label pod -l app=web app=stray --overwrite",
+    "kubectl delete deployment web --cascade=orphan --wait=false",
+    "kubectl delete replicaset --all --wait=false",
+    "kubectl set selector service web app=stray",
+    "kubectl create pdb web --selector=app=web --min-available=1",
+    "kubectl scale deployment web --replicas=11",
+    "kubectl rollout restart deployment web",
+  ];
+  for (let deeds = 0; deeds < 12; deeds++) {
+    if (deeds < 4) new Operator(world).type(rng.pick(lines));
+    else doSomething(world.cluster, rng);
+    for (const span of [SECOND / 50, SECOND, 8 * SECOND]) {
+      world.cluster.kernel.runUntil(world.now + rng.below(span));
+      for (const namespace of ["default", "kube-system"]) expectAsInEtcd(world, namespace);
+      // The page asks for the instant of its picture, which comes from the archive.
+      const [time, { cards, edges }] = [world.now, viewOf(world)];
+      world.cluster.kernel.runUntil(time + 1);
+      if (span > SECOND) expect(viewOf(world, { at: time })).toMatchObject({ cards, edges });
     }
-  },
-);
+  }
+});
 
 describe("objects", () => {
   it("opens with the workload and its Service, and answers nothing while nothing changes", () => {

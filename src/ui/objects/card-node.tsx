@@ -3,7 +3,7 @@ import { Handle, Position } from "@xyflow/react";
 import type { Node, NodeProps } from "@xyflow/react";
 import { clsx } from "clsx";
 import { DropdownMenu } from "radix-ui";
-import { memo } from "react";
+import { memo, useId } from "react";
 import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../scene/objects/types";
 import { own } from "../../shared/own";
@@ -23,6 +23,8 @@ export type CardNode = Node<{
   /** Its edges in words. */
   readonly description: string;
 }>;
+
+type CardProps = CardNode["data"] & { readonly describedBy: string };
 
 const SHORT_KINDS: Readonly<Record<string, string>> = {
   PersistentVolumeClaim: "PVC",
@@ -49,7 +51,7 @@ function Lines({ card, before }: Pick<CardNode["data"], "card" | "before">): Rea
   );
 }
 
-function ObjectCard({ card, lit, before, description }: CardNode["data"]): ReactNode {
+function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
   const isSelected = useUi(
     ({ selected }) => selected !== null && entityMark(selected.kind, selected.id) === card.mark,
   );
@@ -68,7 +70,7 @@ function ObjectCard({ card, lit, before, description }: CardNode["data"]): React
       data-lit={lit.length > 0 || undefined}
       title={label}
       aria-label={label}
-      aria-description={description}
+      aria-describedby={describedBy}
       aria-disabled={card.missing && true}
     >
       <span className="object-kind">
@@ -108,8 +110,8 @@ function Pile({
   );
 }
 
-function Content(data: CardNode["data"]): ReactNode {
-  const { card, isCompact, lit, description } = data;
+function Content(data: CardProps): ReactNode {
+  const { card, isCompact, lit, describedBy } = data;
   if (card.folded?.as === "pile") return <Pile {...data} members={card.folded.members} />;
   if (card.folded) return <Squares {...data} members={card.folded.members} />;
   if (card.role !== "pod" || card.missing) return <ObjectCard {...data} />;
@@ -120,16 +122,20 @@ function Content(data: CardNode["data"]): ReactNode {
       name={card.shortName}
       level={level}
       isLit={lit.length > 0}
-      description={description}
+      describedBy={describedBy}
     />
   );
 }
 
 export const NODE_TYPES = {
   card: memo(function CardNode({ data }: NodeProps<CardNode>): ReactNode {
+    const describedBy = useId();
     return (
       <>
-        <Content {...data} />
+        <Content {...data} describedBy={describedBy} />
+        <span id={describedBy} hidden>
+          {data.description}
+        </span>
         <Handle id={Position.Left} type="source" position={Position.Left} isConnectable={false} />
         <Handle id={Position.Right} type="source" position={Position.Right} isConnectable={false} />
       </>

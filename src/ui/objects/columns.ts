@@ -17,7 +17,7 @@ export interface Columns {
 
 /** Edges within a column run round its outer side. */
 export const BRACKET = 20;
-const LEAST = { owner: 168, set: 146, pod: 174, finder: 138, gap: 30 };
+const LEAST = { owner: 168, set: 146, pod: 192, finder: 138, gap: 28 };
 const MOST_STRETCH = 1.4;
 
 const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);

@@ -1,6 +1,6 @@
-import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Card, ObjectEdge, ObjectsView, Role } from "../../scene/objects/types";
+import { fc } from "../../sim/testing/property";
 import { layoutOf, type Layout } from "./layout";
 
 const card = (id: string, role: Role, parent?: string): Card => ({
@@ -72,5 +72,5 @@ it("places every card within the width, and none on another, whatever came befor
       expect(misplaced).toEqual([]);
     }
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });

@@ -138,7 +138,7 @@ class Placer {
     return place ? [place.y + place.h / 2] : [];
   }
 
-  /** Outwards from the pods; those that had a place choose first. */
+  /** Outwards from the pods; claims choose first, then those that had a place. */
   #besides({ cards, edges }: Graph): void {
     const ends = edges.flatMap(({ from, to }) => [
       { from, to },
@@ -148,7 +148,13 @@ class Placer {
     const levels = ({ id }: Card): number[] =>
       (neighbours.get(id) ?? []).flatMap(({ to }) => this.#middleOf(to));
     const rank = ({ id, role }: Card): number =>
-      this.#before?.has(id) ? 0 : role === "claim" ? 1 : role === "slice" ? 2 : 3;
+      role === "claim" ? 0 : this.#before?.has(id) ? 1 : role === "slice" ? 2 : 3;
+    const hasMoved = ({ to }: { readonly to: string }): boolean => {
+      const [was, now] = [this.#before?.get(to), this.places.get(to)];
+      return was !== undefined && now !== undefined && was.y !== now.y;
+    };
+    // The edge to a selector that fits no pod must not seem to come from another card.
+    const lanes = cards.flatMap(({ id, missing }) => (missing?.key === "no-pod" ? this.#middleOf(id) : []));
     const waiting = cards.filter((card) => !isInTree(card)).sort((a, b) => rank(a) - rank(b));
     while (waiting.length > 0) {
       const [card] = waiting.splice(
@@ -158,24 +164,28 @@ class Placer {
         ),
         1,
       );
-      if (card) this.#beside(card, levels(card));
+      if (card === undefined) continue;
+      const follows = card.role === "claim" || neighbours.get(card.id)?.some(hasMoved);
+      const crosses = ["slice", "claim", "config"].includes(card.role);
+      this.#beside(
+        card,
+        levels(card),
+        follows ? undefined : this.#before?.get(card.id)?.y,
+        crosses ? lanes : [],
+      );
     }
   }
 
-  #beside(card: Card, levels: readonly number[]): void {
+  #beside(card: Card, levels: readonly number[], was: number | undefined, lanes: readonly number[]): void {
     const column = columnOf(this.columns, card, 0);
     const h = heightOf(card, column.w, this.#isCompact);
-    const { summary } = card;
-    // An empty slice makes way for the edge from its Service.
-    const isEmpty = summary?.key === "endpoints" && summary.ready + summary.unready + summary.ending === 0;
-    const level =
-      levels.length === 0
-        ? undefined
-        : (Math.min(...levels) + Math.max(...levels) - h) / 2 + (isEmpty ? h : 0);
-    const was = this.#before?.get(card.id)?.y;
+    const level = levels.length === 0 ? undefined : (Math.min(...levels) + Math.max(...levels) - h) / 2;
     const stays = was !== undefined && Math.abs(was - (level ?? was)) < SLACK;
     const wanted = Math.max(GAP, stays ? was : (level ?? bottomOf(this.places)));
-    const others = [...this.places.values()].filter(({ x }) => x === column.x);
+    const others = [
+      ...[...this.places.values()].filter(({ x }) => x === column.x),
+      ...lanes.map((y) => ({ y, h: 0 })),
+    ];
     const isFree = (y: number): boolean =>
       y >= GAP && others.every((one) => y >= one.y + one.h + GAP || y + h + GAP <= one.y);
     const tried = [wanted, ...others.flatMap((one) => [one.y + one.h + GAP, one.y - h - GAP])];

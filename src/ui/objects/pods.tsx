@@ -19,11 +19,11 @@ interface PodProps {
   readonly level: "card" | "name" | "square";
   readonly isLit: boolean;
   readonly isTabStop?: boolean;
-  readonly description?: string;
+  readonly describedBy?: string;
 }
 
 export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
-  const { uid, name, level, isLit, isTabStop = true, description } = props;
+  const { uid, name, level, isLit, isTabStop = true, describedBy } = props;
   const pod = useCluster((state) => sceneOf(state)?.pods[uid]);
   const truth = useTruth();
   const selected = useSelected("pod", uid);
@@ -46,7 +46,7 @@ export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
       tabIndex={isTabStop ? 0 : -1}
       title={title}
       aria-label={title}
-      aria-description={description}
+      aria-describedby={describedBy}
     >
       {(level === "name" || (level === "square" && look !== "ready")) && <LookSign look={look} size={12} />}
       {level !== "square" && <ObjectName name={name} />}
@@ -63,18 +63,18 @@ interface SquaresProps {
   readonly card: Card;
   readonly members: readonly ObjectNode[];
   readonly lit: readonly string[];
-  readonly description: string;
+  readonly describedBy: string;
 }
 
 /** One stop of the Tab key. The arrow keys reach the others. */
-export function Squares({ card, members, lit, description }: SquaresProps): ReactNode {
+export function Squares({ card, members, lit, describedBy }: SquaresProps): ReactNode {
   const more = (card.folded?.count ?? 0) - members.length;
   return (
     <fieldset
       className="object"
       data-folded="squares"
       aria-label={headOf(card)}
-      aria-description={description}
+      aria-describedby={describedBy}
     >
       <span className="object-kind">{headOf(card)}</span>
       <div className="object-squares">

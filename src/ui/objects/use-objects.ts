@@ -2,7 +2,7 @@
 import { useCallback, useRef } from "react";
 import type { ObjectsView } from "../../scene/objects/types";
 import type { CaptionView } from "../../scene/types";
-import { currentScene, isHeld, useCluster } from "../store/cluster-store";
+import { currentScene, useCluster } from "../store/cluster-store";
 import { entityMark } from "../store/entity-mark";
 import { useUi } from "../store/ui-store";
 import { useQuery } from "../store/use-query";
@@ -20,8 +20,8 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
     useCallback(
       async (looked) => {
         const state = useCluster.getState();
-        // While a sentence is read, the cluster may be a moment further than its picture.
-        const at = looked ?? (isHeld(state) ? currentScene()?.time : undefined);
+        // The cluster may be a moment further than its picture, as while a sentence is read.
+        const at = looked ?? currentScene()?.time;
         const before = last.current;
         const known = before?.epoch === state.epoch ? before.view.version : undefined;
         const told = captions.flatMap(({ about }) => about);
