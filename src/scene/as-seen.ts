@@ -28,6 +28,7 @@ const STANDS: ReadonlySet<string> = new Set<BeatKey>([
   "pods-unready",
   "pods-waiting",
   "deployments-done",
+  "workloads-settled",
   "service-empty",
   "service-served",
   "users-fail",

@@ -99,6 +99,7 @@ const BEATS: Names = {
   "deployment-scaled": ({ name: of, want }) => `${of} ${want}`,
   "deployment-image": ({ name: of, images }) => `${of} ${images}`,
   "deployments-done": ({ names }) => names.join(" "),
+  "workloads-settled": ({ names }) => names.join(" "),
   "deployment-gone": name,
   "replicaset-made": name,
   "service-empty": name,
@@ -120,7 +121,7 @@ const NEWS: { readonly [K in TellingKey]?: (values: Values<K>) => string } = BEA
 
 /** What needs no beat of its own when the other is told at that moment. */
 const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
-  "deployments-done": ["pods-ready"],
+  "deployments-done": ["pods-ready", "workloads-settled"],
   "pods-restarted": ["container-died"],
   "cut-off": ["link-bad", "link-cut"],
   "in-touch": ["link-back"],
@@ -129,6 +130,10 @@ const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
 /** Does a beat say of the same thing what the other would? */
 const covers = (beat: CaptionView, other: CaptionView): boolean =>
   SAYS_ALSO[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id));
+
+const isEnding = ({ values }: CaptionView): boolean => "wants" in values;
+const isSystemEnding = (caption: CaptionView): boolean =>
+  isEnding(caption) && caption.about.every((id) => id.includes("/kube-system/"));
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -176,6 +181,8 @@ const pictured = ({ heard, told = heard }: Waiting): number => last(told);
 export class Narrator {
   readonly #told = new Set<string>();
   #waiting: Waiting[] = [];
+  /** A workload that is not the system's has had its ending. */
+  #hasEnded = false;
 
   /** Has it anything to say? */
   get hasNews(): boolean {
@@ -190,12 +197,13 @@ export class Narrator {
   /** Somebody did something: what was to be said of before is old, and what happens now is news again. */
   acted(): void {
     this.#told.clear();
+    this.#hasEnded = false;
     this.#waiting = [];
   }
 
   hear(caption: CaptionView): void {
     const nameOf = NEWS[caption.key] as ((values: object) => string) | undefined;
-    if (nameOf === undefined || caption.weight === 0) return;
+    if (nameOf === undefined || caption.weight === 0 || this.#givesWay(caption)) return;
     for (const [i, { heard, news }] of this.#waiting.entries()) {
       const both = together(heard, caption);
       if (both === undefined) continue;
@@ -208,6 +216,18 @@ export class Narrator {
     const also = SAYS_ALSO[caption.key] ?? [];
     const others = this.#waiting.filter(({ heard }) => !also.includes(heard.key));
     this.#waiting = [...others, { heard: caption, news }];
+  }
+
+  /** A story ends with the workloads of its audience, not with coredns. */
+  #givesWay(caption: CaptionView): boolean {
+    if (!isEnding(caption)) return false;
+    const isOfSystem = isSystemEnding(caption);
+    this.#hasEnded ||= !isOfSystem;
+    if (!this.#hasEnded) return false;
+    this.#waiting = this.#waiting.filter(({ heard }) =>
+      isOfSystem ? heard.key !== "pods-ready" : !isSystemEnding(heard),
+    );
+    return isOfSystem;
   }
 
   /** There is a picture: what has happened since the last one is told with it, as far as it is true there. */

@@ -50,7 +50,7 @@ function backoffTimers(pod: Pod, kubelet: KubeletView): readonly TimerView[] {
 }
 
 /** When the taint-eviction controller will delete the pod: the shortest toleration of a NoExecute taint. */
-function evictionTimer(pod: Pod, node: Node): TimerView | undefined {
+export function evictionTimer(pod: Pod, node: Node): TimerView | undefined {
   let best: TimerView | undefined;
   for (const taint of node.spec.taints ?? []) {
     if (taint.effect !== "NoExecute" || taint.timeAdded === undefined) continue;

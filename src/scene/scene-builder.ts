@@ -7,6 +7,8 @@ import { asSeen, tellsHowItStands } from "./as-seen";
 import { captionOf } from "./captions";
 import { say, type Sentence } from "./captions/say";
 import type { Doors } from "./doors";
+import { Endings } from "./gap/endings";
+import { gapLogOf } from "./gap/recorder";
 import { healthView } from "./health-view";
 import { HostViews } from "./host-views";
 import { linkViews } from "./link-view";
@@ -70,6 +72,7 @@ export class SceneBuilder {
   /** Captions that no scene has yet. */
   #news: CaptionView[] = [];
   readonly #narrator = new Narrator();
+  readonly #endings: Endings;
   #beat: CaptionView | null = null;
   #beatChanged = false;
   /** When it was put on the stage. */
@@ -93,6 +96,7 @@ export class SceneBuilder {
     this.#pods = new PodViews(cluster, places);
     this.#hosts = new HostViews(cluster);
     this.#policies = new PolicyViews(cluster.recorded);
+    this.#endings = new Endings(gapLogOf(cluster));
     this.#messageCursor = cluster.kernel.trace.messageCount;
     this.#standing = standingOf(cluster);
     // What happened before is known.
@@ -108,7 +112,7 @@ export class SceneBuilder {
   /** Takes note of what has happened. @returns whether there is a beat that nobody has been told yet */
   listen(): boolean {
     const { trace } = this.#cluster.kernel;
-    if (trace.lastFact !== this.#lastFact) this.#hear();
+    if (trace.lastFact !== this.#lastFact || this.#endings.hasNews) this.#hear();
     return this.#narrator.hasNews;
   }
 
@@ -289,15 +293,17 @@ export class SceneBuilder {
     const news: CaptionView[] = [];
     let rules: Fact | undefined;
     for (const f of trace.factsAfter(this.#lastFact)) {
+      news.push(...this.#endings.before(f.id));
       if (f.kind === "firewall") rules = f;
       this.#volumes.hear(f);
       const told = this.#served(inStanding(refusalOf(trace, f) ?? captionOf(f), this.#standing));
-      const caption = told && this.#volumes.told(told, this.#cluster.recorded);
+      const caption = told && this.#volumes.told(this.#endings.timed(told), this.#cluster.recorded);
       const cause = this.#toldBy.get(f.cause) ?? 0;
       this.#toldBy.set(f.id, caption === undefined ? cause : f.id);
       if (caption !== undefined) news.push(withDeleter({ ...caption, cause, ...this.#hands(f, caption) }));
       if (TURNS.has(f.kind)) news.push(...this.#standsOtherwise(f, caption === undefined ? cause : f.id));
     }
+    news.push(...this.#endings.before(Infinity));
     this.#lastFact = trace.lastFact;
     const trouble = this.#usersNews();
     if (trouble) {

@@ -1,4 +1,5 @@
 import type { Deed } from "./deeds";
+import type { Convergence } from "./gap/types";
 
 /** One host, by name. */
 interface OfHost {
@@ -22,6 +23,13 @@ interface OfClaims {
 
 interface OfWorkload {
   readonly name: string;
+}
+
+/** Workloads are as desired. `gaps`: how each came there; left out where that is only believed. */
+interface Settled {
+  readonly names: readonly string[];
+  readonly wants: readonly number[];
+  readonly gaps?: readonly Convergence[];
 }
 
 interface StoppedOnItsWay {
@@ -147,7 +155,9 @@ export interface Tellings {
   "deployment-made": OfWorkload & { readonly want: number };
   "deployment-scaled": OfWorkload & { readonly want: number; readonly before: number };
   "deployment-image": OfWorkload & { readonly images: string };
-  "deployments-done": { readonly names: readonly string[]; readonly wants: readonly number[] };
+  "deployments-done": Settled;
+  /** The same of other kinds, and of a Deployment that was to have fewer. */
+  "workloads-settled": Settled;
   "deployment-gone": OfWorkload;
   "replicaset-made": OfWorkload & { readonly want: number };
   "replicaset-scaled": OfWorkload & { readonly want: number; readonly before: number };

@@ -158,11 +158,8 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "deployment-made": ({ want }, seen, about) => workload(seen, about)?.want === want,
   "deployment-scaled": ({ want }, seen, about) => workload(seen, about)?.want === want,
   "deployment-image": ({ images }, seen, about) => workload(seen, about)?.images.join(", ") === images,
-  "deployments-done": ({ wants }, { workloads }, about) =>
-    about.every((id, at) => {
-      const { want, believedReady } = workloads.get(id) ?? {};
-      return want === wants[at] && want === believedReady;
-    }),
+  "deployments-done": areSettled,
+  "workloads-settled": areSettled,
   "deployment-gone": (_, seen, about) => workload(seen, about) === undefined,
   "replicaset-made": ({ name, want }, { workloads }) =>
     [...workloads.values()].some((one) =>
@@ -190,4 +187,15 @@ export function isTrue({ key, values, about }: CaptionView, seen: Seen): boolean
   // Each truth takes the values under whose key it stands: the compiler cannot see that the two agree.
   const truths = TRUTHS as Readonly<Partial<Record<string, AnyTruth>>>;
   return truths[key]?.(values, seen, about) ?? true;
+}
+
+function areSettled(
+  { wants, gaps }: Tellings["deployments-done"],
+  { workloads }: Seen,
+  about: readonly string[],
+): boolean {
+  return about.every((id, at) => {
+    const { want = -1, believedReady, reallyReady = 0 } = workloads.get(id) ?? {};
+    return want === wants[at] && want === believedReady && (gaps === undefined || reallyReady >= want);
+  });
 }

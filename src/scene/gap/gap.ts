@@ -1,6 +1,119 @@
+/** Cuts what the chart shows out of the log. */
+import { compareText } from "../../shared/compare";
 import type { Cluster } from "../../sim/cluster/cluster";
-import type { GapQuery, GapView } from "./types";
+import { SECOND } from "../../sim/kernel/time";
+import { hasSameNumbers } from "./counter";
+import { foldPoints, foldSpans } from "./fold";
+import { gapLogOf } from "./recorder";
+import { isAtRest, stretchesOf } from "./stretches";
+import type { Curve, GapLog, GapPoint, GapQuery, GapView, RequestRun, Span } from "./types";
 
-export function gapOf(cluster: Cluster, { at }: GapQuery): GapView | null {
-  return { time: at ?? cluster.kernel.now };
+const MOST_POINTS = 1400;
+const MOST_ROWS = 60;
+const MOST_RUNS = 200;
+/** Of the story's length: so much is shown before it and after it. */
+const MARGIN = 0.06;
+const NONE: GapPoint = { at: 0, desired: 0, believed: 0, actual: 0, wait: undefined };
+
+interface Future {
+  readonly log: GapLog;
+  readonly end: number;
+}
+
+const isOwn = (id: string): boolean => id.split("/")[1] !== "kube-system";
+const pointsOf = ({ log }: Future, id: string): readonly GapPoint[] => log.series.get(id)?.points ?? [];
+const pointAt = (points: readonly GapPoint[], time: number): GapPoint =>
+  points.findLast(({ at }) => at <= time) ?? NONE;
+
+export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapView {
+  const { openedAt, kernel } = cluster;
+  const { now } = kernel;
+  const own = { log: gapLogOf(cluster), end: now };
+  const futures = other ? [own, other] : [own];
+  const workloads = [...new Set(futures.flatMap(({ log }) => [...log.series.keys()]))].sort(
+    (a, b) => Number(isOwn(b)) - Number(isOwn(a)) || compareText(a, b),
+  );
+  const { at: time = now, from = 0, until = 0 } = query;
+  const workload = choose(own, workloads, query);
+  const wanted = query.fromRest ? openedBefore(pointsOf(own, workload), from) : from;
+  const series = own.log.series.get(workload);
+  const known = (series?.isCut && series.points[0]?.at) ?? openedAt;
+  const origin = Math.max(known, Math.min(wanted, now));
+  const end = Math.max(...futures.map((one) => one.end));
+  const last = Math.max(until, ...futures.map((one) => lastChange(one, workload)));
+  const length = Math.max(SECOND, (last > origin ? last : end) - origin);
+  const span = { from: origin - MARGIN * length, to: origin + (1 + MARGIN) * length };
+  // Before the log began, all is drawn as it was then.
+  const cut = (future: Future): GapPoint[] => {
+    const points = pointsOf(future, workload);
+    const first = points[0]?.at === known && span.from <= known ? points[0] : pointAt(points, span.from);
+    return [
+      { ...first, at: span.from },
+      ...points.filter((one) => one !== first && one.at > span.from && one.at <= span.to),
+    ];
+  };
+  const points = cut(own);
+  const curve = curveOf(own, points, span, time);
+  return {
+    ...span,
+    workload,
+    workloads,
+    time,
+    now,
+    origin,
+    isCut: known > Math.max(wanted, openedAt),
+    curve,
+    other: other && curveOf(other, cut(other), span, time),
+    stretches: stretchesOf(points, curve.end),
+    about: [workload, ...(series?.about ?? [])],
+  };
+}
+
+/** What was chosen; else what is told of; else one that has changed; else any. */
+function choose(
+  own: Future,
+  workloads: readonly string[],
+  { chosen = [], told = [], from = 0 }: GapQuery,
+): string {
+  const named = (ids: readonly string[], among: readonly string[]): string | undefined =>
+    ids.map((id) => among.find((one) => one === id || own.log.series.get(one)?.about.has(id))).find(Boolean);
+  const others = workloads.filter(isOwn);
+  const hasChanged = (id: string): boolean => (pointsOf(own, id).at(-1)?.at ?? 0) > from;
+  return named(chosen, workloads) ?? named(told, others) ?? others.find(hasChanged) ?? workloads[0] ?? "";
+}
+
+function openedBefore(points: readonly GapPoint[], time: number): number {
+  const rest = points.findLastIndex((point) => point.at <= time && isAtRest(point));
+  return Math.min(time, points[rest + 1]?.at ?? time);
+}
+
+/** A story that is over keeps its width, however long the cluster rests after it. */
+function lastChange(future: Future, workload: string): number {
+  const last = pointsOf(future, workload).at(-1) ?? NONE;
+  return isAtRest(last) ? Math.max(last.at, future.log.failed.at(-1)?.to ?? 0) : future.end;
+}
+
+function curveOf({ log, end }: Future, points: readonly GapPoint[], { from, to }: Span, time: number): Curve {
+  const rows = points.filter((point, i) => i === 0 || !hasSameNumbers(point, points[i - 1] ?? NONE));
+  const within = (runs: readonly RequestRun[]): RequestRun[] =>
+    foldSpans(
+      runs.filter((run) => run.to >= from && run.from <= to),
+      (to - from) / MOST_RUNS,
+      (a, b) => ({ ...a, to: b.to, last: b.last, count: a.count + b.count }),
+    );
+  const clip = (run: Span): Span => ({ from: Math.max(from, run.from), to: Math.min(to, run.to) });
+  return {
+    points: foldPoints(rows, MOST_POINTS),
+    rows: foldPoints(rows, MOST_ROWS),
+    changes: rows.length,
+    isFolded: rows.length > MOST_POINTS,
+    end: Math.max(from, Math.min(end, to)),
+    current: pointAt(points, Math.max(from, time)),
+    asked: within(log.asked).map(clip),
+    outages: within(log.failed).map((run) => ({
+      ...clip(run),
+      failed: run.count,
+      total: run.last - run.first + 1,
+    })),
+  };
 }

@@ -36,6 +36,8 @@ export interface ClusterOptions {
   readonly pulse?: (now: Micros) => void;
   /** See `KernelOptions`. The same for all who live through one history: without it a fault ends the run. */
   readonly onFault?: OnFault;
+  /** Called when the stage opens, before anything is done: for read models that must miss nothing. */
+  readonly onOpen?: (cluster: Cluster) => void;
 }
 
 /**
@@ -54,6 +56,7 @@ export class Cluster {
   readonly #waiting = new Map<string, (answer: Answer) => void>();
   /** Requests of clients whose answers may go on. */
   readonly calls: Calls;
+  readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;
   #differsFrom: Micros | undefined;
   #tellEntry: ((entry: HistoryEntry) => void) | undefined;
@@ -62,6 +65,7 @@ export class Cluster {
     const wrong = configError(config);
     assert(wrong === undefined, () => String(wrong));
     this.config = config;
+    this.#onOpen = options.onOpen;
     this.kernel = new Kernel({ seed: config.seed, slimFact, ...options });
     this.recorded = new Recorded(this.kernel.network);
     this.machines = new Machines(this.kernel, config, this.recorded);
@@ -131,6 +135,7 @@ export class Cluster {
     muteEvents(kernel, false);
     if (this.machines.restored !== undefined) yield* twinSettling.get()(this);
     this.#openedAt = kernel.now;
+    this.#onOpen?.(this);
     this.#checkpoints.offer(kernel, this.recorded);
   }
 

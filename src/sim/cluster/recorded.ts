@@ -59,10 +59,14 @@ const PREFIXES = {
 /** Every key. */
 const ALL = "/";
 
+/** `next` is undefined for an object that is gone, `prev` for a new one. */
+type Watcher<T> = (key: string, next: T | undefined, prev: T | undefined) => void;
+
 /** One kind's objects by `namespace/name` (or name), as recorded. The same reference means unchanged. */
 export class RecordedTable<T extends ApiObject> {
   readonly #prefix: string;
   readonly #objects = new Map<string, T>();
+  #watcher: Watcher<T> | undefined;
 
   constructor(prefix: string) {
     this.#prefix = prefix;
@@ -91,16 +95,28 @@ export class RecordedTable<T extends ApiObject> {
     return this.values();
   }
 
+  /** Tells one watcher of all that is there, and then of each change. */
+  watch(watcher: Watcher<T>): void {
+    this.#watcher = watcher;
+    for (const [key, object] of this.#objects) watcher(key, object, undefined);
+  }
+
   put(kv: KeyValue): void {
-    this.#objects.set(kv.key.slice(this.#prefix.length), objectOf(kv) as T);
+    this.#set(kv.key.slice(this.#prefix.length), objectOf(kv) as T);
   }
 
   delete(key: string): void {
-    this.#objects.delete(key.slice(this.#prefix.length));
+    this.#set(key.slice(this.#prefix.length), undefined);
   }
 
   clear(): void {
-    this.#objects.clear();
+    for (const key of this.#objects.keys()) this.#set(key, undefined);
+  }
+
+  #set(key: string, next: T | undefined): void {
+    this.#watcher?.(key, next, this.#objects.get(key));
+    if (next === undefined) this.#objects.delete(key);
+    else this.#objects.set(key, next);
   }
 }
 
@@ -132,18 +148,19 @@ export class Recorded {
     PREFIXES.horizontalPodAutoscalers,
   );
   readonly podDisruptionBudgets = new RecordedTable<PodDisruptionBudget>(PREFIXES.podDisruptionBudgets);
-  readonly #tables: readonly RecordedTable<never>[];
+  readonly #tables: readonly Pick<RecordedTable<never>, "owns" | "put" | "delete" | "clear">[];
   readonly #network: Network;
   #store: EtcdView | undefined;
   /** The machine of that member. */
   #host: Host | undefined;
   #startedOver = 0;
   #revision = -1;
-  #endpoints = new Map<string, readonly string[]>();
+  /** Counted when somebody asks. */
+  #endpoints: ReadonlyMap<string, readonly string[]> | undefined;
 
   constructor(network: Network) {
     this.#network = network;
-    this.#tables = Object.values(this).filter((v) => v instanceof RecordedTable) as RecordedTable<never>[];
+    this.#tables = Object.values(this).filter((v) => v instanceof RecordedTable);
   }
 
   /** Revision of the newest state known. */
@@ -156,10 +173,13 @@ export class Recorded {
     return this.#startedOver;
   }
 
-  /** Looks again. Members that died stay known by what they had applied, for as long as their data is there. */
-  refresh(): void {
+  /**
+   * Looks again. Members that died stay known by what they had applied, for as long as their data is there.
+   * @param changed the only machine whose member has news, if the caller knows that
+   */
+  refresh(changed?: Host): void {
     let gone = this.#isGone();
-    for (const host of this.#network.hosts.values()) {
+    for (const host of changed && !gone ? [changed] : this.#network.hosts.values()) {
       const store = host.kind === "master" ? memberOf(host) : undefined;
       if (store === undefined) continue;
       if (this.#store !== undefined && !gone && store.revision < this.#store.revision) continue;
@@ -174,7 +194,7 @@ export class Recorded {
     if (store === undefined || store.revision === this.#revision) return;
     this.#catchUp(store);
     this.#revision = store.revision;
-    this.#countEndpoints();
+    this.#endpoints = undefined;
   }
 
   /** Was the data of the member that we know taken away, or put aside for other data? */
@@ -217,6 +237,7 @@ export class Recorded {
 
   /** Uids of the pods behind them; "" for an endpoint that is no pod. */
   readyTargets(namespace: string, service: string): readonly string[] {
+    this.#endpoints ??= this.#countEndpoints();
     return this.#endpoints.get(`${namespace}/${service}`) ?? [];
   }
 
@@ -297,15 +318,16 @@ export class Recorded {
     return store;
   }
 
-  #countEndpoints(): void {
-    this.#endpoints = new Map();
+  #countEndpoints(): ReadonlyMap<string, readonly string[]> {
+    const endpoints = new Map<string, readonly string[]>();
     for (const slice of this.endpointSlices.values()) {
       const key = serviceOfSlice(slice);
       if (key === undefined) continue;
       const ready = (slice.endpoints ?? []).filter((e) => e.conditions?.ready !== false);
       const targets = ready.map(({ targetRef }) => targetRef?.uid ?? "");
-      this.#endpoints.set(key, this.#endpoints.get(key)?.concat(targets) ?? targets);
+      endpoints.set(key, endpoints.get(key)?.concat(targets) ?? targets);
     }
+    return endpoints;
   }
 }
 

@@ -64,6 +64,7 @@ export class EtcdServer {
     this.#process = process;
     this.member = new EtcdMember(process, options, (exchange) => this.#serveRead(exchange));
     process.view = new EtcdView(this.member);
+    process.changed();
   }
 
   /** Serves as soon as what the disk holds is safe. */

@@ -3,6 +3,7 @@ import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/hash";
 import { EventQueue, KernelEvent } from "./event-queue";
 import { Future, type Waiter } from "./future";
 import { Network } from "./network";
+import type { Process } from "./process";
 import { Rng } from "./rng";
 import { RoundLog } from "./round-log";
 import { Tally } from "./tally";
@@ -43,6 +44,14 @@ export interface KernelOptions {
 /** `program`: whose code it was, as `host/process`. What the engine says of the error must stay out of the world. */
 export type OnFault = (error: Error, program: string) => void;
 
+/** A read model that must miss no instant. It only looks. */
+export interface KernelObserver {
+  /** A process began, ended or hangs, opened or closed a port, or shows something new. */
+  changed(process: Process): void;
+  /** An event is over, with all that it set off at once. */
+  flush(): void;
+}
+
 /**
  * One virtual clock, one event queue, one seed. `runUntil` is synchronous: no promise, timer or microtask
  * takes part, so the same seed and the same calls give the same run, to the byte.
@@ -55,6 +64,7 @@ export class Kernel {
   readonly rounds: RoundLog | undefined;
   /** For names that nobody may be given twice. As with `rng`, those who count by one name share it. */
   readonly tally = new Tally();
+  observer: KernelObserver | undefined;
   readonly #queue = new EventQueue();
   readonly #pulse: ((now: Micros) => void) | undefined;
   readonly #onFault: OnFault | undefined;
@@ -304,6 +314,7 @@ export class Kernel {
       this.#busy = false;
       this.#current = before;
     }
+    this.observer?.flush();
   }
 
   #protect(run: (arg: unknown) => void, arg: unknown): void {

@@ -148,6 +148,7 @@ export class Process {
   main(): void {
     try {
       const task = this.#program(this);
+      this.changed();
       this.#main = this.#thread("main", task) as Thread;
       this.#main.start();
     } catch (e) {
@@ -215,6 +216,7 @@ export class Process {
   /** Nothing comes of what reaches it from now on; only its end helps. */
   hang(): void {
     this.#hangs = true;
+    this.changed();
     this.cpuMilli = 0;
   }
 
@@ -236,6 +238,7 @@ export class Process {
     const at = this.#listeners.findIndex((listener) => listener.port === port);
     for (const listener of at < 0 ? [] : this.#listeners.splice(at, 1))
       this.host.closePort(this.ip, listener);
+    this.changed();
   }
 
   /** Listens for somebody else, and hears of each connection as it comes in. `local`: only of those to 127.0.0.1. */
@@ -283,6 +286,11 @@ export class Process {
     this.output?.(line);
   }
 
+  /** Tells the kernel's observer to look at it again. The run stays the same. */
+  changed(): void {
+    this.kernel.observer?.changed(this);
+  }
+
   /** Records a lasting fact in this process's name. */
   fact<K extends FactKind>(kind: K, subject: string, data: FactData[K]): void {
     this.kernel.fact(kind, subject, data, { host: this.host.name, process: this.name });
@@ -298,6 +306,7 @@ export class Process {
     if (!this.#alive) return;
     if (this.host.openPort(this.ip, listener)) {
       this.#listeners.push(listener);
+      this.changed();
       return;
     }
     this.fact("port-in-use", this.id, { port: listener.port });
@@ -307,6 +316,7 @@ export class Process {
   #end(status: ExitStatus, silent: boolean): void {
     if (!this.#alive) return;
     this.#alive = false;
+    this.changed();
     // Even a process that ends in the middle of a heartbeat is news.
     this.kernel.setQuiet(false);
     for (const t of this.#threads) t.kill();

@@ -4,6 +4,7 @@ import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
 import { MS, SECOND, type Micros } from "../../sim/kernel/time";
 import type { CaptionView } from "../protocol/protocol";
 import { isAction } from "./actions";
+import { gapLogOf } from "../../scene/gap/recorder";
 import { Film } from "./film";
 import { MOMENT } from "./pacer";
 
@@ -97,7 +98,10 @@ export class Scout {
       entries: before,
       checkpoints: [],
     } as const;
-    const life = Cluster.relive(run, entries[last]?.at ?? openedAt, { onFault: reportFault });
+    const life = Cluster.relive(run, entries[last]?.at ?? openedAt, {
+      onFault: reportFault,
+      onOpen: gapLogOf,
+    });
     let step = life.next();
     for (; step.done !== true; step = life.next()) yield;
     const cluster = step.value;

@@ -208,7 +208,7 @@ export class Session {
     inspect: ({ target, at }) => inspector.get()(this.#need(), target, at),
     objects: ({ query }) => diagrams.get().objectsOf(this.#need(), query),
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#need(), query, this.#chronicle.marks),
-    gap: ({ query }) => diagrams.get().gapOf(this.#need(), query),
+    gap: ({ query }) => diagrams.get().gapOf(this.#need(), query, this.#travel.otherGap(query.other)),
     inside: ({ query }) => {
       const cluster = this.#need();
       if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";

@@ -3,6 +3,8 @@ import { ENGINE, HISTORY_VERSION } from "../../sim/cluster/engine";
 import { forgetTwinsBut } from "../../sim/cluster/twin/twins";
 import { isUncomparable, sessionReader, writeSession, type SavedLine } from "../../sim/cluster/saved";
 import { keepRecords } from "../../scene/archive";
+import { gapLogOf } from "../../scene/gap/recorder";
+import type { GapLog } from "../../scene/gap/types";
 import type {
   BranchesView,
   BranchRecord,
@@ -46,12 +48,14 @@ export class Travel {
   readonly #options: ClusterOptions;
   readonly #branches = new Branches();
   readonly #spare: Spare;
+  /** By branch; they outlive their clusters. */
+  readonly #gapLogs = new Map<number, GapLog>();
   #hasSpare = false;
   #cluster: Cluster | undefined;
 
   constructor(clock: () => number, options: ClusterOptions) {
-    this.#options = options;
-    this.#spare = new Spare(clock, options);
+    this.#options = { ...options, onOpen: gapLogOf };
+    this.#spare = new Spare(clock, this.#options);
   }
 
   get branch(): number {
@@ -178,7 +182,18 @@ export class Travel {
   filmOf(branch: number): Arrival["past"] {
     const known = this.#branches.get(branch);
     if (known === undefined) throw new RequestError(NO_BRANCH);
-    return this.#relive(this.#need().config, known, true).past;
+    const { cluster, past } = this.#relive(this.#need().config, known, true);
+    this.#gapLogs.set(branch, gapLogOf(cluster));
+    return past;
+  }
+
+  /** How the copies fared in another branch, and until when. One that came with a text is lived through for it. */
+  otherGap(branch = 0): { readonly log: GapLog; readonly end: number } | undefined {
+    const known = this.#branches.get(branch);
+    if (known === undefined) return undefined;
+    const log = this.#gapLogs.get(branch) ?? gapLogOf(this.#relive(this.#need().config, known).cluster);
+    this.#gapLogs.set(branch, log);
+    return { log, end: known.time };
   }
 
   rename(branch: number, name: string): void {
@@ -249,6 +264,8 @@ export class Travel {
     this.#cluster = arrival.cluster;
     forgetTwinsBut(arrival.cluster.config.twin);
     this.#branches.tidy(this.#reach());
+    for (const id of this.#gapLogs.keys()) if (!this.#branches.get(id)) this.#gapLogs.delete(id);
+    this.#gapLogs.set(this.branch, gapLogOf(arrival.cluster));
     const { entries } = arrival.cluster.history;
     const last = entries.findLastIndex(isAction);
     const action = entries[last];

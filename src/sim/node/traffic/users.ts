@@ -25,6 +25,8 @@ export interface TrafficControl {
   requestsPerSecond: number;
   /** The address that users know for the site; undefined: none has been published. */
   readonly target: () => Site | undefined;
+  /** For a read model that counts every request. */
+  onOutcome?: (outcome: Outcome) => void;
 }
 
 /** How one request went. */
@@ -148,7 +150,9 @@ class Users implements UsersView {
     this.total++;
     if (error === "") this.answered++;
     const { now } = this.#process;
-    this.#outcomes.push({ at: now, took: now - from, error });
+    const outcome = { at: now, took: now - from, error };
+    this.#outcomes.push(outcome);
+    this.#control.onOutcome?.(outcome);
     if (this.#outcomes.length > 2 * REMEMBERED) this.#outcomes = this.#outcomes.slice(-REMEMBERED);
   }
 }

@@ -1,8 +1,10 @@
 /** What the story tells, in German. */
+import type { Tellings } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import type { Story, Words } from "../en/story";
 import { deedIn } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { exactSpanText } from "../units";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -18,6 +20,21 @@ function all(names: readonly string[]): string {
   const each = [...new Set(names)];
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} und ${each.at(-1)}`;
 }
+
+const settled = ({ names, wants: [want = 0], gaps = [] }: Tellings["deployments-done"]): Words => {
+  const [name, gap] = [all(names), gaps[0]];
+  const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
+  if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
+  const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
+  if (!gap?.isAgain) return ready + after;
+  const copies = want === 2 ? "Beide Kopien" : `Alle ${want} Kopien`;
+  return [
+    `${want === 1 ? `${name} läuft` : `${copies} von ${name} laufen`} wieder${after}`,
+    gap.unnoticed < 1e6
+      ? `${ready}.`
+      : `${exactSpanText(gap.unnoticed)} davon glaubte der Cluster an mehr Kopien, als antworteten.`,
+  ];
+};
 
 /** Wessen Fehler es war, wenn nicht der des Clusters. */
 const blamed = (sentence: string, isFault = false): Words =>
@@ -308,10 +325,8 @@ const tellings: Story["tellings"] = {
     `${name} bekommt das Image ${images}.`,
     "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
   ],
-  "deployments-done": ({ names, wants }) =>
-    names.length === 1
-      ? `${all(names)} ist wie gewünscht: ${wants[0]} von ${wants[0]} bereit.`
-      : `${all(names)} sind wie gewünscht: Alle ihre Pods sind bereit.`,
+  "deployments-done": settled,
+  "workloads-settled": settled,
   "deployment-gone": ({ name }) => `Das Deployment ${name} ist gelöscht.`,
   "replicaset-made": ({ name, want }) =>
     `Der Deployment-Controller hat das ReplicaSet ${name} für ${want} ${want === 1 ? "Pod" : "Pods"} erstellt.`,

@@ -3,6 +3,7 @@ import type { TellingKey, Tellings } from "../../../scene/tellings";
 import { controllerName } from "../controllers";
 import { deedIn } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { exactSpanText } from "../units";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -29,6 +30,20 @@ const it = (things: readonly string[], one: string, many: string): string =>
 function all(names: readonly string[]): string {
   const each = [...new Set(names)];
   return each.length < 2 ? (each[0] ?? "") : `${each.slice(0, -1).join(", ")} and ${each.at(-1)}`;
+}
+
+function settled({ names, wants: [want = 0], gaps = [] }: Tellings["deployments-done"]): Words {
+  const [name, gap] = [all(names), gaps[0]];
+  const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
+  if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
+  const ready = `${name} is as desired: ${want} of ${want} ready`;
+  if (!gap?.isAgain) return ready + after;
+  return [
+    `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} copies of ${name} run`} again${after}`,
+    gap.unnoticed < 1e6
+      ? `${ready}.`
+      : `For ${exactSpanText(gap.unnoticed)} of that, the cluster believed in more copies than answered.`,
+  ];
 }
 
 /** Whose fault it was that a program ended, if it was not the cluster's. */
@@ -280,10 +295,8 @@ const tellings: Story["tellings"] = {
     `${name} gets the image ${images}.`,
     "A rolling update begins: new pods replace the old ones, a few at a time.",
   ],
-  "deployments-done": ({ names, wants }) =>
-    names.length === 1
-      ? `${all(names)} is as desired: ${wants[0]} of ${wants[0]} ready.`
-      : `${all(names)} are as desired: all their pods are ready.`,
+  "deployments-done": settled,
+  "workloads-settled": settled,
   "deployment-gone": ({ name }) => `The Deployment ${name} is gone.`,
   "replicaset-made": ({ name, want }) =>
     `The Deployment controller created the ReplicaSet ${name} for ${plural(want, "pod", "pods")}.`,

@@ -39,6 +39,7 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
   }
   const standsIn = behaviour.standsIn === true;
   process.view = (server ?? { standsIn }) satisfies ProgramView;
+  process.changed();
   say(voice.start?.(call, serving?.ports ?? []));
   if (behaviour.ends === undefined) yield* context.term;
   else if ((yield* within(context.term, behaviour.ends.after)) === TIMED_OUT) {

@@ -1,0 +1,224 @@
+/**
+ * Notes each change of the ledger's numbers after the event that made it, whether pictures are taken or not. It looks
+ * only at the pods that an event has touched.
+ */
+import { controllerOf, objectKey } from "../../sim/api/objects/meta";
+import { isRolledOut } from "../../sim/api/objects/rolled-out";
+import type { ApiObject, DaemonSet, Pod, StatefulSet } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { RecordedTable } from "../../sim/cluster/recorded";
+import type { Host } from "../../sim/kernel/host";
+import type { KernelObserver } from "../../sim/kernel/kernel";
+import type { Process } from "../../sim/kernel/process";
+import { SECOND } from "../../sim/kernel/time";
+import { shimsOf } from "../../sim/node/runtime/shims";
+import { actualPods } from "../actual";
+import { isMachinePart, isProxy } from "../machine-part";
+import { actualOf } from "../pod-view";
+import { daemonSetView, jobView } from "../workload-view";
+import { workloadOf } from "../workload-views";
+import { append, Counter, type Row } from "./counter";
+import type { GapLog, RequestRun } from "./types";
+import { isNodeReady, waitOf } from "./wait";
+
+/** Requests that lie no further apart are one run. */
+const PAUSE = 10 * SECOND;
+/** Workloads that are gone and still known; pods and machines that are known of one. */
+const MOST_GONE = 100;
+const MOST_ABOUT = 2000;
+
+class Recorder implements KernelObserver {
+  readonly log: GapLog = { series: new Map(), closings: [], asked: [], failed: [] };
+  readonly #cluster: Cluster;
+  readonly #counters = new Map<string, Counter>();
+  readonly #gone = new Set<string>();
+  /** By the key of a pod. */
+  readonly #countedBy = new Map<string, Counter>();
+  readonly #dirtyMembers = new Set<Host>();
+  readonly #dirtyPods = new Set<string>();
+  readonly #dirtyCounters = new Set<Counter>();
+  #isDirty = true;
+  #closings = 0;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+    const { recorded, kernel, machines } = cluster;
+    recorded.refresh();
+    this.#watchWorkloads();
+    recorded.pods.watch((key) => this.#touch(key));
+    recorded.nodes.watch((name, next, prev) => {
+      if (
+        prev &&
+        (next?.spec.taints?.length !== prev.spec.taints?.length || isNodeReady(next) !== isNodeReady(prev))
+      )
+        this.#touchAll(({ spec }) => spec.nodeName === name);
+    });
+    let requests = 0;
+    machines.users.control.onOutcome = ({ at, took, error }) => {
+      extend(this.log.asked, at - took, ++requests);
+      if (error !== "") extend(this.log.failed, at - took, requests);
+    };
+    this.flush();
+    kernel.observer = this;
+  }
+
+  changed({ name, host, group }: Process): void {
+    if (name === "etcd") {
+      this.#dirtyMembers.add(host);
+      this.#isDirty = true;
+    } else if (group !== undefined)
+      for (const { config } of shimsOf(host).sandboxes.values())
+        if (group.includes(config.podUid)) this.#touch(`${config.namespace}/${config.name}`);
+  }
+
+  flush(): void {
+    if (!this.#isDirty) return;
+    for (const host of this.#dirtyMembers) this.#cluster.recorded.refresh(host);
+    for (const key of this.#dirtyPods) this.#count(key);
+    for (const counter of this.#dirtyCounters) this.#note(counter);
+    for (const dirty of [this.#dirtyMembers, this.#dirtyPods, this.#dirtyCounters])
+      if (dirty.size > 0) dirty.clear();
+    this.#isDirty = false;
+  }
+
+  #watchWorkloads(): void {
+    const { recorded } = this.#cluster;
+    this.#watch(
+      "Deployment",
+      recorded.deployments,
+      plainRow,
+      (one) => !one.spec.paused && !isRolledOut(one, one.status),
+    );
+    this.#watch("ReplicaSet", recorded.replicaSets, (one) => (controllerOf(one) ? undefined : plainRow(one)));
+    this.#watch("ReplicationController", recorded.replicationControllers, plainRow);
+    this.#watch("StatefulSet", recorded.statefulSets, plainRow, (one) =>
+      isBehind(one, one.status.updatedReplicas, one.spec.replicas),
+    );
+    this.#watch(
+      "DaemonSet",
+      recorded.daemonSets,
+      (one) => (isProxy(one.metadata.namespace, one.spec.template.spec) ? undefined : daemonSetView(one, [])),
+      (one) => isBehind(one, one.status.updatedNumberScheduled, one.status.desiredNumberScheduled),
+    );
+    this.#watch("Job", recorded.jobs, (one) => jobView(one, []));
+  }
+
+  #watch<T extends ApiObject>(
+    kind: string,
+    table: RecordedTable<T>,
+    rowOf: (object: T) => Row | undefined,
+    isRolling?: (object: T) => boolean,
+  ): void {
+    table.watch((key, next, prev) => {
+      const id = `${kind}/${key}`;
+      const row = next && rowOf(next);
+      const known = this.#counters.get(id);
+      // Pods come to another row without any change of their own.
+      if (
+        this.#cluster.kernel.observer &&
+        ((row && !known) || (next && controllerOf(next)?.name) !== (prev && controllerOf(prev)?.name))
+      )
+        this.#touchAll(
+          (pod) =>
+            controllerOf(pod)?.name === (next ?? prev)?.metadata.name ||
+            workloadOf(this.#cluster.recorded, pod) === id,
+        );
+      const counter = known ?? (row && new Counter(id));
+      if (!counter) return;
+      counter.row = row;
+      counter.isRolling = next !== undefined && isRolling?.(next) === true;
+      this.#counters.set(id, counter);
+      this.log.series.set(id, counter.series);
+      this.#dirtyCounters.add(counter);
+      this.#isDirty = true;
+    });
+  }
+
+  #touch(key: string): void {
+    this.#dirtyPods.add(key);
+    this.#isDirty = true;
+  }
+
+  #touchAll(isMeant: (pod: Pod) => boolean): void {
+    for (const pod of this.#cluster.recorded.pods.values()) if (isMeant(pod)) this.#touch(objectKey(pod));
+  }
+
+  #count(key: string): void {
+    const { recorded, kernel } = this.#cluster;
+    const before = this.#countedBy.get(key);
+    if (before) {
+      for (const counted of [before.ready, before.waits, this.#countedBy]) counted.delete(key);
+      this.#dirtyCounters.add(before);
+    }
+    const pod = recorded.pods.get(key);
+    const counter = pod && this.#counters.get(workloadOf(recorded, pod));
+    if (!counter || isMachinePart(pod)) return;
+    this.#countedBy.set(key, counter);
+    this.#dirtyCounters.add(counter);
+    const { uid } = pod.metadata;
+    const { nodeName = "" } = pod.spec;
+    const host = kernel.network.hosts.get(nodeName);
+    if (host && actualOf(actualPods(host).get(uid), pod) === "ready") counter.ready.add(key);
+    const wait = waitOf(pod, recorded.nodes.get(nodeName));
+    if (wait) counter.waits.set(key, wait);
+    trim(counter.series.about.add(uid).add(nodeName), MOST_ABOUT);
+  }
+
+  #note(counter: Counter): void {
+    const { now: at, trace } = this.#cluster.kernel;
+    const closed = counter.note(at);
+    if (closed)
+      append(this.log.closings, {
+        ...closed,
+        number: ++this.#closings,
+        workload: counter.id,
+        at,
+        fact: trace.lastFact,
+      });
+    if (counter.row) this.#gone.delete(counter.id);
+    else trim(this.#gone.add(counter.id), MOST_GONE, this.#counters, this.log.series);
+  }
+}
+
+/** Drops the oldest keys, also from these maps. */
+function trim(keys: Set<string>, most: number, ...maps: readonly Map<string, unknown>[]): void {
+  for (const key of keys) {
+    if (keys.size <= most) return;
+    for (const one of [keys, ...maps]) one.delete(key);
+  }
+}
+
+interface Replicated {
+  readonly spec: { readonly replicas?: number };
+  readonly status: { readonly readyReplicas?: number };
+}
+
+const plainRow = ({ spec, status }: Replicated): Row => ({
+  want: spec.replicas ?? 1,
+  believedReady: status.readyReplicas ?? 0,
+});
+
+/** Will its controller still replace pods by itself? */
+function isBehind({ spec: { updateStrategy } }: StatefulSet | DaemonSet, updated = 0, want = 1): boolean {
+  const rolling = updateStrategy?.rollingUpdate;
+  const kept = rolling && "partition" in rolling ? rolling.partition : 0;
+  return updateStrategy?.type !== "OnDelete" && updated < want - kept;
+}
+
+function extend(runs: RequestRun[], sent: number, number: number): void {
+  const run = runs.at(-1);
+  if (run === undefined || sent > run.to + PAUSE) {
+    append(runs, { from: sent, to: sent, first: number, last: number, count: 1 });
+    return;
+  }
+  run.from = Math.min(run.from, sent);
+  run.to = Math.max(run.to, sent);
+  run.last = number;
+  run.count++;
+}
+
+/** The log of a cluster. It begins with the first call: give this as `onOpen` to have all of it. */
+export function gapLogOf(cluster: Cluster): GapLog {
+  const { observer } = cluster.kernel;
+  return (observer instanceof Recorder ? observer : new Recorder(cluster)).log;
+}

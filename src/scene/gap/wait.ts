@@ -1,0 +1,35 @@
+import { findCondition, isPodReady } from "../../sim/api/objects/meta";
+import type { Node, Pod } from "../../sim/api/types";
+import { SECOND } from "../../sim/kernel/time";
+import { evictionTimer } from "../pod-timers";
+import type { Wait } from "./types";
+
+/** Why a pod does not count as a ready copy, by what is recorded of it. */
+export function waitOf(pod: Pod, node: Node | undefined): Wait | undefined {
+  const { phase, conditions } = pod.status;
+  if (pod.metadata.deletionTimestamp) return { key: "termination" };
+  if (isPodReady(pod) || phase === "Succeeded" || phase === "Failed") return undefined;
+  if (!pod.spec.nodeName)
+    return {
+      key:
+        findCondition(conditions, "PodScheduled")?.reason === "Unschedulable" ? "unschedulable" : "scheduler",
+    };
+  const timer = node && evictionTimer(pod, node);
+  if (timer) return { key: "toleration", seconds: (timer.end - timer.start) / SECOND };
+  return { key: isNodeReady(node) ? containersWait(pod) : "node" };
+}
+
+export const isNodeReady = (node: Node | undefined): boolean =>
+  findCondition(node?.status.conditions, "Ready")?.status === "True";
+
+function containersWait({
+  status: { phase, initContainerStatuses = [], containerStatuses = [] },
+}: Pod): Wait["key"] {
+  const states = [...initContainerStatuses, ...containerStatuses].map(({ state }) => state);
+  const reasons = states.map((state) => state?.waiting?.reason).join();
+  if (reasons.includes("Image")) return "image";
+  if (reasons.includes("BackOff") || containerStatuses.some(({ state }) => state?.terminated))
+    return "backOff";
+  if (reasons.includes("Err")) return "config";
+  return phase === "Running" ? "probe" : "start";
+}
