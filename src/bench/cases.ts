@@ -3,6 +3,7 @@ import { SECOND } from "../sim/kernel/time";
 import { booted, config, createDeployment, scaleDeployment, untilReady } from "./drive";
 import { futuresCase } from "./futures";
 import { twinCase } from "./twin";
+import { gapCase } from "./gap";
 import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
 import { busyKernel } from "./kernel";
@@ -135,6 +136,7 @@ export const CASES: readonly Case[] = [
   { name: "page", run: pageCase },
   { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },
+  { name: "gap", run: gapCase },
   { name: "inside", run: insideCase },
   { name: "sequence", run: sequenceCase },
   { name: "time", run: timeCase },

@@ -68,7 +68,7 @@ async function pageHeapMb(page: Page): Promise<number> {
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** An hour of a cluster passes, with twelve things done. */
-async function anHour(page: Page): Promise<void> {
+export async function anHour(page: Page): Promise<void> {
   await page.evaluate(
     async ({ actions, hour }) => {
       const opened = kubarium.scene().openedAt;

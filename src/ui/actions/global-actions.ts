@@ -184,6 +184,7 @@ export const globalActions: readonly Action[] = [
     () => text.transport.story,
     () => toggleDock("story"),
   ),
+  { id: "gap", group: "view", label: () => text.transport.showGap, perform: () => toggleDock("gap") },
   terminalAction,
   {
     id: "browser",

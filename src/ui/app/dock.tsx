@@ -1,4 +1,4 @@
-/** The dock below the stage: the story, and kubectl. What is in it stays as it was when the dock is closed. */
+/** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
 import { lazy, useLayoutEffect, useRef, useState } from "react";
 import type { CSSProperties, KeyboardEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
@@ -14,11 +14,12 @@ import { DockHandle, KEPT, setDockHeight } from "./dock-handle";
 import { partMissing } from "./part-missing";
 
 const StoryList = lazy(() => import("../story/story-list").then((m) => ({ default: m.StoryList })));
+const Gap = lazy(() => import("../gap/gap").then((m) => ({ default: m.Gap })));
 const TerminalPanel = lazy(() =>
   import("../terminal/terminal-panel").then((m) => ({ default: m.TerminalPanel })),
 );
 
-const TABS = ["story", "kubectl"] as const satisfies readonly DockTab[];
+const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
 
 /** Of the window: with this much there is room for long output, and the stage is a strip. */
 const TALL = 0.58;
@@ -126,7 +127,14 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
   if (dock === "kubectl" && !opened) setOpened(true);
   if (dock === null && !opened) return null;
   return (
-    <section ref={around} className="dock" style={style} hidden={dock === null} aria-label={text.dock.label}>
+    <section
+      ref={around}
+      className="dock"
+      data-tab={dock}
+      style={style}
+      hidden={dock === null}
+      aria-label={text.dock.label}
+    >
       <DockHandle dock={around} />
       <header className="dock-head">
         <Tabs dock={dock ?? "kubectl"} />
@@ -160,11 +168,15 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
           <X size={15} />
         </Button>
       </header>
-      {dock === "story" && (
-        <div id="dock-story" role="tabpanel" aria-labelledby="dock-tab-story" className="dock-body">
-          <Part failed={partMissing}>
-            <StoryList />
-          </Part>
+      {dock !== null && dock !== "kubectl" && (
+        <div
+          key={dock}
+          id={`dock-${dock}`}
+          role="tabpanel"
+          aria-labelledby={`dock-tab-${dock}`}
+          className="dock-body"
+        >
+          <Part failed={partMissing}>{dock === "gap" ? <Gap /> : <StoryList />}</Part>
         </div>
       )}
       {opened && (

@@ -1,5 +1,118 @@
+/** Desired, believed and actual copies of one workload over time, and how the users fared. */
+import { ChevronDown } from "lucide-react";
+import { useState } from "react";
 import type { ReactNode } from "react";
+import type { GapView } from "../../scene/gap/types";
+import { branchName } from "../i18n/branch-name";
+import { gapWords } from "../i18n/gap";
+import { clockText } from "../i18n/text";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import { Chart } from "./chart";
+import { NUMBERS } from "./scale";
+import { GapTable } from "./table";
+import { useGap } from "./use-gap";
+import "./gap.css";
+
+/** Values of the range beside the numbers of other futures. */
+const RECENT = "recent";
+const WHOLE = "whole";
+
+/** By its name alone where no other has that. */
+function nameOf(id: string, all: readonly string[]): string {
+  const name = id.slice(id.lastIndexOf("/"));
+  return all.some((other) => other !== id && other.endsWith(name)) ? id : name.slice(1);
+}
+
+interface PickerProps {
+  readonly label: string;
+  readonly value: string;
+  readonly options: readonly (readonly [value: string, words: string])[];
+  readonly onChange: (value: string) => void;
+}
+
+/** The choice stands there as text, so that it is as wide as its words and is part of a picture. */
+function Picker({ label, value, options, onChange }: PickerProps): ReactNode {
+  return (
+    <span className="gap-picker">
+      <span aria-hidden>{options.find(([one]) => one === value)?.[1]}</span>
+      <ChevronDown size="1em" aria-hidden />
+      <select aria-label={label} value={value} onChange={(event) => onChange(event.target.value)}>
+        {options.map(([one, words]) => (
+          <option key={one} value={one}>
+            {words}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
+function Legend({ view, otherName }: { readonly view: GapView; readonly otherName: string }): ReactNode {
+  const words = gapWords();
+  return (
+    <ul className="gap-legend">
+      {NUMBERS.map((name) => (
+        <li key={name} data-series={name}>
+          {words[name]} <b>{view.curve.current[name]}</b>
+        </li>
+      ))}
+      {view.other && <li data-series="other">{words.other(otherName)}</li>}
+    </ul>
+  );
+}
+
+/** What is picked here holds until something else is chosen on the stage. */
+function usePicked(onStage: unknown): readonly [string | undefined, (value: string) => void] {
+  const [picked, setPicked] = useState<{ readonly onStage: unknown; readonly value: string }>();
+  return [
+    picked && picked.onStage === onStage ? picked.value : undefined,
+    (value) => setPicked({ onStage, value }),
+  ];
+}
 
 export function Gap(): ReactNode {
-  return null;
+  const words = gapWords();
+  const { current, branches } = useCluster((state) => state.branches);
+  const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
+  const comparing = useUi((state) => state.comparing);
+  const gapFrom = useUi((state) => state.gapFrom);
+  const [workload, pickWorkload] = usePicked(useUi((state) => state.selected));
+  const [range = String(comparing), pickRange] = usePicked(`${comparing} ${gapFrom}`);
+  const others = branches.filter(({ id }) => id !== current);
+  const other = others.find(({ id }) => String(id) === range);
+  const view = useGap({ workload, from: range === WHOLE ? 0 : gapFrom, other: other?.id });
+  if (view === undefined) return null;
+  if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;
+  if (view.workload === "") return <p className="px-4 py-2 text-mut">{words.none}</p>;
+  const otherName = other ? branchName(other) : "";
+  return (
+    <div className="gap" data-gap={view.workload}>
+      <div className="gap-head">
+        <div className="gap-title">
+          {words.copiesOf}
+          <Picker
+            label={words.copiesOf}
+            value={view.workload}
+            options={view.workloads.map((id) => [id, nameOf(id, view.workloads)])}
+            onChange={pickWorkload}
+          />
+        </div>
+        <Picker
+          label={words.range}
+          value={other || range === WHOLE ? range : RECENT}
+          options={[
+            [RECENT, gapFrom === null ? words.sinceAction : words.since(clockText(gapFrom - opened))],
+            [WHOLE, words.whole],
+            ...others.map((one) => [String(one.id), words.against(branchName(one))] as const),
+          ]}
+          onChange={pickRange}
+        />
+        <Legend view={view} otherName={otherName} />
+      </div>
+      <Chart view={view} />
+      <GapTable name={words.changes} curve={view.curve} origin={view.origin} stretches={view.stretches} />
+      {view.other && <GapTable name={otherName} curve={view.other} origin={view.origin} stretches={[]} />}
+    </div>
+  );
 }

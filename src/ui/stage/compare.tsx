@@ -70,6 +70,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
       <header>
         <h2 title={name}>{name}</h2>
         <p title={state}>{state}</p>
+        {!other && <Button onClick={() => useUi.setState({ dock: "gap" })}>{text.transport.showGap}</Button>}
         {other && (
           <Button
             onClick={() => {

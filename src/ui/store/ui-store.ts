@@ -8,7 +8,7 @@ export type Density = "follow" | "important" | "everything";
 export type Theme = "dark" | "light";
 export type InspectorTab = "summary" | "yaml" | "events" | "conditions" | "why" | "network";
 
-export type DockTab = "story" | "kubectl";
+export type DockTab = "story" | "kubectl" | "gap";
 
 export interface Toast {
   readonly id: number;
@@ -60,6 +60,8 @@ export interface UiState {
   readonly palette: boolean;
   /** What the dock shows; null: it is closed. */
   readonly dock: DockTab | null;
+  /** The gap is drawn from this instant on, with each action since as a mark; null: from the last action. */
+  readonly gapFrom: number | null;
   /** A lesson has opened the terminal to show its commands: the focus and the keys of a clicker stay outside. */
   readonly demonstrating: boolean;
   /** As the user has made it, in pixels; null: as it suits the window. */
@@ -123,6 +125,7 @@ export const useUi = create<UiState>()(() => ({
   help: false,
   palette: false,
   dock: null,
+  gapFrom: null,
   demonstrating: false,
   dockHeight: null,
   answerHeight: null,

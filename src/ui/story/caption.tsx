@@ -19,6 +19,7 @@ import { linger } from "../store/time-travel";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { CourseOffer } from "./course-offer";
 import { How } from "./how";
+import { ShowGap } from "./show-gap";
 
 let areLoaded = false;
 /** What moves the sentence. Where it does not arrive, the sentence stands there at once. */
@@ -193,6 +194,7 @@ function Beat({ beat, asked, onAsk }: BeatProps): ReactNode {
         </p>
       )}
       <How caption={beat} />
+      {"wants" in beat.values && <ShowGap />}
       <i className="reading" data-held={held} style={{ animationDuration: `${ms}ms` }} />
     </>
   );

@@ -7,6 +7,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { run } from "../store/session";
 import { goBack } from "../store/time-travel";
+import { useUi } from "../store/ui-store";
 
 interface Offer {
   readonly label: string;
@@ -42,6 +43,7 @@ function offersIn(now: string): readonly Offer[] {
     case "cut-off":
       return [{ label: `${text.menu.heal}: ${cut}`, act: () => run({ type: "heal", a: cut, b: "*" }) }];
     case "deployments-done":
+    case "workloads-settled":
       return [...off.slice(0, 1).map(powerOn), undo()];
     case "pods-unplaced":
     case "pods-waiting":
@@ -53,7 +55,9 @@ function offersIn(now: string): readonly Offer[] {
 
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situation));
-  if (offers.length === 0) return null;
+  // For an audience the chart and its sentence are the picture.
+  const isCharted = useUi(({ present, dock }) => present && dock === "gap");
+  if (offers.length === 0 || isCharted) return null;
   return (
     <div className="offers" role="group" aria-label={text.story.offers}>
       {offers.map(({ label, act }) => (

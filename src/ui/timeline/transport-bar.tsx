@@ -76,7 +76,11 @@ function DockButton(props: {
   const wantsToType = useRef(false);
   return (
     <Button
-      className={clsx("flex-none max-sm:px-2", tab === "story" && "max-sm:ml-auto")}
+      className={clsx(
+        "flex-none max-sm:px-2",
+        tab === "story" && "max-sm:ml-auto",
+        tab === "gap" && "max-lg:hidden",
+      )}
       aria-expanded={open}
       aria-pressed={open}
       onPointerDown={() => {
@@ -163,6 +167,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
         <>
           <DockButton tab="story" label={text.transport.story} open={dock === "story"} />
           <DockButton tab="kubectl" label={text.transport.kubectl} open={dock === "kubectl"} />
+          <DockButton tab="gap" label={text.transport.gap} open={dock === "gap"} />
           {present && button(leaveAction, <X size={17} />)}
         </>
       )}

@@ -94,6 +94,8 @@ export const text: Words["text"] = {
     position: (time, end) => `${time} von ${end}`,
     positionNow: (time) => `${time}, jetzt`,
     story: "Verlauf",
+    gap: "Lücke",
+    showGap: "Lücke zeigen",
     kubectl: "kubectl",
     terminal: "Terminal",
     rewinding: "geht zurück…",

@@ -93,6 +93,8 @@ export const text = {
     position: (time: string, end: string) => `${time} of ${end}`,
     positionNow: (time: string) => `${time}, now`,
     story: "Story",
+    gap: "Gap",
+    showGap: "Show the gap",
     kubectl: "kubectl",
     terminal: "Terminal",
     rewinding: "rewinding…",

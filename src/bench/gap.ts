@@ -1,0 +1,38 @@
+/** The chart of an hour in which twelve things were done and a workload never came to rest. */
+import type { Measurement } from "./measure";
+import { anHour, inBrowser, longestTaskMs, type Handle } from "./page";
+
+declare const kubarium: Handle;
+
+const RESTLESS = "kubectl create deployment restless --image=busybox --replicas=20 -- sleep 60";
+
+export const gapCase = (): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    await page.goto(url);
+    await page.evaluate(async (line) => {
+      await kubarium.ready;
+      await kubarium.run({ type: "shell", id: "restless", session: "bench", line, width: 80 });
+    }, RESTLESS);
+    await anHour(page);
+    const button = page.getByRole("button", { name: "Gap", exact: true });
+    await button.click();
+    await page.locator("[data-gap]").waitFor();
+    await button.click();
+    let opening = 0;
+    const longest = await longestTaskMs(page, async () => {
+      opening = await button.evaluate(async (element: HTMLElement) => {
+        const began = performance.now();
+        element.click();
+        while (!document.querySelector("[data-gap]")) await new Promise(requestAnimationFrame);
+        return performance.now() - began;
+      });
+      await page.locator(".gap select").first().selectOption("Deployment/default/restless");
+      await page.locator(".gap select").last().selectOption("whole");
+      await page.evaluate(() => kubarium.resume());
+      await page.waitForTimeout(5000);
+    });
+    return [
+      { name: "gap.open_ms", value: opening, unit: "ms" },
+      { name: "gap.longest_task_ms", value: longest, unit: "ms" },
+    ];
+  });

@@ -1,0 +1,27 @@
+import { expect, it } from "vitest";
+import { placeMarks } from "./marks";
+import type { Scale } from "./scale";
+
+it.each([0.5, 1, 3])(
+  "labels lie at their marks and never over each other, at %f percent a letter",
+  (letter) => {
+    const scale: Scale = {
+      x: (at) => at,
+      y: (copies) => copies,
+      top: 1,
+      widthOf: ({ length }) => letter * length,
+    };
+    const marks = Array.from({ length: 300 }, (_, i) => ({
+      at: (5 + i * 37.3) % 100,
+      words: "x".repeat(5 + (i % 40)),
+    }));
+    const placed = placeMarks(marks, scale, -5);
+    expect(placed.find(({ mark }) => mark === marks[0])?.label).toBeDefined();
+    const edges = [
+      -5,
+      ...placed.flatMap(({ x, label }) => (label ? [label.left, x, label.left + label.width] : [])),
+      100,
+    ];
+    expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+  },
+);

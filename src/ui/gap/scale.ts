@@ -1,0 +1,72 @@
+/** Where things lie on the chart, in percent of its width and height. */
+import type { Curve, GapView, Span } from "../../scene/gap/types";
+
+export const NUMBERS = ["desired", "believed", "actual"] as const;
+type NumberName = (typeof NUMBERS)[number];
+
+/** Of the plot, in em. */
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Scale {
+  readonly x: (time: number) => number;
+  readonly y: (copies: number) => number;
+  /** The most copies that are drawn. */
+  readonly top: number;
+  /** About how wide some words are. */
+  readonly widthOf: (words: string) => number;
+}
+
+export function scaleOf({ from, to, curve, other }: GapView, { width }: Size): Scale {
+  const top = Math.max(
+    1,
+    ...curve.points.flatMap((point) => NUMBERS.map((name) => point[name])),
+    ...(other?.points.map(({ actual }) => actual) ?? []),
+  );
+  return {
+    top,
+    x: (time) => Math.max(0, Math.min(100, (100 * (time - from)) / (to - from))),
+    y: (copies) => 100 - (100 * copies) / top,
+    widthOf: (words) => (100 * (0.54 * words.length + 0.4)) / width,
+  };
+}
+
+export const placeOf = ({ x }: Scale, { from, to }: Span): { left: string; width: string } => ({
+  left: `${x(from)}%`,
+  width: `${x(to) - x(from)}%`,
+});
+
+/** One number as a line of steps. */
+export function stepPath({ points, end }: Curve, name: NumberName, { x, y }: Scale): string {
+  const steps = points.map((point, i) => {
+    if (i === 0) return `M0 ${y(point[name])}`;
+    return point[name] === points[i - 1]?.[name]
+      ? ""
+      : `H${x(point.at).toFixed(3)}V${y(point[name]).toFixed(2)}`;
+  });
+  return `${steps.join("")}H${x(end)}`;
+}
+
+const COUNTS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000];
+const TIMES = [0.2, 0.5, 1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map(
+  (seconds) => seconds * 1e6,
+);
+
+/** Round values from 0 to `most`, with at most `room` steps between them. */
+function ticks(steps: readonly number[], most: number, room: number): number[] {
+  const least = most / Math.max(1, room);
+  const largest = steps.at(-1) ?? 1;
+  const step = steps.find((one) => one >= least) ?? Math.ceil(least / largest) * largest;
+  return Array.from({ length: Math.floor(most / step) + 1 }, (_, i) => i * step);
+}
+
+/** The highest number is always among them. */
+export function countTicks(top: number, { height }: Size): number[] {
+  const room = Math.max(1, height / 1.2);
+  return [...ticks(COUNTS, top, Math.min(6, room)).filter((tick) => top - tick >= top / room), top];
+}
+
+export const timeTicks = (length: number, { width }: Size): number[] =>
+  ticks(TIMES, length, Math.min(8, width / 6.5));

@@ -1,0 +1,66 @@
+/** Asks the worker for the chart of the workload that is selected or told of. */
+import { useCallback, useRef } from "react";
+import type { GapView } from "../../scene/gap/types";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import { useQuery } from "../store/use-query";
+import { tell } from "../store/wire";
+
+/** The workload is looked for in the first so many sentences of a story: the chart stays with it to the end. */
+const SENTENCES = 40;
+
+export interface Choice {
+  readonly workload: string | undefined;
+  /** null: since the last action. */
+  readonly from: number | null;
+  readonly other: number | undefined;
+}
+
+/** Of a Service, the pods behind it count. */
+function useSelectedId(): string | undefined {
+  const selected = useUi((state) => state.selected);
+  return useCluster((state) => {
+    if (selected?.kind === "service") return sceneOf(state)?.services[selected.id]?.pods?.[0];
+    if (selected?.kind === "pod") return sceneOf(state)?.pods[selected.id]?.workload ?? selected.id;
+    return selected?.kind === "workload" ? selected.id : undefined;
+  });
+}
+
+export function useGap({ workload, from: given, other }: Choice): GapView | Error | undefined {
+  const selected = useSelectedId();
+  const shown = useRef<{ readonly view: GapView; readonly action: number }>(null);
+  return useQuery(
+    useCallback(
+      async (at) => {
+        const state = useCluster.getState();
+        const { clock, story, branches } = state;
+        const before = shown.current;
+        // Who looks at an instant of the chart keeps that chart.
+        const action =
+          at !== undefined && before && at >= before.view.from && at <= before.view.to
+            ? before.action
+            : (clock.marks.findLast((mark) => mark.at <= (at ?? Infinity))?.at ?? 0);
+        const parting = branches.branches.find(({ id }) => id === other)?.from;
+        const from = given ?? parting ?? action;
+        const beat = sceneOf(state)?.beat;
+        const told = [
+          ...(beat && "wants" in beat.values ? [beat] : []),
+          ...story.filter((one) => one.at >= from).slice(0, SENTENCES),
+        ];
+        const query = {
+          at,
+          from,
+          other,
+          fromRest: given === null && other !== undefined,
+          until: clock.marks.at(-1)?.at,
+          chosen: [workload ?? [], selected ?? []].flat(),
+          told: told.flatMap(({ about }) => about[0] ?? []),
+        };
+        const view = await tell({ t: "gap", query });
+        shown.current = view && { view, action };
+        return view;
+      },
+      [workload, selected, given, other],
+    ),
+  );
+}

@@ -1,0 +1,19 @@
+/** Opens the chart of the copies. It never opens by itself: the machines would move, and a terminal would go. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { text } from "../i18n/text";
+import { useUi } from "../store/ui-store";
+
+export function ShowGap(): ReactNode {
+  const isOpen = useUi((state) => state.dock === "gap");
+  return (
+    <Button
+      className="how to-gap"
+      aria-label={text.transport.showGap}
+      aria-expanded={isOpen}
+      onClick={() => useUi.setState({ dock: isOpen ? null : "gap" })}
+    >
+      {text.transport.gap}
+    </Button>
+  );
+}
