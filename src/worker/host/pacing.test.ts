@@ -61,8 +61,9 @@ describe("the director", () => {
       "pods-placed",
       "pods-found",
     ]);
-    // That of CoreDNS may come before it.
+    // coredns has an ending of its own only if it is done first.
     expect(new Set(keys.slice(7))).toEqual(new Set(["deployments-done"]));
+    expect(told.at(-1)?.beat.values).toMatchObject({ names: ["web"], gaps: [{ isAgain: true }] });
     expect(Math.min(...standing(told))).toBeGreaterThanOrEqual(2500);
     const whole = told.at(-1)?.at ?? 0;
     expect(whole).toBeGreaterThan(25_000);
