@@ -127,6 +127,10 @@ async function playBriefly(device: Device, teacher: Page, server: ClassServer): 
   await early.getByRole("button", { name: "Back to the class" }).click();
   await expect(teacher.getByRole("button", { name: "2 follow" })).toBeVisible();
   await areTogether(teacher, early, late);
+  for (const name of ["Objects", "Machines"]) {
+    await teacher.getByRole("button", { name, exact: true }).click();
+    await expect(late.locator("#stage")).toHaveAttribute("data-view", name.toLowerCase());
+  }
   await teacher.locator("[data-process$=kube-scheduler][data-role=leading]").press("Enter");
   await teacher.getByRole("button", { name: "Next step" }).click();
   await expect(late.locator("[data-station][aria-current]")).toHaveAttribute("data-station", "filter");

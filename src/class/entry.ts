@@ -3,6 +3,7 @@
  * read it from the newest `begin`; of entries that replace each other (`replaces`) they need only the last.
  */
 import type { InsideState } from "../shared/components";
+import type { ViewState } from "../shared/views";
 import type { CaptionView, ClusterConfig, HistoryEntry, Stand } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
@@ -37,6 +38,8 @@ export type ClassEntry =
   | { readonly t: "board"; readonly board: Board | null }
   /** Which component is open on the teacher's stage, and at which station. */
   | { readonly t: "inside"; readonly inside: InsideState }
+  /** Which view it shows, and whether the chart of the gap is open. */
+  | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean }
   /** How many chose each answer of a question: the teacher shows it to all. */
   | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
   /** Those who try it themselves are asked to come back, once for each `id`: a log can be told again. */

@@ -1,5 +1,6 @@
 /** What a lesson is once its file has been read. */
 import type { InsidePlace } from "../../shared/components";
+import type { ViewState } from "../../shared/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { Knob } from "../../futures/experiment";
 import type { Condition } from "./condition";
@@ -53,9 +54,10 @@ export type Shown = (typeof SHOWN)[number];
 /** See, predict, do it, look what happens, understand. Texts are Markdown; "" for none. */
 export interface Step {
   readonly title: string;
-  /** What the stage shows when the step begins: a row of machines, or the inside of a component. */
+  /** What the stage shows when the step begins: a row of machines, the inside of a component, or another view. */
   readonly show: Shown | undefined;
   readonly inside: InsidePlace | undefined;
+  readonly view: ViewState | "gap" | undefined;
   /** Done to the cluster when the step begins. */
   readonly setup: readonly Move[];
   /** Stands there from the beginning. */
@@ -82,6 +84,7 @@ export const EMPTY_STEP: Step = {
   title: "",
   show: undefined,
   inside: undefined,
+  view: undefined,
   setup: [],
   see: "",
   question: undefined,

@@ -259,8 +259,23 @@ it("reads what the stage shows, and leaves it out of the text", () => {
   expect(read(step("show: masters")).steps[0]).toEqual({ ...PLAIN.steps[0], show: "masters" });
   expect(readLesson(step("show: master"))).toMatchObject({
     ok: false,
-    problems: [{ key: "wrong-field", values: { field: "show", takes: "masters, workers, hands, inside …" } }],
+    problems: [
+      {
+        key: "wrong-field",
+        values: {
+          field: "show",
+          takes: "masters, workers, hands, machines, objects, sequence, gap, inside …",
+        },
+      },
+    ],
   });
+  const view = (said: string) => read(step(`show: ${said}`)).steps[0]!.view;
+  expect(["objects/shop", "sequence/messages", "gap"].map(view)).toMatchObject([
+    { view: "objects", namespace: "shop" },
+    { view: "sequence", depth: "messages" },
+    "gap",
+  ]);
+  expect(readLesson(step("show: sequence/all"))).toMatchObject({ problems: [{ key: "wrong-field" }] });
   const inside = (said: string) => read(step(`show: inside ${said}`)).steps[0]!.inside;
   expect(inside("kubelet on worker-2")).toEqual({ component: "kubelet", host: "worker-2" });
   expect(inside("the  API server")).toEqual({ component: "kube-apiserver" });

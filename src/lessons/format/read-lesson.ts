@@ -1,5 +1,6 @@
 /** A lesson's file, read: a head, steps under `##`, and fenced blocks for what the player does. */
 import { KNOBS } from "../../futures/experiment";
+import { viewOfPath, VIEWS } from "../../shared/views";
 import { readCondition } from "./condition";
 import { readHead, type Head } from "./front-matter";
 import { INSIDE_NAMES, readInside } from "./inside";
@@ -105,9 +106,10 @@ function readShown(step: Draft, { text, line }: Part, findings: Findings): strin
   if (said === undefined) return text;
   step.show = SHOWN.find((one) => one === said);
   step.inside = readInside(said);
-  if (step.show === undefined && step.inside === undefined) {
+  step.view = said === "gap" ? said : viewOfPath(said);
+  if ((step.show ?? step.inside ?? step.view) === undefined) {
     const isInside = /^inside\b/i.test(said);
-    const takes = (isInside ? [...INSIDE_NAMES.keys()] : [...SHOWN, "inside …"]).join(", ");
+    const takes = (isInside ? [...INSIDE_NAMES.keys()] : [...SHOWN, ...VIEWS, "gap", "inside …"]).join(", ");
     findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
   }
   return text.replace(SHOW, "").trim();

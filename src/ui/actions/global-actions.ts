@@ -13,6 +13,7 @@ import type { DockTab } from "../store/ui-store";
 import { followItAction } from "./inside-actions";
 import { attempt } from "./requests";
 import type { Action } from "./types";
+import { viewActions } from "./view-actions";
 import { endWondering, whatIfAction } from "./what-if";
 
 export function togglePlay(): void {
@@ -160,6 +161,7 @@ export const globalActions: readonly Action[] = [
   restartAction,
   whatIfAction,
   followItAction,
+  ...viewActions,
   view(
     "truth",
     "H",

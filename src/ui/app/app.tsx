@@ -34,6 +34,7 @@ import { Starting } from "./starting";
 import { Toasts } from "./toasts";
 import { TopBar } from "./top-bar";
 import { useKeys } from "./use-keys";
+import { ExportMenu, ViewBar } from "./view-bar";
 
 /** A phone, either way up. */
 const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
@@ -160,7 +161,7 @@ function Cluster({ small, taught }: ClusterProps): ReactNode {
         <WhatIf />
       </Part>
     );
-  if (running && inside) return part(<Inside place={inside} />);
+  if (running && inside) return part(<Inside place={inside} tools={<ExportMenu />} />);
   if (running && view !== "machines") return part(<Diagram small={small} />);
   if (!small) {
     return (
@@ -233,7 +234,8 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
       </button>
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       <div className="work">
-        <div className="flex min-w-0 flex-1 flex-col">
+        <div className="relative flex min-w-0 flex-1 flex-col">
+          {!list && !isInside && <ViewBar />}
           <main className="relative min-h-0 flex-1">
             {list ? (
               <div className="listed">

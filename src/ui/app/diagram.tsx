@@ -1,13 +1,16 @@
 /** Objects or Sequence in the place of the machines, with the same sentence and the same actions. */
-import { lazy } from "react";
+import { lazy, useEffect } from "react";
 import type { ReactNode } from "react";
+import { pathOfView } from "../../shared/views";
 import { Part } from "../components/part";
 import { text } from "../i18n/text";
 import { entityHandlers } from "../stage/entity";
 import { usePointed } from "../stage/use-pointed";
+import { setQueryPart } from "../store/address";
 import { useUi } from "../store/ui-store";
 import { useViewState } from "../store/view";
 import { Caption } from "../story/caption";
+import { Offers } from "../story/offers";
 import { partMissing } from "./part-missing";
 import "./diagram.css";
 
@@ -18,21 +21,31 @@ export function Diagram({ small }: { readonly small: boolean }): ReactNode {
   usePointed();
   const view = useViewState((state) => state.view);
   const inspecting = useUi((state) => state.inspecting);
-  const captioned = useUi(({ present, dock }) => small || present || dock === null);
+  const captioned = useUi(({ present, dock }) => !small && (present || dock === null));
+  // What a sequence begins with belongs to one run, so only links have it.
+  const path = useViewState((state) => pathOfView({ ...state, root: null }));
+  useEffect(() => setQueryPart("view", path), [path]);
+  useEffect(() => () => setQueryPart("view", null), []);
   return (
     <section
       id="stage"
-      className="stage diagram"
+      className={small ? "stage diagram pocket" : "stage diagram"}
       aria-label={text.stage.label}
       tabIndex={-1}
       data-view={view}
       data-inspecting={inspecting}
       {...entityHandlers}
     >
+      {small && (
+        <div className="told">
+          <Caption />
+        </div>
+      )}
       <div className="diagram-body">
         <Part failed={partMissing}>{view === "objects" ? <Objects /> : <Sequence />}</Part>
       </div>
       {captioned && <Caption />}
+      {(captioned || small) && <Offers />}
     </section>
   );
 }

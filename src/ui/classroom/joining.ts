@@ -6,11 +6,13 @@ import { KeptLog } from "../../class/kept-log";
 import type { ClassLogs } from "../../class/log";
 import type { ClassOffer } from "../../class/offer";
 import { askOffer, openLogs } from "../../class/open-logs";
+import { DEFAULT_VIEW } from "../../shared/views";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside, moveInside } from "../store/inside";
 import { follow, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session";
 import { dismiss, select, toast } from "../store/ui-store";
+import { setView, showGap } from "../store/view";
 import { keep, kept } from "./memory";
 import { Newest } from "./newest";
 import { keepSeat } from "./seat";
@@ -67,6 +69,10 @@ const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
 
 function followStage(entry: ClassEntry): void {
   if (entry.t === "begin") leaveInside();
+  if (entry.t === "begin" || entry.t === "view") {
+    setView(entry.t === "view" ? entry.view : DEFAULT_VIEW);
+    showGap(entry.t === "view" && entry.gap);
+  }
   if (entry.t === "inside") moveInside(entry.inside);
   else if (isOfCluster(entry)) follow(entry);
 }

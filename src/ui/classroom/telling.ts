@@ -5,6 +5,8 @@ import { piecesOf } from "../../class/pieces";
 import { useBoard } from "../store/board";
 import { useInside } from "../store/inside";
 import { lead } from "../store/lockstep";
+import { useUi, type UiState } from "../store/ui-store";
+import { useViewState } from "../store/view";
 
 export const told = new KeptLog<ClassEntry>(REPLACED.class);
 
@@ -24,6 +26,10 @@ function tellInside(): void {
   tell({ t: "inside", inside: { place, following, told: station } });
 }
 
+const showsGap = ({ dock }: UiState = useUi.getState()): boolean => dock === "gap";
+
+const tellView = (): void => tell({ t: "view", view: useViewState.getState(), gap: showsGap() });
+
 /** After so long nobody is called back any more, also where everything is told anew (ms). */
 const CALL_MS = 10_000;
 
@@ -41,6 +47,11 @@ export function beginTelling(): void {
     tell({ t: "board", board: useBoard.getState().board });
     tellTally();
     if (useInside.getState().place) tellInside();
+    if (useViewState.getState().view !== "machines" || showsGap()) tellView();
+  });
+  useViewState.subscribe(tellView);
+  useUi.subscribe((now, before) => {
+    if (showsGap(now) !== showsGap(before)) tellView();
   });
   useInside.subscribe(tellInside);
   useBoard.subscribe((now, before) => {

@@ -8,8 +8,10 @@ import { Button } from "../components/button";
 import { healthFacts } from "../i18n/health";
 import { insideWords } from "../i18n/inside";
 import { withShortNames } from "../i18n/short-names";
+import { text } from "../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import { leaveInside, lookInside } from "../store/inside";
+import { useViewState } from "../store/view";
 
 /** Of more machines in a row the map has those around this one. */
 const MOST = 7;
@@ -99,13 +101,14 @@ function Scale(): ReactNode {
   );
 }
 
-export function Header({ view }: { readonly view: InsideView }): ReactNode {
+export function Header({ view, tools }: { readonly view: InsideView; readonly tools: ReactNode }): ReactNode {
   const host = useCluster(({ config }) => withShortNames(config)(view.host));
   const { frame } = insideWords();
+  const back = text.top.views[useViewState((state) => state.view)];
   return (
     <div className="where">
-      <Button aria-label={frame.machines} onClick={leaveInside}>
-        ‹ <span>{frame.machines}</span>
+      <Button aria-label={back} onClick={leaveInside}>
+        ‹ <span>{back}</span>
       </Button>
       <h2>
         <span>{host} ›</span> {view.component}
@@ -116,6 +119,7 @@ export function Header({ view }: { readonly view: InsideView }): ReactNode {
         <MapRow kind="masters" view={view} />
         <MapRow kind="workers" view={view} />
       </nav>
+      {tools}
     </div>
   );
 }

@@ -67,7 +67,7 @@ function goThere({ behind }: InsidePlace): void {
   settleHere();
 }
 
-function Opened({ answer }: { readonly answer: Answer }): ReactNode {
+function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: ReactNode }): ReactNode {
   const { view, place } = answer;
   const { component, host, loop, leader, trail, isForgotten } = view;
   const { frame } = insideWords();
@@ -105,7 +105,7 @@ function Opened({ answer }: { readonly answer: Answer }): ReactNode {
       data-loop={loop}
       data-condition={condition}
     >
-      <Header view={view} />
+      <Header view={view} tools={tools} />
       <StationContext value={shown}>
         <div className="picture" role="group" aria-label={component} tabIndex={0}>
           {picture}
@@ -162,7 +162,13 @@ function useNewest(): void {
   );
 }
 
-export function Inside({ place }: { readonly place: InsidePlace }): ReactNode {
+export function Inside({
+  place,
+  tools,
+}: {
+  readonly place: InsidePlace;
+  readonly tools: ReactNode;
+}): ReactNode {
   const answer = useView(
     place,
     useInside((state) => state.following),
@@ -180,7 +186,7 @@ export function Inside({ place }: { readonly place: InsidePlace }): ReactNode {
           {answer.message} <Button onClick={leaveInside}>{frame.machines}</Button>
         </p>
       ) : (
-        answer && <Opened answer={answer} />
+        answer && <Opened answer={answer} tools={tools} />
       )}
     </section>
   );

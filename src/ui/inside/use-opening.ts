@@ -1,7 +1,7 @@
 /** While a component is open: its card has grown into the view, the address names it, and the story is silent. */
 import { useEffect, useLayoutEffect, type RefObject } from "react";
 import { pathOfPlace, type InsidePlace } from "../../shared/components";
-import { setAddress } from "../store/address";
+import { setQueryPart } from "../store/address";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { focusEntity } from "../store/entity-mark";
 import { useInside } from "../store/inside";
@@ -46,19 +46,10 @@ export function useGrowing(section: RefObject<HTMLElement | null>): void {
   }, [section]);
 }
 
-function noteInAddress(path: string | null): void {
-  const address = new URL(location.href);
-  if (path === address.searchParams.get("inside")) return;
-  if (path === null) address.searchParams.delete("inside");
-  else address.searchParams.set("inside", path);
-  address.search = address.search.replaceAll("%2F", "/");
-  setAddress(address);
-}
-
 export function useAddress(place: InsidePlace): void {
   const path = pathOfPlace(place);
-  useEffect(() => noteInAddress(path), [path]);
-  useEffect(() => () => noteInAddress(null), []);
+  useEffect(() => setQueryPart("inside", path), [path]);
+  useEffect(() => () => setQueryPart("inside", null), []);
 }
 
 /** Long enough for the view to find a round of that moment, and to hold time for it (ms). */

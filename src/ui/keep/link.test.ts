@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { DEFAULT_VIEW } from "../../shared/views";
 import { decode } from "./decode";
 import { hasSession } from "../store/address";
 import { fragmentOf, readLink } from "./link";
@@ -8,6 +9,8 @@ const VIEW: View = {
   at: 12_345_678,
   selected: { kind: "workload", id: "Deployment/default/web & more" },
   camera: { x: 10, y: -20, zoom: 1.25 },
+  diagram: { ...DEFAULT_VIEW, view: "sequence", depth: "writes", root: 7 },
+  gap: true,
   inside: { component: "kube-controller-manager", host: "master-2", loop: "job-controller" },
 };
 

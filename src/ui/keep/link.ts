@@ -1,8 +1,9 @@
 /**
  * A session as a link: its text, deflated, in the part of the address that browsers send to no server.
- * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT`
+ * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&gap=1`
  */
 import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/components";
+import { pathOfView, viewOfPath, type ViewState } from "../../shared/views";
 import { type Entity, ENTITY_KINDS, entityMark, entityOfMark } from "../store/entity-mark";
 import { pack, unpack } from "../store/packed";
 import type { Camera } from "../store/ui-store";
@@ -15,6 +16,9 @@ export interface View {
   readonly camera: Camera | null;
   /** The component that is open. */
   readonly inside?: InsidePlace | undefined;
+  /** Undefined: the machines. */
+  readonly diagram?: ViewState | undefined;
+  readonly gap?: boolean | undefined;
 }
 
 const VERSION = "1";
@@ -23,14 +27,19 @@ export const LONGEST_LINK = 8000;
 /** What is packed may be far larger than what it is packed into. */
 const LARGEST_TEXT = 50 * 1024 * 1024;
 
+const encodePath = (path: string): string => encodeURIComponent(path).replaceAll("%2F", "/");
+
 /** The fragment for a session's text and what is shown of it. */
-export async function fragmentOf(text: string, { at, selected, camera, inside }: View): Promise<string> {
+export async function fragmentOf(text: string, view: View): Promise<string> {
+  const { at, selected, camera, inside, diagram, gap } = view;
   const parts = [`s=${VERSION}.${await pack(text)}`];
   if (at !== undefined) parts.push(`at=${Math.round(at)}`);
   if (selected && ENTITY_KINDS[selected.kind].keeps)
     parts.push(`on=${entityMark(selected.kind, encodeURIComponent(selected.id))}`);
   if (camera) parts.push(`eye=${Math.round(camera.x)},${Math.round(camera.y)},${camera.zoom.toFixed(2)}`);
-  if (inside) parts.push(`inside=${encodeURIComponent(pathOfPlace(inside)).replaceAll("%2F", "/")}`);
+  if (inside) parts.push(`inside=${encodePath(pathOfPlace(inside))}`);
+  if (diagram && diagram.view !== "machines") parts.push(`view=${encodePath(pathOfView(diagram))}`);
+  if (gap) parts.push("gap=1");
   return `#${parts.join("&")}`;
 }
 
@@ -59,6 +68,8 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     selected: entityOf(values.get("on")),
     camera: cameraOf(values.get("eye")),
     inside: placeOfPath(values.get("inside") ?? "") ?? undefined,
+    diagram: viewOfPath(values.get("view") ?? ""),
+    gap: values.has("gap") || undefined,
   };
   return { text, view: { ...view, at: Number.isFinite(at) ? at : undefined } };
 }

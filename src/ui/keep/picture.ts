@@ -8,7 +8,7 @@ import { stillCopy } from "./still-copy";
 /** Twice as fine as the screen, for slides. */
 const SCALE = 2;
 
-const dataUrl = (blob: Blob): Promise<string> =>
+export const dataUrl = (blob: Blob): Promise<string> =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.addEventListener("load", () => resolve(reader.result as string));
@@ -43,14 +43,37 @@ function groundOf(element: Element): string {
   return backgroundColor === "rgba(0, 0, 0, 0)" && above ? groundOf(above) : backgroundColor;
 }
 
-/** As it is at the instant of the call. */
-export async function pictureOfStage(): Promise<Blob> {
-  const stage = document.querySelector<HTMLElement>("main");
+function stageElement(): HTMLElement {
+  const stage = document.querySelector("main");
   if (!stage) throw new Error(keepWords().noPicture);
-  const { x, y, width, height } = stage.getBoundingClientRect();
+  return stage;
+}
+
+/** As it is at the instant of the call. */
+export const pictureOfStage = async (): Promise<Blob> =>
+  draw(stageElement(), stageElement().getBoundingClientRect(), "");
+
+/** Nobody can press these on a slide. */
+const CONTROLS =
+  ".view-bar, .export, .past-note, .how, .reading, .offers, .welcome .btn, .dock-head > :not(.dock-caption)";
+
+/** For a slide: without bars. With its sentence, it reaches into the dock where that has the sentence or the chart. */
+export async function pictureOfView(withSentence: boolean): Promise<Blob> {
+  const stage = stageElement();
+  const { x, y, width, bottom } = stage.getBoundingClientRect();
+  const rectOf = (selector: string): DOMRect | undefined =>
+    document.querySelector(selector)?.getBoundingClientRect();
+  const end = withSentence
+    ? (rectOf(".dock:has(#dock-gap)") ?? rectOf(".dock-head:has(.caption)"))?.bottom
+    : rectOf(".stage:not(.pocket) > .caption")?.top;
+  const hidden = `:is(${CONTROLS}${withSentence ? "" : ", .caption"}){visibility:hidden!important}`;
+  return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y), hidden);
+}
+
+async function draw(stage: HTMLElement, { x, y, width, height }: DOMRect, css: string): Promise<Blob> {
   const copy = stillCopy(stage);
   const style = document.createElement("style");
-  style.textContent = await styles();
+  style.textContent = (await styles()) + css;
   copy.prepend(style);
   const root = document.documentElement;
   const inside = new XMLSerializer().serializeToString(copy).replaceAll(NOT_XML, "");

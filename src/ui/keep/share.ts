@@ -8,16 +8,18 @@ import { lookInside, useInside } from "../store/inside";
 import { openSession } from "../store/session";
 import { lookAtTime } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
+import { setView, showGap, useViewState } from "../store/view";
 import { tell } from "../store/wire";
 import { fragmentOf, readLink } from "./link";
 
 /** An address that opens this session as it is shown now. */
 export async function linkNow(): Promise<string> {
   const { looking } = useCluster.getState();
-  const { selected, camera } = useUi.getState();
+  const { selected, camera, dock } = useUi.getState();
   const inside = useInside.getState().place ?? undefined;
+  const shown = { inside, diagram: useViewState.getState(), gap: dock === "gap" };
   const saved = await tell({ t: "save", brief: true });
-  return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, inside }));
+  return addressWith(await fragmentOf(saved, { at: looking?.time, selected, camera, ...shown }));
 }
 
 /** Opens a link, and shows what it showed. */
@@ -27,6 +29,8 @@ export async function openLink(link: string, open: typeof openSession = openSess
   useUi.setState({ selected: view.selected, camera: view.camera, ownsCamera: view.camera !== null });
   if (view.at !== undefined) lookAtTime(view.at);
   if (view.inside) lookInside(view.inside);
+  if (view.diagram) setView(view.diagram);
+  if (view.gap) showGap(true);
 }
 
 /** A session from its text, or from a link to it. */

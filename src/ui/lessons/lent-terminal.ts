@@ -7,14 +7,17 @@ import { useUi } from "../store/ui-store";
 const COMMAND = /^(?: {4}|\t|```)|`kubectl /m;
 
 /**
- * An audience sees each command, unless a component needs the height. One reader keeps the whole stage where the step
- * asks for no typing.
+ * An audience sees each command, unless a component or a diagram needs the height. One reader keeps the whole stage
+ * where the step asks for no typing.
  */
-export function openTerminalFor({ moves, see, task, hint, inside }: Step): void {
+export function openTerminalFor({ moves, see, task, hint, inside, view }: Step): void {
   if (!moves.some(({ kind }) => kind === "typed")) return;
   demonstrate({ t: "begin" });
   const { present, dock } = useUi.getState();
-  if (dock !== "kubectl" && (present ? !inside : [see, task, hint].some((text) => COMMAND.test(text))))
+  if (
+    dock !== "kubectl" &&
+    (present ? !inside && !view : [see, task, hint].some((text) => COMMAND.test(text)))
+  )
     useUi.setState({ dock: "kubectl", demonstrating: true });
 }
 

@@ -22,6 +22,7 @@ import { BEGINNING, stepNow, usePlayer } from "./player-state";
 import { noteDone, notePlace } from "./progress";
 import { Road } from "./road";
 import { lessonsOf, type Shelved } from "./shelf";
+import { resetView, showViewOf } from "./step-view";
 
 const { setState: set, getState: get } = usePlayer;
 
@@ -87,7 +88,7 @@ export async function reopenLesson(shelved: Shelved, step: number): Promise<void
   }
   if (turn !== mine) return;
   set({ mishaps: way.mishaps, ready: true });
-  showInside(phase === "predict");
+  showPicture(phase === "predict");
   rememberPlace();
   look(sceneNow());
   if (left.plays) await send({ t: "play" });
@@ -111,7 +112,7 @@ export async function changeLesson(shelved: Shelved): Promise<void> {
     answer: at < 0 ? null : at,
     verdicts: [],
   });
-  showInside(phase === "predict");
+  showPicture(phase === "predict");
   rememberPlace();
   look(sceneNow());
 }
@@ -144,6 +145,7 @@ export async function toStep(at: number): Promise<void> {
   stopHurry();
   clearStage();
   leaveInside();
+  resetView();
   closeLentTerminal();
   forgetAnswers();
   const phase = step.question === undefined ? "work" : "predict";
@@ -153,14 +155,17 @@ export async function toStep(at: number): Promise<void> {
   await arriving;
   if (turn !== mine) return;
   set({ names: way.names, mishaps: way.mishaps, ready: true });
-  showInside(true);
+  showPicture(true);
   if (get().phase === "work") await beginWork();
 }
 
-/** Opens the component that the step is about. Where something is yet to be done, no earlier round gives it away. */
-function showInside(isAtBeginning: boolean): void {
-  const { inside, moves = [] } = stepNow(get()) ?? {};
+/** Opens what the step is about. Where something is yet to be done, no earlier round gives it away. */
+function showPicture(isAtBeginning: boolean): void {
+  const step = stepNow(get());
+  if (step === undefined) return;
+  const { inside, moves } = step;
   const since = isAtBeginning && moves.length > 0 ? sceneNow().time : undefined;
+  showViewOf(step, since !== undefined);
   if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
 }
 
@@ -205,7 +210,7 @@ export async function showMe(): Promise<void> {
       const { session, branches } = useCluster.getState();
       const isAside = session === before.session && branches.current !== own;
       set({ names: way.names, aside: isAside ? own : null });
-      showInside(true);
+      showPicture(true);
       openTerminalFor(step);
       await send({ t: "play" });
     };

@@ -308,6 +308,7 @@ export function Pocket({ told, first, children }: PocketProps): ReactNode {
     <section
       ref={around}
       id="stage"
+      data-view="machines"
       className="stage pocket"
       aria-label={text.stage.label}
       tabIndex={-1}

@@ -108,6 +108,7 @@ export function Stage({ children, alone = false }: StageProps): ReactNode {
       aria-label={text.stage.label}
       tabIndex={-1}
       data-inspecting={inspecting}
+      data-view="machines"
       data-editing={editing}
       {...entityHandlers}
     >

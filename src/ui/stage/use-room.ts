@@ -3,14 +3,13 @@ import { useStore } from "@xyflow/react";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { isNarrowed, useUi } from "../store/ui-store";
 import { BARS_HEIGHT, captionHeight, isUpright, LEDGER, ledgerWidth } from "./around";
-import { useStateAbove } from "./use-state-above";
 
 /** In pixels of the screen. */
 export interface Room {
   /** What is free for the cluster. */
   readonly w: number;
   readonly h: number;
-  /** Above it: the status line. */
+  /** Above it: the status line and the switch. */
   readonly top: number;
   /** How large the cluster is drawn; at 1 the name of a machine is 20 high. */
   readonly zoom: number;
@@ -32,7 +31,6 @@ export function useRoom(alone: boolean): Room {
   const editing = useUi(isNarrowed);
   const docked = useUi((state) => state.dock !== null);
   const present = useUi((state) => state.present);
-  const stated = useStateAbove();
   const size = useWindowSize();
   const [width = 0, height = 0] = size;
   const upright = isUpright(size);
@@ -46,6 +44,6 @@ export function useRoom(alone: boolean): Room {
   const zoom = present
     ? Math.max(1, Math.min(height / 720, free.w / 960))
     : Math.min(Math.max(1.1, width / 1480), Math.max(0.8, Math.min(free.w / 960, free.h / 560)));
-  const top = present ? 42 * zoom : stated ? 34 : 2;
+  const top = present ? 42 * zoom : Math.max(34, 0.022 * width);
   return { w: free.w, h: free.h - top, top, zoom, figures: !present && free.w >= 1200 && free.h >= 720 };
 }

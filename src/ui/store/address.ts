@@ -8,10 +8,10 @@ export const FIRST_LESSON = "42-masters-and-workers";
 /** Does an address, or its last part, carry a session? */
 export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.test(link);
 
-/** As it is, but for the lesson and the open component: whoever opens it gets what stands behind the `#`. */
+/** As it is, but for the lesson and what is open: whoever opens it gets what stands behind the `#`. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);
-  for (const part of [...LESSON_PARTS, "inside"]) address.searchParams.delete(part);
+  for (const part of [...LESSON_PARTS, "inside", "view"]) address.searchParams.delete(part);
   address.hash = fragment;
   return address.href;
 }
@@ -31,4 +31,14 @@ export function setAddress(address: string | URL): void {
 /** Entries of the browser's history are of one page: what stands in one of them now is true for all. */
 export function keepAddress(): void {
   if (newest !== undefined && newest !== location.href) setAddress(newest);
+}
+
+/** Sets one part of the query, with its slashes as they are; null takes it out. */
+export function setQueryPart(name: string, path: string | null): void {
+  const address = new URL(location.href);
+  if (path === address.searchParams.get(name)) return;
+  if (path === null) address.searchParams.delete(name);
+  else address.searchParams.set(name, path);
+  address.search = address.search.replaceAll("%2F", "/");
+  setAddress(address);
 }

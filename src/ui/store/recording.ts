@@ -173,6 +173,10 @@ export class Recording {
     return place + steps < 0 ? undefined : this.#beats[place + steps];
   }
 
+  beatsBetween(from: number, before: number): readonly CaptionView[] {
+    return this.#beats.filter(({ at }) => at >= from && at < before);
+  }
+
   /** What could be seen at an instant. */
   at(wanted: Instant): Picture {
     const [part, step] = this.#place(wanted);

@@ -19,6 +19,7 @@ import { forgetRecordings, onBranches, onFilm, onFrame, onSnapshot } from "./pic
 import { hearTerminal } from "./terminal-news";
 import { comeBack, forgetWaiting, settleHere } from "./time-travel";
 import { useUi } from "./ui-store";
+import { setView } from "./view";
 import { connect, disconnected, tell } from "./wire";
 
 /**
@@ -76,7 +77,10 @@ export const beforeLeaving = (work: () => Promise<unknown>): void => {
 
 function anotherSession(given: number): void {
   // The address of the page may ask for a component of the first one.
-  if (useCluster.getState().session > 0) leaveInside();
+  if (useCluster.getState().session > 0) {
+    leaveInside();
+    setView({ namespace: null, workload: null, root: null, row: null });
+  }
   useCluster.setState(({ session }) => ({ session: session + 1, given }));
   useUi.setState({ comparing: null, wondering: false });
 }

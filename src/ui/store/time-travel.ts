@@ -144,7 +144,7 @@ export function lookAhead(): void {
   else comeBack();
 }
 
-function lookAtBeat(beat: CaptionView): void {
+export function lookAtBeat(beat: CaptionView): void {
   const recording = recorded();
   if (recording) lookAt(recording.after(beat.until ?? beat.at), beat);
 }

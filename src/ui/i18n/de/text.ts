@@ -49,6 +49,9 @@ export const text: Words["text"] = {
   situations,
 
   top: {
+    view: "Ansicht",
+    views: { machines: "Maschinen", objects: "Objekte", sequence: "Ablauf" },
+    export: "Exportieren",
     whatIf: "Was wäre, wenn…",
     guessHere: "Klicke hier auf die Zeit, die du schätzt",
     whatIfRestart: "Was, wenn Workloads neu ausgerollt werden?",

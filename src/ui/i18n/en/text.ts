@@ -48,6 +48,9 @@ export const text = {
   situations,
 
   top: {
+    view: "View",
+    views: { machines: "Machines", objects: "Objects", sequence: "Sequence" },
+    export: "Export",
     search: "Search",
     whatIf: "What if…",
     guessHere: "Click here, at the time that you guess",

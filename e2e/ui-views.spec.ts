@@ -1,0 +1,49 @@
+/** The switch between the views, and what can be taken away. */
+import { readFileSync } from "node:fs";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures/tab";
+
+async function exported(page: Page, name: string): Promise<Buffer> {
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("menuitem", { name }).click();
+  return readFileSync(await (await saved).path());
+}
+
+test("the address names the view, and a handout opens the run in it", async ({ page }) => {
+  await page.goto("/?view=objects");
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  const stage = page.locator("#stage");
+  await expect(stage).toContainText("ReplicaSet");
+  expect(String(await exported(page, "Save as Mermaid text"))).toMatch(/^flowchart[^]*ReplicaSet/);
+  expect((await exported(page, "Save the picture")).toString("latin1", 1, 4)).toBe("PNG");
+  await page.keyboard.press("m");
+  await expect(stage).toHaveAttribute("data-view", "machines");
+  await expect(page).not.toHaveURL(/view=/);
+  await page.evaluate(async () => {
+    await window.kubarium.run({ type: "power-off", host: "worker-1" });
+    await window.kubarium.runUntil(window.kubarium.scene().time + 60e6);
+  });
+  await page.getByRole("button", { name: "Sequence" }).click();
+  await expect(page).toHaveURL(/view=sequence/);
+
+  const handout = await page.context().newPage();
+  await page.bringToFront();
+  await handout.setContent(String(await exported(page, "Save the story as a handout")));
+  await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost its power.");
+  await expect(handout.locator("li", { hasText: "NotReady" }).locator("img").first()).toBeVisible();
+  await handout.getByRole("link", { name: "Open this run" }).click();
+  await expect(handout.locator("[data-view=sequence] [data-arrow]").first()).toBeAttached();
+  await handout.close();
+});
+
+test("a lesson keeps the machines until the action is done there, and then shows its sequence", async ({
+  page,
+}) => {
+  await page.goto("/?lesson=20-three-leaders");
+  await page.getByText("The crown of etcd").click();
+  await page.getByRole("button", { name: "That is my guess" }).click();
+  await expect(page.locator("#stage")).toHaveAttribute("data-view", "machines");
+  await page.getByRole("button", { name: "Show me" }).click();
+  await expect(page.locator("#stage")).toHaveAttribute("data-view", "sequence");
+});

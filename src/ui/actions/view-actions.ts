@@ -1,0 +1,26 @@
+/** Ways between Machines, Objects and Sequence. */
+import { VIEWS, type ViewName } from "../../shared/views";
+import { text } from "../i18n/text";
+import { leaveInside } from "../store/inside";
+import { useUi } from "../store/ui-store";
+import { setView } from "../store/view";
+import type { Action } from "./types";
+import { endWondering } from "./what-if";
+
+const KEYS: Readonly<Record<ViewName, string>> = { machines: "M", objects: "O", sequence: "E" };
+
+/** Whatever else stands in the place of the stage makes room. */
+export function showView(view: ViewName): void {
+  if (useUi.getState().wondering) endWondering();
+  leaveInside();
+  useUi.setState({ list: false, comparing: null, cutting: false });
+  setView({ view, row: null });
+}
+
+export const viewActions: readonly Action[] = VIEWS.map((view) => ({
+  id: `view-${view}`,
+  group: "view",
+  keys: [KEYS[view]],
+  label: () => `${text.top.view}: ${text.top.views[view]}`,
+  perform: () => showView(view),
+}));

@@ -1,0 +1,53 @@
+/** The switch between the three views, and Export. */
+import { Download } from "lucide-react";
+import { lazy } from "react";
+import type { ReactNode } from "react";
+import { VIEWS } from "../../shared/views";
+import { labelWithKey } from "../actions/keys";
+import { showView } from "../actions/view-actions";
+import { Button } from "../components/button";
+import { Drop } from "../components/menu";
+import { Part } from "../components/part";
+import { text } from "../i18n/text";
+import { useUi } from "../store/ui-store";
+import { useViewState } from "../store/view";
+import { partMissing } from "./part-missing";
+
+const ExportItems = lazy(() => import("../keep/export-items").then((m) => ({ default: m.ExportItems })));
+
+export function ExportMenu(): ReactNode {
+  const trigger = (
+    <Button icon className="export" label={text.top.export}>
+      <Download size="1.1em" />
+    </Button>
+  );
+  return (
+    <Drop trigger={trigger} align="end">
+      <Part failed={partMissing}>
+        <ExportItems />
+      </Part>
+    </Drop>
+  );
+}
+
+export function ViewBar(): ReactNode {
+  const shown = useViewState((state) => state.view);
+  const inspecting = useUi((state) => state.inspecting);
+  const isCovered = useUi(({ wondering, comparing }) => wondering || comparing !== null);
+  if (isCovered) return null;
+  return (
+    <nav className="view-bar" aria-label={text.top.view} data-inspecting={inspecting}>
+      {VIEWS.map((view) => (
+        <Button
+          key={view}
+          title={labelWithKey(text.top.views[view], `view-${view}`)}
+          aria-pressed={view === shown}
+          onClick={() => showView(view)}
+        >
+          {text.top.views[view]}
+        </Button>
+      ))}
+      <ExportMenu />
+    </nav>
+  );
+}

@@ -1,0 +1,49 @@
+/** The rows of the menu Export. */
+import { DropdownMenu } from "radix-ui";
+import type { ReactNode } from "react";
+import { attempt } from "../actions/requests";
+import { copyText } from "../components/copy-text";
+import { download, fileName } from "../components/download";
+import { exportWords } from "../i18n/exporting";
+import { useCluster } from "../store/cluster-store";
+import { useInside } from "../store/inside";
+import { toast } from "../store/ui-store";
+import { useMermaid, useViewState } from "../store/view";
+import { makeHandout } from "./handout";
+import { pictureOfView } from "./picture";
+
+const nameOf = (ending: string): string =>
+  fileName(`kubarium ${useInside.getState().place?.component ?? useViewState.getState().view}`, ending);
+
+const sayCopied = (): void => void toast("info", exportWords().copied, "");
+
+/** Safari wants the clipboard to be asked within the click, so the picture follows. */
+const copyPicture = (): Promise<void> =>
+  // oxlint-disable-next-line no-restricted-properties -- offered only where there is a ClipboardItem
+  navigator.clipboard.write([new ClipboardItem({ "image/png": pictureOfView(true) })]).then(sayCopied);
+
+const item = (label: string, perform: () => Promise<void>, whyNot?: string): ReactNode => (
+  <DropdownMenu.Item
+    className="menu-item"
+    disabled={whyNot !== undefined}
+    onSelect={() => attempt(label, perform())}
+  >
+    {label}
+    {whyNot !== undefined && <small className="none">{whyNot}</small>}
+  </DropdownMenu.Item>
+);
+
+export function ExportItems(): ReactNode {
+  const words = exportWords();
+  const toMermaid = useMermaid((state) => state.toMermaid);
+  const hasActed = useCluster((state) => state.clock.marks.length > 0);
+  return (
+    <>
+      {item(words.savePicture, async () => download(nameOf("png"), await pictureOfView(true)))}
+      {typeof ClipboardItem === "function" && item(words.copyPicture, copyPicture)}
+      {toMermaid && item(words.saveMermaid, async () => download(nameOf("mmd"), toMermaid()))}
+      {toMermaid && item(words.copyMermaid, () => copyText(toMermaid()).then(sayCopied))}
+      {item(words.handout, makeHandout, hasActed ? undefined : words.actFirst)}
+    </>
+  );
+}

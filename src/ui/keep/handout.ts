@@ -1,0 +1,96 @@
+/** The story since the last action, to print. The stage goes through its beats, and a picture is taken of each. */
+import type { CaptionView } from "../../worker/protocol/protocol";
+import { download } from "../components/download";
+import { exportWords } from "../i18n/exporting";
+import { keepWords } from "../i18n/keeping";
+import { tell as sentenceOf } from "../i18n/tell";
+import { text } from "../i18n/text";
+import { clockText } from "../i18n/units";
+import { deedText } from "../i18n/views";
+import { opensOnlyHere } from "../store/address";
+import { useCluster } from "../store/cluster-store";
+import { recorded } from "../store/picture";
+import { comeBack, lookAt, lookAtBeat } from "../store/time-travel";
+import { dismiss, toast, useUi, type Theme } from "../store/ui-store";
+import { tell } from "../store/wire";
+import { handoutPage, type HandoutStep } from "./handout-page";
+import { insideOf } from "./inside";
+import { LONGEST_LINK } from "./link";
+import { dataUrl, pictureOfView } from "./picture";
+import { linkNow } from "./share";
+
+/** Eight pages. Of a longer story the beginning and the end are printed. */
+const MAX_BEATS = 24;
+/** Until a view has asked the worker, and what moves has arrived. */
+const SETTLE_MS = 700;
+
+let isBusy = false;
+
+/** For a moment: it is not remembered. */
+function applyTheme(theme: Theme): void {
+  document.documentElement.dataset["theme"] = theme;
+  useUi.setState({ theme });
+}
+
+async function stepOf(beat: CaptionView, since: number): Promise<HandoutStep> {
+  lookAtBeat(beat);
+  const { looking } = useCluster.getState();
+  await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
+  if (looking === null || useCluster.getState().looking !== looking)
+    throw new Error(exportWords().interrupted);
+  const picture = await dataUrl(await pictureOfView(false));
+  return { ...sentenceOf(beat), time: clockText(beat.at - since), picture };
+}
+
+/** Paper is white. Afterwards the stage is as it was. */
+async function stepsOf(beats: readonly CaptionView[], since: number): Promise<readonly HandoutStep[]> {
+  const { looking } = useCluster.getState();
+  const { theme } = useUi.getState();
+  const steps: HandoutStep[] = [];
+  applyTheme("light");
+  try {
+    for (const beat of beats) {
+      const note = toast("info", exportWords().progress(steps.length + 1, beats.length), "");
+      steps.push(await stepOf(beat, since).finally(() => dismiss(note)));
+    }
+  } finally {
+    applyTheme(theme);
+  }
+  if (looking) lookAt(looking);
+  else comeBack();
+  return steps;
+}
+
+/** A link holds all that was typed, so whoever has typed something private is asked. */
+async function linkToPrint(): Promise<string | undefined> {
+  const link = await linkNow();
+  if (link.length > LONGEST_LINK) return undefined;
+  const warnings = insideOf(await tell({ t: "save" })).map((what) => keepWords().inside[what]);
+  const question = [...warnings, keepWords().readable, exportWords().withLink].join(" ");
+  return warnings.length === 0 || window.confirm(question) ? link : undefined;
+}
+
+export async function makeHandout(): Promise<void> {
+  const words = exportWords();
+  const { clock, looking } = useCluster.getState();
+  const index = Math.max(
+    0,
+    clock.marks.findLastIndex(({ at }) => at <= (looking ?? clock).time),
+  );
+  const [action, next] = clock.marks.slice(index);
+  if (isBusy || action === undefined) return;
+  const all = recorded()?.beatsBetween(action.at, next?.at ?? Infinity) ?? [];
+  if (all.length === 0) throw new Error(words.noStory);
+  const beats = all.filter((_, i) => i < MAX_BEATS - 1 || i === all.length - 1);
+  const href = await linkToPrint();
+  isBusy = true;
+  const steps = await stepsOf(beats, action.at).finally(() => (isBusy = false));
+  const notes = [words.simulated];
+  if (beats.length < all.length) notes.unshift(words.leftOut(all.length - beats.length));
+  if (href === undefined) notes.push(words.noLink);
+  else if (opensOnlyHere(href)) notes.push(text.keep.onlyHere);
+  const link = href === undefined ? undefined : { href, label: words.open };
+  const page = handoutPage({ title: deedText(action.deed), steps, notes, link });
+  download("kubarium-handout.html", new Blob([page], { type: "text/html" }));
+  toast("info", words.saved, "");
+}
