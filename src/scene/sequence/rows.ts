@@ -31,7 +31,8 @@ function pauseBefore({ told }: Step): WaitKey {
 function waitBefore(step: Step, last: number, began: number, told: Set<string>): Step | undefined {
   const key = awaitedBy(step);
   // A timer runs on while other things happen.
-  const since = key === undefined || key === "timeout" ? last : (step.cause?.at ?? began);
+  const since =
+    key === undefined || key === "timeout" || key === "back-off" ? last : (step.cause?.at ?? began);
   const isKnown = key !== undefined && !told.has(`${key} ${since}`);
   const span = step.at - (isKnown ? since : last);
   if (step.at - last < SHORT || span < (key === "timeout" ? SHORT : LONG)) return undefined;

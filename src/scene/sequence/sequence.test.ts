@@ -59,13 +59,17 @@ it("tells a scale in ten arrows, for one pod as for ten", () => {
 });
 
 it("tells a rolling update pod by pod", () => {
-  const { keys, type } = opened();
+  const { look, keys, type } = opened();
   type("kubectl rollout restart deployment web", 40);
   expect(
     keys()
       .match(/\b(?:ready|delete)\b/g)
       ?.join(" "),
   ).toBe("ready delete ready delete ready delete");
+  const scales = look().rows.flatMap(({ label: { key, age, value } }) =>
+    key === "scale" ? `${age} ${value}` : [],
+  );
+  expect(scales).toEqual(["old 2", "new 2", "old 1", "new 3", "old 0"]);
 });
 
 it("tells a dead worker with its waits, also if something else is done meanwhile", () => {
@@ -108,6 +112,7 @@ it("tells a conflict with the write before it and the retry", () => {
   type("kubectl get deployment web -o yaml | sed 's/replicas: 4/replicas: 5/' > mine.yaml");
   type("kubectl replace -f mine.yaml");
   expect(yours()).toEqual(["scale", "change", "conflict", "retry"]);
+  expect(look({ depth: "writes" }).rows[3]?.isRetry).toBe(true);
   type("kubectl scale deployment web --replicas=4");
   expect(yours()).toEqual(["scale"]);
 });

@@ -75,6 +75,7 @@ export function sequenceOf(
     stamp,
     depth,
     root,
+    first: stretch?.first,
     began: Math.min(stretch?.first.at ?? 0, shown[0]?.[0].at ?? Infinity),
     roots: all.filter((one) => newest.has(one)),
     lanes: lanesOf(shown.flat().flatMap(({ from, to }) => (from && to ? [from, to] : []))),

@@ -10,6 +10,7 @@ import { YOU } from "./lanes";
 import { CAMPAIGN, electionOf, messageSteps } from "./messages";
 import { withAction } from "./notes";
 import { refusalsAmong } from "./refusals";
+import { withSetsNamed } from "./replica-sets";
 import { factOfRoot } from "./roots";
 import { groupsOf, type Group } from "./rows";
 import type { Root } from "./types";
@@ -54,7 +55,19 @@ function withConflict(
       : "o";
   });
   const story = /(?:w-*)?c[c-]*w?$/.exec(letters.join(""));
-  return story ? stretchOf(last.slice(story.index)) : undefined;
+  if (!story) return undefined;
+  const from = letters.indexOf("c", story.index);
+  const [earlier, tries] = [stretchOf(last.slice(story.index, from)), stretchOf(last.slice(from))];
+  if (!earlier || !tries) return tries;
+  // What followed from the earlier write would bury the conflict.
+  const facts = earlier.facts.slice(0, earlier.facts.findIndex(({ kind }) => kind === "object") + 1);
+  const own =
+    earlier.messages?.filter(({ exchange }) => exchange?.connection.client.host.kind === "workstation") ?? [];
+  return {
+    first: earlier.first,
+    facts: [...facts, ...tries.facts],
+    messages: tries.messages && [...own, ...tries.messages],
+  };
 }
 
 export function stretchAt(cluster: Cluster, root: Root, roots: readonly Root[]): Stretch | undefined {
@@ -99,6 +112,6 @@ export function groupsAt(cluster: Cluster, stretch: Stretch | undefined, depth: 
   const steps =
     depth === "messages"
       ? messageSteps(stretch, MOST_ROWS + 1)
-      : writeSteps(cluster, stretch, depth === "writes");
+      : withSetsNamed(writeSteps(cluster, stretch, depth === "writes"));
   return groupsOf(withAction(steps, fact, stretch.first.deed), fact.at);
 }

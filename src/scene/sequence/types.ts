@@ -29,6 +29,10 @@ export type WriteKey =
   | "count"
   | "ready"
   | "unready"
+  | "restarted"
+  | "done"
+  | "cordon"
+  | "uncordon"
   | "silent"
   | "taint"
   | "untaint"
@@ -71,6 +75,8 @@ export interface Label {
   readonly key: LabelKey;
   readonly name: string;
   readonly value: string;
+  /** Of a ReplicaSet in a rollout. */
+  readonly age?: "old" | "new" | undefined;
 }
 
 export interface Lane {
@@ -127,7 +133,8 @@ export interface SequenceView {
   readonly stamp: string;
   readonly depth: Depth;
   readonly root: Root | undefined;
-  /** The times of rows are counted from here. */
+  /** The root, or an earlier action that belongs to it. The times of rows are counted from `began`. */
+  readonly first: Root | undefined;
   readonly began: number;
   /** The newest, oldest first. */
   readonly roots: readonly Root[];

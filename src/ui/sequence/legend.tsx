@@ -27,7 +27,7 @@ export function Legend({
       : Math.max(...ends, Math.min(...ends) + words);
   };
   if (
-    !first ||
+    !first?.columns.size ||
     first.end < covered ||
     rows.slice(0, covered).some((row) => reachOf(row) > layout.width - SIZE.width)
   )

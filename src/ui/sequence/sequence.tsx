@@ -6,6 +6,7 @@ import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
 import { sequenceWords } from "../i18n/sequence";
 import type { Spoken } from "../i18n/tell";
+import { useCluster } from "../store/cluster-store";
 import { recorded } from "../store/picture";
 import { lookAt } from "../store/time-travel";
 import { setView, useMermaid, useViewState } from "../store/view";
@@ -26,9 +27,10 @@ function Sentence({
   readonly rows: number;
 }): ReactNode {
   const words = sequenceWords();
+  const isPast = useCluster(({ looking }) => looking !== null);
   const [before, ...after] = subject === "" ? [sentence] : sentence.split(subject);
   return (
-    <div className="seq-sentence">
+    <div className="seq-sentence" data-past={isPast}>
       <div className="caption" data-sequence-caption aria-hidden>
         <p className="said" style={styleVars({ "--letters": sentence.length })}>
           {before}

@@ -37,7 +37,7 @@ export function Tools({ view }: { readonly view: SequenceView | undefined }): Re
               <span>
                 {view.root.label.key === "leads"
                   ? words.election(view.root.label.value)
-                  : words.since(rootText(view.root))}
+                  : words.since(rootText(view.first ?? view.root))}
               </span>
               <span aria-hidden>▾</span>
             </Button>

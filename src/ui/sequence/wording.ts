@@ -56,10 +56,11 @@ export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(
 export const timeText = (us: number): string =>
   us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : span(us);
 
-export function rootText({ label: { key, name, value }, told, deed }: Omit<Root, "id">): string {
+export function rootText({ label: { key, name, value, age }, told, deed }: Omit<Root, "id">): string {
   if (deed) return short(deedText(deed));
   if (key === "told") return told ? short(tell(told).sentence) : "";
-  return short(key === "raw" ? name : sequenceWords().labels[key](name, value));
+  const { labels, ages } = sequenceWords();
+  return short(key === "raw" ? name : labels[key](age && key !== "added" ? ages[age](name) : name, value));
 }
 
 export function rowText(row: Row): string {

@@ -1,0 +1,30 @@
+import { controllerOf } from "../../sim/api/objects/meta";
+import type { ApiObject } from "../../sim/api/types";
+import { REVISION } from "../../sim/controllers/deployment/annotations";
+import type { Step } from "./step";
+
+const setOf = ({ fact }: Step): ApiObject | undefined =>
+  fact?.kind === "object" && fact.subject.startsWith("replicasets/")
+    ? (fact.data.next ?? fact.data.prev)
+    : undefined;
+
+const revisionOf = ({ metadata }: ApiObject): number => Number(metadata.annotations?.[REVISION]);
+
+/** Nobody tells hashes apart from afar: one Deployment has "the ReplicaSet", or the old and the new one. */
+export function withSetsNamed(steps: readonly Step[]): readonly Step[] {
+  const sets = new Map(steps.flatMap((step) => setOf(step) ?? []).map((set) => [set.metadata.uid, set]));
+  const owners = new Set([...sets.values()].map((set) => controllerOf(set)?.uid));
+  if (owners.size !== 1 || owners.has(undefined) || sets.size > 2) return steps;
+  const [newest] = [...sets.values()].sort((a, b) => revisionOf(b) - revisionOf(a));
+  const named = new Map<Step | undefined, Step>();
+  for (const step of steps) {
+    const set = setOf(step);
+    const age = sets.size === 1 ? undefined : set?.metadata.uid === newest?.metadata.uid ? "new" : "old";
+    named.set(step, {
+      ...step,
+      cause: named.get(step.cause),
+      label: set ? { ...step.label, name: "ReplicaSet", age } : step.label,
+    });
+  }
+  return [...named.values()];
+}
