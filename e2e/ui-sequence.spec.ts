@@ -29,5 +29,5 @@ test("a scale is walked row by row, and an arrow shows its request", async ({ pa
   await expect(page.getByRole("region", { name: "Answer" })).toBeHidden();
 
   await page.locator("[data-lane^=kube-scheduler]").press("Enter");
-  await expect(page.locator("[data-component=kube-scheduler]")).toBeVisible();
+  await expect(page.locator("[data-component$=kube-scheduler]")).toBeVisible();
 });

@@ -28,8 +28,8 @@ export function refusalsAmong(messages: readonly Message[]): Refusal[] {
     } = apiCallOf(message);
     if (status < 400 || request.method === "GET") return [];
     const { resource, name, subresource, path } = parsePath(request.path);
-    const what =
-      `${textIn(request.body, "kind") || resource} ${shortPodName(name || textIn(at(request.body, "metadata"), "name"))}`.trim();
+    const named = shortPodName(name || textIn(at(request.body, "metadata"), "name"));
+    const what = `${textIn(request.body, "kind") || resource} ${named}`.trim();
     const verb = request.method === "POST" ? "create" : request.method === "DELETE" ? "delete" : "change";
     const [client, server] = [senderOf(sent.from.id, request, exchange?.call?.round), partyOf(from.id)];
     const wish = label(subresource === "status" ? "status" : verb, what);

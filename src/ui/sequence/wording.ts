@@ -1,5 +1,6 @@
 /** The words for lanes and rows. */
 import type { Lane, Root, Row, SequenceView } from "../../scene/sequence/types";
+import { capital } from "../../shared/capital";
 import { controllerName } from "../i18n/controllers";
 import { sequenceWords } from "../i18n/sequence";
 import { withShortNames } from "../i18n/short-names";
@@ -16,7 +17,6 @@ export interface LaneName {
 }
 
 const short = (words: string): string => withShortNames(useCluster.getState().config)(words);
-const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
 const TITLES: ReadonlyMap<string, string> = new Map([
   ["kube-scheduler", "Scheduler"],

@@ -1,4 +1,5 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
+import { capital } from "../../../shared/capital";
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
 import {
@@ -38,8 +39,6 @@ export function joined(parts: readonly string[], sign: string): string {
   spend(parts.length * sign.length);
   return parts.join(sign);
 }
-
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** `fooBar baz` in parts: `foo`, `Bar`, `baz`. */
 const words = (text: string): string[] =>
