@@ -1,5 +1,6 @@
 /** Handed on: the small helpers that the core uses, too. */
 export { bytesOfText, textOfBytes } from "../../shared/bytes-text";
+export { capital } from "../../shared/capital";
 export { compareCodePoints, compareText } from "../../shared/compare";
 export { compiledFrom, LOADER, sourceIn } from "../../shared/compiled";
 export { decoded } from "../../shared/decoded";

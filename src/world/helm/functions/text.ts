@@ -1,8 +1,8 @@
 /** Functions of templates that make texts of texts, by the names that sprig gave them. */
-import { capital } from "../../../shared/capital";
 import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
 import {
+  capital,
   compileExpression,
   ExpressionError,
   lengthOf,
