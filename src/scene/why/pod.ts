@@ -9,6 +9,7 @@ import { SCHEDULER_NAME } from "../../sim/scheduler/config";
 import type { Decision } from "../../sim/scheduler/decision";
 import { plainMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
+import { isNodeReady } from "../gap/wait";
 import { loreOf } from "../lore";
 import { kubeletOf, podTimers } from "../pod-timers";
 import type { Source } from "../source";
@@ -101,20 +102,18 @@ const left = ({ source }: Asked, timer: TimerView | undefined): number =>
 const named = ({ timers }: Asked, name: string): TimerView | undefined =>
   timers.find((timer) => timer.name === name);
 
-const isReady = (node: Node | undefined): boolean =>
-  findCondition(node?.status.conditions, "Ready")?.status === "True";
-
 function ending(asked: Asked): Reason[] {
   const { pod, node } = asked;
   if (pod.metadata.deletionTimestamp === undefined) return [];
-  if (node !== undefined && !isReady(node)) return [because("ending-unheard", { host: node.metadata.name })];
+  if (node !== undefined && !isNodeReady(node))
+    return [because("ending-unheard", { host: node.metadata.name })];
   return [because("ending", { seconds: left(asked, named(asked, "termination grace period")) })];
 }
 
 /** Its node is silent or not ready. */
 function away(asked: Asked): Reason[] {
   const { pod, node } = asked;
-  if (node === undefined || isReady(node) || pod.metadata.deletionTimestamp !== undefined) return [];
+  if (node === undefined || isNodeReady(node) || pod.metadata.deletionTimestamp !== undefined) return [];
   const host = node.metadata.name;
   const toleration = named(asked, "toleration");
   if (toleration !== undefined) return [because("tolerates", { host, seconds: left(asked, toleration) })];
