@@ -18,6 +18,8 @@ export const gapCase = (): Promise<Measurement[]> =>
     await button.click();
     await page.locator("[data-gap]").waitFor();
     await button.click();
+    // The machines take their room back first.
+    await page.waitForTimeout(3000);
     let opening = 0;
     const longest = await longestTaskMs(page, async () => {
       opening = await button.evaluate(async (element: HTMLElement) => {

@@ -1,6 +1,6 @@
 /** Desired, believed and actual copies of one workload over time, and how the users fared. */
 import { ChevronDown } from "lucide-react";
-import { useState } from "react";
+import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../scene/gap/types";
 import { branchName } from "../i18n/branch-name";
@@ -48,7 +48,26 @@ function Picker({ label, value, options, onChange }: PickerProps): ReactNode {
   );
 }
 
-function Legend({ view, otherName }: { readonly view: GapView; readonly otherName: string }): ReactNode {
+interface ViewProps {
+  readonly view: GapView;
+  readonly otherName: string;
+}
+
+const Tables = memo(function Tables({ view, otherName }: ViewProps): ReactNode {
+  return (
+    <>
+      <GapTable
+        name={gapWords().changes}
+        curve={view.curve}
+        origin={view.origin}
+        stretches={view.stretches}
+      />
+      {view.other && <GapTable name={otherName} curve={view.other} origin={view.origin} stretches={[]} />}
+    </>
+  );
+});
+
+function Legend({ view, otherName }: ViewProps): ReactNode {
   const words = gapWords();
   return (
     <ul className="gap-legend">
@@ -82,6 +101,8 @@ export function Gap(): ReactNode {
   const others = branches.filter(({ id }) => id !== current);
   const other = others.find(({ id }) => String(id) === range);
   const view = useGap({ workload, from: range === WHOLE ? 0 : gapFrom, other: other?.id });
+  // The tables are drawn in a task of their own.
+  const tabled = useDeferredValue(view instanceof Error ? undefined : view);
   if (view === undefined) return null;
   if (view instanceof Error) return <p className="px-4 py-2 text-mut">{view.message}</p>;
   if (view.workload === "") return <p className="px-4 py-2 text-mut">{words.none}</p>;
@@ -111,8 +132,7 @@ export function Gap(): ReactNode {
         <Legend view={view} otherName={otherName} />
       </div>
       <Chart view={view} />
-      <GapTable name={words.changes} curve={view.curve} origin={view.origin} stretches={view.stretches} />
-      {view.other && <GapTable name={otherName} curve={view.other} origin={view.origin} stretches={[]} />}
+      {tabled && <Tables view={tabled} otherName={otherName} />}
     </div>
   );
 }
