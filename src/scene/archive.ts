@@ -152,14 +152,5 @@ export function recordsAt(cluster: Cluster, time: Micros): Records | undefined {
   return archiveOf(cluster).at(time);
 }
 
-/** The same for all kinds, each object with its subject. */
-export function archivedAt(cluster: Cluster, time: Micros): (readonly [string, ApiObject])[] | undefined {
-  const records = recordsAt(cluster, time);
-  if (records === undefined) return undefined;
-  return archiveOf(cluster)
-    .subjects()
-    .flatMap((subject) => {
-      const object = records.get(subject);
-      return object ? [[subject, object] as const] : [];
-    });
-}
+/** Of every object of which a version is kept. */
+export const subjectsOf = (cluster: Cluster): readonly string[] => archiveOf(cluster).subjects();

@@ -1,12 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { at } from "../../shared/record";
+import type { Twin } from "../../shared/twin";
 import type { ApiObject } from "../../sim/api/types";
 import { StoredValue } from "../../sim/apiserver/storage/stored-value";
+import { Cluster } from "../../sim/cluster/cluster";
+import { twinConfig } from "../../sim/cluster/twin/twin-config";
+import { keepTwin } from "../../sim/cluster/twin/twins";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { Operator } from "../../sim/testing/operator";
 import { doSomething } from "../../sim/testing/swarm/deeds";
 import { World } from "../../sim/testing/world";
+import { keepRecords } from "../archive";
 import { inspect } from "../inspect";
 import { graphOf } from "./graph";
 import { objectsOf } from "./objects";
@@ -108,9 +113,9 @@ it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in r
     for (const span of [SECOND / 50, SECOND, 8 * SECOND]) {
       world.cluster.kernel.runUntil(world.now + rng.below(span));
       for (const namespace of ["default", "kube-system"]) expectAsInEtcd(world, namespace);
-      // The page asks for the instant of its picture, which comes from the archive.
+      // The page asks for the instant of its picture.
       const [time, { cards, edges }] = [world.now, viewOf(world)];
-      world.cluster.kernel.runUntil(time + 1);
+      world.cluster.kernel.runUntil(time + (span > SECOND ? rng.below(4 * SECOND) : 0));
       if (span > SECOND) expect(viewOf(world, { at: time })).toMatchObject({ cards, edges });
     }
   }
@@ -152,6 +157,45 @@ describe("objects", () => {
       expect.arrayContaining(["Deployment owns pile", "ReplicaSet owns squares"]),
     );
     expect(viewOf(world, { at: time })).toMatchObject({ cards, edges });
+  });
+
+  it("follows what is done to etcd itself: a deleted key, and a restored backup", () => {
+    const world = after("source etcd.env; etcdctl snapshot save snap.db; scp snap.db master-1:");
+    const deployments = (time: number): string[] =>
+      viewOf(world, { at: time }).cards.flatMap(({ kind, name }) => (kind === "Deployment" ? name : []));
+    type(
+      world,
+      "source etcd.env; etcdctl del /registry/deployments/default/web",
+      "kubectl create deploy later --image=nginx",
+    );
+    expect(deployments(world.now - 1)).toEqual(["later"]);
+    type(
+      world,
+      "ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/again",
+      `ssh master-1 'sed -i "s#path: /var/lib/etcd#path: /var/lib/again#" /etc/kubernetes/manifests/etcd.yaml'`,
+    );
+    world.run(40 * SECOND);
+    keepRecords(world.cluster);
+    world.run(5 * SECOND);
+    expect(deployments(world.now - 4 * SECOND)).toEqual(["web"]);
+  });
+
+  it("has what a twin began with at an earlier instant too", () => {
+    const objects = [...(storedAt(after().cluster)?.values() ?? [])].filter(({ kind }) => kind !== "Lease");
+    const machines = ["master-1", "worker-1", "worker-2"].map((name, i) => ({
+      name,
+      role: i ? "worker" : "master",
+    }));
+    const twin: Twin = JSON.parse(
+      JSON.stringify({ name: "shop", machines, objects, deeds: [], guesses: [] }),
+    );
+    const hash = keepTwin(twin);
+    const cluster = new Cluster(twinConfig(twin, hash.ok ? hash.value : hash.error));
+    cluster.boot();
+    const [time, view] = [cluster.kernel.now, objectsOf(cluster, {})];
+    cluster.kernel.runUntil(time + 5 * SECOND);
+    expect(view?.cards).toHaveLength(7);
+    expect(objectsOf(cluster, { at: time })?.cards).toEqual(view?.cards);
   });
 
   it("says why an edge leads nowhere", () => {

@@ -10,7 +10,8 @@ import type {
 } from "../../sim/api/types";
 import { decode, StoredValue } from "../../sim/apiserver/storage/stored-value";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { archivedAt } from "../archive";
+import { SECOND } from "../../sim/kernel/time";
+import { recordsAt, subjectsOf } from "../archive";
 
 /** By subject, as facts name them: `pods/default/web-1`, `shirts.example.com/default/blue`. */
 export type Stored = ReadonlyMap<string, ApiObject>;
@@ -41,18 +42,31 @@ function subjectAt(key: string, object: ApiObject): string {
   return subject;
 }
 
-/** Undefined for a time so long ago that it was forgotten. */
-export function storedAt(cluster: Cluster, at?: number): Stored | undefined {
-  if (at !== undefined && at < cluster.kernel.now) {
-    const archived = archivedAt(cluster, at);
-    return archived && new Map(archived.filter(([subject]) => !subject.startsWith("events/")));
-  }
+function storedNow(cluster: Cluster): Map<string, ApiObject> {
   const stored = new Map<string, ApiObject>();
   cluster.recorded.refresh();
   for (const { key, value, modRevision } of cluster.recorded.entries()) {
     if (!(value instanceof StoredValue) || key.startsWith("/registry/events/")) continue;
     const object = decode(value, modRevision);
     stored.set(subjects.get(object) ?? subjectAt(key, object), object);
+  }
+  return stored;
+}
+
+/** Undefined for a time so long ago that it was forgotten. */
+export function storedAt(cluster: Cluster, at?: number): Stored | undefined {
+  const { now } = cluster.kernel;
+  if (at === undefined || at >= now) return storedNow(cluster);
+  const then = recordsAt(cluster, at);
+  if (then === undefined) return undefined;
+  // No fact tells of heartbeats, or of what etcdctl deletes. So a moment ago is etcd, with the writes since undone.
+  const latest = now - at < 2 * SECOND ? recordsAt(cluster, now) : undefined;
+  const stored = latest ? storedNow(cluster) : new Map<string, ApiObject>();
+  for (const subject of subjectsOf(cluster)) {
+    const object = then.get(subject);
+    if (object === latest?.get(subject) || subject.startsWith("events/")) continue;
+    if (object) stored.set(subject, object);
+    else stored.delete(subject);
   }
   return stored;
 }

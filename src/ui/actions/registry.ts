@@ -31,11 +31,11 @@ export const contextOf = (entity: Entity | null = useUi.getState().selected): Ac
 });
 
 /** Those that the open view brings along. */
-export const viewActions = new Set<Action>();
+export const lazyActions = new Set<Action>();
 
 /** The rows of the menu of one thing. */
 export const actionsFor = (context: ActionContext): readonly Action[] =>
-  [terminalAction, ...entityActions, ...viewActions].filter((action) => action.shown?.(context) ?? false);
+  [terminalAction, ...entityActions, ...lazyActions].filter((action) => action.shown?.(context) ?? false);
 
 /** An action together with what it would act on. */
 export interface Offer {

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import type { ReactNode } from "react";
 import type { ObjectsView } from "../../scene/objects/types";
-import { viewActions } from "../actions/registry";
+import { lazyActions } from "../actions/registry";
 import { objectsWords } from "../i18n/objects";
 import { SelectionBar } from "../stage/selection-bar";
 import { setView, useMermaid } from "../store/view";
@@ -45,10 +45,10 @@ function useOffers(view: ObjectsView | undefined): void {
   useEffect(() => {
     if (!view || view.cards.length === 0) return;
     const actions = objectActions(view);
-    for (const action of actions) viewActions.add(action);
+    for (const action of actions) lazyActions.add(action);
     useMermaid.setState({ toMermaid: () => objectsMermaid(view) });
     return () => {
-      for (const action of actions) viewActions.delete(action);
+      for (const action of actions) lazyActions.delete(action);
       useMermaid.setState({ toMermaid: null });
     };
   }, [view]);
