@@ -26,7 +26,7 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto("/?present=1&lesson=01-want-three-have-three");
   await page.evaluate(() => window.kubarium.ready);
-  await page.getByText("Objects", { exact: true }).click();
+  await page.getByRole("button", { name: "Objects", exact: true }).click();
   await expect(page.locator(".objects [data-pod]")).toHaveCount(3);
   await page.evaluate(async () => {
     await window.kubarium.request({

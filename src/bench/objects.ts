@@ -32,7 +32,7 @@ async function addWorkload(page: Page, name: string, replicas: number): Promise<
 
 /** From the click to the first cards, and to all pods. */
 const switchMs = (page: Page): Promise<number[]> =>
-  page.getByText("Objects", { exact: true }).evaluate(async (button: HTMLElement, pods) => {
+  page.getByRole("button", { name: "Objects", exact: true }).evaluate(async (button: HTMLElement, pods) => {
     const began = performance.now();
     button.click();
     const times: number[] = [];
@@ -50,7 +50,7 @@ export const objectsCase = (): Promise<Measurement[]> =>
     for (const [at, replicas] of REPLICAS.entries()) await addWorkload(page, `app-${at}`, replicas);
     await page.evaluate(() => kubarium.runUntil(kubarium.scene().time + 120e6));
     await switchMs(page);
-    await page.getByText("Machines", { exact: true }).click();
+    await page.getByRole("button", { name: "Machines", exact: true }).click();
     await page.waitForTimeout(3000);
     let times: number[] = [];
     const switching = await longestTaskMs(page, async () => (times = await switchMs(page)));

@@ -172,7 +172,7 @@ describe("objects", () => {
     type(
       world,
       "ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/again",
-      `ssh master-1 'sed -i "s#path: /var/lib/etcd#path: /var/lib/again#" /etc/kubernetes/manifests/etcd.yaml'`,
+      `ssh master-1 'sed -i "s#h: /var/lib/etcd#h: /var/lib/again#" /etc/kubernetes/manifests/etcd.yaml'`,
     );
     world.run(40 * SECOND);
     keepRecords(world.cluster);

@@ -16,15 +16,17 @@ const card = (id: string, role: Role, parent?: string): Card => ({
   summary: { key: "text", text: id },
 });
 
-/** A Deployment and what finds it. Each letter is a pod of that set. */
+/** A Deployment and what finds it. Each letter is a pod of that set. The last new one is not listed yet. */
 function graphOf(sets: readonly string[], more: readonly Card[] = []): Pick<ObjectsView, "cards" | "edges"> {
   const pods = sets.flatMap((names, at) =>
     names.split("").map((name) => card(name + at, "pod", `set ${at}`)),
   );
-  const edges = pods.map(({ id }): ObjectEdge => ({ from: "slice", to: id, type: "lists" }));
+  const edges = pods.map(({ id }): ObjectEdge =>
+    id === "f1" ? { from: "service", to: id, type: "selects" } : { from: "slice", to: id, type: "lists" },
+  );
   const owners = [card("web", "owner"), ...sets.map((_, at) => card(`set ${at}`, "set", "web"))];
   return {
-    cards: [...owners, ...pods, card("slice", "slice"), card("service", "service"), ...more],
+    cards: [...owners, ...pods, card("service", "service"), card("slice", "slice"), ...more],
     edges: [...edges, { from: "service", to: "slice", type: "owns" }],
   };
 }

@@ -35,7 +35,7 @@ const GAP = 10;
 /** With the gap to the next. */
 const SQUARE = 24;
 /** So far a card may be left from what it is about. */
-const SLACK = 260;
+const SLACK = 300;
 /** Of a letter, on average. */
 const LETTER = 9;
 
@@ -140,7 +140,11 @@ class Placer {
 
   /** Outwards from the pods; claims choose first, then those that had a place. */
   #besides({ cards, edges }: Graph): void {
-    const ends = edges.flatMap(({ from, to }) => [
+    // A Service stands with its slice, not with the one pod that is not listed yet.
+    const listing = new Set(edges.flatMap(({ from, type }) => (type === "lists" ? from : [])));
+    const served = new Set(edges.flatMap(({ from, to }) => (listing.has(to) ? from : [])));
+    const ties = edges.filter(({ from, type }) => type !== "selects" || !served.has(from));
+    const ends = ties.flatMap(({ from, to }) => [
       { from, to },
       { from: to, to: from },
     ]);

@@ -10,7 +10,8 @@ import { noteKubectl } from "../store/kubectl-log";
 function pathOf({ apiVersion, subject, name }: ObjectNode): string {
   const [resource = "", ...key] = subject.split("/");
   const scope = key.length > 1 ? `/namespaces/${key[0]}` : "";
-  return `/${apiVersion === "v1" ? "api" : "apis"}/${apiVersion}${scope}/${resource.split(".")[0]}/${encodeURIComponent(name)}`;
+  const base = apiVersion === "v1" ? "/api/v1" : `/apis/${apiVersion}`;
+  return `${base}${scope}/${resource.split(".")[0]}/${encodeURIComponent(name)}`;
 }
 
 function deleteAction(nodes: readonly ObjectNode[], propagationPolicy: "Background" | "Orphan"): Action {

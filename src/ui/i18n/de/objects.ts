@@ -12,7 +12,7 @@ export const objects: ObjectsWords = {
   many: (count) => `${count} Workloads sind zu viele für ein Bild. Wähle einen.`,
   all: "Alle Workloads",
   barePods: "Pods ohne Besitzer",
-  rest: "Objekte ohne Workload",
+  rest: "Andere Objekte",
   omitted: (count) => `${plural(count, "weiteres Objekt", "weitere Objekte")} nicht gezeichnet`,
   pods: (count) => plural(count, "Pod", "Pods"),
   deadEnds: (count) => plural(count, "Sackgasse", "Sackgassen"),

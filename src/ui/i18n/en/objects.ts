@@ -13,7 +13,7 @@ export const objects = {
   many: (count: number) => `${count} workloads are too many for one picture. Choose one.`,
   all: "All workloads",
   barePods: "Pods without an owner",
-  rest: "Objects without a workload",
+  rest: "Other objects",
   omitted: (count: number) => `${plural(count, "more object")} not drawn`,
   pods: (count: number) => plural(count, "pod"),
   deadEnds: (count: number) => plural(count, "dead end"),
