@@ -96,6 +96,7 @@ function expectAsInEtcd(world: World, namespace: string): void {
 }
 
 it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in random run %i", (seed) => {
+  expect.hasAssertions();
   const rng = new Rng(seed, "objects");
   const world = new World({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
   const lines = [
@@ -171,8 +172,8 @@ describe("objects", () => {
     expect(deployments(world.now - 1)).toEqual(["later"]);
     type(
       world,
-      "ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/again",
-      `ssh master-1 'sed -i "s#h: /var/lib/etcd#h: /var/lib/again#" /etc/kubernetes/manifests/etcd.yaml'`,
+      "ssh master-1 etcdutl snapshot restore snap.db --data-dir /var/lib/etcd-again",
+      `ssh master-1 'sed -i "s#path: /var/lib/etcd#&-again#" /etc/kubernetes/manifests/etcd.yaml'`,
     );
     world.run(40 * SECOND);
     keepRecords(world.cluster);
