@@ -256,7 +256,8 @@ describe("objects", () => {
         kind,
         name,
       } = viewOf(world).cards.find((card) => card.subject === subject) ?? {};
-      return `--type=merge -p '${JSON.stringify({ metadata: { ownerReferences: [{ uid, apiVersion, kind, name }] } })}'`;
+      const ownerReferences = [{ uid, apiVersion, kind, name }];
+      return `--type=merge -p '${JSON.stringify({ metadata: { ownerReferences } })}'`;
     };
     const id = "shops.example.com/default/a";
     type(
