@@ -1,0 +1,183 @@
+/** The size and seed of a new cluster. */
+import { Plus } from "lucide-react";
+import { useState } from "react";
+import type { FormEvent, ReactNode } from "react";
+import { restartAction } from "../actions/global-actions";
+import { addWorkerAction } from "../actions/host-actions";
+import { perform } from "../actions/registry";
+import { attempt } from "../actions/requests";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+import { Button } from "../components/button";
+import { text } from "../i18n/text";
+import { useCluster } from "../store/cluster-store";
+import { startSession } from "../store/session";
+import { recentre, select } from "../store/ui-store";
+
+const MASTERS = [1, 3, 5, 7];
+const MOST_WORKERS = 5000;
+const MOST_SEED = 2 ** 32 - 1;
+
+function Segments(props: {
+  readonly legend: string;
+  readonly options: readonly { readonly value: string; readonly label: string }[];
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <fieldset className="m-0 border-0 p-0">
+      <legend className="mb-1 text-[11px] font-semibold text-dim">{props.legend}</legend>
+      <div className="flex gap-1">
+        {props.options.map(({ value, label }) => (
+          <label key={value} className="btn flex-1 has-checked:border-gold has-checked:text-ink">
+            <input
+              type="radio"
+              className="sr-only"
+              name={props.legend}
+              value={value}
+              checked={props.value === value}
+              onChange={() => props.onChange(value)}
+            />
+            {label}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+function NumberField(props: {
+  readonly label: string;
+  readonly max: number;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <label className="grid flex-1 gap-1 text-[11px] font-semibold text-dim">
+      {props.label}
+      <input
+        className="field w-full"
+        type="number"
+        min={0}
+        max={props.max}
+        required
+        value={props.value}
+        onChange={(event) => props.onChange(event.target.value)}
+      />
+    </label>
+  );
+}
+
+/** As they can be changed and read again: a line each. */
+const linesOf = ({ machines = [] }: ClusterConfig): string =>
+  machines.map((machine) => `- ${JSON.stringify(machine)}`).join("\n");
+
+/** Rejects with what is wrong with the machines. Where they name a role, they are all that it has. */
+async function withMachines(usual: ClusterConfig, lines: string): Promise<ClusterConfig> {
+  if (lines.trim() === "") return usual;
+  const { readConfigText } = await import("../../sim/cluster/config-text");
+  const read = readConfigText(`machines:\n${lines}`);
+  if (!read.ok) throw new Error(read.error);
+  const { machines = [], masters, workers } = read.value;
+  const isNamed = (role: string): boolean => machines.some((one) => one.role === role);
+  return {
+    ...usual,
+    machines,
+    ...(isNamed("master") && { masters }),
+    ...(isNamed("worker") && { workers }),
+  };
+}
+
+export function NewClusterForm({ close }: { readonly close: () => void }): ReactNode {
+  const config = useCluster((state) => state.config);
+  const [masters, setMasters] = useState(String(config.masters));
+  const [workers, setWorkers] = useState(String(config.workers));
+  const [seed, setSeed] = useState(String(config.seed));
+  const [cloud, setCloud] = useState(config.cloud);
+  const [machines, setMachines] = useState(linesOf(config));
+  const [wrong, setWrong] = useState("");
+  const build = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const { machines: _, twin: _twin, ...others } = config;
+    const usual = {
+      ...others,
+      masters: Number(masters),
+      workers: Number(workers),
+      seed: Number(seed),
+      cloud,
+    };
+    try {
+      const next = await withMachines(usual, machines);
+      close();
+      select(null);
+      recentre();
+      attempt(text.scenario.create, startSession(next));
+    } catch (error) {
+      setWrong(error instanceof Error ? error.message : String(error));
+    }
+  };
+  return (
+    <form className="grid gap-3" onSubmit={(event) => void build(event)}>
+      <h2 className="text-[13.5px] font-semibold">{text.scenario.title}</h2>
+      <Segments
+        legend={text.scenario.masters}
+        options={MASTERS.map((count) => ({ value: String(count), label: String(count) }))}
+        value={masters}
+        onChange={setMasters}
+      />
+      <Segments
+        legend={text.scenario.place}
+        options={[
+          { value: "cloud", label: text.scenario.cloud },
+          { value: "on-premises", label: text.scenario.onPremises },
+        ]}
+        value={cloud ? "cloud" : "on-premises"}
+        onChange={(value) => setCloud(value === "cloud")}
+      />
+      <div className="flex gap-2">
+        <NumberField label={text.scenario.workers} max={MOST_WORKERS} value={workers} onChange={setWorkers} />
+        <NumberField label={text.scenario.seed} max={MOST_SEED} value={seed} onChange={setSeed} />
+      </div>
+      <details open={machines !== ""}>
+        <summary className="text-[11px] font-semibold text-dim">{text.scenario.machines}</summary>
+        <textarea
+          className="field mono mt-1 w-full"
+          aria-label={text.scenario.machines}
+          rows={4}
+          spellCheck={false}
+          placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
+          value={machines}
+          onChange={(event) => setMachines(event.target.value)}
+        />
+      </details>
+      {wrong !== "" && (
+        <p className="text-[11.5px] whitespace-pre-line text-mut" role="alert">
+          {wrong}
+        </p>
+      )}
+      <Button tone="primary" type="submit">
+        {text.scenario.create}
+      </Button>
+      <div className="flex gap-1 border-t border-line pt-3">
+        <Button
+          className="flex-1"
+          onClick={() => {
+            close();
+            perform(restartAction);
+          }}
+        >
+          {text.scenario.reset}
+        </Button>
+        <Button
+          className="flex-1"
+          onClick={() => {
+            close();
+            perform(addWorkerAction);
+          }}
+        >
+          <Plus size={14} aria-hidden />
+          {text.scenario.addWorker}
+        </Button>
+      </div>
+    </form>
+  );
+}
