@@ -26,7 +26,7 @@ const LATER_KIB = new Map([
   ["guards", 22],
   ["expressions", 48],
   ["kinds", 121],
-  ["requests", 34],
+  ["requests", 38],
   ["images", 281],
   ["sessions", 5],
   ["futures", 7],

@@ -21,6 +21,7 @@ import { ControlLoops } from "./loops";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../store/use-inspection";
 import { WhyPanel } from "./why";
+import "./why.css";
 import { YamlView } from "./yaml-view";
 import "./inspector.css";
 

@@ -55,7 +55,8 @@ export const pictureOfStage = async (): Promise<Blob> =>
 
 /** Nobody can press these on a slide. */
 const CONTROLS =
-  ".view-bar, .view-tools, .export, .past-note, .how, .reading, .offers, .welcome .btn, .dock-head > :not(.dock-caption)";
+  ".view-bar, .view-tools, .export, .past-note, .how, .reading, .offers, " +
+  ":is(.caption, .seq-sentence) .btn, .dock-head > :not(.dock-caption)";
 
 /** For a slide: without bars. With its sentence, it reaches into the dock where that has the sentence or the chart. */
 export async function pictureOfView(withSentence: boolean): Promise<Blob> {

@@ -16,6 +16,7 @@ import type { ClusterState } from "../store/cluster-store";
 import { pictureAt } from "../store/picture";
 import { switchTo } from "../store/time-travel";
 import { useUi } from "../store/ui-store";
+import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "./entity";
 import { PocketMachines } from "./pocket";
