@@ -14,7 +14,7 @@ import { Offers } from "../story/offers";
 import { partMissing } from "./part-missing";
 import "./diagram.css";
 
-const Objects = lazy(() => import("../objects/objects").then((m) => ({ default: m.Objects })));
+const Objects = lazy(() => import("../stage/objects/objects").then((m) => ({ default: m.Objects })));
 const Sequence = lazy(() => import("../sequence/sequence").then((m) => ({ default: m.Sequence })));
 
 export function Diagram({ small }: { readonly small: boolean }): ReactNode {

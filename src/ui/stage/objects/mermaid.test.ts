@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Card } from "../../scene/objects/types";
+import type { Card } from "../../../scene/objects/types";
 import { objectsMermaid } from "./mermaid";
 
 it.each(['a"] --> b["c', "a\nend", "<b>`a`</b>", "%%{a}%% (b)|c;"])("keeps the name %j as text", (name) => {

@@ -1,5 +1,5 @@
 /** Columns go by role. Where there is too little room, roles share one. The unit is 1/16 em. */
-import type { Card } from "../../scene/objects/types";
+import type { Card } from "../../../scene/objects/types";
 
 export interface Column {
   readonly x: number;

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from "react";
-import { useUi } from "../store/ui-store";
+import { useUi } from "../../store/ui-store";
 
 const WAYS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Card, ObjectEdge, ObjectsView, Role } from "../../scene/objects/types";
-import { fc } from "../../sim/testing/property";
+import type { Card, ObjectEdge, ObjectsView, Role } from "../../../scene/objects/types";
+import { fc } from "../../../sim/testing/property";
 import { layoutOf, type Layout } from "./layout";
 
 const card = (id: string, role: Role, parent?: string): Card => ({

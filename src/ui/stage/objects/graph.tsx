@@ -2,12 +2,12 @@
 import { ConnectionMode, ReactFlow } from "@xyflow/react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { ReactNode, RefObject } from "react";
-import type { ObjectsView } from "../../scene/objects/types";
-import type { CaptionView } from "../../scene/types";
-import { objectsWords } from "../i18n/objects";
-import { clearSelection } from "../stage/entity";
-import { usePortions } from "../stage/use-portions";
-import { wakeSlowly } from "../store/ticker";
+import type { ObjectsView } from "../../../scene/objects/types";
+import type { CaptionView } from "../../../scene/types";
+import { objectsWords } from "../../i18n/objects";
+import { clearSelection } from "../entity";
+import { usePortions } from "../use-portions";
+import { wakeSlowly } from "../../store/ticker";
 import { onArrowKey } from "./arrow-keys";
 import { NODE_TYPES } from "./card-node";
 import { elementsOf, type Elements } from "./elements";

@@ -2,8 +2,8 @@
  * Where each card stands. Owners and pods are trees, one below the other; all else stands beside what it is about.
  * A card keeps the place that it had, unless one above needs the room, or gaps would push others out of sight.
  */
-import type { Card, ObjectsView } from "../../scene/objects/types";
-import { groupBy } from "../../shared/group-by";
+import type { Card, ObjectsView } from "../../../scene/objects/types";
+import { groupBy } from "../../../shared/group-by";
 import { columnOf, columnsOf, type Column, type Columns } from "./columns";
 
 export interface Place extends Column {

@@ -1,6 +1,6 @@
-import type { ObjectsView } from "../../scene/objects/types";
-import { mermaidText } from "../../shared/mermaid";
-import { objectsWords } from "../i18n/objects";
+import type { ObjectsView } from "../../../scene/objects/types";
+import { mermaidText } from "../../../shared/mermaid";
+import { objectsWords } from "../../i18n/objects";
 import { cardText, edgeText } from "./card-text";
 
 /** What is drawn, as a flowchart. */

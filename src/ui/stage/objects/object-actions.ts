@@ -1,11 +1,11 @@
 /** Any object of the graph can be deleted, with or without what it owns. */
-import type { ObjectNode, ObjectsView } from "../../scene/objects/types";
-import { objectWords } from "../actions/kubectl-words";
-import { ask } from "../actions/requests";
-import type { Action, ActionContext } from "../actions/types";
-import { objectsWords } from "../i18n/objects";
-import { entityMark } from "../store/entity-mark";
-import { noteKubectl } from "../store/kubectl-log";
+import type { ObjectNode, ObjectsView } from "../../../scene/objects/types";
+import { objectWords } from "../../actions/kubectl-words";
+import { ask } from "../../actions/requests";
+import type { Action, ActionContext } from "../../actions/types";
+import { objectsWords } from "../../i18n/objects";
+import { entityMark } from "../../store/entity-mark";
+import { noteKubectl } from "../../store/kubectl-log";
 
 function pathOf({ apiVersion, subject, name }: ObjectNode): string {
   const [resource = "", ...key] = subject.split("/");

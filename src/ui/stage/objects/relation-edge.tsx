@@ -3,7 +3,7 @@ import { getBezierPath, getSmoothStepPath, Position } from "@xyflow/react";
 import type { Edge, EdgeProps } from "@xyflow/react";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import type { ObjectEdge } from "../../scene/objects/types";
+import type { ObjectEdge } from "../../../scene/objects/types";
 import { BRACKET } from "./columns";
 
 export type RelationEdge = Edge<{

@@ -1,13 +1,13 @@
 /** The objects of the instant that the stage shows. */
 import { useCallback, useRef } from "react";
-import type { ObjectsView } from "../../scene/objects/types";
-import type { CaptionView } from "../../scene/types";
-import { currentScene, useCluster } from "../store/cluster-store";
-import { entityMark } from "../store/entity-mark";
-import { useUi } from "../store/ui-store";
-import { useQuery } from "../store/use-query";
-import { useViewState } from "../store/view";
-import { tell } from "../store/wire";
+import type { ObjectsView } from "../../../scene/objects/types";
+import type { CaptionView } from "../../../scene/types";
+import { currentScene, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
+import { useUi } from "../../store/ui-store";
+import { useQuery } from "../../store/use-query";
+import { useViewState } from "../../store/view";
+import { tell } from "../../store/wire";
 
 export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
   const namespace = useViewState((state) => state.namespace);

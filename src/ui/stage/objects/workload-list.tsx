@@ -1,9 +1,9 @@
 /** A namespace with many workloads opens as a list of them. */
 import type { ReactNode } from "react";
-import type { WorkloadRow } from "../../scene/objects/types";
-import { objectsWords } from "../i18n/objects";
-import { usePortions } from "../stage/use-portions";
-import { setView } from "../store/view";
+import type { WorkloadRow } from "../../../scene/objects/types";
+import { objectsWords } from "../../i18n/objects";
+import { usePortions } from "../use-portions";
+import { setView } from "../../store/view";
 import { ObjectName } from "./object-name";
 
 export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }): ReactNode {

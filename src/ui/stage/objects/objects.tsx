@@ -1,11 +1,11 @@
 /** The view Objects: who owns whom and who finds whom, in one namespace. */
 import { useEffect } from "react";
 import type { ReactNode } from "react";
-import type { ObjectsView } from "../../scene/objects/types";
-import { lazyActions } from "../actions/registry";
-import { objectsWords } from "../i18n/objects";
-import { SelectionBar } from "../stage/selection-bar";
-import { setView, useMermaid } from "../store/view";
+import type { ObjectsView } from "../../../scene/objects/types";
+import { lazyActions } from "../../actions/registry";
+import { objectsWords } from "../../i18n/objects";
+import { SelectionBar } from "../selection-bar";
+import { setView, useMermaid } from "../../store/view";
 import { Graph } from "./graph";
 import { objectsMermaid } from "./mermaid";
 import { objectActions } from "./object-actions";

@@ -1,9 +1,9 @@
 /** Cards and their places as the nodes and edges of React Flow. */
 import { Position } from "@xyflow/react";
-import type { Card, ObjectNode, ObjectsView } from "../../scene/objects/types";
-import type { CaptionView } from "../../scene/types";
-import { groupBy } from "../../shared/group-by";
-import { entityOfMark } from "../store/entity-mark";
+import type { Card, ObjectNode, ObjectsView } from "../../../scene/objects/types";
+import type { CaptionView } from "../../../scene/types";
+import { groupBy } from "../../../shared/group-by";
+import { entityOfMark } from "../../store/entity-mark";
 import type { CardNode } from "./card-node";
 import { cardText, edgeText, headOf } from "./card-text";
 import type { Layout } from "./layout";

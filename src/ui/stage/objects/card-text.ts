@@ -1,6 +1,6 @@
 /** What a card says: on the stage, to screen readers, and in Mermaid. */
-import type { Card, Missing, ObjectEdge, Summary } from "../../scene/objects/types";
-import { objectsWords } from "../i18n/objects";
+import type { Card, Missing, ObjectEdge, Summary } from "../../../scene/objects/types";
+import { objectsWords } from "../../i18n/objects";
 
 export function headOf({ kind, note, missing, folded }: Card): string {
   const words = objectsWords();

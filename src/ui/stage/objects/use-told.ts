@@ -1,8 +1,8 @@
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
-import type { CaptionView } from "../../scene/types";
-import { useLit } from "../stage/use-lit";
-import { sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
+import type { CaptionView } from "../../../scene/types";
+import { useLit } from "../use-lit";
+import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 
 /** So long a ReplicaSet shows the number that it had before (µs). */
 const STAYS = 1e6;

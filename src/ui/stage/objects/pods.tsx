@@ -2,14 +2,14 @@
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import type { Card, ObjectNode } from "../../scene/objects/types";
-import { LookSign } from "../components/glyphs";
-import { objectsWords } from "../i18n/objects";
-import { podTitle, podWord } from "../stage/pod-cell";
-import { fillOf, isGhost, lookOf } from "../stage/pod-level";
-import { useSelected, useTruth } from "../stage/use-scene";
-import { sceneOf, useCluster } from "../store/cluster-store";
-import { entityMark } from "../store/entity-mark";
+import type { Card, ObjectNode } from "../../../scene/objects/types";
+import { LookSign } from "../../components/glyphs";
+import { objectsWords } from "../../i18n/objects";
+import { podTitle, podWord } from "../pod-cell";
+import { fillOf, isGhost, lookOf } from "../pod-level";
+import { useSelected, useTruth } from "../use-scene";
+import { sceneOf, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
 import { headOf } from "./card-text";
 import { ObjectName } from "./object-name";
 
