@@ -1,6 +1,6 @@
 /** A sequence as the text of a Mermaid diagram. */
 import type { Row, RowKind, SequenceView } from "../../scene/sequence/types";
-import { mermaidText } from "../../shared/mermaid";
+import { mermaidText, withinLimits } from "../../shared/mermaid";
 import { sequenceWords } from "../i18n/sequence";
 import { fullName, rowText } from "./wording";
 
@@ -24,10 +24,13 @@ export function toMermaid({ lanes, rows, isCut }: Pick<SequenceView, "lanes" | "
       ? `${ids.get(row.from)}${arrow}${ids.get(row.to)}: ${mermaidText(rowText(row))}`
       : note(rowText(row));
   };
-  const lines = [
-    ...names.map((name, at) => `participant p${at} as ${mermaidText(name)}`),
-    ...rows.map(lineOf),
-    ...(isCut ? [note(words.cut(rows.length))] : []),
-  ];
-  return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;
+  const all = rows.map(lineOf);
+  return withinLimits(all.length, (count) => {
+    const lines = [
+      ...names.map((name, at) => `participant p${at} as ${mermaidText(name)}`),
+      ...all.slice(0, count),
+      ...(isCut || count < all.length ? [note(words.cut(count))] : []),
+    ];
+    return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;
+  });
 }

@@ -42,6 +42,14 @@ it.each(['a"b', "a[b](c){d}", "a\nend", "a;b->>c: d", "<b>#35;%%{init}"])(
   },
 );
 
+it("cuts what is too long for Mermaid, and says so", () => {
+  const rows = Array.from({ length: 2000 }, () => arrow("a", "b", "GET /api/v1/namespaces/default/pods"));
+  const text = toMermaid({ lanes: [lane("a"), lane("b")], rows, isCut: false });
+  expect(text.length).toBeLessThan(50_000);
+  expect(text.length).toBeGreaterThan(45_000);
+  expect(text).toContain(`the first ${text.match(/->>/g)?.length} rows`);
+});
+
 it.each([24, 58, 300])("gives each row its lanes within a width of %i em", (width) => {
   const lanes = Array.from({ length: 30 }, (_, at) => lane(`process-${at}`));
   const rows = Array.from({ length: 200 }, (_, at) => arrow(lanes[at % 3]!.id, lanes[(7 * at) % 30]!.id));

@@ -2,17 +2,29 @@ import { expect, it } from "vitest";
 import type { Card } from "../../../scene/objects/types";
 import { objectsMermaid } from "./mermaid";
 
+const cardOf = (name: string): Card => ({
+  id: name,
+  kind: name,
+  name,
+  shortName: name,
+  role: "owner",
+  subject: "",
+  apiVersion: "",
+  mark: "",
+});
+
+it("has no more edges than Mermaid draws, and says what is left out", () => {
+  const cards = Array.from({ length: 30 }, (_, at) => cardOf(`a${at}`));
+  const edges = cards.flatMap(({ id }) =>
+    cards.map((to) => ({ from: id, to: to.id, type: "uses" as const })),
+  );
+  const text = objectsMermaid({ cards, edges, omitted: 1 });
+  expect(text.match(/-\.->/g)).toHaveLength(22 * 22);
+  expect(text).toContain("9 more objects not drawn");
+});
+
 it.each(['a"] --> b["c', "a\nend", "<b>`a`</b>", "%%{a}%% (b)|c;"])("keeps the name %j as text", (name) => {
-  const card: Card = {
-    id: name,
-    kind: name,
-    name,
-    shortName: name,
-    role: "owner",
-    subject: "",
-    apiVersion: "",
-    mark: "",
-  };
+  const card = cardOf(name);
   const cards: Card[] = [card, { ...card, id: "b", missing: { key: "no-key", part: name } }];
   const edges = (["owns", "uses"] as const).map((type) => ({ from: name, to: "b", type }));
   const [head, first = "", second, ...rest] = objectsMermaid({ cards, edges, omitted: 0 }).split("\n  ");

@@ -1,21 +1,25 @@
 import type { ObjectsView } from "../../../scene/objects/types";
-import { mermaidText } from "../../../shared/mermaid";
+import { mermaidText, withinLimits } from "../../../shared/mermaid";
 import { objectsWords } from "../../i18n/objects";
 import { cardText, edgeText } from "./card-text";
 
+type Drawn = Pick<ObjectsView, "cards" | "edges" | "omitted">;
+
 /** What is drawn, as a flowchart. */
-export function objectsMermaid({
-  cards,
-  edges,
-  omitted,
-}: Pick<ObjectsView, "cards" | "edges" | "omitted">): string {
+export const objectsMermaid = ({ cards, edges, omitted }: Drawn): string =>
+  withinLimits(cards.length, (count) =>
+    flowchart({ cards: cards.slice(0, count), edges, omitted: omitted + cards.length - count }),
+  );
+
+function flowchart({ cards, edges, omitted }: Drawn): string {
   const ids = new Map(cards.map(({ id }, at) => [id, `n${at}`]));
   const lines = [
     ...cards.map((card) => {
       const label = cardText(card).map(mermaidText).join("<br/>");
       return `${ids.get(card.id)}["${label}"]${card.missing ? ":::missing" : ""}`;
     }),
-    ...edges.map((edge) => {
+    ...edges.flatMap((edge) => {
+      if (!ids.has(edge.from) || !ids.has(edge.to)) return [];
       const arrow = edge.type === "owns" ? "-->" : `-.->|"${mermaidText(edgeText(edge))}"|`;
       return `${ids.get(edge.from)} ${arrow} ${ids.get(edge.to)}`;
     }),
