@@ -6,7 +6,14 @@ import { at, isRecord, textIn } from "../../shared/record";
 import { controllerOf } from "../../sim/api/objects/meta";
 import type { ApiObject } from "../../sim/api/types";
 import { endpointState, objectNode, roleOf, selectorOf, shortNameOf } from "./object-node";
-import { listAt, referencesOf, templateReferencesOf, type Reference } from "./references";
+import {
+  grants,
+  isGatewayApi,
+  listAt,
+  referencesOf,
+  templateReferencesOf,
+  type Reference,
+} from "./references";
 import { builtInKind, isKind, type Stored } from "./stored";
 import type { Missing, ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
@@ -27,8 +34,10 @@ function lackOf(object: ApiObject, { keys = [], port, optional }: Reference): Mi
   const key = keys.find((one) => !data.some((part) => Object.hasOwn(part, one)));
   if (key !== undefined && !optional) return { key: "no-key", part: key };
   if (typeof port !== "string" && typeof port !== "number") return undefined;
-  if (!isKind(object, "Service") || object.spec.type === "ExternalName") return undefined;
-  const isThere = object.spec.ports?.some((one) => one.port === port || one.name === port);
+  const isService = isKind(object, "Service") && object.spec.type !== "ExternalName";
+  if (!isService && object.kind !== "Gateway") return undefined;
+  const ports = listAt(object, isService ? "spec.ports" : "spec.listeners");
+  const isThere = ports.some((one) => one["port"] === port || one["name"] === port);
   return isThere ? undefined : { key: "no-port", part: String(port) };
 }
 
@@ -39,18 +48,22 @@ class GraphBuilder {
   readonly #byName: ReadonlyMap<string | undefined, readonly Entry[]>;
   readonly #own: readonly Entry[];
   readonly #pods: readonly Entry[];
+  readonly #grants: readonly Entry[];
 
   constructor(stored: Stored, namespace: string) {
     this.#namespace = namespace;
     this.#byName = groupBy(stored, ([, { metadata }]) => metadata.name);
     this.#own = [...stored].filter(([, { metadata }]) => metadata.namespace === namespace).sort(byAge);
     this.#pods = this.#own.filter(([, object]) => isKind(object, "Pod"));
+    this.#grants = [...stored].filter(
+      ([subject, { kind }]) => kind === "ReferenceGrant" && isGatewayApi(subject),
+    );
     for (const entry of this.#own) this.#add(entry);
     for (const entry of this.#own) {
       this.#owners(entry);
       this.#selection(entry);
       this.#endpoints(entry);
-      for (const reference of referencesOf(...entry)) this.#refer(idOf(entry), reference);
+      for (const reference of referencesOf(...entry)) this.#refer(entry, reference);
     }
     this.#templates();
     this.#revisions();
@@ -140,19 +153,35 @@ class GraphBuilder {
     // A slice that people wrote belongs to its Service by a label alone.
     const name = slice.metadata.labels?.["kubernetes.io/service-name"] ?? "";
     if (controllerOf(slice)?.kind !== "Service")
-      this.#refer(from, { type: "attaches", kind: "Service", name });
+      this.#refer(entry, { type: "attaches", kind: "Service", name });
   }
 
-  #refer(from: string, reference: Reference): void {
-    const { type, kind, name, namespace, optional } = reference;
-    if (name === "") return;
-    const all = this.#find(kind, name, namespace || undefined);
+  #refer(from: Entry, reference: Reference): void {
+    if (reference.name !== "")
+      this.#connect({ from: idOf(from), to: this.#target(from, reference), type: reference.type });
+  }
+
+  /** The node of what is named, or of what is missing on the way there. */
+  #target([subject, from]: Entry, reference: Reference): string {
+    const { type, kind, optional, listener } = reference;
+    const namespace = reference.namespace || this.#namespace;
+    const isElsewhere = namespace !== this.#namespace;
+    const name = isElsewhere ? `${namespace}/${reference.name}` : reference.name;
+    const all = this.#find(kind, reference.name, namespace);
     const found = all.find(([, object]) => builtInKind(object) !== "") ?? all[0];
-    const missing: Missing | undefined = found
-      ? lackOf(found[1], reference)
-      : { key: optional ? "optional" : "no-object" };
-    if (missing) this.#connect({ from, to: this.#addMissing(kind, name, missing), type });
-    else if (found) this.#connect({ from, to: this.#add(found), type });
+    if (!found) return this.#addMissing(kind, name, { key: optional ? "optional" : "no-object" });
+    const [, to] = found;
+    const needsGrant = isElsewhere && isGatewayApi(subject) && type !== "attaches";
+    if (needsGrant && !this.#grants.some(([, grant]) => grants(grant, from, to)))
+      return this.#addMissing("ReferenceGrant", `→ ${name}`, { key: "no-object" });
+    if (
+      listener &&
+      kind === "Gateway" &&
+      !listAt(to, "spec.listeners").some((one) => one["name"] === listener)
+    )
+      return this.#addMissing("Listener", `${name}/${listener}`, { key: "no-object" });
+    const missing = lackOf(to, reference);
+    return missing ? this.#addMissing(kind, name, missing) : this.#add(found);
   }
 
   /** A workload may have no pods just because its template names what is not there. */
@@ -166,7 +195,7 @@ class GraphBuilder {
     for (const entry of this.#own) {
       const id = idOf(entry);
       if (withPods.has(id) || (owners.has(id) && ["ReplicaSet", "Job"].includes(entry[1].kind))) continue;
-      for (const reference of templateReferencesOf(entry[1])) this.#refer(id, reference);
+      for (const reference of templateReferencesOf(entry[1])) this.#refer(entry, reference);
     }
   }
 

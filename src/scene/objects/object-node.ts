@@ -21,6 +21,8 @@ const ROLES: Readonly<Record<string, Role>> = {
   Service: "service",
   Ingress: "route",
   Gateway: "route",
+  Listener: "route",
+  ReferenceGrant: "service",
   HorizontalPodAutoscaler: "rule",
   PodDisruptionBudget: "rule",
   NetworkPolicy: "policy",

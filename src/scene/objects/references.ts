@@ -16,6 +16,8 @@ export interface Reference {
   /** What the other must have: keys of its data, or a port's name or number. */
   readonly keys?: readonly string[];
   readonly port?: unknown;
+  /** Of a Gateway. */
+  readonly listener?: string;
 }
 
 export const listAt = (value: unknown, path: string): readonly Record<string, unknown>[] =>
@@ -78,6 +80,7 @@ const named = (type: EdgeType, kind: string, to: unknown): Reference => ({
   name: textIn(to, "name"),
   namespace: textIn(to, "namespace"),
   port: at(to, "port"),
+  listener: textIn(to, "sectionName"),
 });
 
 function ofGatewayApi(object: ApiObject): Reference[] {
@@ -89,6 +92,20 @@ function ofGatewayApi(object: ApiObject): Reference[] {
     ...certificates.map((to) => named("uses", "Secret", to)),
   ];
 }
+
+/** Does this ReferenceGrant let an object of another namespace name that? */
+export const grants = (grant: ApiObject, from: ApiObject, to: ApiObject): boolean =>
+  grant.metadata.namespace === to.metadata.namespace &&
+  listAt(grant, "spec.from").some(
+    (one) => isOfKind(from, one) && one["namespace"] === from.metadata.namespace,
+  ) &&
+  listAt(grant, "spec.to").some(
+    (one) => isOfKind(to, one) && (one["name"] ?? to.metadata.name) === to.metadata.name,
+  );
+
+const isOfKind = ({ apiVersion, kind }: ApiObject, asked: unknown): boolean =>
+  textIn(asked, "kind") === kind &&
+  textIn(asked, "group") === (apiVersion === "v1" ? "" : firstPart(apiVersion));
 
 /** Some have the name "": the field is not set. */
 export function referencesOf(subject: string, object: ApiObject): readonly Reference[] {
