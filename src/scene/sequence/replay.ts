@@ -26,6 +26,16 @@ export class Replay {
     this.#life = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
   }
 
+  /** It is done, and ended before that time. */
+  endsBefore(time: number): boolean {
+    return this.cluster !== undefined && this.#until < time;
+  }
+
+  /** A later replay would come no further. */
+  get isFinal(): boolean {
+    return this.isCut || this.#until === this.root.at + AFTERMATH;
+  }
+
   work(): void {
     const limit = this.#executed + SLICE;
     while (!this.cluster && this.#executed < limit) {

@@ -127,6 +127,23 @@ it("draws Decisions without the messages, and replays for the others", () => {
   expect(short.cluster.hash()).toBe(long.cluster.hash());
 });
 
+it("offers to replay again when more has followed since", () => {
+  const { world, look, keys, type } = opened(8);
+  const depth = "writes";
+  const replay = () => {
+    while (look({ depth, replay: true }).progress !== undefined);
+  };
+  type("kubectl rollout restart deployment web", 1);
+  replay();
+  const { rows } = look({ depth });
+  world.run(30 * SECOND);
+  expect(look({ depth })).toMatchObject({ isForgotten: true, rows });
+  replay();
+  expect(keys({ depth }).match(/\bready\b/g)).toHaveLength(3);
+  world.run(10 * SECOND);
+  expect(look({ depth }).isForgotten).toBe(false);
+});
+
 it.each([1, 2, 3, 4])(
   "has only messages and writes of the trace as arrows, each after its cause: seed %i",
   (seed) => {

@@ -26,9 +26,11 @@ function defaultRoot(roots: readonly Root[], time: number, depth: Depth): Root |
   return depth === "messages" && next && !next.deed && next.at - action.at < CAMPAIGN ? next : action;
 }
 
-/** A replay is kept until another root needs one. */
-function replayOf(cluster: Cluster, root: Root, isWanted: boolean): Replay | undefined {
-  if (replays.get(cluster)?.root.id !== root.id) replays.delete(cluster);
+/** A replay is kept until another root needs one, or one is wanted that reaches the `last` consequence. */
+function replayOf(cluster: Cluster, root: Root, last: number, isWanted: boolean): Replay | undefined {
+  const kept = replays.get(cluster);
+  if (kept?.root.id !== root.id || (isWanted && kept.endsBefore(last) && !kept.isFinal))
+    replays.delete(cluster);
   if (isWanted && !replays.has(cluster)) replays.set(cluster, new Replay(cluster, root));
   const replay = replays.get(cluster);
   replay?.work();
@@ -45,12 +47,16 @@ export function sequenceOf(
   const all = rootsOf(cluster, cluster.kernel.trace.factsAfter(0), actions);
   const root = all.find(({ id }) => id === query.root) ?? defaultRoot(all, at, depth);
   let stretch = root && stretchAt(cluster, root, all);
+  const last = stretch?.facts.at(-1)?.at ?? 0;
   const replay =
-    root && !isWhole(stretch, depth) ? replayOf(cluster, root, query.replay === true) : undefined;
+    root && !isWhole(stretch, depth) ? replayOf(cluster, root, last, query.replay === true) : undefined;
   if (root && replay?.cluster) stretch = stretchAt(replay.cluster, root, all);
   const source = replay?.cluster ?? cluster;
   const progress = replay?.cluster ? undefined : replay?.progress;
-  const isForgotten = root !== undefined && !replay?.cluster && !isWhole(stretch, depth);
+  const isBehind = replay?.endsBefore(last) === true;
+  const isForgotten = replay?.cluster
+    ? isBehind && !replay.isFinal
+    : root !== undefined && !isWhole(stretch, depth);
   const { facts = [], messages = [] } = stretch ?? {};
   const stamp = [
     depth,
@@ -61,6 +67,7 @@ export function sequenceOf(
     open,
     progress,
     isForgotten,
+    isBehind,
   ].join(" ");
   if (stamp === query.known) return null;
   const groups = progress === undefined ? groupsAt(source, stretch, depth) : [];
@@ -80,7 +87,7 @@ export function sequenceOf(
     roots: all.filter((one) => newest.has(one)),
     lanes: lanesOf(shown.flat().flatMap(({ from, to }) => (from && to ? [from, to] : []))),
     rows: shown.map(rowOf),
-    isCut: groups.length > MOST_ROWS || replay?.isCut === true,
+    isCut: groups.length > MOST_ROWS || replay?.isCut === true || isBehind,
     isForgotten,
     progress,
     detail: opened && detailOf(source, opened, messages, open ?? 0),
