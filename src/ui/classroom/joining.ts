@@ -77,6 +77,14 @@ function followStage(entry: ClassEntry): void {
   else if (isOfCluster(entry)) follow(entry);
 }
 
+/** A cluster that starts closes what was open, and the class has told of that before it starts. */
+function reopenAfterStart(): void {
+  useCluster.subscribe(({ session }, before) => {
+    if (session === before.session || useJoining.getState().alone) return;
+    told.read(0, (entry) => isOfCluster(entry) || followStage(entry))();
+  });
+}
+
 /** The note that says that this device has left the class. */
 let noteOfLeaving = 0;
 
@@ -195,6 +203,7 @@ function enter(offer: ClassOffer): ClassLogs {
 export async function join(): Promise<void> {
   set({ answer: keptAnswer() });
   noticeLeaving();
+  reopenAfterStart();
   noticeOtherBuild();
   beginReporting();
   listenForSilence();

@@ -23,6 +23,11 @@ describe("a link", () => {
     expect(await readLink(`https://example.org/${fragment}`)).toEqual({ text, view: VIEW });
   });
 
+  it("carries the workload that is open among many", async () => {
+    const diagram = { ...DEFAULT_VIEW, view: "objects", namespace: "shop", workload: "Job/a&b" } as const;
+    expect((await readLink(await fragmentOf("{}", { ...VIEW, diagram }))).view.diagram).toEqual(diagram);
+  });
+
   it("without anything shown is the text alone", async () => {
     const fragment = await fragmentOf("{}", { at: undefined, selected: null, camera: null });
     expect((await readLink(fragment)).view).toEqual({ at: undefined, selected: null, camera: null });

@@ -1,6 +1,6 @@
 /**
  * A session as a link: its text, deflated, in the part of the address that browsers send to no server.
- * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&gap=1`
+ * `#s=1.DATA&at=TIME&on=KIND:ID&eye=X,Y,ZOOM&inside=HOST/COMPONENT&view=VIEW&workload=KIND/NAME&gap=1`
  */
 import { pathOfPlace, placeOfPath, type InsidePlace } from "../../shared/components";
 import { pathOfView, viewOfPath, type ViewState } from "../../shared/views";
@@ -39,6 +39,7 @@ export async function fragmentOf(text: string, view: View): Promise<string> {
   if (camera) parts.push(`eye=${Math.round(camera.x)},${Math.round(camera.y)},${camera.zoom.toFixed(2)}`);
   if (inside) parts.push(`inside=${encodePath(pathOfPlace(inside))}`);
   if (diagram && diagram.view !== "machines") parts.push(`view=${encodePath(pathOfView(diagram))}`);
+  if (diagram?.view === "objects" && diagram.workload) parts.push(`workload=${encodePath(diagram.workload)}`);
   if (gap) parts.push("gap=1");
   return `#${parts.join("&")}`;
 }
@@ -64,11 +65,12 @@ export async function readLink(link: string): Promise<{ readonly text: string; r
     );
   const text = await unpack(data, LARGEST_TEXT);
   const at = Number(values.get("at") ?? Number.NaN);
+  const diagram = viewOfPath(values.get("view") ?? "");
   const view = {
     selected: entityOf(values.get("on")),
     camera: cameraOf(values.get("eye")),
     inside: placeOfPath(values.get("inside") ?? "") ?? undefined,
-    diagram: viewOfPath(values.get("view") ?? ""),
+    diagram: diagram && { ...diagram, workload: values.get("workload") ?? null },
     gap: values.has("gap") || undefined,
   };
   return { text, view: { ...view, at: Number.isFinite(at) ? at : undefined } };
