@@ -11,7 +11,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 280;
+const FIRST_LOAD_KIB = 281;
 /** A phone goes without this chunk; all other pages fetch it at once. */
 const LARGE_STAGE = "stage";
 /**

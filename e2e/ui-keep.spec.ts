@@ -224,6 +224,8 @@ for (const [address, width, height] of [
       reducedMotion: "no-preference",
     });
     await open(page, address);
+    // The picture has no bars.
+    await page.locator(".view-bar").evaluate((bar) => (bar.style.visibility = "hidden"));
     await page.getByRole("button", { name: "One more web" }).click();
     await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
     await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));

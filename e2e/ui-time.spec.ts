@@ -168,7 +168,8 @@ test("two futures stand side by side, and say where they differ", async ({ page 
   await open(page);
   for (const host of ["worker-2", "master-3"]) {
     await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);
-    await runFor(page, 70);
+    // A silent worker is noticed by then. A leading master is not: a new leader has to count first.
+    await runFor(page, 60);
     if (host === "worker-2") await page.evaluate(() => window.kubarium.undo());
   }
   const end = await hash(page);

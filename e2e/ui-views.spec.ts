@@ -37,13 +37,9 @@ test("the address names the view, and a handout opens the run in it", async ({ p
   await handout.close();
 });
 
-test("a lesson keeps the machines until the action is done there, and then shows its sequence", async ({
-  page,
-}) => {
-  await page.goto("/?lesson=20-three-leaders");
-  await page.getByText("The crown of etcd").click();
-  await page.getByRole("button", { name: "That is my guess" }).click();
+test("each step of a lesson has its own view", async ({ page }) => {
+  await page.goto("/?lesson=23-a-leader-who-has-not-heard&step=2");
+  await expect(page.locator("#stage[data-view=sequence]")).toContainText("RequestVote");
+  await page.getByRole("button", { name: "Back", exact: true }).click();
   await expect(page.locator("#stage")).toHaveAttribute("data-view", "machines");
-  await page.getByRole("button", { name: "Show me" }).click();
-  await expect(page.locator("#stage")).toHaveAttribute("data-view", "sequence");
 });

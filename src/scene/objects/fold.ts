@@ -64,7 +64,12 @@ function serviceEdges(
     .filter(({ type, to }) => type === "owns" && cards.get(to)?.role === "slice")
     .map(({ to }) => to);
   const listed = new Set(slices.flatMap((id) => workloads.edgesFrom(id)).map(({ to }) => cards.get(to)));
-  return edges.filter(({ type, to }) => type !== "selects" || !listed.has(cards.get(to)));
+  return edges.flatMap((edge): ObjectEdge[] => {
+    const card = cards.get(edge.to);
+    if (edge.type !== "selects" || card?.missing) return [edge];
+    // What no slice lists gets no requests.
+    return listed.has(card) ? [] : [{ ...edge, state: "unready" }];
+  });
 }
 
 /** A budget that selects all pods of a workload is about that workload. */

@@ -119,13 +119,14 @@ function summaryOf(object: ApiObject): Summary | undefined {
   return text === "" ? undefined : { key: "text", text };
 }
 
-function noteOf({ metadata }: ApiObject): ObjectNode["note"] {
+function noteOf({ kind, metadata }: ApiObject): ObjectNode["note"] {
   if (metadata.deletionTimestamp !== undefined) return "ending";
   const { namespace } = metadata;
   if (namespace === undefined || isOfSystem({ namespace })) return undefined;
   const writers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource);
   const isWritten = writers.some(({ manager = "" }) => /^(?:kubectl|helm)/.test(manager));
-  return isWritten && !metadata.ownerReferences?.length ? "yours" : undefined;
+  if (metadata.ownerReferences?.length) return undefined;
+  return isWritten ? "yours" : kind === "ReplicaSet" ? "orphan" : undefined;
 }
 
 /** Five letters of a template's hash tell ReplicaSets apart. */
@@ -138,7 +139,7 @@ export const shortNameOf = (kind: string, name: string): string =>
 
 export function objectNode(subject: string, object: ApiObject): ObjectNode {
   const { kind, apiVersion } = object;
-  const { uid = subject, name = "" } = object.metadata;
+  const { uid = subject, name = "", labels = {} } = object.metadata;
   const summary = summaryOf(object);
   return {
     id: uid,
@@ -150,6 +151,7 @@ export function objectNode(subject: string, object: ApiObject): ObjectNode {
     apiVersion,
     mark: markOf(subject, object),
     note: noteOf(object),
+    ...(kind === "Pod" && !controllerOf(object) && { labels: compileLabelMap(labels).toString() }),
     ...(summary && { summary }),
   };
 }

@@ -53,7 +53,9 @@ export interface ObjectNode {
   readonly apiVersion: string;
   /** As `data-entity` has it. */
   readonly mark: string;
-  readonly note?: "yours" | "old" | "new" | "ending" | undefined;
+  readonly note?: "yours" | "old" | "new" | "ending" | "orphan" | undefined;
+  /** Of a pod without an owner: they alone say who would take it. */
+  readonly labels?: string;
   readonly summary?: Summary;
   readonly missing?: Missing;
 }

@@ -23,6 +23,8 @@ function complaints(object: ApiObject): Reason[] {
 
 function deadEnd({ kind, name, missing }: ObjectNode): Reason[] {
   if (missing === undefined || missing.key === "optional") return [];
+  // Nobody names a grant. The route's own condition says that one is missing.
+  if (kind === "ReferenceGrant") return [];
   if (missing.key === "no-pod") return [because("matches-none", { selector: name })];
   return [because("names-missing", { kind, name: "part" in missing ? `${name}:${missing.part}` : name })];
 }

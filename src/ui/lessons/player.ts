@@ -165,7 +165,7 @@ function showPicture(isAtBeginning: boolean): void {
   if (step === undefined) return;
   const { inside, moves } = step;
   const since = isAtBeginning && moves.length > 0 ? sceneNow().time : undefined;
-  showViewOf(step, since !== undefined);
+  showViewOf(step);
   if (inside) lookInside({ ...inside, host: inside.host && withNames(inside.host, get().names), since });
 }
 

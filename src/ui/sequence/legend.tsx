@@ -29,6 +29,8 @@ export function Legend({
   if (
     !first?.columns.size ||
     first.end < covered ||
+    // Among a few lanes of messages its samples would pass for messages.
+    rows.some((row) => row.isLost) ||
     rows.slice(0, covered).some((row) => reachOf(row) > layout.width - SIZE.width)
   )
     return null;

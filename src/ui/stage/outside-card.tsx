@@ -34,7 +34,7 @@ function TheCloud(): ReactNode {
   );
 }
 
-function TheUsers(): ReactNode {
+export function TheUsers(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const known = traffic !== undefined && traffic.okShare >= 0;
   const failing = known && usersFail(traffic);

@@ -56,10 +56,11 @@ async function play(shelved: Shelved): Promise<void> {
   await openLesson(shelved);
   const slips = new Set<unknown>();
   onTestFinished(usePlayer.subscribe(({ slip }) => slip && slips.add(slip)));
-  for (const [at, { title, question, moves, wait }] of steps.entries()) {
+  for (const [at, { title, question, moves, checks, wait }] of steps.entries()) {
     if (at > 0) await toStep(at);
     if (question !== undefined) predict(0);
-    expect(await solved(20, run), `${title}: solved by doing nothing`).toBe(false);
+    const isToLookAt = moves.length + checks.length === 0 && wait === undefined;
+    expect(await solved(20, run), `${title}: solved by doing nothing`).toBe(isToLookAt);
     if (moves.length > 0) await showMe();
     run.look(clusterNow()!);
     const isSolved = await solved(wait?.isMost ? wait.seconds : undefined, run);

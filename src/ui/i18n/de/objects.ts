@@ -21,7 +21,7 @@ export const objects: ObjectsWords = {
   revisions: (count) => plural(count, "Revision", "Revisionen"),
   wants: "will",
   of: "×",
-  notes: { yours: "deins", old: "alt", new: "neu", ending: "endet" },
+  notes: { orphan: "Waise", yours: "deins", old: "alt", new: "neu", ending: "endet" },
   states: { ready: "bereit", unready: "nicht bereit", ending: "im Abbau" },
   missing: {
     "no-object": () => "gibt es nicht",

@@ -22,7 +22,7 @@ export const objects = {
   revisions: (count: number) => plural(count, "revision"),
   wants: "wants",
   of: "of",
-  notes: { yours: "yours", old: "old", new: "new", ending: "ends" },
+  notes: { orphan: "orphan", yours: "yours", old: "old", new: "new", ending: "ends" },
   states: { ready: "ready", unready: "not ready", ending: "ending" },
   missing: {
     "no-object": (): string => "does not exist",

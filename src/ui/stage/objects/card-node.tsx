@@ -44,7 +44,7 @@ function Lines({ card, before }: Pick<CardNode["data"], "card" | "before">): Rea
   return (
     <span className="object-count" data-summary={summary.key}>
       <span>{first}</span>
-      {before !== undefined && before !== summary.want && <s>{before}</s>}
+      {before !== undefined && before !== summary.want && <i>{before} →</i>}
       <b>{summary.want}</b>
       <span>{last}</span>
     </span>
@@ -118,6 +118,7 @@ function Content(data: CardProps): ReactNode {
   const level = isCompact ? "name" : "card";
   return (
     <PodButton
+      labels={card.labels}
       uid={card.id}
       name={card.shortName}
       level={level}

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import type { ObjectsView } from "../../../scene/objects/types";
 import { lazyActions } from "../../actions/registry";
 import { objectsWords } from "../../i18n/objects";
+import { TheUsers } from "../outside-card";
 import { SelectionBar } from "../selection-bar";
 import { setView, useMermaid } from "../../store/view";
 import { Graph } from "./graph";
@@ -35,6 +36,9 @@ function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
           {words.all}
         </button>
       )}
+      <span className="objects-users">
+        <TheUsers />
+      </span>
       {omitted > 0 && <span>{words.omitted(omitted)}</span>}
     </div>
   );

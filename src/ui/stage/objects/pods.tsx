@@ -17,13 +17,14 @@ interface PodProps {
   readonly uid: string;
   readonly name: string;
   readonly level: "card" | "name" | "square";
+  readonly labels?: string | undefined;
   readonly isLit: boolean;
   readonly isTabStop?: boolean;
   readonly describedBy?: string;
 }
 
 export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
-  const { uid, name, level, isLit, isTabStop = true, describedBy } = props;
+  const { uid, name, level, labels, isLit, isTabStop = true, describedBy } = props;
   const pod = useCluster((state) => sceneOf(state)?.pods[uid]);
   const truth = useTruth();
   const selected = useSelected("pod", uid);
@@ -52,7 +53,7 @@ export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
       {level !== "square" && <ObjectName name={name} />}
       {level === "card" && pod && (
         <span className="object-line">
-          <LookSign look={look} size={12} /> {[word, pod.node].filter(Boolean).join(" · ")}
+          <LookSign look={look} size={12} /> {[word, labels || pod.node].filter(Boolean).join(" · ")}
         </span>
       )}
     </button>
