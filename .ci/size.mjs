@@ -37,6 +37,7 @@ const LATER_KIB = new Map([
   ["twin", 8],
   ["inside", 13],
   ["diagrams", 14],
+  ["faults", 8],
 ]);
 
 /** Texts that survive minification and that only one side may hold. */

@@ -1,5 +1,6 @@
 /** What is done to a cluster, one a line: `$ kubectl …` at the terminal, `power off worker-2` on the stage. */
 import { UNNAMED } from "../../futures/experiment";
+import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
 import type { Command } from "../../worker/protocol/protocol";
 import { readCondition, readValue, type Condition, type Value } from "./condition";
 import { nearest } from "./nearest";
@@ -19,8 +20,6 @@ export type Move =
 type Maker = (first: string, second: string) => Command;
 
 const HOST = String.raw`([\w{}-]+)`;
-/** So many times as long as usual, as by the stage's menu. */
-const SLOW_DISK = 50;
 
 const scale: Maker = (name, replicas) => ({
   type: "http",
@@ -50,6 +49,28 @@ const sendRequest: Maker = (service, host) => ({
   host: host || "worker-1",
 });
 
+/** How each fault is said, and its way back. A process comes before its machine. */
+const FAULTS: readonly (readonly [FaultName, on: string, off?: string])[] = [
+  ["process-frozen", `freeze ${HOST} on ${HOST}`, `resume ${HOST} on ${HOST}`],
+  ["machine-frozen", `freeze ${HOST}`, `resume ${HOST}`],
+  ["shutdown", `shut down ${HOST}`],
+  ["disk-full", `fill disk of ${HOST}`, `free disk of ${HOST}`],
+  ["etcd-full", `fill etcd on ${HOST}`, `free etcd on ${HOST}`],
+  ["clock-skew", `wrong clock on ${HOST}`, `mend clock on ${HOST}`],
+  ["certificate-expired", `expire certificate of ${HOST}`, `renew certificate of ${HOST}`],
+  ["zone-outage", `power off zone ${HOST}`, `power on zone ${HOST}`],
+  ["registry-outage", "registry down", "registry up"],
+];
+
+const faultMaker =
+  (fault: FaultName, on: boolean): Maker =>
+  (name, host) => ({
+    type: "fault",
+    fault,
+    target: host === "" ? name : `${host}/${name}`,
+    on,
+  });
+
 /** What can be done on the stage, in the words of its menus. */
 const DEEDS: readonly (readonly [string, Maker])[] = [
   [`power off ${HOST}`, (host) => ({ type: "power-off", host })],
@@ -61,6 +82,12 @@ const DEEDS: readonly (readonly [string, Maker])[] = [
   [`heal ${HOST}`, (a) => ({ type: "heal", a, b: "*" })],
   [`heal ${HOST} and ${HOST}`, (a, b) => ({ type: "heal", a, b })],
   [`slow disk of ${HOST}`, (host) => ({ type: "slow-disk", host, factor: SLOW_DISK })],
+  [`very slow disk of ${HOST}`, (host) => ({ type: "slow-disk", host, factor: VERY_SLOW_DISK })],
+  [`slow network of ${HOST}`, (a) => ({ type: "set-link", a, b: "*", ...SLOW_LINK })],
+  [`lossy network of ${HOST}`, (a) => ({ type: "set-link", a, b: "*", ...LOSSY_LINK })],
+  ...FAULTS.flatMap(([fault, ...ways]) =>
+    ways.flatMap((way, i) => (way ? [[way, faultMaker(fault, i === 0)] as const] : [])),
+  ),
   [`mend disk of ${HOST}`, (host) => ({ type: "slow-disk", host, factor: 1 })],
   ["add worker", () => ({ type: "add-worker" })],
   [`remove ${HOST}`, (host) => ({ type: "remove-worker", host })],

@@ -225,6 +225,8 @@ function subjectOf(command: Command): string {
     case "heal":
     case "set-link":
       return command.a;
+    case "fault":
+      return command.target;
     case "crash-container":
       return `pods/${command.namespace}/${command.pod}`;
     case "http":

@@ -5,6 +5,7 @@
  * live through a session again, to the byte. Nothing else may influence a cluster from outside.
  */
 
+import type { FaultCommand } from "../../shared/faults";
 import type { MachineSpec } from "../../shared/machine-spec";
 import type { ShellInput } from "../terminal/terminal";
 import type { StreamInput } from "../api/requests/http";
@@ -84,6 +85,7 @@ type Deed =
     }
   /** Multiply the time that an fsync takes on a host; 1 restores it. */
   | { readonly type: "slow-disk"; readonly host: string; readonly factor: number }
+  | FaultCommand
   /** A new machine joins as a worker (name chosen by the cluster: the next free `worker-N`). */
   | { readonly type: "add-worker" }
   /** The machine is given up for good: power off, machine gone from the cloud (or, on-premises, from the rack). */

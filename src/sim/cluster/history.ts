@@ -1,3 +1,4 @@
+import { FAULT_TARGETS } from "../../shared/faults";
 import { isTooDeep } from "../../shared/max-depth";
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
@@ -22,6 +23,7 @@ const COMMANDS: Readonly<Record<Command["type"], readonly string[]>> = {
   heal: ["a", "b"],
   "set-link": ["a", "b"],
   "slow-disk": ["host"],
+  fault: ["fault", "target"],
   "add-worker": [],
   "remove-worker": ["host"],
   "set-traffic": [],
@@ -178,6 +180,11 @@ function numbersError(command: Command): string | undefined {
       );
     case "slow-disk":
       return between("factor", command.factor, 1, 10_000);
+    case "fault":
+      if (!Object.hasOwn(FAULT_TARGETS, command.fault))
+        return `unknown fault ${shown(command.fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
+      if (typeof command.on !== "boolean") return "fault needs on: true or false";
+      return between("seconds", command.seconds ?? 0, -1e9, 1e9);
     case "send-request":
       return command.port === undefined ? undefined : between("port", command.port, 1, 65_535);
     case "set-traffic":

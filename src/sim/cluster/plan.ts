@@ -3,12 +3,13 @@ import type { Host } from "../kernel/host";
 import type { Network } from "../kernel/network";
 import type { Cluster } from "./cluster";
 import type { Command } from "./commands";
+import { faultPlanner } from "./faults/planner";
 import { planTerminal } from "./terminal-commands";
 import type { StreamCall } from "./workstation";
 import { sendRequest } from "./send-request";
 
 /** What a command will do, or why it cannot be done, in words. */
-type Plan = Result<() => void, string>;
+export type Plan = Result<() => void, string>;
 
 /** Finds out what a command would do. Nothing happens before the plan is called. */
 export function plan(cluster: Cluster, command: Command): Plan {
@@ -32,6 +33,8 @@ export function plan(cluster: Cluster, command: Command): Plan {
           cluster.kernel.fact("disk", h.name, { slowdown: command.factor });
         }),
       );
+    case "fault":
+      return faultPlanner.get()(cluster, command);
     case "add-worker":
       return cluster.machines.roomForWorker
         ? ok(() => cluster.machines.addWorker())

@@ -101,6 +101,8 @@ export class Host {
   /** When it was last powered on. */
   bootedAt: Micros = 0;
   powered = false;
+  /** How far its clock is ahead. It counts where dates are written or checked, never for timers. */
+  clockOffset: Micros = 0;
   /** Kernel state: lost with the power, not with the process that set it. */
   packetRules: PacketRules | undefined;
   /** Ports of this machine that lead elsewhere, before all other rules. */

@@ -1,6 +1,7 @@
 import { assert, AssertionError } from "../../shared/assert";
 import { FNV_PRIME, FNV_START, hex8, mixText } from "../../shared/hash";
 import { EventQueue, KernelEvent } from "./event-queue";
+import { FaultLog } from "./fault-log";
 import { Future, type Waiter } from "./future";
 import { Network } from "./network";
 import type { Process } from "./process";
@@ -59,6 +60,7 @@ export interface KernelObserver {
 export class Kernel {
   readonly seed: number;
   readonly trace: Trace;
+  readonly faults = new FaultLog(this);
   readonly network: Network;
   /** undefined where nobody will look inside. */
   readonly rounds: RoundLog | undefined;

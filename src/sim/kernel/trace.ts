@@ -1,3 +1,4 @@
+import type { FaultName } from "../../shared/faults";
 import type { LinkFault } from "./links";
 import type { Message } from "./message";
 import type { ExitStatus } from "./process";
@@ -11,6 +12,7 @@ export interface FactData {
   readonly "process-exit": ExitStatus;
   readonly "port-in-use": { readonly port: number | string };
   readonly link: LinkFault;
+  readonly fault: { readonly fault: FaultName; readonly on: boolean };
 }
 
 export type FactKind = keyof FactData;

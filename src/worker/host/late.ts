@@ -69,9 +69,9 @@ export function mayNeedParts(request: PageRequest): boolean {
     case "init":
       return request.config.twin !== undefined;
     case "command":
-      return isSaid(request.command);
+      return isLate(request.command);
     case "go":
-      return request.at?.more?.some(({ command }) => isSaid(command)) ?? false;
+      return request.at?.more?.some(({ command }) => isLate(command)) ?? false;
     case "play":
     case "pause":
     case "pace":
@@ -98,5 +98,6 @@ export function mayNeedParts(request: PageRequest): boolean {
   }
 }
 
-/** Is it said to the API or to a shell? `late/late.test.ts` tries each of the other commands without a part. */
-const isSaid = ({ type }: Command): boolean => type.startsWith("http") || type.startsWith("shell");
+/** A fault, or said to the API or to a shell. `late/late.test.ts` tries each other command without a part. */
+const isLate = ({ type }: Command): boolean =>
+  type === "fault" || type.startsWith("http") || type.startsWith("shell");
