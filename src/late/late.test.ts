@@ -7,7 +7,7 @@ import { SECOND } from "../sim/kernel/time";
 import { loadParts } from "./load";
 
 /** As `mayNeedParts` tells them from the others. */
-type Said = `${"http" | "shell"}${string}`;
+type Said = "fault" | `${"http" | "shell"}${string}`;
 
 /** What is done to a cluster without a request or a line of a shell: one of each kind, and what mends it. */
 const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[]>> = {

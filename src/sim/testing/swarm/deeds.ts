@@ -88,6 +88,7 @@ const DEEDS: { readonly [T in Command["type"]]: Deed<T> } = {
     3,
     ({ host, rng }) => ({ type: "slow-disk", host: host.name, factor: rng.pick([1, 10, 100]) }),
   ],
+  fault: [0, () => undefined],
   "add-worker": [1, ({ hosts }) => (hosts.length < 10 ? { type: "add-worker" } : undefined)],
   "remove-worker": [1, ({ host }) => ({ type: "remove-worker", host: host.name })],
   "set-traffic": [1, ({ rng }) => ({ type: "set-traffic", requestsPerSecond: rng.below(20) })],
