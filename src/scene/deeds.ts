@@ -1,3 +1,5 @@
+import type { FaultCommand } from "../shared/faults";
+
 interface OfHost {
   readonly host: string;
 }
@@ -22,6 +24,7 @@ export interface Deeds {
   heal: OfLink;
   "bad-link": OfLink;
   "slow-disk": OfHost & { readonly factor: number };
+  fault: Pick<FaultCommand, "fault" | "target" | "on">;
   "add-worker": object;
   "remove-worker": OfHost;
   traffic: { readonly rate: number };

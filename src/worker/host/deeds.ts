@@ -23,6 +23,8 @@ export function deedOf(command: Command): Deed {
       return { key: "bad-link", values: { a: command.a, b: command.b } };
     case "slow-disk":
       return { key: "slow-disk", values: { host: command.host, factor: command.factor } };
+    case "fault":
+      return { key: "fault", values: { fault: command.fault, target: command.target, on: command.on } };
     case "add-worker":
       return { key: "add-worker", values: {} };
     case "set-traffic":
