@@ -38,6 +38,9 @@ export class Connection {
   readonly identity: unknown;
   /** Who answers; undefined until it is reached. */
   server: Process | undefined;
+  /** Why the client has refused the server's certificate. */
+  tlsError: string | undefined;
+  readonly #verify: ConnectOptions["verify"];
   readonly #network: Network;
   readonly #kernel: Kernel;
   readonly #keepalive: Micros;
@@ -75,6 +78,7 @@ export class Connection {
     this.protocol = options.protocol ?? "TCP";
     this.source = options.source ?? client.ip;
     this.identity = options.identity;
+    this.#verify = options.verify;
     this.#keepalive = options.keepalive ?? 45 * SECOND;
     this.#dialTimeout = options.dialTimeout ?? 30 * SECOND;
   }
@@ -230,6 +234,8 @@ export class Connection {
       this.#break(error ?? "reset");
       return;
     }
+    this.tlsError = this.#verify?.(this.#certificate, this.client);
+    if (this.tlsError !== undefined) return this.#break("closed");
     this.#endDial();
     this.#state = "open";
     this.#opened?.resolve(undefined);

@@ -36,6 +36,8 @@ export type Line = string | (() => string);
 export interface ConnectOptions {
   /** Who the client proves to be (its certificate); the server sees it as `connection.identity`. */
   readonly identity?: unknown;
+  /** What the client has against a server's certificate; then it hangs up before it has sent anything. */
+  readonly verify?: ((certificate: unknown, client: Process) => string | undefined) | undefined;
   /** Give up connecting after this long; default 30 s. */
   readonly dialTimeout?: Micros;
   /** A dead path is noticed after this long (HTTP/2 ping 30 s + 15 s is the default of client-go). */
@@ -142,6 +144,11 @@ export class Process {
 
   get now(): Micros {
     return this.kernel.now;
+  }
+
+  /** What its machine's clock says: for dates that are written or checked. Timers go by `now`. */
+  get wallTime(): Micros {
+    return this.kernel.now + this.host.clockOffset;
   }
 
   /** Starts the main program. Called by the host. */
