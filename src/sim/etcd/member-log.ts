@@ -2,16 +2,22 @@
  * A member's log: lines of JSON, as etcd writes them with zap, about what it did. Few: nothing that happens with
  * every request or heartbeat. Models etcd: client/pkg/logutil, and raft's own messages.
  */
+import { isRecord } from "../../shared/record";
 import { formatMicroTime } from "../api/notation/time";
 import type { Process } from "../kernel/process";
-import { SECOND, type Micros } from "../kernel/time";
+import { MS, SECOND, type Micros } from "../kernel/time";
 import type { Raft } from "../raft/raft";
 import type { Role } from "../raft/types";
 import { ETCD_VERSION } from "./client/version";
+import { TICK } from "./options";
 import type { MemberInfo } from "./records";
 
 /** A sync of the write-ahead log that takes longer is worth a warning (wal.go: warnSyncDuration). */
 const SLOW_SYNC: Micros = 1 * SECOND;
+/** And so is a request (embed/config.go: DefaultWarningApplyDuration). */
+const SLOW_REQUEST: Micros = 100 * MS;
+const LATE_HEARTBEAT =
+  "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk";
 
 type Level = "info" | "warn";
 type Fields = Readonly<Record<string, unknown>>;
@@ -94,9 +100,35 @@ export class MemberLog {
     else this.#raft(372, `${node} changed leader from ${before} to ${hex(lead)} at term ${term}`);
   }
 
-  synced(took: Micros): void {
+  served(request: unknown, took: Micros, error?: string): void {
+    if (took <= SLOW_REQUEST || !isRecord(request)) return;
+    const { method, key, success } = request;
+    const first: unknown = Array.isArray(success) ? success[0] : undefined;
+    if (method !== "range" && !isRecord(first)) return;
+    this.#write("warn", "txn/util.go:93", "apply request took too long", {
+      took: duration(took),
+      "expected-duration": "100ms",
+      prefix: method === "range" ? "read-only range " : "",
+      request: isRecord(first)
+        ? `txn:<success:<request_${String(first["op"])}:<key:"${String(first["key"])}" >>>`
+        : `key:"${String(key)}" `,
+      error,
+    });
+  }
+
+  synced(took: Micros, raft: Raft): void {
+    if (took <= 2 * TICK) return;
+    for (const to of this.#role === "leader" ? raft.membership.voters : []) {
+      if (to === raft.id) continue;
+      this.#write("warn", "etcdserver/raft.go:387", LATE_HEARTBEAT, {
+        to: hex(to),
+        "heartbeat-interval": "100ms",
+        "expected-duration": "200ms",
+        "exceeded-duration": duration(took - 2 * TICK),
+      });
+    }
     if (took <= SLOW_SYNC) return;
-    const fields = { took: `${took / SECOND}s`, "expected-duration": "1s" };
+    const fields = { took: duration(took), "expected-duration": "1s" };
     this.#write("warn", "wal/wal.go:846", "slow fdatasync", fields);
   }
 
@@ -134,4 +166,5 @@ export class MemberLog {
   }
 }
 
+const duration = (time: Micros): string => (time < SECOND ? `${time / MS}ms` : `${time / SECOND}s`);
 const hex = (id: number): string => id.toString(16);

@@ -62,6 +62,7 @@ export class EtcdMember {
   #covered = 0;
   #syncing = false;
   #syncBegan: Micros = 0;
+  #syncTook: Micros = 0;
   /** A snapshot of our own is written: what to drop from the log once that is on disk. */
   #trimTo = 0;
   #trimAfterSync = 0;
@@ -117,7 +118,7 @@ export class EtcdMember {
     }
     const serve = (exchange: Exchange, cause: number, quiet: boolean): void =>
       this.#kernel.withCause(cause, quiet, () => serveRead(exchange));
-    this.reads = new ReadBarrier(this.raft, process.pid, serve, refuse);
+    this.reads = new ReadBarrier(this.raft, process.pid, serve, refuse, this.log);
   }
 
   /** Joins the network and starts the clock. */
@@ -172,7 +173,7 @@ export class EtcdMember {
   pump(): void {
     const { raft } = this;
     if (this.proposals.queued > 0) this.#flushProposals();
-    while (raft.hasReady()) {
+    while (!this.#stalled && raft.hasReady()) {
       const ready = raft.ready();
       this.#send(ready.messages);
       if (ready.snapshot !== undefined && !this.dataInPlace) {
@@ -205,6 +206,14 @@ export class EtcdMember {
       this.#catchUp();
       this.#scheduleTick();
     }
+  }
+
+  /**
+   * One loop ticks, sends and writes the log, so a long fsync holds up heartbeats and reads (raft.go: start). Up to a
+   * tick that is not modelled.
+   */
+  get #stalled(): boolean {
+    return this.#syncing && this.#kernel.now - this.#syncBegan > TICK;
   }
 
   get writeTime(): Micros {
@@ -294,7 +303,8 @@ export class EtcdMember {
   #synced(): void {
     // The disk outlives the process that asked.
     if (!this.process.alive) return;
-    this.log.synced(this.#kernel.now - this.#syncBegan);
+    this.#syncTook = this.#kernel.now - this.#syncBegan;
+    this.log.synced(this.#syncTook, this.raft);
     for (; this.#covered > 0; this.#covered--) {
       const ready = this.#writes.shift() as Ready;
       this.raft.persisted();
@@ -329,7 +339,10 @@ export class EtcdMember {
     if (!waits && (events.length === 0 || this.watches.size === 0)) return;
     this.#kernel.withCause(entry.cause, entry.quiet, () => {
       if (events.length > 0) this.watches.dispatch(this.state.store.revision, events);
-      if (waits) this.proposals.settle(seq, reply, this.#kernel.now);
+      if (!waits) return;
+      const took = this.proposals.settle(seq, reply, this.#kernel.now);
+      // Only the wait for the own disk counts: a commit of the database is two fsyncs.
+      this.log.served(body, Math.min(took, 2 * this.#syncTook));
     });
   }
 
@@ -417,7 +430,7 @@ export class EtcdMember {
     this.#nextTick = undefined;
     this.#catchUp();
     this.#tickedAt = now;
-    this.raft.tick();
+    if (!this.#stalled) this.raft.tick();
     this.reads.tick(now);
     for (const request of this.proposals.expired(now)) {
       const { exchange, started, quiet } = request;

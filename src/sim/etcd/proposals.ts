@@ -51,14 +51,15 @@ export class Proposals {
     return this.#lastSeq;
   }
 
-  /** Ends a request: whoever waits for this number gets `reply`. */
-  settle(seq: number, reply: EtcdReply, now: Micros): void {
+  /** Ends a request: whoever waits for this number gets `reply`. @returns how long it has waited */
+  settle(seq: number, reply: EtcdReply, now: Micros): Micros {
     const request = this.#pending.get(seq);
-    if (request === undefined) return;
+    if (request === undefined) return 0;
     this.#took = now - request.started;
     this.#settled = now;
     this.#pending.delete(seq);
     request.exchange.respond(reply, request.quiet);
+    return this.#took;
   }
 
   /** Queues a proposal; `seq` 0 for one that nobody here waits for. */

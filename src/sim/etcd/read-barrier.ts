@@ -5,6 +5,8 @@ import { MS } from "../kernel/time";
 import type { Raft } from "../raft/raft";
 import type { ReadState } from "../raft/types";
 import { ERR_TIMEOUT } from "./errors";
+import type { MemberLog } from "./member-log";
+import { REQUEST_TIMEOUT } from "./options";
 import type { EtcdError } from "./records";
 
 /**
@@ -35,6 +37,7 @@ export class ReadBarrier {
   readonly #raft: Raft;
   readonly #serve: (exchange: Exchange, cause: number, quiet: boolean) => void;
   readonly #fail: (exchange: Exchange, error: EtcdError, quiet: boolean) => void;
+  readonly #log: MemberLog;
   #waiting: WaitingRead[] = NOTHING;
   #asked: WaitingRead[] = NOTHING;
   #context: number;
@@ -47,7 +50,9 @@ export class ReadBarrier {
     pid: number,
     serve: (exchange: Exchange, cause: number, quiet: boolean) => void,
     fail: (exchange: Exchange, error: EtcdError, quiet: boolean) => void,
+    log: MemberLog,
   ) {
+    this.#log = log;
     this.#raft = raft;
     // An answer to the process that ran here before must not pass for one to us.
     this.#context = pid * 0x1000000;
@@ -79,7 +84,10 @@ export class ReadBarrier {
       const ready = this.#asked;
       this.#asked = NOTHING;
       this.#index = 0;
-      for (const r of ready) if (r.exchange.open) this.#serve(r.exchange, r.cause, r.quiet);
+      for (const r of ready) {
+        this.#log.served(r.exchange.request, now - r.deadline + REQUEST_TIMEOUT);
+        if (r.exchange.open) this.#serve(r.exchange, r.cause, r.quiet);
+      }
       this.#ask(now);
     }
   }
@@ -129,7 +137,10 @@ export class ReadBarrier {
     const left: WaitingRead[] = [];
     for (const r of reads) {
       if (r.deadline > now) left.push(r);
-      else this.#fail(r.exchange, ERR_TIMEOUT, r.quiet);
+      else {
+        this.#log.served(r.exchange.request, REQUEST_TIMEOUT, ERR_TIMEOUT.message);
+        this.#fail(r.exchange, ERR_TIMEOUT, r.quiet);
+      }
     }
     return left;
   }

@@ -72,12 +72,35 @@ export class Disk {
   #safe: Micros = 0;
   /** A healthy fsync takes this long, and at random up to as much again. */
   fsyncTime: Micros = 1 * MS;
-  /** Multiplies the time of an fsync: a slow disk. */
-  slowdown = 1;
+  #slowdown = 1;
+  /** The slowdowns by programs that keep it busy now. */
+  readonly #loads: number[] = [];
 
   constructor(host: Host) {
     this.#host = host;
     this.#rng = host.kernel.rng(`disk/${host.name}`);
+  }
+
+  /** Multiplies the time of an fsync: a slow disk, or a busy one. */
+  get slowdown(): number {
+    return this.#loads.length === 0 ? this.#slowdown : Math.max(this.#slowdown, ...this.#loads);
+  }
+
+  set slowdown(factor: number) {
+    this.#slowdown = factor;
+  }
+
+  /** Keeps it busy for a while, whatever becomes of the program that does so. */
+  saturate(factor: number, time: Micros): void {
+    const { kernel, name } = this.#host;
+    const change = (begins: boolean): void => {
+      const before = this.slowdown;
+      if (begins) this.#loads.push(factor);
+      else this.#loads.splice(this.#loads.indexOf(factor), 1);
+      if (this.slowdown !== before) kernel.fact("disk", name, { slowdown: this.slowdown });
+    };
+    change(true);
+    kernel.schedule(time, change, false);
   }
 
   /** Opens a log, made when missing. */

@@ -3,6 +3,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
 import { dateText, timeOfFile } from "../dates";
+import { writeSynced } from "../disk-load";
 import { isEndless } from "../endless";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
@@ -209,7 +210,9 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
   if (size === Number.POSITIVE_INFINITY && target === undefined) return yield* io.run(["cat", source ?? "-"]);
   if (size === Number.POSITIVE_INFINITY && target === "/dev/null") for (;;) yield* io.labour(60 * MINUTE);
   // A disk writes so many bytes in a microsecond.
-  yield* io.labour(Math.round(Math.min(size, LONGEST_FILE * 1000) / 500));
+  if (target !== undefined && !target.startsWith("/dev/") && given.get("oflag")?.includes("sync"))
+    yield* writeSynced(io, size, block, (bytes) => fill(io, target, bytes));
+  else yield* io.labour(Math.round(Math.min(size, LONGEST_FILE * 1000) / 500));
   if (target === undefined) io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));
   else if (text === undefined) fill(io, target, size);
   else io.files.write(resolvePath(io.cwd, target), text.slice(0, size));
