@@ -88,7 +88,7 @@ export class WorkQueue {
       if (known.readyAt <= readyAt) return;
       this.#kernel.cancel(known.timer);
     }
-    const timer = this.#kernel.schedule(delay, (k: string) => this.#due(k), key);
+    const timer = this.#process.after(delay, (k: string) => this.#due(k), key);
     this.#waiting.set(key, { key, readyAt, timer });
   }
 

@@ -44,6 +44,7 @@ export class Connection {
   readonly #network: Network;
   readonly #kernel: Kernel;
   readonly #keepalive: Micros;
+  readonly #pings: boolean;
   readonly #dialTimeout: Micros;
   /** Exchanges in flight, as a list through themselves: the newest first. */
   #newest: Exchange | undefined;
@@ -65,6 +66,8 @@ export class Connection {
   #severed = false;
   /** The own rules of a host drop what it carries: to both ends that is like a cut. */
   #barred = false;
+  /** A proxy on its way is frozen: that is like a cut, too. */
+  #stalled = false;
   #watchdog: KernelEvent | undefined;
   #closed: Future<void> | undefined;
   #opened: Future<TransportError | undefined> | undefined;
@@ -80,6 +83,7 @@ export class Connection {
     this.identity = options.identity;
     this.#verify = options.verify;
     this.#keepalive = options.keepalive ?? 45 * SECOND;
+    this.#pings = (options.keepalive ?? options.identity) !== undefined;
     this.#dialTimeout = options.dialTimeout ?? 30 * SECOND;
   }
 
@@ -189,7 +193,7 @@ export class Connection {
     const lane = (forth ? this.#there : this.#back) as Lane;
     const from = forth ? this.client : (this.server as Process);
     const to = forth ? this.server : this.client;
-    if (!from.alive) return;
+    if (!from.alive || from.freezer?.holdOutgoing(this, exchange, kind, payload, quiet)) return;
     const { route } = lane;
     const port = this.port;
     const seq = lane.nextSeq();
@@ -238,6 +242,7 @@ export class Connection {
     if (this.tlsError !== undefined) return this.#break("closed");
     this.#endDial();
     this.#state = "open";
+    if (this.server?.frozen) this.pathChanged();
     this.#opened?.resolve(undefined);
     const waiting = this.#waiting;
     this.#waiting = [];
@@ -281,11 +286,12 @@ export class Connection {
     return this.route.includes(host);
   }
 
-  /** Some link or host of its route changed. Called by the network. */
+  /** Some link, host or process of its route changed. */
   pathChanged(): void {
     if (this.#state !== "open") return;
     const there = this.#there as Lane;
     const back = this.#back as Lane;
+    this.#stalled = this.#proxies.some(({ frozen }) => frozen);
     const thereOpen = this.#passes(there.route);
     const backOpen = this.#passes(back.route);
     if (this.#gone) {
@@ -296,7 +302,7 @@ export class Connection {
     }
     if (thereOpen) this.#resend(there);
     if (backOpen) this.#resend(back);
-    if (!thereOpen || !backOpen) {
+    if (!thereOpen || !backOpen || (this.#pings && this.server?.frozen && !this.client.frozen)) {
       if (this.#watchdog === undefined) this.#watch(this.#keepalive, lose);
     } else if (this.#watchdog !== undefined) {
       this.#kernel.cancel(this.#watchdog);
@@ -339,13 +345,18 @@ export class Connection {
       return;
     }
     lane.delivered();
+    if (!message.to.freezer?.holdIncoming(this, message)) this.read(message);
+  }
+
+  /** Its receiver takes a message that has arrived. */
+  read(message: Message): void {
     const exchange = message.exchange as Exchange;
     if (message.kind === "request") this.#listener?.onRequest?.(exchange);
     else exchange.deliver(message.kind, message.payload);
   }
 
   #passes(route: readonly Host[]): boolean {
-    return !this.#barred && this.#network.passable(route);
+    return !this.#barred && !this.#stalled && this.#network.passable(route);
   }
 
   #note(exchange: Exchange): void {

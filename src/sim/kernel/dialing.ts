@@ -178,6 +178,10 @@ export class Dial {
 
   /** A proxy opens the connection's next part. */
   #forward(listener: Listener): void {
+    if (listener.process.frozen) {
+      this.#later(SYN_RETRY, () => (listener.process.alive ? this.#forward(listener) : this.#refuse()));
+      return;
+    }
     this.#masquerade = undefined;
     const target = listener.accept?.(this.#connection, this.#attempt);
     if (target === undefined) this.#refuse();

@@ -3,10 +3,12 @@ import type { BlockDevice } from "./block-device";
 import type { Connection } from "./connection";
 import { Disk } from "./disk";
 import type { KernelEvent } from "./event-queue";
+import type { Freezer } from "./freezer";
 import { Journal } from "./journal";
 import type { Kernel } from "./kernel";
 import { ANY_PORT, type Listener } from "./listener";
 import { Process, type ExitStatus, type Program } from "./process";
+import { Signal } from "./task";
 import { SECOND, type Micros } from "./time";
 
 /** A service of the operating system (systemd unit): started at boot, started again when it ends. */
@@ -101,6 +103,9 @@ export class Host {
   /** When it was last powered on. */
   bootedAt: Micros = 0;
   powered = false;
+  readonly poweredOn: Signal;
+  /** What its operating system will do when it goes on; set while it is frozen. */
+  freezer: Freezer | undefined;
   /** How far its clock is ahead. It counts where dates are written or checked, never for timers. */
   clockOffset: Micros = 0;
   /** Kernel state: lost with the power, not with the process that set it. */
@@ -141,6 +146,11 @@ export class Host {
     this.latency = options.latency;
     this.bootTime = options.bootTime ?? 8 * SECOND;
     this.disk = new Disk(this);
+    this.poweredOn = new Signal(kernel);
+  }
+
+  get frozen(): boolean {
+    return this.freezer !== undefined;
   }
 
   /** CPU time that all its processes have used since it has power. */
@@ -189,6 +199,7 @@ export class Host {
     this.#cpuOfEnded = 0;
     this.kernel.fact("power-on", this.name, { boots: this.boots }, { host: this.name, process: "" });
     this.kernel.network.hostChanged(this);
+    this.poweredOn.notify();
     const boot = this.boots;
     this.kernel.schedule(this.bootTime, (b: number) => this.#startUnits(b), boot, false);
   }
@@ -198,6 +209,8 @@ export class Host {
     if (!this.powered) return;
     this.kernel.fact("power-off", this.name, {}, { host: this.name, process: "" });
     this.powered = false;
+    this.freezer?.end();
+    this.freezer = undefined;
     for (const event of this.#restarts.values()) this.kernel.cancel(event);
     this.#restarts.clear();
     this.#stopped.clear();
@@ -230,7 +243,8 @@ export class Host {
     const process = new Process(this, name, program, ip, version);
     this.processes.set(name, process);
     process.fact("process-start", process.id, { pid: process.pid });
-    process.main();
+    if (this.freezer) this.freezer.hold(() => process.alive && process.main());
+    else process.main();
     return process;
   }
 
@@ -318,7 +332,8 @@ export class Host {
   }
 
   #startUnit(unit: Unit): void {
-    if (this.processes.has(unit.name)) return;
+    this.freezer?.hold(() => this.#startUnit(unit));
+    if (!this.powered || this.frozen || this.processes.has(unit.name)) return;
     const { name, program } = unit;
     this.#note(name, `Started ${name}.service.`);
     this.start(name, (process) => {

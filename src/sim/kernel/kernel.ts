@@ -47,7 +47,7 @@ export type OnFault = (error: Error, program: string) => void;
 
 /** A read model that must miss no instant. It only looks. */
 export interface KernelObserver {
-  /** A process began, ended or hangs, opened or closed a port, or shows something new. */
+  /** A process began, ended, hangs, froze or went on, opened or closed a port, or shows something new. */
   changed(process: Process): void;
   /** An event is over, with all that it set off at once. */
   flush(): void;
@@ -66,6 +66,8 @@ export class Kernel {
   readonly rounds: RoundLog | undefined;
   /** For names that nobody may be given twice. As with `rng`, those who count by one name share it. */
   readonly tally = new Tally();
+  /** Timers whose time has come while their process was frozen. */
+  readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
   readonly #queue = new EventQueue();
   readonly #pulse: ((now: Micros) => void) | undefined;
@@ -153,7 +155,8 @@ export class Kernel {
 
   /** Makes sure that an event does not happen; one that has happened is left alone. */
   cancel(event: KernelEvent): void {
-    this.#queue.cancel(event);
+    if (event.over) this.overdue.delete(event);
+    else this.#queue.cancel(event);
   }
 
   /** A future that settles after `delay`. */

@@ -54,12 +54,13 @@ export class Links {
     }
   }
 
-  /** Are all hosts of a route up and none of its links cut? */
+  /** Are all hosts of a route up and none of its links cut? Nothing enters or leaves a frozen one. */
   passable(route: readonly Host[]): boolean {
     const faulty = this.#faults.size > 0;
     for (let i = 0; i < route.length; i++) {
       const host = route[i] as Host;
       if (!host.powered) return false;
+      if (host.freezer !== undefined && (route.length > 2 || route[0] !== route.at(-1))) return false;
       if (faulty && i > 0 && this.#faults.get(keyOf(route[i - 1] as Host, host))?.cut) return false;
     }
     return true;

@@ -206,7 +206,8 @@ export class Network {
       return;
     }
     message.to = listener.process;
-    listener.onDatagram(message.payload, message);
+    if (message.to.freezer) message.to.freezer.holdDatagram(listener.onDatagram, message);
+    else listener.onDatagram(message.payload, message);
   }
 
   /** A host's power came or went. Called by hosts. */

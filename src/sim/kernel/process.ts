@@ -1,5 +1,6 @@
 import type { Connection } from "./connection";
 import type { KernelEvent } from "./event-queue";
+import type { Freezer } from "./freezer";
 import { Future } from "./future";
 import type { Host, Protocol } from "./host";
 import type { Kernel } from "./kernel";
@@ -40,7 +41,10 @@ export interface ConnectOptions {
   readonly verify?: ((certificate: unknown, client: Process) => string | undefined) | undefined;
   /** Give up connecting after this long; default 30 s. */
   readonly dialTimeout?: Micros;
-  /** A dead path is noticed after this long (HTTP/2 ping 30 s + 15 s is the default of client-go). */
+  /**
+   * A dead path is noticed after this long (HTTP/2 ping 30 s + 15 s is the default of client-go). Who gives this or an
+   * identity pings, and so notices a frozen server, too.
+   */
   readonly keepalive?: Micros;
   /** What firewalls see; default TCP. Here both are reliable and in order. */
   readonly protocol?: Protocol;
@@ -80,6 +84,8 @@ export class Process {
   memoryBytes = 0;
   /** Heartbeats and the like that it has worked on, where rounds are noted. */
   quietRounds = 0;
+  /** What waits for it, while it is frozen and until it has caught up. */
+  freezer: Freezer | undefined;
   #cpuMilli = 0;
   #cpuSince: Micros = 0;
   #cpuTime: Micros = 0;
@@ -132,6 +138,15 @@ export class Process {
     return this.#hangs;
   }
 
+  /** It stands still, alone or with its machine, and may go on (see `freeze.ts`). */
+  get frozen(): boolean {
+    return this.freezer?.holds === true;
+  }
+
+  get liveThreads(): ReadonlySet<Thread> {
+    return this.#threads;
+  }
+
   /** Number of its threads. */
   get threads(): number {
     return this.#threads.size;
@@ -172,10 +187,11 @@ export class Process {
     return this.kernel.schedule(delay, this.own(unlessEnded), arg, quiet);
   }
 
-  /** Code of this process that others call: a fault in it ends this process alone. */
+  /** Code of this process that others call: a fault in it ends this process alone. It waits while that is frozen. */
   own<A extends unknown[], R>(code: (...args: A) => R): (...args: A) => R | undefined {
     return (...args) => {
       if (this.#hangs) return undefined;
+      if (this.freezer?.holds) return void this.freezer.holdCall(this.own(code), args);
       try {
         return code(...args);
       } catch (e) {
@@ -326,6 +342,7 @@ export class Process {
     this.changed();
     // Even a process that ends in the middle of a heartbeat is news.
     this.kernel.setQuiet(false);
+    this.freezer?.end();
     for (const t of this.#threads) t.kill();
     this.#threads.clear();
     for (const l of this.#listeners) this.host.closePort(this.ip, l);

@@ -1,5 +1,6 @@
 import { assert, AssertionError } from "../../shared/assert";
 import type { KernelEvent } from "./event-queue";
+import type { Freezer } from "./freezer";
 import { Future, type Waiter } from "./future";
 import type { Kernel } from "./kernel";
 import type { Process } from "./process";
@@ -17,6 +18,8 @@ export class Thread<T = unknown> implements Waiter {
   readonly name: string;
   /** Settles with the result when the task ends by itself; never when it was cancelled or killed. */
   readonly done: Future<T>;
+  /** Set while it stands still. */
+  freezer: Freezer | undefined;
   readonly #kernel: Kernel;
   readonly #task: Task<T>;
   readonly #process: Process;
@@ -79,7 +82,15 @@ export class Thread<T = unknown> implements Waiter {
     this.#timer = undefined;
   }
 
+  #resumeLater(input: unknown): void {
+    this.freezer?.hold(() => this.settled(input));
+  }
+
   #resume(input: unknown): void {
+    if (this.freezer !== undefined) {
+      this.#resumeLater(input);
+      return;
+    }
     const { rounds } = this.#kernel;
     if (rounds === undefined) {
       this.#run(input);

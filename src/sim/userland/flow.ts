@@ -5,6 +5,7 @@ import { race, type Task } from "../kernel/task";
 import { valuesIn } from "./arrays";
 import type { Departure, ShellIo, ShellProgram } from "./shell-io";
 import { jobOf, putBack } from "./shell-state";
+import { isStopped } from "./send-signal";
 import { INTERRUPTED, signalName } from "./signals";
 import { absence } from "./streams";
 
@@ -120,11 +121,15 @@ function* jobs(io: ShellIo): Task<number> {
   const { state } = io;
   for (const { number, text, child } of state.jobs) {
     const { settled, value } = child.done;
-    const how = settled ? (ENDINGS.get(value ?? 0) ?? `Exit ${value}`) : "Running";
+    const how = settled
+      ? (ENDINGS.get(value ?? 0) ?? `Exit ${value}`)
+      : isStopped(child)
+        ? "Stopped"
+        : "Running";
     const sign =
       number === state.jobs.at(-1)?.number ? "+" : number === state.jobs.at(-2)?.number ? "-" : " ";
     if (io.args.includes("-p")) io.out(settled ? "" : `${child.pid}\n`);
-    else io.out(`[${number}]${sign}  ${how.padEnd(24)}${text}${settled ? "" : " &"}\n`);
+    else io.out(`[${number}]${sign}  ${how.padEnd(24)}${text}${how === "Running" ? " &" : ""}\n`);
   }
   state.jobs = state.jobs.filter((job) => !job.child.done.settled);
   return 0;

@@ -221,6 +221,7 @@ export class Interpreter {
     const command = only?.command ?? (pipeline.commands.length === 1 ? words.join(" ") : state.name);
     const end = (code: number): void => group.end(code === 137 ? "KILL" : "TERM");
     const child = only ?? new Child(kernel, { pid: system.newPid(), command, end });
+    if (only === undefined) child.thread = thread;
     if (only === undefined) thread.done.addWaiter({ settled: (code) => child.done.resolve(code as number) });
     if (first?.kind !== "simple" || more.length > 0) system.adopt?.(child);
     const number = Math.max(0, ...state.jobs.map((job) => job.number)) + 1;

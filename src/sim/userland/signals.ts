@@ -1,6 +1,7 @@
 import { Future } from "../kernel/future";
 import type { Kernel } from "../kernel/kernel";
 import type { Process } from "../kernel/process";
+import type { Thread } from "../kernel/thread";
 import { Effort } from "./effort";
 
 /** Exit code of what Ctrl+C ended. */
@@ -22,10 +23,11 @@ const NUMBERS: Readonly<Record<string, number>> = {
   CHLD: 17,
   CONT: 18,
   STOP: 19,
+  TSTP: 20,
   WINCH: 28,
 };
-/** What a program does not hear of unless it asks to; and what cannot be done here: to halt one. */
-const IGNORED: ReadonlySet<string> = new Set(["CHLD", "CONT", "WINCH", "STOP"]);
+/** What a program does not hear of unless it asks to. `sendSignal` stops programs. */
+const IGNORED: ReadonlySet<string> = new Set(["CHLD", "CONT", "WINCH", "STOP", "TSTP"]);
 
 /** `9`, `KILL`, `SIGKILL` and `kill` are one signal. `0` asks whether a process is there. */
 export function signalName(text: string): string | undefined {
@@ -55,6 +57,8 @@ export class Child {
   readonly command: string;
   readonly user: string | undefined;
   readonly process: Process | undefined;
+  /** What runs it, if it is a part of another's process. */
+  thread: Thread | undefined;
   /** Its exit code. */
   readonly done: Future<number>;
   /** What it does about a signal; false: it does not care. */
@@ -72,6 +76,10 @@ export class Child {
     this.#facts = facts;
   }
 
+  get isInit(): boolean {
+    return this.#facts.isInit === true;
+  }
+
   signal(name: string): void {
     if (this.done.settled || name === "0" || this.#facts.relay?.(name) === true) return;
     this.hear(name);
@@ -80,7 +88,7 @@ export class Child {
   /** Does what it does about a signal. */
   hear(name: string): void {
     if ((name !== "KILL" && this.onSignal?.(name) === true) || IGNORED.has(name)) return;
-    if (this.#facts.isInit !== true) this.#facts.end(128 + (NUMBERS[name] ?? 0));
+    if (!this.isInit) this.#facts.end(128 + (NUMBERS[name] ?? 0));
   }
 }
 

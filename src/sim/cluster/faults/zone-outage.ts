@@ -1,4 +1,57 @@
-import { err } from "../../../shared/result";
+import { err, ok } from "../../../shared/result";
+import type { ActiveFault } from "../../kernel/fault-log";
+import type { Host } from "../../kernel/host";
+import type { Cluster } from "../cluster";
+import { Recorded } from "../recorded";
 import type { FaultPlanner } from "./planner";
 
-export const planZoneOutage: FaultPlanner = () => err("not built yet");
+/** The machines of each outage: their labels may be out of reach by its end. */
+const struck = new WeakMap<ActiveFault, readonly Host[]>();
+
+/** By the label of its node, or else by where it was set up. */
+export function machinesByZone({
+  kernel: { network },
+  machines,
+}: Cluster): ReadonlyMap<string, readonly Host[]> {
+  // Read anew: what the cluster's own record knows of dead members depends on who has looked when.
+  const recorded = new Recorded(network);
+  recorded.refresh();
+  const zones = new Map<string, readonly Host[]>();
+  for (const [name, host] of network.hosts) {
+    const zone =
+      recorded.nodes.get(name)?.metadata.labels?.["topology.kubernetes.io/zone"] ?? machines.zoneOf(name);
+    if (zone !== "") zones.set(zone, [...(zones.get(zone) ?? []), host]);
+  }
+  return zones;
+}
+
+/** An outage lasts until all its machines have power again, whoever gives it to them. */
+export const planZoneOutage: FaultPlanner = (cluster, { fault, target, on }) => {
+  const { network, faults } = cluster.kernel;
+  const outage = (): ActiveFault | undefined =>
+    faults.active.find((one) => one.fault === fault && one.target === target);
+  const zones = machinesByZone(cluster);
+  const before = outage();
+  const hosts = [...new Set([...((before && struck.get(before)) ?? []), ...(zones.get(target) ?? [])])];
+  if (hosts.length === 0)
+    return err(`there is no zone "${target}"; there are: ${[...zones.keys()].join(", ") || "none"}`);
+  const dark = (): Host[] => hosts.filter((host) => !host.powered && network.hosts.get(host.name) === host);
+  return ok(() => {
+    faults.note(fault, target, on);
+    const begun = outage();
+    if (begun === undefined) {
+      for (const host of dark()) host.powerOn();
+      return;
+    }
+    struck.set(begun, hosts);
+    for (const host of hosts) {
+      const settled = (): void => {
+        if (outage() !== begun) return;
+        if (dark().length === 0) faults.note(fault, target, false);
+        else host.poweredOn.wait().addWaiter({ settled });
+      };
+      host.powerOff();
+      settled();
+    }
+  });
+};

@@ -91,9 +91,9 @@ class Containerd implements ContainerdView {
     this.#containers = new ContainerService(process, this.#store, this.#images, options);
     this.#sandboxes = new SandboxService(process, this.#store, this.#cni, this.#containers);
     for (const status of this.#store.sandboxes.values()) if (status.ip !== "") this.#cni.keep(status.ip);
-    shimsOf(process.host).onExit = (shim) => {
+    shimsOf(process.host).onExit = process.own((shim) => {
       if (process.alive) this.#containers.exited(shim);
-    };
+    });
   }
 
   pods(): readonly PodStatus[] {

@@ -178,7 +178,7 @@ export class ContainerShim {
     this.term.resolve();
     if (this.#stop.kind === "handled") return;
     const { after, code } = this.#stop;
-    this.#shims.host.kernel.schedule(after, (shim: ContainerShim) => shim.#end(code), this as ContainerShim);
+    this.#process?.after(after, (shim: ContainerShim) => shim.#end(code), this as ContainerShim);
   }
 
   /** SIGKILL. */

@@ -2,6 +2,7 @@
 import { baseName } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { readPattern } from "../pattern";
+import { sendSignal } from "../send-signal";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
 import { misused } from "./inputs";
@@ -86,7 +87,7 @@ function* byPattern(io: ShellIo): Task<number> {
     io.out(`${found.map(shown).join(given.value("d") ?? "\n")}\n`);
   for (const one of io.name === "pkill" ? found : []) {
     if (given.has("e")) io.out(`${nameOf(one)} killed (pid ${one.pid})\n`);
-    one.signal(signalOf(given));
+    sendSignal(io, one, signalOf(given));
   }
   return Number(found.length === 0);
 }
@@ -97,7 +98,7 @@ function* byName(io: ShellIo): Task<number> {
   const names = given.rest.map(baseName);
   const found = othersOf(io).filter((one) => names.includes(nameOf(one)));
   if (io.name === "killall") {
-    for (const one of found) one.signal(signalOf(given));
+    for (const one of found) sendSignal(io, one, signalOf(given));
     for (const name of given.has("q") ? [] : names)
       if (!found.some((one) => nameOf(one) === name)) io.err(`${name}: no process found\n`);
   } else if (found.length > 0 && !given.has("q")) {
@@ -110,7 +111,7 @@ function* byName(io: ShellIo): Task<number> {
 /** To all but the first process, and who asks. */
 function* killall5(io: ShellIo): Task<number> {
   const signal = signalOf(optionsOf(io));
-  for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) one.signal(signal);
+  for (const one of othersOf(io)) if (one.pid !== 1 && one.pid !== io.place.pid) sendSignal(io, one, signal);
   return 0;
 }
 

@@ -6,6 +6,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
 import { loadOf } from "../busy";
 import { dateText, unixTime } from "../dates";
+import { isStopped } from "../send-signal";
 import type { ShellIo } from "../shell-io";
 import type { Child } from "../signals";
 import { misused } from "./inputs";
@@ -30,6 +31,8 @@ const used = ({ process }: Row): Micros => (process?.cpuTime ?? 0) / SECOND;
 const begun = ({ process, io }: Row): string =>
   dateText(unixTime(process?.startedAt ?? io.process.startedAt), "%H:%M");
 const kib = ({ process }: Row): number => Math.floor((process?.memoryBytes ?? 0) / 1024);
+const stateOf = ({ io, child }: Row): string =>
+  child === io.child ? "R+" : isStopped(child) ? "Tsl" : "Ssl";
 const COMMAND = (title: string): Column => ({ title, width: -1, value: ({ child }) => child.command });
 const TTY: Column = {
   title: "TTY",
@@ -52,7 +55,8 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   rss: { title: "RSS", width: 5, value: (row) => String(kib(row)) },
   tty: TTY,
   tt: TTY,
-  stat: { title: "STAT", width: -4, value: ({ io, child }) => (child === io.child ? "R+" : "Ssl") },
+  stat: { title: "STAT", width: -4, value: stateOf },
+  s: { title: "S", width: 1, value: (row) => stateOf(row).charAt(0) },
   start: { title: "START", width: -5, value: begun },
   c: { title: "C", width: 2, value: () => "0" },
   stime: { title: "STIME", width: 5, value: begun },
@@ -71,10 +75,16 @@ const COLUMNS: Readonly<Record<string, Column>> = {
   args: COMMAND("COMMAND"),
   comm: { title: "COMMAND", width: -15, value: ({ child }) => baseName(child.command.split(" ")[0] ?? "") },
 };
-const ALIASES: Readonly<Record<string, string>> = { "%cpu": "pcpu", "%mem": "pmem", tname: "tty" };
+const ALIASES: Readonly<Record<string, string>> = {
+  "%cpu": "pcpu",
+  "%mem": "pmem",
+  tname: "tty",
+  state: "s",
+};
 
 const USUAL = "pid tty time cmd";
 const FULL = "uid pid ppid c stime tty time cmd";
+const BSD = "pid tty stat bsdtime command";
 const AUX = "user pid pcpu pmem vsz rss tty stat start bsdtime command";
 
 /** Names of the columns, and the processes that are asked for: all, if undefined. */
@@ -97,9 +107,11 @@ function asked(args: readonly string[]): {
   const letters = args.filter((arg) => !arg.startsWith("--")).join("");
   const usual = args.some((arg, i) => args[i - 1] !== "-C" && /^-?[a-z]*u/.test(arg))
     ? AUX
-    : /-\w*f/.test(letters)
-      ? FULL
-      : USUAL;
+    : args.some((arg) => /^(?:ax|xa?)[fw]*$/.test(arg))
+      ? BSD
+      : /-\w*f/.test(letters)
+        ? FULL
+        : USUAL;
   return {
     columns: (shape ?? usual).split(/[\s,]+/).map((name) => name.replace(/=.*$/, "").toLowerCase()),
     programs: valueOf(/^-C/)?.split(","),

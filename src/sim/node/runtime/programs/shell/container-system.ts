@@ -235,6 +235,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
           ended(yield* program(process, child));
         })(),
       );
+      child.thread = thread;
       return child;
     },
   };

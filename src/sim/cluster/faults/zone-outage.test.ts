@@ -1,0 +1,25 @@
+import { expect, it } from "vitest";
+import { machinesOf } from "../../testing/swarm/deeds";
+import { World } from "../../testing/world";
+
+it("takes the power of a zone's machines, until the last has it again", () => {
+  const world = new World({ masters: 1, workload: "none" });
+  const { cluster } = world;
+  const zone = (target: string, on: boolean): void =>
+    world.do({ type: "fault", fault: "zone-outage", target, on });
+  const dark = (): string[] => machinesOf(cluster).flatMap(({ name, powered }) => (powered ? [] : name));
+  expect(() => zone("moon", true)).toThrow("there are: zone-a, zone-b");
+  world.patch("/api/v1/nodes/worker-3", {
+    metadata: { labels: { "topology.kubernetes.io/zone": "zone-a" } },
+  });
+  zone("zone-a", true);
+  expect(dark()).toEqual(["master-1", "worker-1", "worker-3"]);
+  zone("zone-a", false);
+  expect(dark()).toEqual([]);
+  zone("zone-a", true);
+  for (const host of dark()) {
+    expect(cluster.kernel.faults.active).toHaveLength(1);
+    world.do({ type: "power-on", host });
+  }
+  expect(cluster.kernel.faults.active).toEqual([]);
+});

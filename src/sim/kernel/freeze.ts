@@ -1,0 +1,46 @@
+/** Freezes processes and machines, and lets them go on. A process runs when neither it nor its machine is frozen. */
+import { Freezer } from "./freezer";
+import type { Host } from "./host";
+import type { Process } from "./process";
+
+/** Those that got SIGSTOP. */
+const stopped = new WeakSet<Process>();
+/** The CPU that a frozen process will use again. */
+const usualCpu = new WeakMap<Process, number>();
+
+function follow(process: Process): void {
+  const { kernel, freezer, frozen } = process;
+  if (stopped.has(process) || process.host.frozen) {
+    if (!frozen) usualCpu.set(process, process.cpuMilli);
+    process.cpuMilli = 0;
+    process.freezer ??= new Freezer(kernel);
+    process.freezer.freeze(process.liveThreads, process.connections);
+    process.freezer.onEnd = () => kernel.faults.note("process-frozen", process.id, false);
+  } else if (frozen) {
+    process.cpuMilli += usualCpu.get(process) ?? 0;
+    freezer?.thaw(() => (process.freezer = undefined));
+  }
+  for (const connection of process.connections) connection.pathChanged();
+  process.changed();
+}
+
+/** SIGSTOP, or SIGCONT. `isFault`: false where it is none of the cluster's. */
+export function freezeProcess(process: Process, on: boolean, isFault = true): void {
+  if (!process.alive || stopped.has(process) === on) return;
+  if (on) stopped.add(process);
+  else stopped.delete(process);
+  if (isFault) process.kernel.faults.note("process-frozen", process.id, on);
+  follow(process);
+}
+
+/** As a virtual machine that is paused: its network stands still, too. */
+export function freezeHost(host: Host, on: boolean): void {
+  if (!host.powered || host.frozen === on) return;
+  const { kernel, name, freezer } = host;
+  kernel.faults.note("machine-frozen", name, on);
+  host.freezer = on ? new Freezer(kernel) : undefined;
+  if (host.freezer) host.freezer.onEnd = () => kernel.faults.note("machine-frozen", name, false);
+  for (const process of host.processes.values()) follow(process);
+  freezer?.thaw();
+  kernel.network.hostChanged(host);
+}
