@@ -4,9 +4,8 @@
 import { at } from "../../shared/record";
 import { apiServices } from "../api/kinds/api-service";
 import { PORTS } from "../api/ports";
-import { httpOnly, type ServerCertificate } from "../api/requests/http";
+import { httpOnly } from "../api/requests/http";
 import { klog, klogServing } from "../api/klog";
-import { CLUSTER_CA } from "../api/pki/authorities";
 import { clusterKey } from "../api/pki/signed-claims";
 import { versionOf } from "../api/version";
 import { EtcdClient } from "../etcd/client";
@@ -19,6 +18,7 @@ import { AdmissionChain, PLUGINS } from "./admission/chain";
 import { Authenticator, type StaticToken } from "./auth/authenticator";
 import { Authorizer } from "./auth/authorizer";
 import { ServiceAccountTokens } from "./auth/service-account-tokens";
+import { loadServingCertificate } from "./auth/serving-certificate";
 import { Caches } from "./cache/caches";
 import { WatchClock } from "./cache/watch-clock";
 import { WatchFeed } from "./cache/watch-feed";
@@ -64,12 +64,6 @@ export interface ApiServerOptions {
 }
 
 const DEFAULT_SERVICE_CIDR = "10.96.0.0/12";
-const SERVICE_NAMES = [
-  "kubernetes",
-  "kubernetes.default",
-  "kubernetes.default.svc",
-  "kubernetes.default.svc.cluster.local",
-];
 /** From the start of the process until it listens. */
 const START_TIME = 400 * MS;
 const RETRY = 500 * MS;
@@ -89,7 +83,12 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
     yield START_TIME;
     const port = options.port ?? PORTS.apiServer.port;
     const serve = (exchange: Exchange): void => void process.spawn("request", chain.handle(exchange));
-    process.listen(port, httpOnly(serve), servingCertificate(server, options));
+    const certificate = loadServingCertificate(
+      server,
+      options.certificateNames,
+      options.extras?.refusesOldTls,
+    );
+    process.listen(port, httpOnly(serve), certificate);
     klogServing(process, port);
     awaitRemotes(server);
     inBackground(process, "watch etcd", server.feed.run());
@@ -109,20 +108,6 @@ export function apiserverProgram(options: ApiServerOptions = {}): Program {
       kubernetesService(server, { ip: process.ip, port, nodePort: options.nodePort }),
     );
     for (;;) yield 3600 * SECOND;
-  };
-}
-
-/** Good for the names and addresses under which pods and people know the API (kubeadm's `apiserver.crt`). */
-function servingCertificate(
-  { process, services }: Server,
-  { certificateNames: more = [], extras }: Pick<ApiServerOptions, "certificateNames" | "extras">,
-): ServerCertificate {
-  const file = process.host.disk.read("/etc/kubernetes/pki/apiserver.crt");
-  return {
-    issuer: CLUSTER_CA,
-    text: () => (typeof file === "string" ? file : undefined),
-    refusesOldTls: extras?.refusesOldTls === true,
-    names: [process.host.name, ...SERVICE_NAMES, services.first, process.ip, ...more],
   };
 }
 

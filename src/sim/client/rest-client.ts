@@ -4,6 +4,7 @@
  * or one with code 0 and reason `Transport`.
  */
 import { copyWith } from "../api/copy";
+import { verifyDates } from "../api/pki/validity";
 import type { ApiRequest, ApiResponse, ClientCertificate, HttpMethod } from "../api/requests/http";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiList, ApiObject, DeleteOptions, Status } from "../api/types";
@@ -129,7 +130,7 @@ export class RestClient {
     this.#options = options;
     this.userAgent = options.userAgent;
     const { ip, port, identity } = options;
-    this.#channel = channel ?? new Channel(process, ip, port, identity && { identity });
+    this.#channel = channel ?? new Channel(process, ip, port, { identity, verify: verifyDates });
     this.#bucket = new TokenBucket(options.qps ?? 5, options.burst ?? 10);
     this.#timeout = options.timeout ?? 60 * SECOND;
     this.#json = headersOf(options.userAgent, "application/json");
@@ -340,7 +341,15 @@ export class RestClient {
 
   #answerOf(request: ApiRequest, { connection }: Exchange, answer: RpcResult): Result<ApiResponse, Status> {
     if (answer.ok) return ok(answer.value as ApiResponse);
-    return err(transportStatus(request, this.#address, answer.error, connection.server !== undefined));
+    return err(
+      transportStatus(
+        request,
+        this.#address,
+        answer.error,
+        connection.server !== undefined,
+        connection.tlsError,
+      ),
+    );
   }
 }
 

@@ -13,6 +13,7 @@ export function transportStatus(
   address: string,
   error: TransportError,
   connected: boolean,
+  tlsError?: string,
 ): Status {
   const query = Object.keys(request.query)
     .map((key) => `${key}=${encodeURIComponent(request.query[key] ?? "")}`)
@@ -23,7 +24,7 @@ export function transportStatus(
     apiVersion: "v1",
     metadata: {},
     status: "Failure",
-    message: `${VERBS[request.method]} "${url}": ${describe(address, error, connected)}`,
+    message: `${VERBS[request.method]} "${url}": ${tlsError ?? describe(address, error, connected)}`,
     reason: TRANSPORT,
     details: { causes: [{ reason: error }] },
     code: 0,

@@ -1,3 +1,4 @@
+import { FIRST_YEAR, verifyDates } from "../api/pki/validity";
 import {
   queryOf,
   type ApiRequest,
@@ -45,7 +46,11 @@ interface Job {
   cancelled: boolean;
 }
 
-const ADMIN: ClientCertificate = { commonName: "kubernetes-admin", organizations: ["system:masters"] };
+const ADMIN: ClientCertificate = {
+  commonName: "kubernetes-admin",
+  organizations: ["system:masters"],
+  ...FIRST_YEAR,
+};
 
 /** Longest that an HTTP client of the operator waits for an answer. */
 const CLIENT_TIMEOUT = 65 * SECOND;
@@ -107,7 +112,10 @@ export class Workstation {
   }
 
   *#perform(process: Process, job: Job): Task {
-    const connection = process.connect(this.#server.ip, this.#server.port, { identity: ADMIN });
+    const connection = process.connect(this.#server.ip, this.#server.port, {
+      identity: ADMIN,
+      verify: verifyDates,
+    });
     if (!job.cancelled) {
       const exchange = connection.start(toRequest(job.spec), { timeout: CLIENT_TIMEOUT, quiet: false });
       job.exchange = exchange;
@@ -119,7 +127,10 @@ export class Workstation {
 
   *#tell({ sink }: Job, exchange: Exchange, result: RpcResult): Task {
     if (!result.ok) {
-      const error = transportMessage(result.error, this.#server);
+      const { tlsError } = exchange.connection;
+      const error = tlsError
+        ? `Unable to connect to the server: ${tlsError}`
+        : transportMessage(result.error, this.#server);
       sink.onResponse({ status: 0, headers: {}, body: undefined, error }, false);
       return;
     }

@@ -12,6 +12,13 @@ const MORE_ON_CERTIFICATES = [
   "how to fix it, please visit the webpage mentioned above.",
 ].join("\n");
 
+const VERIFY_ERRORS = {
+  untrusted: "unable to get local issuer certificate",
+  "self-signed": "self-signed certificate",
+  expired: "certificate has expired",
+  "not-yet-valid": "certificate is not yet valid",
+} as const;
+
 /** How `curl` (8.x) says it: its exit code, and what it writes after `curl: (CODE) `. */
 export function curlFailure(
   { failure, elapsed }: Failed,
@@ -41,10 +48,10 @@ export function curlFailure(
         text: "TLS connect error: error:0A00042E:SSL routines::tlsv1 alert protocol version",
       };
     case "self-signed":
+    case "expired":
+    case "not-yet-valid":
     case "untrusted": {
-      const why =
-        failure === "untrusted" ? "unable to get local issuer certificate" : "self-signed certificate";
-      const text = `SSL certificate problem: ${why}`;
+      const text = `SSL certificate problem: ${VERIFY_ERRORS[failure]}`;
       return { code: 60, text: `${text}\n${MORE_ON_CERTIFICATES}` };
     }
     case "misnamed": {
@@ -68,6 +75,8 @@ export function wgetFailure({ failure, address }: Failed, { host }: Url): string
     case "reset":
     case "untrusted":
     case "self-signed":
+    case "expired":
+    case "not-yet-valid":
     case "misnamed":
       return "error getting response: Connection reset by peer";
     case "no-tls":
@@ -79,7 +88,7 @@ export function wgetFailure({ failure, address }: Failed, { host }: Url): string
 const UNVERIFIED = "tls: failed to verify certificate: x509: certificate";
 
 /** What programs in Go say. */
-export function goFailure({ failure, address }: Failed, { host, port }: Url): string {
+export function goFailure({ failure, address, tlsError = "" }: Failed, { host, port }: Url): string {
   const at = `${address}:${port}`;
   switch (failure) {
     case "unknown-host":
@@ -100,6 +109,9 @@ export function goFailure({ failure, address }: Failed, { host, port }: Url): st
     case "untrusted":
     case "self-signed":
       return `${UNVERIFIED} signed by unknown authority`;
+    case "expired":
+    case "not-yet-valid":
+      return tlsError;
     case "misnamed":
       return `${UNVERIFIED} is not valid for any names, but wanted to match ${host}`;
   }

@@ -1,6 +1,7 @@
 /** Requests over HTTP and HTTPS as programs send them: `curl`, `wget`, servers that call others. */
 import { decodeBase64, encodeBase64 } from "../api/notation/base64";
 import { jsonOrText } from "../../shared/read-json";
+import { fromUnix, verifyDates } from "../api/pki/validity";
 import {
   certificateFor,
   isGoodFor,
@@ -76,6 +77,8 @@ export type HttpFailure =
   | "old-tls"
   | "untrusted"
   | "self-signed"
+  | "expired"
+  | "not-yet-valid"
   | "misnamed";
 
 export type HttpOutcome =
@@ -93,6 +96,8 @@ export type HttpOutcome =
       /** What the name was found to be; "" if it was not. */
       readonly address: string;
       readonly elapsed: Micros;
+      /** What Go says of a certificate that is out of its time. */
+      readonly tlsError?: string | undefined;
     };
 
 /** Takes `http://host:port/path` apart; scheme, port and path may be missing. undefined: not a URL. */
@@ -133,8 +138,8 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const { url } = request;
   const end = options.timeout > 0 ? start + options.timeout : Infinity;
   const connectEnd = Math.min(end, start + (options.connectTimeout ?? CONNECT_TIMEOUT));
-  const failed = (failure: HttpFailure, address = ""): HttpOutcome => {
-    return { ok: false, failure, address, elapsed: process.now - start };
+  const failed = (failure: HttpFailure, address = "", tlsError?: string): HttpOutcome => {
+    return { ok: false, failure, address, elapsed: process.now - start, tlsError };
   };
   const found = yield* resolve(process, url.host, options.names, connectEnd - start);
   if (!found.ok) return failed(found.error);
@@ -155,7 +160,8 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const problem = failureOf(yield* connection.open(), "unreachable") ?? distrust(connection, url, options);
   if (problem !== undefined) {
     connection.close();
-    return failed(problem, address);
+    const shown = connection.certificate && certificateFor(connection.certificate, url.host);
+    return failed(problem, address, verifyDates(shown, process));
   }
   options.onOpen?.();
   if (url.scheme === "http" && connection.certificate !== undefined) {
@@ -203,7 +209,7 @@ function failureOf(
 
 /** What a client that verifies certificates has against a server. */
 function distrust(
-  { certificate }: Connection,
+  { certificate, client }: Connection,
   { scheme, host }: Url,
   { trust, isOld }: HttpOptions,
 ): HttpFailure | undefined {
@@ -215,6 +221,8 @@ function distrust(
   const trusted = shown.isTrustedBy?.(trust ?? "") ?? trust?.includes(shown.issuer.trim());
   if (trusted !== true)
     return shown.subject !== undefined && shown.subject === shown.issuedBy ? "self-signed" : "untrusted";
+  if (verifyDates(shown, client) !== undefined)
+    return client.wallTime < fromUnix(shown.notBefore ?? 0) ? "not-yet-valid" : "expired";
   return isGoodFor(shown, host) ? undefined : "misnamed";
 }
 

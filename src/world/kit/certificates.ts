@@ -27,6 +27,9 @@ export function certificateFrom(text: string): ServerCertificate | undefined {
   const common = read.subject.filter(([type]) => type === "CN").map(([, value]) => value);
   return {
     issuer: text,
+    // Those that real programs have made begin later than virtual time does.
+    notBefore: Math.min(read.notBefore, EPOCH_SECONDS),
+    notAfter: read.notAfter,
     text: () => text,
     names: (dns.length + ips.length > 0 ? [...dns, ...ips] : common).map((name) => name.toLowerCase()),
     subject: subjectText(read.subject),

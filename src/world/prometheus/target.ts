@@ -14,12 +14,15 @@ const MOST_SAMPLES = 20_000;
 export function failureText(url: string, failure: HttpFailure): string {
   const { host, port } = parseUrl(url) ?? {};
   const unknown = "tls: failed to verify certificate: x509: certificate signed by unknown authority";
+  const outOfDate = "tls: failed to verify certificate: x509: certificate has expired or is not yet valid";
   const texts: Partial<Record<HttpFailure, string>> = {
     refused: `dial tcp ${host}:${port}: connect: connection refused`,
     unreachable: "context deadline exceeded",
     timeout: "context deadline exceeded",
     reset: "EOF",
     "no-tls": "http: server gave HTTP response to HTTPS client",
+    expired: outOfDate,
+    "not-yet-valid": outOfDate,
     untrusted: unknown,
     "self-signed": unknown,
     misnamed: `tls: failed to verify certificate: x509: certificate is not valid for ${host}`,

@@ -15,7 +15,7 @@ export interface Authority {
 
 /** Seconds from 1970 to the beginning of virtual time, when clusters are made. */
 export const EPOCH_SECONDS = 20_454 * 86_400;
-const YEAR = 365 * 86_400;
+export const YEAR = 365 * 86_400;
 
 export function makeAuthority(name: string): Authority {
   const key = newKey("rsa:2048", name);

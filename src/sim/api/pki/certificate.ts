@@ -6,14 +6,17 @@ import { signatureAlgorithm, signed } from "./keys";
 import { encodeAltNames, encodeSubject, type AltNames, type Subject } from "./names";
 import { pemText } from "./pem";
 
-export interface Certificate {
+/** Seconds since 1970. */
+export interface Validity {
+  readonly notBefore: number;
+  readonly notAfter: number;
+}
+
+export interface Certificate extends Validity {
   /** Hexadecimal, two digits a byte. */
   readonly serial: string;
   readonly issuer: Subject;
   readonly subject: Subject;
-  /** Seconds since 1970. */
-  readonly notBefore: number;
-  readonly notAfter: number;
   readonly publicKey: Bytes;
   /** May sign others. */
   readonly isAuthority: boolean;

@@ -1,23 +1,17 @@
 /** What a certificate says. */
-import { fromUtf8 } from "../notation/base64";
-import { daysFromCivil } from "../notation/civil";
 import { EXTENDED_USAGES, EXTENSIONS, KEY_USAGES, type Certificate } from "./certificate";
 import { TAG, type Bytes } from "./der";
-import { bitsOf, contentOf, elementsIn, Malformed, oidOf, partsOf, type Element } from "./der-reader";
+import { bitsOf, contentOf, elementsIn, oidOf, partsOf } from "./der-reader";
 import { signed } from "./keys";
 import { NO_NAMES } from "./names";
 import { decodeAltNames, decodeSubject } from "./read-names";
 import { findBlock, readBlock } from "./read-pem";
+import { fieldsOf, validityIn } from "./validity";
 
 /** Undefined if the text holds no certificate. */
 export const readCertificate = (text: string): Certificate | undefined =>
   readBlock(text, ["CERTIFICATE"], (bytes) => {
-    const [body] = partsOf(elementsIn(bytes)[0]);
-    const parts = partsOf(body);
-    // Certificates of the first version do not say so.
-    if (parts[0]?.tag === TAG.parts) parts.shift();
-    const [serial, , issuer, validity, subject, publicKey, ...rest] = parts;
-    const [notBefore, notAfter] = partsOf(validity).map(secondsOf);
+    const [serial, , issuer, validity, subject, publicKey, ...rest] = fieldsOf(bytes);
     const wrapped = rest.find(({ tag }) => tag === TAG.parts + 3);
     const extensions = new Map<string, Bytes>();
     const critical: string[] = [];
@@ -34,8 +28,7 @@ export const readCertificate = (text: string): Certificate | undefined =>
         .join(""),
       issuer: decodeSubject(issuer),
       subject: decodeSubject(subject),
-      notBefore: notBefore ?? 0,
-      notAfter: notAfter ?? 0,
+      ...validityIn(validity),
       publicKey: publicKey?.whole ?? [],
       isAuthority: constraints !== undefined && partsOf(elementsIn(constraints)[0])[0]?.content[0] === 255,
       usages: usagesIn(extensions),
@@ -53,15 +46,6 @@ function usagesIn(extensions: ReadonlyMap<string, Bytes>): string[] {
     ...KEY_USAGES.filter((_, bit) => ((bytes[bit >> 3] ?? 0) & (128 >> (bit & 7))) !== 0),
     ...Object.entries(EXTENDED_USAGES).flatMap(([usage, id]) => (ids.includes(id) ? [usage] : [])),
   ];
-}
-
-function secondsOf({ tag, content }: Element): number {
-  const text = fromUtf8(content) ?? "";
-  const digits = tag === TAG.utcTime ? `${text < "5" ? "20" : "19"}${text}` : text;
-  const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] =
-    /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)/.exec(digits)?.map(Number) ?? [];
-  if (year === 0) throw new Malformed(`${text} is no time`);
-  return daysFromCivil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
 }
 
 /** Whether the certificate bears the signature of whoever has this public key. */

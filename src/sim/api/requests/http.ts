@@ -8,6 +8,7 @@
  */
 
 import { isRecord, textIn } from "../../../shared/record";
+import type { Validity } from "../pki/certificate";
 
 export type HttpMethod = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 
@@ -96,18 +97,15 @@ function decode(text: string): string {
  * Who a client proves to be with its certificate (the connection's `identity`): common name and organizations.
  * Those of the cluster's components are taken as given; one that was read from a file (`pki/holder`) also says:
  */
-export interface ClientCertificate {
+export interface ClientCertificate extends Partial<Validity> {
   readonly commonName: string;
   readonly organizations: readonly string[];
   /** The name of the authority that signed it; `""`: none that is known. */
   readonly authority?: string;
-  /** Seconds since 1970. */
-  readonly notBefore?: number;
-  readonly notAfter?: number;
 }
 
 /** What a server proves to be with its certificate (the connection's `certificate`). */
-export interface ServerCertificate {
+export interface ServerCertificate extends Partial<Validity> {
   /** The text of the authority that signed it. */
   readonly issuer: string;
   /** Names and addresses that it is good for; `*.example.com` for all of one more label. */
@@ -136,9 +134,9 @@ export const SELF_SIGNED: ServerCertificate = {
 };
 
 /** What a server proves to be to a client that asks for a name. */
-export function certificateFor(certificate: unknown, name: string): ServerCertificate {
+export function certificateFor(certificate: unknown, name?: string): ServerCertificate {
   const own = certificate as ServerCertificate;
-  return own.named?.(name) ?? own;
+  return name === undefined ? own : (own.named?.(name) ?? own);
 }
 
 export function isGoodFor({ names }: ServerCertificate, host: string): boolean {

@@ -2,6 +2,7 @@
 import { at } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBase64 } from "../../api/notation/base64";
+import { verifyDates } from "../../api/pki/validity";
 import {
   certificateFor,
   isGoodFor,
@@ -32,9 +33,11 @@ export interface Called {
 
 const UNVERIFIED = "tls: failed to verify certificate: x509: certificate";
 
-function distrust(certificate: unknown, { host, caBundle }: Callee): string | undefined {
+function distrust(process: Process, certificate: unknown, { host, caBundle }: Callee): string | undefined {
   if (certificate === undefined || caBundle === undefined) return undefined;
   const [shown, trust] = [certificateFor(certificate, host), decodeBase64(caBundle) ?? ""];
+  const outOfDate = verifyDates(shown, process);
+  if (outOfDate !== undefined) return outOfDate;
   if (!isGoodFor(shown, host)) return `${UNVERIFIED} is valid for ${shown.names.join(", ")}, not ${host}`;
   const isTrusted = shown.isTrustedBy?.(trust) ?? trust.includes(shown.issuer.trim());
   return isTrusted ? undefined : `${UNVERIFIED} signed by unknown authority`;
@@ -50,7 +53,7 @@ export function* call(process: Process, callee: Callee, request: ApiRequest): Ta
       return err(
         `dial tcp ${ip}:${port}: ${closed === "refused" ? "connect: connection refused" : "i/o timeout"}`,
       );
-    const wrong = distrust(connection.certificate, callee);
+    const wrong = distrust(process, connection.certificate, callee);
     if (wrong !== undefined) return err(wrong);
     const answer = yield* connection.call(request, { timeout });
     if (!answer.ok) return err(answer.error === "timeout" ? "context deadline exceeded" : "EOF");

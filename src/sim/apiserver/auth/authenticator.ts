@@ -3,14 +3,15 @@
  * (apiserver `pkg/authentication/request/*`, `pkg/kubeapiserver/authenticator/config.go`).
  */
 import { BOOTSTRAP_TOKEN } from "../../api/pki/bootstrap-token";
+import { validityError } from "../../api/pki/validity";
 import type { ClientCertificate } from "../../api/requests/http";
 import { compareText } from "../../../shared/compare";
 import { parseTime } from "../../api/notation/time";
 import { isDeleting } from "../../api/objects/meta";
 import { isBootstrapToken, secrets, textIn } from "../../api/kinds/secret";
 import type { Secret } from "../../api/types";
-import { EPOCH_SECONDS, KUBERNETES } from "../../api/pki/authorities";
-import { SECOND, type Micros } from "../../kernel/time";
+import { KUBERNETES } from "../../api/pki/authorities";
+import type { Micros } from "../../kernel/time";
 import type { Caches } from "../cache/caches";
 import { decodeBase64Url } from "../../api/notation/base64url";
 import type { ServiceAccountTokens } from "./service-account-tokens";
@@ -142,10 +143,9 @@ export class Authenticator {
 }
 
 /** Whether it is of the cluster's own authority, and its time is now. */
-function isValid({ authority, notBefore = 0, notAfter = Infinity }: ClientCertificate, now: Micros): boolean {
-  if (authority === undefined) return true;
-  const seconds = EPOCH_SECONDS + now / SECOND;
-  return authority === KUBERNETES.name && notBefore <= seconds && seconds <= notAfter;
+function isValid(certificate: ClientCertificate, now: Micros): boolean {
+  const { authority = KUBERNETES.name } = certificate;
+  return authority === KUBERNETES.name && validityError(certificate, now) === undefined;
 }
 
 /** The token in a Secret's data, which is base64. */

@@ -1,4 +1,25 @@
-import { err } from "../../../shared/result";
+import { err, ok } from "../../../shared/result";
+import { EPOCH_SECONDS, KUBERNETES, YEAR } from "../../api/pki/authorities";
+import { writeCertificate } from "../../api/pki/certificate";
+import { readCertificate } from "../../api/pki/read-certificate";
+import { SERVING_CERTIFICATE } from "../../apiserver/auth/serving-certificate";
+import { SECOND } from "../../kernel/time";
 import type { MachineFaultPlanner } from "./planner";
 
-export const planExpiredCertificate: MachineFaultPlanner = () => err("not built yet");
+/** Gives the API server a certificate whose year is just over, or a good one again, and has it start anew. */
+export const planExpiredCertificate: MachineFaultPlanner = (host, { fault, on }, { kernel }) => {
+  const isServed = kernel.faults.active.some((one) => one.fault === fault && one.target === host.name);
+  const old = readCertificate(String(host.disk.read(SERVING_CERTIFICATE)));
+  if (old === undefined)
+    return on || isServed ? err(`${host.name} has no certificate in ${SERVING_CERTIFICATE}`) : ok(() => {});
+  return ok(() => {
+    const now = EPOCH_SECONDS + Math.floor(kernel.now / SECOND);
+    if (on !== old.notAfter <= now) {
+      const notBefore = on ? now - 1 - YEAR : now;
+      const next = { ...old, notBefore, notAfter: notBefore + YEAR };
+      host.disk.provision(SERVING_CERTIFICATE, writeCertificate(next, KUBERNETES.key.publicKey));
+    }
+    kernel.faults.note(fault, host.name, on);
+    if (on !== isServed) host.processes.get("kube-apiserver")?.kill({ code: 0, reason: "Completed" });
+  });
+};

@@ -28,6 +28,8 @@ export interface ClientConfig {
   readonly server: string;
   readonly proxy?: Destination | undefined;
   readonly identity: ClientCertificate | undefined;
+  /** The server's certificate is not checked. */
+  readonly isInsecure: boolean;
   /** Headers that carry credentials and impersonation. */
   readonly headers: Readonly<Record<string, string>>;
   readonly namespace: string;
@@ -71,6 +73,7 @@ export function clientConfig(io: ProgramIo, flags: FlagValues): ClientConfig {
     server: address,
     proxy: proxyOf(io, address, cluster["proxy-url"]),
     identity,
+    isInsecure: flags.bool("insecure-skip-tls-verify") || cluster["insecure-skip-tls-verify"] === true,
     headers: headersOf(io, flags, user),
     namespace: flags.string("namespace") || context.namespace || "default",
     namespaceGiven: flags.string("namespace") !== "",

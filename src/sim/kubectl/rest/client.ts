@@ -2,6 +2,7 @@
  * Requests of kubectl to the API server: one connection a command, credentials of the kubeconfig, failures in Go's
  * words, warnings to standard error.
  */
+import { verifyDates } from "../../api/pki/validity";
 import { isOpened, type Destination, type SocksRequest } from "../../api/requests/socks";
 import { isRecord } from "../../../shared/record";
 import { trimEnd } from "../../../shared/trim";
@@ -223,6 +224,7 @@ export class Rest {
     const ended = verbosity < TALKS ? undefined : talk(this.#io, verbosity, request, this.#urlOf(request));
     const exchange = connection.start(request, { timeout: this.#config.timeout, quiet: false });
     const answer = yield* exchange.response;
+    if (connection.tlsError !== undefined) throw this.#lost(request, connection.tlsError);
     if (!answer.ok) throw this.#lost(request, this.#explain(answer.error, connection.server !== undefined));
     if (!isHttp(answer.value)) throw this.#lost(request, "malformed HTTP response");
     const response = answer.value as ApiResponse;
@@ -240,7 +242,9 @@ export class Rest {
   }
 
   #connectTo(ip: string, port: number): Connection {
-    return this.#io.process.connect(ip, port, { identity: this.#config.identity, dialTimeout: DIAL_TIMEOUT });
+    const { identity, isInsecure } = this.#config;
+    const verify = isInsecure ? undefined : verifyDates;
+    return this.#io.process.connect(ip, port, { identity, verify, dialTimeout: DIAL_TIMEOUT });
   }
 
   /** A connection to a SOCKS proxy, which leads on to the server. */

@@ -1,11 +1,11 @@
 /** `kubeadm certs`: how long the certificates on a master are good, and new ones in their place. */
-import { tryGoFlags } from "../../../../shared/go-flags";
+import { KLOG_FLAGS, tryGoFlags } from "../../../../shared/go-flags";
 import { resolvePath } from "../../../../shared/path";
 import { textIn } from "../../../../shared/record";
 import { formatTime } from "../../../api/notation/time";
 import { MONTH_NAMES } from "../../../api/notation/civil";
 import { decodeBase64, encodeBase64 } from "../../../api/notation/base64";
-import { ETCD, EPOCH_SECONDS, issue, KUBERNETES, makeAuthority } from "../../../api/pki/authorities";
+import { ETCD, EPOCH_SECONDS, issue, KUBERNETES, makeAuthority, YEAR } from "../../../api/pki/authorities";
 import type { Certificate } from "../../../api/pki/certificate";
 import { keyText, newKey } from "../../../api/pki/keys";
 import { requestText } from "../../../api/pki/request";
@@ -69,23 +69,35 @@ function signerOf({ issuer }: Certificate): "ca" | "etcd-ca" | "front-proxy-ca" 
   return name === "etcd-ca" || name === FRONT_PROXY ? name : "ca";
 }
 
-const nowOf = ({ process }: ShellIo): number => EPOCH_SECONDS + Math.floor(process.now / SECOND);
-const DAY = 86_400;
-const YEAR = 365 * DAY;
+const nowOf = ({ process }: ShellIo): number => EPOCH_SECONDS + Math.floor(process.wallTime / SECOND);
+const UNITS = { y: YEAR, d: 86_400, h: 3600, m: 60 };
+
+/** As apimachinery's `ShortHumanDuration`. */
+function residualTime(seconds: number): string {
+  if (seconds <= -2) return "<invalid>";
+  const [unit, size] = Object.entries(UNITS).find(([, one]) => seconds >= one) ?? ["s", 1];
+  return `${Math.max(0, Math.floor(seconds / size))}${unit}`;
+}
+
+/** Where a file lies, by `--cert-dir` or the configuration that is given. */
+function located(io: ShellIo, path: string): string {
+  const folder =
+    /--cert-dir[= ](\S+)/.exec(io.args.join(" "))?.[1] ?? textIn(givenConfiguration(io), "certificatesDir");
+  return folder && !isConf(path) ? resolvePath(io.cwd, folder + path.slice(PKI.length)) : path;
+}
 
 /** `Jan 01, 2027 00:00 UTC   364d` */
 function until(io: ShellIo, { notAfter }: Certificate): string {
   const [, year, month, day, time] =
     /^(\d+)-(\d+)-(\d+)T(\d+:\d+)/.exec(formatTime((notAfter - EPOCH_SECONDS) * SECOND)) ?? [];
-  const left = Math.max(0, notAfter - nowOf(io));
-  const shown = left >= 2 * YEAR ? `${Math.floor(left / YEAR)}y` : `${Math.floor(left / DAY)}d`;
+  const shown = residualTime(notAfter - EPOCH_SECONDS - io.process.wallTime / SECOND);
   return `${MONTH_NAMES[Number(month) - 1]} ${day}, ${year} ${time} UTC   ${shown.padEnd(15)}`;
 }
 
 export function* checkExpiration(io: ShellIo): Task<number> {
   const rows = (files: Readonly<Record<string, readonly string[]>>, width: number, signer: boolean): void => {
     for (const [name, [path = ""]] of Object.entries(files)) {
-      const found = read(io, path);
+      const found = read(io, located(io, path));
       const by = signer && found !== undefined ? signerOf(found).padEnd(24) : "";
       io.out(
         found === undefined ? `!MISSING! ${name}\n` : `${name.padEnd(width)}${until(io, found)} ${by}no\n`,
@@ -102,18 +114,33 @@ export function* checkExpiration(io: ShellIo): Task<number> {
 }
 
 export function* renew(io: ShellIo): Task<number> {
-  const [wanted = "", flag] = io.args;
-  if (flag !== undefined) return io.complain(`unknown flag: ${flag}`);
+  const given = tryGoFlags(io.args, `cert-dir= config= kubeconfig= ${KLOG_FLAGS}`);
+  if (given.problem !== undefined) return io.complain(given.problem);
+  const [wanted = "", more] = given.rest;
+  if (more !== undefined) return io.complain(`unknown command "${more}" for "kubeadm certs renew ${wanted}"`);
+  const config = given.value("config");
+  if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
+    return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);
+  const period = durationOrProblem(textIn(givenConfiguration(io), "certificateValidityPeriod") ?? "8760h");
+  if (typeof period === "string") return io.complain(period);
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
     return io.complain(`Here: kubeadm certs renew all, ${Object.keys(FILES).join(", ")}`);
-  for (const [name, [path, about]] of chosen) {
+  for (const [name, [usual, about]] of chosen) {
+    const path = located(io, usual);
     const old = read(io, path);
     if (old === undefined) return io.complain(`MISSING! certificate for ${name}`);
     const by = signerOf(old);
     const signer = by === "ca" ? KUBERNETES : by === "etcd-ca" ? ETCD : makeAuthority(by);
     const usages = old.usages.filter((usage) => usage.endsWith(" auth"));
-    const { certificate, key } = issue(signer, old.subject, usages, old.names, nowOf(io));
+    const { certificate, key } = issue(
+      signer,
+      old.subject,
+      usages,
+      old.names,
+      nowOf(io),
+      Math.floor(period / SECOND),
+    );
     if (isConf(path))
       io.files.write(
         path,

@@ -13,6 +13,7 @@ import { readRequest, requestText as writeRequest, type CertificateRequest } fro
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";
+import { dateError } from "./dates";
 import { Desk, Refusal } from "./desk";
 import { certificateText, extensionsText, namesText, requestText, timeText } from "./print";
 import { certificatesIn, TRUSTED } from "./trust";
@@ -262,11 +263,10 @@ export function* verify(io: ShellIo): Task<number> {
     const certificate = readCertificate(text);
     if (certificate === undefined) throw new Refusal(`Could not read certificate file from ${name}`);
     const isKnown = authorities.some(({ publicKey }) => isSignedBy(text, publicKey));
+    const outOfDate = dateError(certificate, desk.now);
     const problem = !isKnown
       ? "error 20 at 0 depth lookup: unable to get local issuer certificate"
-      : certificate.notAfter < desk.now
-        ? "error 10 at 0 depth lookup: certificate has expired"
-        : undefined;
+      : outOfDate && `error ${outOfDate[0]} at 0 depth lookup: ${outOfDate[1]}`;
     if (problem === undefined) io.out(`${name}: OK\n`);
     else {
       io.err(`${subjectText(certificate.subject)}\n${problem}\nerror ${name}: verification failed\n`);

@@ -6,6 +6,7 @@ import type { Task } from "../../../kernel/task";
 import { CONNECT_TIMEOUT } from "../../dial";
 import { resolve } from "../../resolver";
 import type { ShellIo } from "../../shell-io";
+import { dateError } from "./dates";
 import { Desk, Refusal } from "./desk";
 
 export function* client(io: ShellIo): Task<number> {
@@ -32,5 +33,11 @@ export function* client(io: ShellIo): Task<number> {
       `---\nServer certificate\n${text}subject=${subjectText(read.subject)}\nissuer=${subjectText(read.issuer)}\n`,
     );
   io.out(`---\nProtocol: TLSv1.${desk.has("tls1_2") ? 2 : 3}\n`);
+  const outOfDate = read && dateError(read, desk.now);
+  if (outOfDate !== undefined) {
+    const [code, why] = outOfDate;
+    io.err(`verify error:num=${code}:${why}\n`);
+    io.out(`Verify return code: ${code} (${why})\n`);
+  }
   return 0;
 }

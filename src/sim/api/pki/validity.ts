@@ -1,0 +1,59 @@
+/** When a certificate is good, and what Go says of one that is not (`crypto/x509/verify.go`). */
+import { fromUtf8 } from "../notation/base64";
+import { daysFromCivil } from "../notation/civil";
+import { formatTime } from "../notation/time";
+import { certificateFor } from "../requests/http";
+import { EPOCH_SECONDS, YEAR } from "./authorities";
+import type { Validity } from "./certificate";
+import { TAG, type Bytes } from "./der";
+import { elementsIn, Malformed, partsOf, type Element } from "./der-reader";
+import { readBlock } from "./read-pem";
+
+/** Of those that kubeadm has made with the cluster. */
+export const FIRST_YEAR: Validity = { notBefore: EPOCH_SECONDS, notAfter: EPOCH_SECONDS + YEAR };
+
+/** What a certificate says, from its serial number on. */
+export function fieldsOf(bytes: Bytes): Element[] {
+  const parts = partsOf(partsOf(elementsIn(bytes)[0])[0]);
+  // Certificates of the first version do not say so.
+  return parts[0]?.tag === TAG.parts ? parts.slice(1) : parts;
+}
+
+export function validityIn(field: Element | undefined): Validity {
+  const [notBefore = 0, notAfter = 0] = partsOf(field).map(secondsOf);
+  return { notBefore, notAfter };
+}
+
+function secondsOf({ tag, content }: Element): number {
+  const text = fromUtf8(content) ?? "";
+  const digits = tag === TAG.utcTime ? `${text < "5" ? "20" : "19"}${text}` : text;
+  const [, year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] =
+    /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)/.exec(digits)?.map(Number) ?? [];
+  if (year === 0) throw new Malformed(`${text} is no time`);
+  return daysFromCivil(year, month, day) * 86_400 + hour * 3600 + minute * 60 + second;
+}
+
+/** Undefined if the text holds no certificate. */
+export const readValidity = (text: string): Validity | undefined =>
+  readBlock(text, ["CERTIFICATE"], (bytes) => validityIn(fieldsOf(bytes)[3]));
+
+/** Seconds since 1970 as virtual time. */
+export const fromUnix = (seconds: number): number => (seconds - EPOCH_SECONDS) * 1_000_000;
+
+/** Why it is not good at this time; undefined: it is. */
+export function validityError(
+  { notBefore = -Infinity, notAfter = Infinity }: Partial<Validity>,
+  now: number,
+): string | undefined {
+  const isEarly = now < fromUnix(notBefore);
+  if (!isEarly && now <= fromUnix(notAfter)) return undefined;
+  const limit = `${isEarly ? "before" : "after"} ${formatTime(fromUnix(isEarly ? notBefore : notAfter))}`;
+  return `x509: certificate has expired or is not yet valid: current time ${formatTime(now)} is ${limit}`;
+}
+
+/** What a client has against the dates of a server's certificate, by its own clock. */
+export function verifyDates(certificate: unknown, client: { readonly wallTime: number }): string | undefined {
+  if (certificate === undefined) return undefined;
+  const why = validityError(certificateFor(certificate), client.wallTime);
+  return why && `tls: failed to verify certificate: ${why}`;
+}
