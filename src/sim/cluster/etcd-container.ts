@@ -22,6 +22,12 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
         context.host.disk.read(hostPathOf(context, path)) === undefined && !context.files.isFile(path),
     );
   if (lost !== undefined) return failing(`open ${lost}: no such file or directory`);
+  const quota = flags.get("quota-backend-bytes") ?? "0";
+  if (!/^[-+]?\d{1,18}$/.test(quota))
+    return function* refuse(process): Task {
+      process.print(`invalid value "${quota}" for flag -quota-backend-bytes: parse error`);
+      process.exit(2, "Error");
+    };
   const name = flags.get("name") ?? "default";
   const founded = parseInitialCluster(
     flags.get("initial-cluster") ?? `default=http://${context.host.ip}:2380`,
@@ -40,6 +46,7 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
     initialState: flags.get("initial-cluster-state") === "existing" ? "existing" : "new",
     dataDir: hostPathOf(context, flags.get("data-dir") ?? `/${name}.etcd`),
     clientCertAuth: flags.get("client-cert-auth") === "true",
+    quotaBytes: Number(quota),
     ...LOG_LENGTH,
   });
 }

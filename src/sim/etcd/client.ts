@@ -14,6 +14,7 @@ import type { ConnectOptions, Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
 import type {
+  AlarmResponse,
   EtcdError,
   EtcdReply,
   EtcdRequest,
@@ -223,6 +224,15 @@ export class EtcdClient {
 
   *status(options: EtcdCallOptions = {}): Reply<StatusResponse> {
     return yield* this.#call<StatusResponse>({ method: "status" }, options);
+  }
+
+  *alarm(action: "list" | "disarm", options: EtcdCallOptions = {}): Reply<AlarmResponse> {
+    return yield* this.#call<AlarmResponse>({ method: "alarm", action }, options);
+  }
+
+  /** Gives back the room that compactions have freed, on this member alone. */
+  *defragment(options: EtcdCallOptions = {}): Reply<RevisionResponse> {
+    return yield* this.#call<RevisionResponse>({ method: "defragment" }, options);
   }
 
   /** All that the member has. */

@@ -10,6 +10,10 @@ export const ERR_TOO_MANY_REQUESTS: EtcdError = {
   code: "ResourceExhausted",
   message: "etcdserver: too many requests",
 };
+export const ERR_NO_SPACE: EtcdError = {
+  code: "ResourceExhausted",
+  message: "etcdserver: mvcc: database space exceeded",
+};
 export const ERR_FUTURE_REVISION: EtcdError = {
   code: "OutOfRange",
   message: "etcdserver: mvcc: required revision is a future revision",

@@ -132,6 +132,17 @@ export class MemberLog {
     this.#write("warn", "wal/wal.go:846", "slow fdatasync", fields);
   }
 
+  alarms([before]: readonly number[], [after]: readonly number[]): void {
+    if (before === after) return;
+    const fields = { alarm: "NOSPACE", from: hex(after ?? before ?? 0) };
+    this.#write(
+      "warn",
+      "apply/apply.go:226",
+      after === undefined ? "alarm disarmed" : "alarm raised",
+      fields,
+    );
+  }
+
   compacted(revision: number): void {
     this.#write("info", "mvcc/index.go:194", "compact tree index", { revision });
     const fields = { "compact-revision": revision };

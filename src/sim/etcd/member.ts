@@ -11,6 +11,7 @@ import { Raft } from "../raft/raft";
 import type { Ready } from "../raft/ready";
 import type { ConfChange, Entry, Message, MessageFields, Proposal, Snapshot } from "../raft/types";
 import { RaftPanic } from "../raft/types";
+import { Backend } from "./backend";
 import { ERR_DEADLINE, ERR_NO_LEADER } from "./client/wire";
 import { ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED } from "./errors";
 import { EXPIRY_CHECK } from "./lessor";
@@ -50,6 +51,7 @@ export class EtcdMember {
   readonly state = new StateMachine();
   readonly watches = new WatchHub();
   readonly proposals = new Proposals();
+  readonly backend: Backend;
   readonly reads: ReadBarrier;
   /** Settles when this member learns that it was removed. */
   readonly removed: Future<void>;
@@ -93,6 +95,7 @@ export class EtcdMember {
       cluster: options.initialState === "new" ? (options.cluster ?? 0) : 0,
     });
     this.id = this.#wal.owner.member;
+    this.backend = new Backend(this.state.store, this.#wal.file, options.quotaBytes);
     this.#snapshotCount = options.snapshotCount ?? SNAPSHOT_COUNT;
     const fresh = !this.#wal.exists;
     if (fresh && options.initialState === "new") {
@@ -116,6 +119,7 @@ export class EtcdMember {
       this.state.restore(restored.snapshot.data as StateImage);
       this.#snapshotIndex = restored.snapshot.index;
     }
+    this.noteSpace();
     const serve = (exchange: Exchange, cause: number, quiet: boolean): void =>
       this.#kernel.withCause(cause, quiet, () => serveRead(exchange));
     this.reads = new ReadBarrier(this.raft, process.pid, serve, refuse, this.log);
@@ -140,6 +144,29 @@ export class EtcdMember {
     if (!context.quiet) rounds?.keep(new EntryRound(this.process, exchange.call?.round.subject ?? "", body));
     else if (rounds) this.process.quietRounds++;
     this.#enqueue(body, seq, context.id, context.quiet);
+  }
+
+  /** Has a request replicated that nobody waits for. */
+  propose(body: ReplicatedBody): void {
+    this.#enqueue(body, 0, this.#kernel.context.id, true);
+  }
+
+  raiseAlarm(): void {
+    // Without a leader they would pile up. The next write tries again.
+    if (this.raft.lead !== 0 && !this.state.alarms.includes(this.id))
+      this.propose({ method: "alarm", action: "raise", member: this.id });
+  }
+
+  /** Tells those who look whether it is full, unless it only applies its old log again. */
+  noteSpace(index = this.raft.log.applied): void {
+    const { file, isFull } = this.backend;
+    if (index < file.told) return;
+    file.told = index;
+    this.#kernel.faults.note(
+      "etcd-full",
+      this.process.host.name,
+      isFull || this.state.alarms.includes(this.id),
+    );
   }
 
   /** Proposes a membership change; the exchange is answered when it is applied here. */
@@ -331,7 +358,14 @@ export class EtcdMember {
 
   #applyRequest(entry: Entry): void {
     const { pid, seq, body } = entry.data as ReplicatedRequest;
+    // What a compaction frees stays part of the file.
+    if (body.method === "compact" && this.backend.file.size > 0) this.backend.measure();
+    const { alarms } = this.state;
     const { reply, events } = this.state.apply(body, this.#kernel.now);
+    if (body.method === "alarm") {
+      if (entry.index > this.backend.file.told) this.log.alarms(alarms, this.state.alarms);
+      this.noteSpace(entry.index);
+    }
     if (this.#kernel.rounds) entryRound(entry)?.applied(this.process, reply);
     if (body.method === "leaseRevoke") this.#revoking.delete(body.lease);
     if (body.method === "compact" && reply.ok) this.log.compacted(body.revision);
@@ -367,6 +401,7 @@ export class EtcdMember {
     this.#snapshotIndex = snapshot.index;
     this.#trimTo = this.#trimAfterSync = 0;
     this.raft.appliedTo(snapshot.index);
+    this.noteSpace();
     this.watches.resync(before, this.state.store);
   }
 
@@ -455,7 +490,7 @@ export class EtcdMember {
     for (const lease of this.state.lessor.expired(now)) {
       if (this.#revoking.has(lease)) continue;
       this.#revoking.add(lease);
-      this.#enqueue({ method: "leaseRevoke", lease }, 0, this.#kernel.context.id, true);
+      this.propose({ method: "leaseRevoke", lease });
     }
   }
 

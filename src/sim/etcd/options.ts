@@ -18,6 +18,8 @@ export interface EtcdOptions {
   readonly snapshotCount?: number;
   /** Takes clients only with a certificate of etcd's own authority (`client/identity`). Default false. */
   readonly clientCertAuth?: boolean;
+  /** `--quota-backend-bytes`. Default, and for 0: 2 GiB. Negative: none. */
+  readonly quotaBytes?: number;
   /** Entries that stay in the log behind a snapshot, for slow followers. Default 5000. */
   readonly catchUpEntries?: number;
 }

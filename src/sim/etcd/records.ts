@@ -153,6 +153,12 @@ export interface CompactRequest {
   readonly revision: number;
 }
 
+/** The one kind of alarm is NOSPACE. */
+export type AlarmRequest = { readonly method: "alarm" } & (
+  | { readonly action: "list" | "disarm" }
+  | { readonly action: "raise"; readonly member: number }
+);
+
 export interface MemberAddRequest {
   readonly method: "memberAdd";
   readonly member: MemberInfo;
@@ -164,7 +170,7 @@ export interface MemberChangeRequest {
 }
 
 export interface PlainRequest {
-  readonly method: "status" | "memberList" | "snapshot";
+  readonly method: "status" | "memberList" | "snapshot" | "defragment";
 }
 
 export type EtcdRequest =
@@ -175,6 +181,7 @@ export type EtcdRequest =
   | LeaseRevokeRequest
   | LeaseKeepAliveRequest
   | CompactRequest
+  | AlarmRequest
   | MemberAddRequest
   | MemberChangeRequest
   | PlainRequest;
@@ -223,8 +230,16 @@ export interface SnapshotResponse {
   readonly image: StateImage;
 }
 
-export interface StatusResponse {
+export interface AlarmResponse {
   readonly revision: number;
+  /** The members whose alarm was on before the request. */
+  readonly alarms: readonly number[];
+}
+
+export interface StatusResponse extends AlarmResponse {
+  readonly dbSize: number;
+  readonly dbSizeInUse: number;
+  readonly dbSizeQuota: number;
   readonly member: number;
   /** 0 when there is none. */
   readonly leader: number;

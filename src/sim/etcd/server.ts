@@ -8,7 +8,13 @@ import type { Task } from "../kernel/task";
 import { ERR_NO_LEADER } from "./client/wire";
 import { REQUEST_TIMEOUT, MAX_PENDING, type EtcdOptions } from "./options";
 import { ERR_BAD_TRANSFEREE, ERR_LEARNER_NOT_READY, ERR_LEASE_NOT_FOUND, ERR_MEMBER_EXISTS } from "./errors";
-import { ERR_MEMBER_NOT_FOUND, ERR_NOT_LEADER, ERR_TIMEOUT, ERR_TOO_MANY_REQUESTS } from "./errors";
+import {
+  ERR_MEMBER_NOT_FOUND,
+  ERR_NO_SPACE,
+  ERR_NOT_LEADER,
+  ERR_TIMEOUT,
+  ERR_TOO_MANY_REQUESTS,
+} from "./errors";
 import { RaftPanic } from "../raft/types";
 import { EtcdMember } from "./member";
 import { panicked } from "./member-log";
@@ -23,6 +29,9 @@ import type { LeaseKeepAliveRequest, RangeRequest, TxnRequest, WatchRequest } fr
 import { validateTxn, type ReplicatedBody } from "./state-machine";
 import { EtcdView } from "./view";
 
+/** For commands that break or mend a member from outside. */
+export const runningMembers = new WeakMap<Process, EtcdMember>();
+
 /** The program of an etcd process. */
 export function etcd(options: EtcdOptions): Program {
   return function* (process: Process): Task {
@@ -30,6 +39,7 @@ export function etcd(options: EtcdOptions): Program {
     process.memoryBytes = 60 * 1024 * 1024;
     const server = started(process, options);
     yield* server.start();
+    runningMembers.set(process, server.member);
     yield* server.member.removed;
     // Its answer to whoever removed it still leaves; what is left of the cluster takes no more notice of it.
     yield 1;
@@ -99,7 +109,11 @@ export class EtcdServer {
       case "leaseGrant":
       case "leaseRevoke":
       case "compact":
+      case "alarm":
         this.#replicate(exchange, request);
+        break;
+      case "defragment":
+        this.#process.spawn("defragment", this.#defragment(exchange));
         break;
       case "leaseKeepAlive":
         this.#keepAlive(exchange, request);
@@ -163,7 +177,18 @@ export class EtcdServer {
 
   #replicate(exchange: Exchange, body: ReplicatedBody): void {
     if (this.member.proposals.pending >= MAX_PENDING) refuse(exchange, ERR_TOO_MANY_REQUESTS);
-    else this.member.replicate(exchange, body);
+    else if (this.member.backend.fits(body)) this.member.replicate(exchange, body);
+    else {
+      this.member.raiseAlarm();
+      refuse(exchange, ERR_NO_SPACE);
+    }
+  }
+
+  *#defragment(exchange: Exchange): Task {
+    yield* this.#process.host.disk.fsync();
+    this.member.backend.defragment();
+    this.member.noteSpace();
+    this.#ok(exchange, {});
   }
 
   #watch(exchange: Exchange, request: WatchRequest): void {
@@ -261,8 +286,13 @@ export class EtcdServer {
   }
 
   #status(): StatusResponse {
-    const { raft, state } = this.member;
+    const { raft, state, backend } = this.member;
+    const dbSizeInUse = backend.measure();
     return {
+      dbSize: backend.file.size,
+      dbSizeInUse,
+      dbSizeQuota: backend.quota,
+      alarms: state.alarms,
       revision: this.#revision,
       member: this.member.id,
       leader: raft.lead,

@@ -3,15 +3,27 @@ import type { Result } from "../../shared/result";
 import { err, ok } from "../../shared/result";
 import type { Micros } from "../kernel/time";
 import type { ConfChange } from "../raft/types";
-import { ERR_DUPLICATE_KEY, ERR_EMPTY_KEY, ERR_LEASE_NOT_FOUND, ERR_TOO_MANY_OPS } from "./errors";
+import { needsSpace } from "./backend";
+import {
+  ERR_DUPLICATE_KEY,
+  ERR_EMPTY_KEY,
+  ERR_LEASE_NOT_FOUND,
+  ERR_NO_SPACE,
+  ERR_TOO_MANY_OPS,
+} from "./errors";
 import { Lessor, type LessorImage } from "./lessor";
 import type { CompactRequest, EtcdError, EtcdReply, LeaseGrantRequest, LeaseRevokeRequest } from "./records";
-import type { MemberInfo, Op, TxnBody, TxnRequest, WatchEvent } from "./records";
+import type { AlarmRequest, MemberInfo, Op, TxnBody, TxnRequest, WatchEvent } from "./records";
 import { inRange } from "./records";
 import { Store, type StoreImage } from "./store";
 
 /** What goes through the log. */
-export type ReplicatedBody = TxnRequest | LeaseGrantRequest | LeaseRevokeRequest | CompactRequest;
+export type ReplicatedBody =
+  | TxnRequest
+  | LeaseGrantRequest
+  | LeaseRevokeRequest
+  | CompactRequest
+  | AlarmRequest;
 
 /** The data of a log entry: a request, and who waits for its outcome. */
 export interface ReplicatedRequest {
@@ -33,6 +45,7 @@ export interface StateImage {
   readonly store: StoreImage;
   readonly lessor: LessorImage;
   readonly members: readonly MemberInfo[];
+  readonly alarms?: readonly number[];
 }
 
 export interface Applied {
@@ -52,13 +65,21 @@ export class StateMachine {
   readonly store: Store;
   readonly lessor = new Lessor();
   members = new Map<number, MemberInfo>();
+  /** Members that have run out of space. While there is one, nothing is added anywhere. */
+  alarms: readonly number[] = [];
 
   constructor() {
     this.store = new Store((key, before, after) => this.lessor.moved(key, before, after));
   }
 
   apply(body: ReplicatedBody, now: Micros): Applied {
+    const { alarms } = this;
+    if (alarms.length > 0 && needsSpace(body)) return failed(ERR_NO_SPACE);
     switch (body.method) {
+      case "alarm":
+        if (body.action === "raise" && !alarms.includes(body.member)) this.alarms = [...alarms, body.member];
+        if (body.action === "disarm" && alarms.length > 0) this.alarms = [];
+        return this.#ok({ alarms });
       case "txn":
         return this.#txn(body);
       case "leaseGrant": {
@@ -93,12 +114,18 @@ export class StateMachine {
   }
 
   image(): StateImage {
-    return { store: this.store.image(), lessor: this.lessor.image(), members: this.memberList() };
+    return {
+      store: this.store.image(),
+      lessor: this.lessor.image(),
+      members: this.memberList(),
+      alarms: this.alarms,
+    };
   }
 
   restore(image: StateImage): void {
     this.store.restore(image.store);
     this.lessor.restore(image.lessor);
+    this.alarms = image.alarms ?? [];
     this.members = new Map(image.members.map((m) => [m.id, m]));
   }
 

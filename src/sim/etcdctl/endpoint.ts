@@ -2,7 +2,7 @@
 import { ETCD_VERSION } from "../etcd/client/version";
 import type { StatusResponse } from "../etcd/records";
 import type { Task } from "../kernel/task";
-import { MS, type Micros } from "../kernel/time";
+import type { Micros } from "../kernel/time";
 import { CommandFailure } from "./failure";
 import { clientUrl, formatOf, header, hex, table } from "./print";
 import type { Endpoint, Session } from "./session";
@@ -38,24 +38,34 @@ const STATUS_HEAD = [
   "downgrade enabled",
 ];
 
-/** Sizes are not simulated. */
-const UNKNOWN = "-";
+/** As go-humanize writes it: 2.1 GB, 20 kB. */
+function sizeText(bytes: number, units = ["B", "kB", "MB", "GB", "TB", "PB"]): string {
+  if (bytes >= 1000 && units.length > 1) return sizeText(bytes / 1000, units.slice(1));
+  return `${bytes.toFixed(bytes < 9.95 && units[0] !== "B" ? 1 : 0)} ${units[0]}`;
+}
+
+const alarmText = (member: number): string => `memberID:${member} alarm:NOSPACE `;
+
+const errorsOf = (s: StatusResponse): string[] => [
+  ...(s.leader === 0 ? ["etcdserver: no leader"] : []),
+  ...s.alarms.map(alarmText),
+];
 
 const statusRow = (name: string, s: StatusResponse): string[] => [
   name,
   hex(s.member),
   ETCD_VERSION,
   "3.6.0",
-  UNKNOWN,
-  UNKNOWN,
-  UNKNOWN,
-  UNKNOWN,
+  sizeText(s.dbSize),
+  sizeText(s.dbSizeInUse),
+  `${100 - Math.floor((100 * s.dbSizeInUse) / s.dbSize)}%`,
+  sizeText(Math.max(0, s.dbSizeQuota)),
   String(s.leader === s.member),
   String(s.isLearner),
   String(s.term),
   String(s.raftIndex),
   String(s.appliedIndex),
-  s.leader === 0 ? "etcdserver: no leader" : "",
+  errorsOf(s).join(", "),
   "",
   "false",
 ];
@@ -92,12 +102,15 @@ const jsonStatus = ({
   Status: {
     header: header(s.member, s.revision, s.term),
     version: ETCD_VERSION,
+    dbSize: s.dbSize,
     leader: s.leader,
     raftIndex: s.raftIndex,
     raftTerm: s.term,
     raftAppliedIndex: s.appliedIndex,
     ...(s.isLearner ? { isLearner: true } : {}),
-    ...(s.leader === 0 ? { errors: ["etcdserver: no leader"] } : {}),
+    ...(errorsOf(s).length > 0 ? { errors: errorsOf(s) } : {}),
+    dbSizeInUse: s.dbSizeInUse,
+    dbSizeQuota: s.dbSizeQuota,
   },
 });
 
@@ -145,17 +158,19 @@ function* check(session: Session, { name, client }: Endpoint): Task<Health> {
   const from = process.now;
   const answer = yield* client.range({ key: "health" }, { timeout: session.timeout });
   const took = tookText(process.now - from);
-  return { endpoint: name, health: answer.ok, took, error: answer.ok ? "" : reason(answer.error.message) };
+  if (!answer.ok) return { endpoint: name, health: false, took, error: reason(answer.error.message) };
+  const listed = yield* client.alarm("list", { timeout: session.timeout, quiet: true });
+  const active = listed.ok ? "NOSPACE ".repeat(listed.value.alarms.length) : "";
+  const error = listed.ok ? active && `Active Alarm(s): ${active}` : "Unable to fetch the alarm list";
+  return { endpoint: name, health: error === "", took, error };
 }
 
-/** Space is not simulated, so none is won; a member that is away is said to be. */
 export function* defrag(session: Session): Task<number> {
   const { io } = session;
   let failed = false;
   for (const { name, client } of yield* endpointsOf(session)) {
     const from = io.process.now;
-    const answer = yield* client.status({ timeout: session.timeout });
-    yield 10 * MS;
+    const answer = yield* client.defragment({ timeout: session.timeout });
     const took = `took ${tookText(io.process.now - from)}`;
     if (answer.ok) io.out(`Finished defragmenting etcd member[${name}]. ${took}\n`);
     else {
@@ -166,8 +181,14 @@ export function* defrag(session: Session): Task<number> {
   return failed ? 1 : 0;
 }
 
-/** There are none: no member runs out of space, and no data goes bad. */
-export function* alarms(session: Session): Task<number> {
-  yield* session.reach("Maintenance/Alarm");
+/** Both print the alarms that were on. */
+export function* alarms(session: Session, action: "list" | "disarm"): Task<number> {
+  const { endpoint, status: s } = yield* session.reach("Maintenance/Alarm");
+  const answer = yield* endpoint.client.alarm(action, { timeout: session.timeout });
+  const members = session.need(answer, endpoint, "Maintenance/Alarm").alarms;
+  if (formatOf(session.flags) === "json") {
+    const listed = members.length > 0 && { alarms: members.map((memberID) => ({ memberID, alarm: 1 })) };
+    session.io.out(`${JSON.stringify({ header: header(s.member, s.revision, s.term), ...listed })}\n`);
+  } else for (const member of members) session.io.out(`${alarmText(member)}\n`);
   return 0;
 }

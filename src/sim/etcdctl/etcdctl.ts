@@ -29,8 +29,8 @@ const COMMANDS: Readonly<Record<string, readonly [Command, string]>> = {
   "endpoint status": [endpoint.status, "Prints out the status of endpoints"],
   "endpoint health": [endpoint.health, "Checks the healthiness of endpoints"],
   defrag: [endpoint.defrag, "Defragments the storage of the etcd members with given endpoints"],
-  "alarm list": [endpoint.alarms, "Lists all alarms"],
-  "alarm disarm": [endpoint.alarms, "Disarms all alarms"],
+  "alarm list": [(session) => endpoint.alarms(session, "list"), "Lists all alarms"],
+  "alarm disarm": [(session) => endpoint.alarms(session, "disarm"), "Disarms all alarms"],
   "snapshot save": [snapshot.save, "Stores an etcd node backend snapshot to a given file"],
 };
 

@@ -1,4 +1,60 @@
-import { err } from "../../../shared/result";
+import { err, ok } from "../../../shared/result";
+import type { EtcdMember } from "../../etcd/member";
+import { runningMembers } from "../../etcd/server";
+import type { KernelEvent } from "../../kernel/event-queue";
+import type { Host } from "../../kernel/host";
+import { SECOND } from "../../kernel/time";
 import type { MachineFaultPlanner } from "./planner";
 
-export const planEtcdFull: MachineFaultPlanner = () => err("not built yet");
+const nextSteps = new WeakMap<Host, KernelEvent>();
+
+function memberOn(host: Host): EtcdMember | undefined {
+  const process = host.processes.get("etcd");
+  return process && !process.frozen ? runningMembers.get(process) : undefined;
+}
+
+const isFull = ({ kernel, name }: Host): boolean =>
+  kernel.faults.active.some(({ fault, target }) => fault === "etcd-full" && target === name);
+
+/** What an operator does: compact, defragment, disarm. It waits for a member that is away, or has no leader. */
+function free(host: Host): void {
+  nextSteps.delete(host);
+  const member = memberOn(host);
+  if (!isFull(host) || member?.backend.outgrowsQuota || !host.kernel.network.hosts.has(host.name)) return;
+  nextSteps.set(host, host.kernel.schedule(SECOND, free, host));
+  if (member === undefined || member.raft.lead === 0) return;
+  const { revision, compactRevision } = member.state.store;
+  if (compactRevision < revision) {
+    // So that nobody writes meanwhile.
+    member.raiseAlarm();
+    member.propose({ method: "compact", revision });
+  } else {
+    member.backend.defragment();
+    member.propose({ method: "alarm", action: "disarm" });
+  }
+}
+
+function stopFreeing(host: Host): void {
+  const step = nextSteps.get(host);
+  if (step !== undefined) host.kernel.cancel(step);
+  nextSteps.delete(host);
+}
+
+export const planEtcdFull: MachineFaultPlanner = (host, { on }) => {
+  const member = memberOn(host);
+  if (!on)
+    return isFull(host) && member?.backend.outgrowsQuota
+      ? err(`etcd on ${host.name} needs more than its quota: raise --quota-backend-bytes first`)
+      : ok(() => {
+          stopFreeing(host);
+          free(host);
+        });
+  if (member === undefined) return err(`etcd does not run on ${host.name}`);
+  if (member.backend.quota < 0) return err(`etcd on ${host.name} has no quota`);
+  return ok(() => {
+    stopFreeing(host);
+    member.backend.fill();
+    member.noteSpace();
+    member.raiseAlarm();
+  });
+};
