@@ -32,7 +32,15 @@ import { sandboxProcesses } from "../../sim/terminal/machine-system";
 import { startExtras } from "../../sim/cluster/kubelet-extras";
 import { kubeletExtras } from "../../sim/node/kubelet/extras";
 import { freeMemory, takeMemory } from "../../sim/node/kubelet/memory-manager";
+import { shutDown } from "../../sim/cluster/machine-shutdown";
+import { shutdownTools } from "../../sim/terminal/programs/shutdown";
+import { diskMonitor } from "../../sim/node/kubelet/machine/control";
+import { monitorDisk } from "../../sim/node/kubelet/machine/disk-eviction";
+import { diskUsageOf } from "../../sim/node/runtime/disk-usage";
+import { diskSpaceOf } from "../../sim/kernel/disk-space";
 
+diskSpaceOf.provide(diskUsageOf);
+diskMonitor.provide(monitorDisk);
 kubeletExtras.provide({ start: startExtras, takeMemory, freeMemory });
 sandboxProcesses.provide(pausesOn);
 liveFiles.provide(withLiveFiles);
@@ -57,6 +65,7 @@ machinePrograms.provide(
     ["swapon", swapoff],
     ["systemctl", systemctl],
     ["ufw", ufw],
+    ...shutdownTools(shutDown),
   ]),
 );
 servingCertificate.provide(requestServingCertificate);

@@ -9,6 +9,7 @@ import type { Extras, LastWords } from "../node/kubelet/extras";
 import { startMemoryManager } from "../node/kubelet/memory-manager";
 import type { KubeletOptions } from "../node/kubelet/options";
 import { flagFiles } from "../node/kubelet/reserved";
+import { diskUsageOf } from "../node/runtime/disk-usage";
 import { machineSystem } from "../terminal/machine-system";
 import { endingWith, runUnattended } from "../terminal/programs/own-units";
 import { programs } from "../userland/programs";
@@ -47,6 +48,9 @@ function gated(process: Process, { written }: KubeletOptions): Extras {
 
 export function startExtras(process: Process, options: KubeletOptions): Result<Extras, LastWords> {
   const extras = gated(process, options);
+  // Thresholds of its own may be met by a disk that is nearly empty.
+  if (Object.keys(options.written ?? {}).some((name) => /^(?:eviction(?:Hard|Soft)|imageGC)/.test(name)))
+    diskUsageOf(process.host);
   const problem = startMemoryManager(process.host, options);
   if (problem !== undefined) return err(problem);
   const file = flagOf(process, "image-credential-provider-config");

@@ -5,6 +5,7 @@ import { KUBERNETES_VERSION } from "../api/version";
 import type { Host } from "../kernel/host";
 import { KUBELET_PAIR } from "../node/kubelet/launch";
 import { furnishUsr, MACHINE_FILES, machineFile } from "../terminal/files";
+import { RUNTIME_FOLDER } from "../kernel/disk-space";
 import { ReleasedFile } from "../userland/files";
 import type { Machine } from "../terminal/machine-system";
 import { MANIFEST_DIRECTORY } from "./manifests";
@@ -62,7 +63,7 @@ export function furnishNode(
   const api = `${isMaster ? host.ip : ADDRESSES.loadBalancer}:${ADDRESSES.apiPort}`;
   for (const path of MACHINE_FILES)
     disk.provision(path, { asText: () => machineFile.get()(path, host, api) });
-  for (const folder of [MANIFEST_DIRECTORY, ...FOLDERS]) disk.provision(`${folder}/`, "");
+  for (const folder of [MANIFEST_DIRECTORY, RUNTIME_FOLDER, ...FOLDERS]) disk.provision(`${folder}/`, "");
   if (!isMaster) {
     disk.provision(`${PKI}/ca.crt`, CLUSTER_CA);
     return machineOf(host);

@@ -161,7 +161,7 @@ describe("etcd is restored", () => {
     for (const node of ["master-1", "worker-1", "worker-2"])
       desk.must(`ssh ${node} systemctl restart kubelet`);
     desk.until(() => desk.recovered(), 300);
-    expect(desk.must("ssh master-1 ls /var/lib")).toBe("etcd\netcd-restored\nkubelet\n");
+    expect(desk.must("ssh master-1 ls /var/lib")).toBe("containerd\netcd\netcd-restored\nkubelet\n");
     expect(desk.invariants.violations).toEqual([]);
   });
 

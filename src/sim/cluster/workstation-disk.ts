@@ -13,6 +13,7 @@ import { lacksTool } from "../world";
 const ONLY_ON_NODES: ReadonlySet<string> = new Set([
   "containerd",
   "kubelet",
+  "halt",
   "poweroff",
   "reboot",
   "runc",

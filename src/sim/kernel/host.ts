@@ -213,6 +213,7 @@ export class Host {
     this.freezer = undefined;
     for (const event of this.#restarts.values()) this.kernel.cancel(event);
     this.#restarts.clear();
+    this.kernel.faults.note("shutdown", this.name, false);
     this.#stopped.clear();
     for (const p of [...this.processes.values()]) p.vanish();
     this.processes.clear();

@@ -374,6 +374,7 @@ function makeIo(
     files: system.files,
     input: streams.input,
     isTerminal: streams.terminal,
+    outFile: streams.out.file,
     state,
     place,
     width: screen.width,

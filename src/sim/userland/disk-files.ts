@@ -3,7 +3,8 @@ import { own } from "../../shared/own";
 import { isRecord } from "../../shared/record";
 import { FOLDERS_HOME } from "../api/kinds/storage-class";
 import type { Disk } from "../kernel/disk";
-import { ProgramFile, statedSize, type Folders } from "./files";
+import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../kernel/disk-space";
+import { FileError, ProgramFile, type Folders } from "./files";
 import { withMergedUsr } from "./merged-usr";
 import { programs } from "./programs";
 
@@ -82,19 +83,14 @@ function filesOn(disk: Disk): Folders {
       const found = content(path);
       return found === undefined ? undefined : textOf(found);
     },
-    write(path, text) {
-      keepParent(disk, path);
-      disk.write(path, text.length > FILE_LIMIT ? text.slice(0, FILE_LIMIT) : text);
-    },
-    put(path, what) {
-      keepParent(disk, path);
-      disk.write(path, what);
-    },
+    write: (path, text) => store(disk, path, text.length > FILE_LIMIT ? text.slice(0, FILE_LIMIT) : text),
+    put: (path, what) => store(disk, path, what),
     remove(path) {
       if (content(path) === undefined) return false;
       keepParent(disk, path);
       disk.unlink(path);
       forget(path);
+      diskSpaces.get(disk)?.changed();
       return true;
     },
     list(path) {
@@ -123,6 +119,7 @@ function filesOn(disk: Disk): Folders {
         disk.unlink(name);
         forget(name);
       }
+      diskSpaces.get(disk)?.changed();
     },
     move(from, to) {
       keepParent(disk, from);
@@ -134,9 +131,29 @@ function filesOn(disk: Disk): Folders {
     },
     copy(from, to) {
       keepParent(disk, to);
-      carry([from, ...below(from)], to, (name, copied) => disk.copy(name, copied));
+      carry([from, ...below(from)], to, (name, copied) => {
+        claim(disk, copied, disk.read(name));
+        disk.copy(name, copied);
+        diskSpaces.get(disk)?.changed();
+      });
     },
   };
+}
+
+/** Throws unless there is room for a file. A large one takes what is left. */
+function claim(disk: Disk, path: string, content: unknown): void {
+  const space = diskSpaces.get(disk);
+  const room = space?.grant(usedBy(disk.read(path)), usedBy(content));
+  if (room === undefined || room >= usedBy(content)) return;
+  if (typeof content !== "string") store(disk, path, largeFile(room));
+  throw new FileError(path, NO_SPACE);
+}
+
+function store(disk: Disk, path: string, content: unknown): void {
+  claim(disk, path, content);
+  keepParent(disk, path);
+  disk.write(path, content);
+  diskSpaces.get(disk)?.changed();
 }
 
 /** What a folder has, by all that lies below it. */

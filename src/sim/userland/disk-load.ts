@@ -2,18 +2,18 @@
 import { SLOW_DISK, VERY_SLOW_DISK } from "../../shared/faults";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
+import { DISK_SPEED } from "./large-files";
 import type { ShellIo } from "./shell-io";
 
 /** For so long a disk gives more than it can keep up, as those of clouds do. */
 const BURST: Micros = 10 * SECOND;
 /** A disk works off its queue within this time. */
 const QUEUE: Micros = 100 * MS;
-const BYTES_PER_MICROSECOND = 500;
 
 /** Takes the time of `size` bytes in synced blocks. `wrote` hears each second how many there are; it may throw. */
 export function* writeSynced(io: ShellIo, size: number, block: number, wrote: (bytes: number) => void): Task {
   const { disk } = io.process.host;
-  const each = disk.fsyncTime + Math.round(block / BYTES_PER_MICROSECOND);
+  const each = disk.fsyncTime + Math.round(block / DISK_SPEED);
   const whole = Math.ceil(size / block) * each;
   for (let spent = 0; spent < whole; spent += SECOND) {
     const time = Math.min(SECOND, whole - spent);

@@ -1,6 +1,5 @@
 /** Files as programs see them, on a machine's disk and inside a container. Paths are absolute: see `resolvePath`. */
 
-import { isRecord } from "../../shared/record";
 import type { Micros } from "../kernel/time";
 
 export { FileError } from "./io";
@@ -86,10 +85,6 @@ export interface Folders extends Files {
   /** Lays a folder of other files over a path; absent: nothing can be mounted here. */
   mount?(path: string, files: Folders, folder: string, readOnly?: boolean): void;
 }
-
-/** How large a file says it is that holds no text; undefined: it says nothing. */
-export const statedSize = (content: unknown): number | undefined =>
-  isRecord(content) && typeof content["size"] === "number" ? content["size"] : undefined;
 
 /** What the file of a program holds: no text. */
 export class ProgramFile {

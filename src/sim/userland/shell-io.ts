@@ -95,6 +95,8 @@ export interface ShellIo extends ProgramIo, Means {
   readonly name: string;
   readonly files: Folders;
   readonly input: Pipe;
+  /** The file that standard output goes to, if it is one. */
+  readonly outFile?: string | undefined;
   readonly state: ShellState;
   readonly place: Place;
   /** Itself, for whom signals may be; undefined for what is part of the shell. */

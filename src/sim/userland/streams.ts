@@ -4,6 +4,7 @@ import type { Kernel } from "../kernel/kernel";
 import type { Task } from "../kernel/task";
 import type { Redirect } from "../shell/script";
 import type { Trouble } from "./dialect";
+import { largeFile, NO_SPACE, statedSize, usedBy } from "../kernel/disk-space";
 import { endless } from "./endless";
 import { expandText, type Surroundings } from "./values";
 import { FileError, type Folders } from "./files";
@@ -16,7 +17,7 @@ export const LONGEST_FILE = 4_000_000;
 export const KERNEL_LOG = "/dev/kmsg";
 
 /** Where text goes. False: nobody reads it any more. */
-export type Write = (text: string, ref?: ObjectRef) => boolean;
+export type Write = ((text: string, ref?: ObjectRef) => boolean) & { readonly file?: string };
 
 export interface Streams {
   readonly input: Pipe;
@@ -176,15 +177,30 @@ function fileWriter(files: Folders, path: string, append: boolean): Write | stri
   if (files.lacksFolderOf?.(path) === true) return NO_FILE;
   try {
     // Whoever may not write is told so before the program runs.
-    files.write(path, append ? (files.read(path) ?? "") : "");
+    if (append) appendTo(files, path, "");
+    else files.write(path, "");
   } catch (e) {
     if (e instanceof FileError) return e.message;
     throw e;
   }
-  return (text) => {
-    const whole = (files.read(path) ?? "") + text;
-    if (whole.length > LONGEST_FILE) throw new FileError("write error", "No space left on device");
-    files.write(path, whole);
+  const write: Write = (text) => {
+    try {
+      appendTo(files, path, text);
+    } catch (e) {
+      throw e instanceof FileError && e.message === NO_SPACE ? new FileError("write error", NO_SPACE) : e;
+    }
     return true;
   };
+  return Object.assign(write, { file: path });
+}
+
+/** A large file only grows by it. */
+export function appendTo(files: Folders, path: string, text: string): void {
+  const content = files.content(path);
+  const size = statedSize(content) ?? 0;
+  if (size > LONGEST_FILE)
+    return files.put(path, largeFile(size + text.length, usedBy(content) + text.length));
+  const whole = (files.read(path) ?? "") + text;
+  if (whole.length > LONGEST_FILE) throw new FileError(path, NO_SPACE);
+  files.write(path, whole);
 }

@@ -1,4 +1,28 @@
-import { err } from "../../../shared/result";
+import { ok } from "../../../shared/result";
+import type { Host } from "../../kernel/host";
+import { diskUsageOf, RunawayLog } from "../../node/runtime/disk-usage";
+import { diskFiles, FILE_LIMIT } from "../../userland/disk-files";
+import { DISK_BYTES, statedSize, usedBy } from "../../kernel/disk-space";
 import type { MachineFaultPlanner } from "./planner";
 
-export const planDiskFull: MachineFaultPlanner = () => err("not built yet");
+const LOG = "/var/log/debug.log";
+/** The kubelet collects images until so much is free. */
+const ENOUGH = DISK_BYTES * 0.2;
+
+function fill(host: Host): void {
+  host.disk.provision(LOG, new RunawayLog());
+  diskUsageOf(host).available();
+}
+
+/** Removes the log, and then the largest files, whoever made them. What pods hold is for the kubelet to free. */
+function free(host: Host): void {
+  const { disk, kernel, name } = host;
+  if (!kernel.faults.active.some(({ fault, target }) => fault === "disk-full" && target === name)) return;
+  const files = diskFiles(disk);
+  for (const path of disk.list("/")) if (disk.read(path) instanceof RunawayLog) files.remove(path);
+  const large = disk.list("/").filter((path) => (statedSize(disk.read(path)) ?? 0) > FILE_LIMIT);
+  for (const path of large.toSorted((a, b) => usedBy(disk.read(b)) - usedBy(disk.read(a))))
+    if (diskUsageOf(host).available() < ENOUGH) files.remove(path);
+}
+
+export const planDiskFull: MachineFaultPlanner = (host, { on }) => ok(() => (on ? fill : free)(host));

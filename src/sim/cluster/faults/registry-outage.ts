@@ -1,4 +1,9 @@
-import { err } from "../../../shared/result";
+import { ok } from "../../../shared/result";
+import { registryOutages } from "../../node/runtime/image-store";
 import type { FaultPlanner } from "./planner";
 
-export const planRegistryOutage: FaultPlanner = () => err("not built yet");
+export const planRegistryOutage: FaultPlanner = ({ kernel }, { on }) =>
+  ok(() => {
+    registryOutages[on ? "add" : "delete"](kernel);
+    kernel.faults.note("registry-outage", "", on);
+  });

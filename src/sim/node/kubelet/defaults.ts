@@ -2,6 +2,8 @@ import { MINUTE, MS, SECOND, type Micros } from "../../kernel/time";
 
 /** pkg/kubelet/kubelet.go: plegRelistPeriod of the generic PLEG. */
 export const RELIST_PERIOD: Micros = 1 * SECOND;
+/** pkg/kubelet/kubelet.go: genericPlegRelistThreshold. */
+export const RELIST_THRESHOLD: Micros = 3 * MINUTE;
 /** pkg/kubelet/kubelet.go: housekeepingPeriod. */
 export const HOUSEKEEPING_PERIOD: Micros = 2 * SECOND;
 /** pkg/kubelet/pod_workers.go: a failed sync comes again after this, ±50 %. */

@@ -3,10 +3,9 @@ import { err } from "../../../shared/result";
 import { klogS } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
-import { setCondition } from "../../api/objects/meta";
 import { toResources } from "../../api/objects/pod-requests";
 import { formatTime } from "../../api/notation/time";
-import type { Node, Pod, PodCondition, PodStatus } from "../../api/types";
+import type { Node, Pod } from "../../api/types";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
 import { RestClient } from "../../client/rest-client";
@@ -19,6 +18,8 @@ import type { DnsConfig, ImageRecord, PodStatus as CriPod } from "../runtime/cri
 import { Allocations } from "./resize/allocations";
 import { configured, MANIFESTS } from "./configuration";
 import { API_BURST, API_QPS, HOUSEKEEPING_PERIOD } from "./defaults";
+import { kubeletControls, type KubeletControl } from "./machine/control";
+import { disruptedStatus } from "./pods/pod-end";
 import { EvictionManager } from "./machine/eviction";
 import { ImageManager } from "./containers/image-manager";
 import { clusterDomainOf, dnsConfigOf } from "./containers/dns-config";
@@ -26,7 +27,7 @@ import { MirrorPods } from "./pods/mirror-pods";
 import { NodeAgent } from "./machine/node-agent";
 import { NodeLease } from "./machine/node-lease";
 import { factsOf } from "./machine/facts";
-import { allocatableOf, type NodeFacts } from "./machine/node-object";
+import { allocatableOf, type NodeFacts, type NodeHealth } from "./machine/node-object";
 import type { KubeletOptions } from "./options";
 import { Pleg } from "./pleg";
 import type { PodPlace } from "./containers/pod-fields";
@@ -101,6 +102,7 @@ class Kubelet {
   readonly #syncer: KubeletPodSyncer;
   readonly #workers: PodWorkers;
   readonly #nodeAgent: NodeAgent;
+  readonly #control: KubeletControl;
   readonly #eviction: EvictionManager;
   readonly #intake: PodIntake;
   readonly #podInformer: Informer<Pod>;
@@ -160,13 +162,9 @@ class Kubelet {
       return state === "syncing" || state === "terminating";
     };
     this.#intake = this.#makeIntake();
-    this.#eviction = this.#makeEviction();
-    this.#nodeAgent = new NodeAgent(process, this.#client, this.#recorder, this.#facts, () => ({
-      errors: this.#runtimeState.errors(process.now),
-      memoryPressure: this.#eviction.memoryPressure,
-      images: this.#imageRecords,
-      volumesInUse: this.#volumes.lasting?.inUse ?? NO_VOLUMES,
-    }));
+    this.#control = this.#makeControl();
+    this.#eviction = new EvictionManager(this.#facts, this.#control);
+    this.#nodeAgent = new NodeAgent(process, this.#client, this.#recorder, this.#facts, () => this.#health());
     this.#podInformer = new Informer<Pod>(this.#client, pods, {
       fieldSelector: `spec.nodeName=${this.#nodeName}`,
     });
@@ -180,8 +178,8 @@ class Kubelet {
 
   *run(): Task {
     const process = this.#process;
-    const ref = { apiVersion: "v1", kind: "Node", name: this.#nodeName, uid: this.#nodeName };
-    this.#recorder.event(ref, "Normal", "Starting", "Starting kubelet.");
+    kubeletControls.set(process, this.#control);
+    this.#nodeAgent.event("Normal", "Starting", "Starting kubelet.");
     this.#images.onPulled = () => this.#process.spawn("images", this.#listImages());
     process.spawn("pleg", this.#pleg.run());
     const { manifestDirectory = MANIFESTS, readYaml = () => err("not read here") } = this.#options;
@@ -201,6 +199,7 @@ class Kubelet {
     });
     this.#nodeAgent.onTick = () => {
       this.#eviction.check();
+      this.#runtimeState.check(this.#control, () => this.#runtimeReached(true));
     };
     if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run());
     this.#watchNode();
@@ -209,12 +208,7 @@ class Kubelet {
     const uid = yield* this.#nodeAgent.registered;
     if (this.#options.asksForCertificate === true)
       process.spawn("certificate", servingCertificate.get()(process, this.#client, this.#nodeName));
-    this.#recorder.event(
-      ref,
-      "Normal",
-      "NodeAllocatableEnforced",
-      "Updated Node Allocatable limit across pods",
-    );
+    this.#nodeAgent.event("Normal", "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
     yield* new NodeLease(process, this.#client.sibling({ qps: API_QPS }), this.#nodeName).run(uid);
   }
 
@@ -429,34 +423,44 @@ class Kubelet {
       maxPods: this.#facts.maxPods,
       node: this.#nodeInformer.get(this.#nodeName),
       memoryPressure: this.#eviction.memoryPressure,
+      diskPressure: this.#control.diskPressure,
+      isShuttingDown: this.#control.isShuttingDown,
       unsafeSysctls: this.#options.unsafeSysctls,
     };
   }
 
-  #makeEviction(): EvictionManager {
-    return new EvictionManager(this.#process, this.#cri, this.#recorder, this.#facts, {
-      activePods: () => this.#intake.active(),
-      evict: (pod, message, grace) => this.#evict(pod, message, grace),
-      hasEnded: (uid) => [undefined, "terminated", "finished"].includes(this.#workers.get(uid)?.state),
-      pressureChanged: () => this.#nodeAgent.poke(),
-    });
+  #health(): NodeHealth {
+    const errors = this.#runtimeState.errors(this.#process.now);
+    if (this.#control.isShuttingDown) errors.push("node is shutting down");
+    return {
+      errors,
+      memoryPressure: this.#eviction.memoryPressure,
+      diskPressure: this.#control.diskPressure,
+      images: this.#imageRecords,
+      volumesInUse: this.#volumes.lasting?.inUse ?? NO_VOLUMES,
+    };
   }
 
-  #evict(pod: Pod, message: string, graceSeconds: number): void {
-    const { uid } = pod.metadata;
-    const before = this.#statuses.previous(pod);
-    const disruption: PodCondition = {
-      type: "DisruptionTarget",
-      status: "True",
-      reason: "TerminationByKubelet",
-      message,
-      lastTransitionTime: formatTime(this.#process.now),
+  #makeControl(): KubeletControl {
+    return {
+      process: this.#process,
+      cri: this.#cri,
+      pleg: this.#pleg,
+      recorder: this.#recorder,
+      settings: this.#options.written ?? {},
+      diskPressure: false,
+      isShuttingDown: false,
+      healthChanged: () => this.#nodeAgent.poke(),
+      nodeEvent: (type, reason, message) => this.#nodeAgent.event(type, reason, message),
+      activePods: () => this.#intake.active(),
+      evict: (pod, message, graceSeconds, reason = "Evicted") => {
+        const now = formatTime(this.#process.now);
+        this.#statuses.set(pod, disruptedStatus(pod, this.#statuses.previous(pod), reason, message, now));
+        this.#workers.end(pod.metadata.uid, pod, graceSeconds);
+      },
+      hasEnded: (uid) => this.#podInformer.synced.settled && !this.#statuses.couldRun(uid),
+      listImages: () => this.#listImages(),
     };
-    if (pod.metadata.generation !== undefined) disruption.observedGeneration = pod.metadata.generation;
-    const conditions = setCondition(before.conditions, disruption);
-    const status: PodStatus = { ...before, phase: "Failed", reason: "Evicted", message, conditions };
-    this.#statuses.set(pod, status);
-    this.#workers.end(uid, pod, graceSeconds);
   }
 
   #view(): KubeletView {

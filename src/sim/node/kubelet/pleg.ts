@@ -138,6 +138,8 @@ export class Pleg {
     this.#asking = new Map();
     if (!result.ok) {
       for (const [uid, context] of asked) if (!this.#dirty.has(uid)) this.#dirty.set(uid, context);
+      // A runtime that hangs keeps its stream open: nothing else would ask again.
+      if (result.error.code === "DeadlineExceeded") for (const uid of asked.keys()) this.#mark(uid);
       this.#relisted.notify();
       return;
     }

@@ -100,7 +100,7 @@ export function reservedBy(settings: Settings, { memoryBytes }: Host): Reserved 
   };
 }
 
-function textIn(list: unknown, name: string): string {
+export function textIn(list: unknown, name: string): string {
   const given = isRecord(list) ? list[name] : undefined;
   return typeof given === "string" || typeof given === "number" ? String(given) : "";
 }

@@ -1,5 +1,23 @@
+import { klogS } from "../../api/klog";
+import { formatGoDuration } from "../../api/notation/go-duration";
+import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
-import { RUNTIME_GRACE } from "./defaults";
+import { criErrorText } from "../runtime/cri/client";
+import { RELIST_THRESHOLD, RUNTIME_GRACE } from "./defaults";
+import type { KubeletControl } from "./machine/control";
+import { aggregated } from "./machine/node-object";
+
+/** If the runtime dies meanwhile, `Pleg` finds the next one. */
+function* awaitStatus({ process, cri }: KubeletControl, onAnswer: () => void): Task {
+  for (;;) {
+    const status = yield* cri.call("Status", {});
+    if (status.ok) return onAnswer();
+    if (status.error.code !== "DeadlineExceeded") return;
+    klogS(process, "E", "log.go:32", "Status from runtime service failed", {
+      err: criErrorText(status.error),
+    });
+  }
+}
 
 /** Can the container runtime be reached, and has it a network? (`pkg/kubelet/runtime.go`) */
 export class RuntimeState {
@@ -33,10 +51,42 @@ export class RuntimeState {
 
   /** What keeps the node from being Ready. */
   errors(now: Micros): string[] {
-    const errors: string[] = [];
-    if (!this.#up && now - this.#lastUp >= RUNTIME_GRACE) errors.push("container runtime is down");
+    const errors = this.#runtimeErrors(now);
     if (this.#network !== undefined) errors.push(`container runtime network not ready: ${this.#network}`);
     return errors;
+  }
+
+  #runtimeErrors(now: Micros): string[] {
+    const away = this.#up ? 0 : now - this.#lastUp;
+    const errors = away >= RUNTIME_GRACE ? ["container runtime is down"] : [];
+    if (away > RELIST_THRESHOLD)
+      errors.push(
+        `PLEG is not healthy: pleg was last seen active ${formatGoDuration(away)} ago; threshold is 3m0s`,
+      );
+    return errors;
+  }
+
+  /**
+   * Called every 10 s. Upstream asks for the runtime's status all the time. Here only the question is put that will
+   * find no answer, so that a healthy node costs nothing.
+   */
+  check(kubelet: KubeletControl, onAnswer: () => void): void {
+    const { process } = kubelet;
+    const runtime = process.host.processes.get("containerd");
+    const frozenSince = runtime?.frozen === true ? runtime.freezer?.since : undefined;
+    if (this.#up && frozenSince !== undefined) {
+      this.setUp(false, frozenSince);
+      process.spawn("runtime status", awaitStatus(kubelet, onAnswer));
+      for (const limit of [RUNTIME_GRACE, RELIST_THRESHOLD + 1])
+        process.after(
+          Math.max(0, frozenSince + limit - process.now),
+          () => kubelet.healthChanged(),
+          undefined,
+        );
+    }
+    const errors = this.#runtimeErrors(process.now);
+    if (errors.length > 0)
+      klogS(process, "E", "kubelet.go:2460", "Skipping pod synchronization", { err: aggregated(errors) });
   }
 
   /** When the errors change by time alone; undefined: not at all. */

@@ -7,6 +7,7 @@ import type { Kernel } from "../../kernel/kernel";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
+import { diskSpaces } from "../../kernel/disk-space";
 import type { Cast } from "./cast";
 import { PULL_BYTES_PER_SECOND, PULL_JITTER_PERCENT, TIMES } from "./defaults";
 import { askRegistry, buildScopeOf, imageOf, layersOf, MIB, type Absent, type Image } from "./image-catalog";
@@ -34,6 +35,9 @@ function* nothing(): Task<number> {
 
 /** What people have pushed to the registries of the world, by whole references. */
 const pushed = new WeakMap<Kernel, Map<string, ImageRecord>>();
+
+/** The worlds whose registries are down. */
+export const registryOutages = new WeakSet<Kernel>();
 
 export function pushImage({ kernel }: Host, image: ImageRecord): void {
   const images = pushed.get(kernel) ?? new Map<string, ImageRecord>();
@@ -102,6 +106,7 @@ export class ImageStore {
     const found = this.#ask(reference);
     if (
       typeof found !== "string" &&
+      !this.#isOutage &&
       (found.isPrivate === true || this.#cast?.isDenied(reference.full, podUid) === true) &&
       !logins.some((login) => opens(login, reference))
     ) {
@@ -123,6 +128,10 @@ export class ImageStore {
     return result;
   }
 
+  get #isOutage(): boolean {
+    return registryOutages.has(this.#process.kernel);
+  }
+
   #pushed(reference: ImageReference): ImageRecord | undefined {
     return pushed.get(this.#process.kernel)?.get(reference.full);
   }
@@ -141,7 +150,8 @@ export class ImageStore {
 
   *#fetch(reference: ImageReference): Task<PullResult> {
     const rng = this.#process.kernel.rng(`containerd/${this.#host.name}`);
-    const found = this.#ask(reference);
+    const known = this.#ask(reference);
+    const found = this.#isOutage && known !== "no host" && known !== "nobody there" ? "outage" : known;
     const resolveTime = rng.between(...TIMES.resolveImage);
     const missing = typeof found === "string" ? 0 : this.#missingBytes(found, reference);
     const transfer = Math.round((missing / PULL_BYTES_PER_SECOND) * 1_000_000);
@@ -150,6 +160,8 @@ export class ImageStore {
     yield resolveTime;
     if (typeof found === "string") return err(refused(reference, found));
     if (transferTime > 0) yield transferTime;
+    if (this.#isOutage) return err(refused(reference, "outage"));
+    if (missing > (diskSpaces.get(this.#host.disk)?.available() ?? missing)) return err(noSpace(reference));
     const record = this.#pushed(reference) ?? recordOf(found, reference);
     this.#save([...this.list().filter((r) => r.reference !== record.reference), record]);
     return ok(record);
@@ -195,7 +207,7 @@ function opens({ registry, username, password }: RegistryLogin, { repository }: 
 }
 
 /** In containerd's words. Docker Hub does not say whether a repository is not there or somebody else's. */
-function refused({ full, repository, tag }: ImageReference, why: Absent | "no login"): CriError {
+function refused({ full, repository, tag }: ImageReference, why: Absent | "no login" | "outage"): CriError {
   const begin = `failed to pull and unpack image "${full}": failed to resolve reference "${full}": `;
   const slash = repository.indexOf("/");
   const host = repository.slice(0, slash);
@@ -209,6 +221,13 @@ function refused({ full, repository, tag }: ImageReference, why: Absent | "no lo
     return { code: "Unknown", message: `${begin}failed to do request: Head "${url}": ${problem}` };
   }
   const isHubs = host === "docker.io";
+  if (why === "outage") {
+    const url = `https://${isHubs ? "registry-1." : ""}${host}/v2${repository.slice(slash)}/manifests/${tag}`;
+    return {
+      code: "Unknown",
+      message: `${begin}unexpected status from HEAD request to ${url}: 503 Service Unavailable`,
+    };
+  }
   if (why === "no tag" || (why === "no repository" && !isHubs))
     return { code: "NotFound", message: `${begin}${full}: not found` };
   const denied = "pull access denied, repository does not exist or may require authorization: ";
@@ -216,6 +235,12 @@ function refused({ full, repository, tag }: ImageReference, why: Absent | "no lo
     ? "server message: insufficient_scope: authorization failed"
     : "authorization failed: no basic auth credentials";
   return { code: "Unknown", message: begin + denied + reason };
+}
+
+function noSpace({ full }: ImageReference): CriError {
+  const file = `/var/lib/containerd/io.containerd.content.v1.content/ingest/${longHash(full, 8)}/data`;
+  const message = `failed to pull and unpack image "${full}": failed to copy: write ${file}: no space left on device`;
+  return { code: "Unknown", message };
 }
 
 /** Far more than there are images on anybody's nodes. */

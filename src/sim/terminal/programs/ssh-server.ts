@@ -1,4 +1,7 @@
 /** What sshd does for its clients: sessions, files and tunnels. */
+import { FILE_LIMIT } from "../../userland/disk-files";
+import { diskSpaceOf, usedBy } from "../../kernel/disk-space";
+import { FileError } from "../../userland/files";
 import { resolvePath } from "../../../shared/path";
 import { STREAM_END, type Exchange } from "../../kernel/connection";
 import { Future } from "../../kernel/future";
@@ -64,8 +67,14 @@ function transferred(machine: Machine, request: Extract<SshRequest, { path: stri
   const end = files.isFolder(path) ? resolvePath(path, name) : path;
   if (files.isFolder(end)) return { problem: "Is a directory" };
   if (request.path.endsWith("/") && end === path) return { problem: "No such file or directory" };
-  if (typeof content === "string") files.write(end, content);
-  else files.put(end, content as object);
+  if (usedBy(content) > FILE_LIMIT) diskSpaceOf.get()(machine.host);
+  try {
+    if (typeof content === "string") files.write(end, content);
+    else files.put(end, content as object);
+  } catch (e) {
+    if (e instanceof FileError) return { problem: e.message };
+    throw e;
+  }
   return {};
 }
 

@@ -1,6 +1,5 @@
-/** What a machine says of itself and of its programs, and how it is started anew. */
+/** What a machine says of itself and of its programs. */
 import type { Task } from "../../kernel/task";
-import { MS } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
 import { misused } from "../../userland/tools/inputs";
 
@@ -91,31 +90,11 @@ function* whereis(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** `reboot`, `shutdown -r now`, `poweroff` */
-function* reboot(io: ShellIo): Task<number> {
-  const { host } = io.process;
-  const isOff = io.name === "poweroff" || (io.name === "shutdown" && !io.args.includes("-r"));
-  yield* sync(io);
-  host.kernel.schedule(
-    MS,
-    () => {
-      host.powerOff();
-      if (!isOff) host.powerOn();
-    },
-    undefined,
-  );
-  yield 2 * MS;
-  return 0;
-}
-
 export const systemFacts: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ...Object.keys(SERVICES).map((name) => [name, service] as const),
   ["hostnamectl", hostnamectl],
   ["lsb_release", lsbRelease],
   ["lscpu", lscpu],
   ["sync", sync],
-  ["poweroff", reboot],
-  ["reboot", reboot],
-  ["shutdown", reboot],
   ["whereis", whereis],
 ]);

@@ -31,6 +31,7 @@ const RULES = {
     all: "a",
     type: "t",
     state: "s",
+    signal: "s",
     failed: "F",
     "no-legend": "H",
     property: "p",
@@ -141,7 +142,6 @@ const VERBS: typeof QUESTIONS = {
     io.err(`Failed to reload ${unit.Id}: Job type reload is not applicable for unit ${unit.Id}.\n`);
     return INACTIVE;
   },
-  kill: ({ io, name }) => (io.process.host.processes.get(name)?.kill({ code: 143, reason: "Error" }), 0),
   status({ io, given, name, unit }) {
     printStatus(io, name, Number(given.value("n") ?? 10));
     return unit.MainPID === 0 ? INACTIVE : 0;
@@ -179,6 +179,13 @@ function* edit({ io, unit }: Call): Task<number> {
   return yield* io.run(["vi", `${OWN_UNITS}/${unit.Id}.d/override.conf`]);
 }
 
+/** `systemctl kill -s STOP containerd` */
+function* kill({ io, given, unit }: Call): Task<number> {
+  return unit.MainPID === 0
+    ? 0
+    : yield* io.run(["kill", `-${given.value("s") ?? "TERM"}`, String(unit.MainPID)]);
+}
+
 export function* systemctl(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
   if (given.problem !== undefined) return misused(io, given.problem);
@@ -189,15 +196,15 @@ export function* systemctl(io: ShellIo): Task<number> {
     for (const [name, { code }] of ends)
       if (code !== 0 && (names.length === 0 || names.map(unitNamed).includes(name))) ends.delete(name);
   if (/^(?:daemon-reload|daemon-reexec|reset-failed)$/.test(verb)) return 0;
-  if (verb === "reboot" || verb === "poweroff") return yield* io.run([verb]);
+  if (/^(?:reboot|poweroff|halt)$/.test(verb)) return yield* io.run([verb]);
   if (verb === "list-unit-files" || verb === "list-units") {
     listUnits(io, given, verb === "list-unit-files");
     return 0;
   }
   const run = own(VERBS, verb);
-  if (run === undefined && verb !== "edit") {
+  if (run === undefined && verb !== "edit" && verb !== "kill") {
     const known = Object.keys(VERBS).join(", ");
-    io.err(`Unknown command verb '${verb}'. Here: ${known}, edit, list-units, list-unit-files.\n`);
+    io.err(`Unknown command verb '${verb}'. Here: ${known}, edit, kill, list-units, list-unit-files.\n`);
     return 1;
   }
   if (names.length === 0) {
@@ -207,7 +214,7 @@ export function* systemctl(io: ShellIo): Task<number> {
   let code = 0;
   for (const name of names.map(unitNamed)) {
     const call = { io, given, name, unit: unitOf(io, name) };
-    code = (refused(verb, call) ?? run?.(call) ?? (yield* edit(call))) || code;
+    code = (refused(verb, call) ?? run?.(call) ?? (yield* (verb === "kill" ? kill : edit)(call))) || code;
     if (verb.endsWith("start") || (verb === "enable" && given.has("N")))
       code = (yield* awaited(io, name)) || code;
   }

@@ -4,9 +4,13 @@ import type { Task } from "../../kernel/task";
 import { MINUTE } from "../../kernel/time";
 import { dateText, timeOfFile } from "../dates";
 import { writeSynced } from "../disk-load";
+import { NO_SPACE, usedBy } from "../../kernel/disk-space";
 import { isEndless } from "../endless";
+import { FileError } from "../files";
+import { DISK_SPEED, fill, pour } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { LONGEST_FILE } from "../streams";
+import { appendTo, LONGEST_FILE } from "../streams";
+import { du } from "./du";
 import { modeText, owner } from "./file-tools";
 import { baseName, find } from "./find";
 import { below } from "./folders";
@@ -159,6 +163,7 @@ const UNITS: Readonly<Record<string, number>> = {
   K: 1024,
   M: 1_048_576,
   G: 1_073_741_824,
+  T: 1_099_511_627_776,
   KB: 1000,
   MB: 1e6,
   GB: 1e9,
@@ -166,17 +171,9 @@ const UNITS: Readonly<Record<string, number>> = {
 
 /** `10M`: in bytes. */
 function bytesOf(text: string): number | undefined {
-  const [, count, unit = ""] = /^(\d+)\s*([kKMG]?i?B?)$/.exec(text) ?? [];
-  const factor = UNITS[unit.toUpperCase().replace("I", "").replace(/^B$/, "")];
-  return count === undefined || factor === undefined ? undefined : Number(count) * factor;
-}
-
-/** Fills a file: as large as it is, or as far as there is room. */
-function fill(io: ShellIo, name: string, size: number): void {
-  const path = resolvePath(io.cwd, name);
-  if (path === "/dev/null") return;
-  if (size > LONGEST_FILE) io.files.put(path, { size, asText: () => "\0" });
-  else io.files.write(path, "\0".repeat(size));
+  const [, count, unit = ""] = /^(\d{1,15}(?:\.\d+)?)\s*([kKmMgGT]?i?B?)$/.exec(text) ?? [];
+  const factor = UNITS[unit.toUpperCase().replace(/IB?/, "").replace(/^B$/, "")];
+  return count === undefined || factor === undefined ? undefined : Math.floor(Number(count) * factor);
 }
 
 function* dd(io: ShellIo): Task<number> {
@@ -209,13 +206,48 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
   const target = given.get("of");
   if (size === Number.POSITIVE_INFINITY && target === undefined) return yield* io.run(["cat", source ?? "-"]);
   if (size === Number.POSITIVE_INFINITY && target === "/dev/null") for (;;) yield* io.labour(60 * MINUTE);
-  // A disk writes so many bytes in a microsecond.
-  if (target !== undefined && !target.startsWith("/dev/") && given.get("oflag")?.includes("sync"))
-    yield* writeSynced(io, size, block, (bytes) => fill(io, target, bytes));
-  else yield* io.labour(Math.round(Math.min(size, LONGEST_FILE * 1000) / 500));
-  if (target === undefined) io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));
-  else if (text === undefined) fill(io, target, size);
-  else io.files.write(resolvePath(io.cwd, target), text.slice(0, size));
+  if (target !== undefined) return yield* writeBlocks(io, given, block, size, text);
+  if (yield* pour(io, size)) return summary(io, size, block);
+  yield* io.labour(timeToWrite(size));
+  io.out((text ?? "\0".repeat(Math.min(size, LONGEST_FILE))).slice(0, size));
+  return summary(io, size, block);
+}
+
+/** Nobody waits for more than a few seconds. */
+const timeToWrite = (size: number): number => Math.round(Math.min(size, LONGEST_FILE * 1000) / DISK_SPEED);
+
+const isNoSpace = (e: unknown): boolean => e instanceof FileError && e.message === NO_SPACE;
+
+/** Into the file that `of=` names; without a text, from a device. */
+function* writeBlocks(
+  io: ShellIo,
+  given: ReadonlyMap<string, string>,
+  block: number,
+  size: number,
+  text?: string,
+): Task<number> {
+  const target = given.get("of") ?? "";
+  const path = resolvePath(io.cwd, target);
+  const appends = given.get("oflag")?.includes("append") && given.get("conv")?.includes("notrunc");
+  const before = appends ? usedBy(io.files.content(path)) : 0;
+  const wrote = (bytes: number): void => fill(io, path, before + bytes);
+  try {
+    if (!path.startsWith("/dev/") && given.get("oflag")?.includes("sync"))
+      yield* writeSynced(io, size, block, wrote);
+    else yield* io.labour(timeToWrite(size));
+    if (text === undefined) wrote(size);
+    else if (appends) appendTo(io.files, path, text.slice(0, size));
+    else io.files.write(path, text.slice(0, size));
+    return summary(io, size, block);
+  } catch (e) {
+    if (!isNoSpace(e)) throw e;
+    misused(io, `error writing '${target}': ${NO_SPACE}`);
+    summary(io, (io.files.stat(path)?.size ?? before) - before, block);
+    return 1;
+  }
+}
+
+function summary(io: ShellIo, size: number, block: number): number {
   const blocks = `${Math.floor(size / block)}+${size % block === 0 ? 0 : 1}`;
   io.err(`${blocks} records in\n${blocks} records out\n${size} bytes copied\n`);
   return 0;
@@ -227,11 +259,17 @@ function* allocate(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return misused(io, given.problem);
   const text = given.value("l") ?? given.value("s");
   const size = bytesOf(text ?? "");
-  const [name] = given.rest;
   if (size === undefined)
     return misused(io, text === undefined ? "no length argument specified" : `invalid length: ${text}`);
-  if (name === undefined) return misused(io, "no filename specified");
-  fill(io, name, size);
+  if (given.rest.length === 0) return misused(io, "no filename specified");
+  try {
+    for (const path of given.rest.map((name) => resolvePath(io.cwd, name)))
+      // What truncate adds is a hole.
+      fill(io, path, size, io.name === "truncate" ? Math.min(size, usedBy(io.files.content(path))) : size);
+  } catch (e) {
+    if (!isNoSpace(e)) throw e;
+    return misused(io, `${io.name} failed: ${NO_SPACE}`);
+  }
   return 0;
 }
 
@@ -300,23 +338,6 @@ function* mktemp(io: ShellIo): Task<number> {
   if (given.has("d")) io.files.mkdir(resolvePath(io.cwd, name));
   else io.files.write(resolvePath(io.cwd, name), "");
   io.out(`${name}\n`);
-  return 0;
-}
-
-/** `du -s`: what lies in folders, in KiB. */
-function* du(io: ShellIo): Task<number> {
-  const given = options(io.args, { flags: "shackm", values: "d" });
-  if (given.problem !== undefined) return misused(io, given.problem);
-  for (const name of given.rest.length === 0 ? ["."] : given.rest) {
-    let size = 0;
-    for (const path of below(io, resolvePath(io.cwd, name))) {
-      size += io.files.stat(path)?.size ?? 0;
-      yield* io.work(32);
-    }
-    const kib = Math.ceil(size / 1024);
-    const shown = !given.has("h") ? String(kib) : kib < 1024 ? `${kib}.0K` : `${(kib / 1024).toFixed(1)}M`;
-    io.out(`${shown}\t${name}\n`);
-  }
   return 0;
 }
 

@@ -2,6 +2,8 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
+import { isEndless } from "../endless";
+import { pour } from "../large-files";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { emit, Lines, misused, opened, textOf } from "./inputs";
@@ -40,6 +42,7 @@ function* cat(io: ShellIo): Task<number> {
 function* copy(io: ShellIo, names: readonly string[]): Task<number> {
   let code = 0;
   for (const name of names.length === 0 ? ["-"] : names) {
+    if (isEndless(name)) yield* pour(io, Infinity);
     const input = opened(io, name);
     if (input === undefined) code = 1;
     else
@@ -96,6 +99,7 @@ function* head(io: ShellIo): Task<number> {
     failed ||= input === undefined;
     if (input === undefined) continue;
     title(name);
+    if (asked.bytes && isEndless(name) && (yield* pour(io, asked.count))) continue;
     yield* asked.bytes ? firstBytes(io, input, asked) : firstLines(io, input, asked);
   }
   return failed ? 1 : 0;

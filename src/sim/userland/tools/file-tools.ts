@@ -3,9 +3,10 @@ import { baseName, resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { dateText, timeOfFile } from "../dates";
 import { FileError, nameOf, statOf, type FileStat } from "../files";
+import { humanSize } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { kernelLogOf } from "../devices";
-import { KERNEL_LOG, LONGEST_FILE } from "../streams";
+import { KERNEL_LOG, appendTo } from "../streams";
 import { misused } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
@@ -78,11 +79,10 @@ function listNames(
   isWhole: boolean,
 ): void {
   const plain = names.map((entry) => entry.replace(/(.)\/$/, "$1"));
-  if (given.has("t")) {
-    const times = new Map(
-      plain.map((name) => [name, io.files.stat(resolvePath(folder, name))?.changed ?? 0]),
-    );
-    plain.sort((a, b) => (times.get(b) ?? 0) - (times.get(a) ?? 0));
+  if (given.has("t") || given.has("S")) {
+    const by = given.has("S") ? "size" : "changed";
+    const keys = new Map(plain.map((name) => [name, io.files.stat(resolvePath(folder, name))?.[by] ?? 0]));
+    plain.sort((a, b) => (keys.get(b) ?? 0) - (keys.get(a) ?? 0));
   }
   if (given.has("r")) plain.reverse();
   if (!given.has("l") && !given.has("o")) {
@@ -104,7 +104,8 @@ function listNames(
     const who = wide
       ? `    ${links} ${user.padEnd(8)} ${group.padEnd(8)}`
       : ` ${links} ${user} ${group}`.trimEnd();
-    io.out(`${modeText(stat)}${who} ${String(stat.size).padStart(wide ? 9 : 7)} ${time} ${name}${leads}\n`);
+    const size = given.has("h") ? humanSize(stat.size) : String(stat.size);
+    io.out(`${modeText(stat)}${who} ${size.padStart(wide ? 9 : 7)} ${time} ${name}${leads}\n`);
   }
 }
 
@@ -292,18 +293,14 @@ function* tee(io: ShellIo): Task<number> {
   const paths = given.rest.map((name) => resolvePath(io.cwd, name));
   const log = paths.includes(KERNEL_LOG) ? kernelLogOf(io.place) : undefined;
   if (typeof log === "string") throw new FileError(KERNEL_LOG, log);
-  const files = paths
-    .filter((path) => !path.startsWith("/dev/"))
-    .map((path) => ({ path, text: given.has("a") ? (io.files.read(path) ?? "") : "" }));
-  for (const { path, text } of files) io.files.write(path, text);
+  const files = paths.filter((path) => !path.startsWith("/dev/"));
+  for (const path of files)
+    if (given.has("a")) appendTo(io.files, path, "");
+    else io.files.write(path, "");
   for (;;) {
     const piece = yield* io.input.some();
     if (piece === undefined) return 0;
-    for (const file of files) {
-      file.text += piece.text;
-      if (file.text.length > LONGEST_FILE) throw new FileError(file.path, "No space left on device");
-      io.files.write(file.path, file.text);
-    }
+    for (const path of files) appendTo(io.files, path, piece.text);
     log?.(piece.text);
     io.out(piece.text, piece.ref);
   }

@@ -158,6 +158,10 @@ class Expression {
         return simple(({ path, stat }) =>
           stat.kind === "folder" ? (this.#io.files.list(path) ?? []).length === 0 : stat.size === 0,
         );
+      // A machine has one file system.
+      case "-xdev":
+      case "-mount":
+        return simple(() => true);
       case "-maxdepth":
         this.deepest = Number(this.#value(name));
         return simple(() => true);

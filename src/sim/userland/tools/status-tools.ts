@@ -4,6 +4,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { loadOf } from "../busy";
 import { inColumns } from "../columns";
+import { DISK_BYTES, diskSpaceOf } from "../../kernel/disk-space";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused } from "./inputs";
 import { interfaceTools } from "./interfaces";
@@ -12,8 +13,6 @@ import { processTools } from "./processes";
 import { ss } from "./sockets";
 
 const KIB = 1024;
-/** Each machine has a disk of 100 GiB, in KiB. */
-const DISK = 100 * KIB * KIB;
 const UNITS = ["K", "M", "G", "T"];
 
 /** `1.5G`, from KiB. */
@@ -54,13 +53,15 @@ function* df(io: ShellIo): Task<number> {
       .map(([, mount = ""]) => mount)
       .filter((mount) => isBelow(path, mount))
       .toSorted((a, b) => b.length - a.length)[0];
-  const size = (kib: number): string => (given.has("h") ? human(kib) : String(kib));
+  const size = (kib: number): string => (given.has("h") && kib > 0 ? human(kib) : String(kib));
   const rows = mounts
     .filter(([, mount = ""]) => wanted.length === 0 || wanted.some((path) => holder(path) === mount))
     .map(([device = "", mount = "", type = ""]) => {
-      const room = io.files.room?.(mount) ?? (type === "tmpfs" ? io.process.host.memoryBytes : DISK * KIB);
+      const { host } = io.process;
+      const room = io.files.room?.(mount) ?? (type === "tmpfs" ? host.memoryBytes : DISK_BYTES);
       const all = Math.floor(room / KIB);
-      const used = usedBelow(io, mount);
+      const isMachines = device === "/dev/vda1" || device === "overlay";
+      const used = isMachines ? all - diskSpaceOf.get()(host).available() / KIB : usedBelow(io, mount);
       return [
         device,
         ...(given.has("T") ? [type] : []),

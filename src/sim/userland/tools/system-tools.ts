@@ -4,6 +4,7 @@ import { isCapableOf } from "../capabilities";
 import { dateText, readDate, timeOfFile, unixTime } from "../dates";
 import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
+import { pour } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
 import { owner } from "./file-tools";
@@ -327,6 +328,7 @@ const YES_LINES = 100;
 
 function* yes(io: ShellIo): Task<number> {
   const line = `${io.args.length === 0 ? "y" : io.args.join(" ")}\n`;
+  yield* pour(io, Infinity);
   for (; ; yield* io.labour(MS)) io.out(line.repeat(YES_LINES));
 }
 

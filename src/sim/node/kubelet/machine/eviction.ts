@@ -6,22 +6,13 @@ import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { CriClient } from "../../runtime/cri/client";
+import { diskSpaces } from "../../../kernel/disk-space";
+import { diskMonitor, type KubeletControl } from "./control";
 import { NOTHING_RESERVED } from "../reserved";
 import { hasStorageLimit, storageProblem } from "./local-storage";
 import type { NodeFacts } from "./node-object";
 import { EVICTION_CLEANUP, PRESSURE_TRANSITION } from "../defaults";
 import { isCritical } from "../pods/pod-kind";
-
-/** What the eviction manager needs of the kubelet. */
-export interface EvictionHost {
-  /** Pods that could be evicted: those that run here. */
-  activePods(): Iterable<Pod>;
-  /** Ends a pod for good with this message. */
-  evict(pod: Pod, message: string, graceSeconds: number): void;
-  /** Is anything of the pod still running? */
-  hasEnded(uid: string): boolean;
-  pressureChanged(): void;
-}
 
 interface Usage {
   readonly pod: Pod;
@@ -31,30 +22,23 @@ interface Usage {
 
 /**
  * Ends one pod after the other while the node is short of memory (`pkg/kubelet/eviction/eviction_manager.go`).
- * Only the hard threshold on memory: disks do not fill up here, but pods have limits on them.
+ * It also holds pods to their limits of storage, and starts `disk-eviction` once the disk's space is counted.
  */
 export class EvictionManager {
   readonly #process: Process;
   readonly #cri: CriClient;
   readonly #recorder: EventRecorder;
-  readonly #nodeName: string;
   readonly #freeMemory: number;
-  readonly #host: EvictionHost;
+  readonly #host: KubeletControl;
   #lastMet: Micros = -Infinity;
   #pressure = false;
   #busy = false;
+  #monitorsDisk = false;
 
-  constructor(
-    process: Process,
-    cri: CriClient,
-    recorder: EventRecorder,
-    { nodeName, reserved = NOTHING_RESERVED }: NodeFacts,
-    host: EvictionHost,
-  ) {
-    this.#process = process;
-    this.#cri = cri;
-    this.#recorder = recorder;
-    this.#nodeName = nodeName;
+  constructor({ reserved = NOTHING_RESERVED }: NodeFacts, host: KubeletControl) {
+    this.#process = host.process;
+    this.#cri = host.cri;
+    this.#recorder = host.recorder;
     this.#freeMemory = reserved.freeMemory;
     this.#host = host;
   }
@@ -66,6 +50,10 @@ export class EvictionManager {
   /** Looks at the host's memory, and at what pods have written; called every 10 s. */
   check(): void {
     const { host, now } = this.#process;
+    if (!this.#monitorsDisk && diskSpaces.has(host.disk)) {
+      this.#monitorsDisk = true;
+      this.#process.spawn("disk eviction", diskMonitor.get()(this.#host));
+    }
     let used = 0;
     for (const p of host.processes.values()) used += p.memoryBytes;
     const available = host.memoryBytes - used;
@@ -99,12 +87,11 @@ export class EvictionManager {
     if (pressure === this.#pressure) return;
     this.#pressure = pressure;
     this.#process.kernel.setQuiet(false);
-    this.#host.pressureChanged();
+    this.#host.healthChanged();
   }
 
   *#reclaim(available: number): Task {
-    const ref = { apiVersion: "v1", kind: "Node", name: this.#nodeName, uid: this.#nodeName };
-    this.#recorder.event(ref, "Warning", "EvictionThresholdMet", "Attempting to reclaim memory");
+    this.#host.nodeEvent("Warning", "EvictionThresholdMet", "Attempting to reclaim memory");
     const usage = yield* this.#usage();
     const victim = rankForEviction(usage)[0];
     if (victim !== undefined) {
@@ -139,7 +126,7 @@ export class EvictionManager {
 
 /**
  * Who goes first: those above their requests, then low priority, then the largest excess
- * (`helpers.go` rankMemoryPressure).
+ * (`helpers.go` rankMemoryPressure, rankDiskPressureFunc).
  */
 export function rankForEviction(usage: readonly Usage[]): Usage[] {
   const above = (u: Usage): number => (u.bytes > u.requested ? 0 : 1);

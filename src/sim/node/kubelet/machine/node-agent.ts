@@ -140,7 +140,7 @@ export class NodeAgent {
     const before = node.status.nodeInfo?.bootID;
     const next = nodeStatus(this.#facts, this.#health(), [], this.#process.now).nodeInfo?.bootID;
     if (before !== undefined && before !== "" && before !== next) {
-      this.#event("Warning", "Rebooted", `Node ${host.name} has been rebooted, boot id: ${next}`);
+      this.event("Warning", "Rebooted", `Node ${host.name} has been rebooted, boot id: ${next}`);
     }
     this.registered.resolve(node.metadata.uid);
     return true;
@@ -194,6 +194,7 @@ export class NodeAgent {
     if (last === undefined || last.node !== node) return false;
     const { errors, memoryPressure, images } = last.health;
     if (memoryPressure !== health.memoryPressure || images !== health.images) return false;
+    if (last.health.diskPressure !== health.diskPressure) return false;
     if (last.health.volumesInUse !== health.volumesInUse) return false;
     return errors.length === health.errors.length && errors.every((e, i) => e === health.errors[i]);
   }
@@ -203,7 +204,7 @@ export class NodeAgent {
     if (isCordoned === this.#isCordoned) return;
     this.#isCordoned = isCordoned;
     const reason = isCordoned ? "NodeNotSchedulable" : "NodeSchedulable";
-    this.#event("Normal", reason, `Node ${this.#facts.nodeName} status is now: ${reason}`);
+    this.event("Normal", reason, `Node ${this.#facts.nodeName} status is now: ${reason}`);
   }
 
   /** An Event for each condition that is another than before. */
@@ -213,11 +214,11 @@ export class NodeAgent {
       const now = conditionStatus(status.conditions, type);
       if (conditionStatus(before?.conditions, type) === now) continue;
       const reason = now === "True" ? whenTrue : whenFalse;
-      this.#event("Normal", reason, `Node ${name} status is now: ${reason}`);
+      this.event("Normal", reason, `Node ${name} status is now: ${reason}`);
     }
   }
 
-  #event(type: "Normal" | "Warning", reason: string, message: string): void {
+  event(type: "Normal" | "Warning", reason: string, message: string): void {
     const { nodeName } = this.#facts;
     const ref = { apiVersion: "v1", kind: "Node", name: nodeName, uid: nodeName };
     this.#recorder.event(ref, type, reason, message);

@@ -6,6 +6,7 @@ import { PORTS } from "../../../api/ports";
 import type { Node, NodeCondition, Taint } from "../../../api/types";
 import type { Host } from "../../../kernel/host";
 import type { Micros } from "../../../kernel/time";
+import { DISK_BYTES } from "../../../kernel/disk-space";
 import type { ImageRecord } from "../../runtime/cri/types";
 import { NOTHING_RESERVED, type Reserved } from "../reserved";
 import { hugePagesOf } from "./huge-pages";
@@ -33,6 +34,7 @@ export interface NodeHealth {
   /** What keeps it from being Ready; none: it is. */
   readonly errors: readonly string[];
   readonly memoryPressure: boolean;
+  readonly diskPressure: boolean;
   readonly images: readonly ImageRecord[];
   /** Attached volumes that pods use or wait for. */
   readonly volumesInUse: readonly string[];
@@ -92,7 +94,12 @@ function nodeResources(facts: NodeFacts): Pick<NodeStatus, "capacity" | "allocat
   const { cpuMilli, memoryBytes } = facts.host;
   const pods = String(facts.maxPods);
   const [pages, inPages] = hugePagesOf(facts.host);
-  const disk = { "ephemeral-storage": "102350Mi", "hugepages-2Mi": "0", ...pages, ...facts.resources };
+  const disk = {
+    "ephemeral-storage": formatBytes(DISK_BYTES),
+    "hugepages-2Mi": "0",
+    ...pages,
+    ...facts.resources,
+  };
   return {
     capacity: { cpu: formatMilli(cpuMilli), memory: formatBytes(memoryBytes), pods, ...disk },
     allocatable: {
@@ -177,6 +184,10 @@ function imageList(images: readonly ImageRecord[]): NonNullable<NodeStatus["imag
   return made;
 }
 
+/** As Go prints an aggregate of errors. */
+export const aggregated = (errors: readonly string[]): string =>
+  errors.length === 1 ? errors.join("") : `[${errors.join(", ")}]`;
+
 function nodeConditions(health: NodeHealth, before: readonly NodeCondition[], now: Micros): NodeCondition[] {
   const at = formatTime(now);
   let list = before as NodeCondition[];
@@ -197,16 +208,11 @@ function nodeConditions(health: NodeHealth, before: readonly NodeCondition[], no
   } else {
     put("MemoryPressure", false, "KubeletHasSufficientMemory", "kubelet has sufficient memory available");
   }
-  put("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure");
+  if (health.diskPressure) put("DiskPressure", true, "KubeletHasDiskPressure", "kubelet has disk pressure");
+  else put("DiskPressure", false, "KubeletHasNoDiskPressure", "kubelet has no disk pressure");
   put("PIDPressure", false, "KubeletHasSufficientPID", "kubelet has sufficient PID available");
   if (errors.length === 0) put("Ready", true, "KubeletReady", "kubelet is posting ready status");
-  else
-    put(
-      "Ready",
-      false,
-      "KubeletNotReady",
-      errors.length === 1 ? (errors[0] as string) : `[${errors.join(", ")}]`,
-    );
+  else put("Ready", false, "KubeletNotReady", aggregated(errors));
   return list;
 }
 

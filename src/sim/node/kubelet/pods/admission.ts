@@ -19,6 +19,8 @@ export interface NodeRoom {
   /** As last seen in the API; undefined: never yet. */
   readonly node: Node | undefined;
   readonly memoryPressure: boolean;
+  readonly diskPressure?: boolean;
+  readonly isShuttingDown?: boolean;
   readonly unsafeSysctls?: readonly string[] | undefined;
 }
 
@@ -28,6 +30,8 @@ export interface NodeRoom {
  * All pods come with what they were promised.
  */
 export function refuse(pod: Pod, others: Iterable<Pod>, room: NodeRoom): Refusal | undefined {
+  if (room.isShuttingDown === true)
+    return { reason: "NodeShutdown", message: "Pod was rejected as the node is shutting down." };
   const allowed = [...Object.keys(SAFE_SYSCTLS), ...(room.unsafeSysctls ?? [])];
   const forbidden = pod.spec.securityContext?.sysctls?.find(
     ({ name }) =>
@@ -92,6 +96,10 @@ function lack(resource: string, requested: number, used: number, capacity: numbe
 const MEMORY_PRESSURE = { key: "node.kubernetes.io/memory-pressure", effect: "NoSchedule" } as const;
 
 function refuseUnderPressure(pod: Pod, room: NodeRoom): Refusal | undefined {
+  if (room.diskPressure === true && !isCritical(pod)) {
+    const conditions = `${room.memoryPressure ? "MemoryPressure " : ""}DiskPressure`;
+    return { reason: "Evicted", message: `The node had condition: [${conditions}]. ` };
+  }
   if (!room.memoryPressure || isCritical(pod) || qosClass(pod.spec) !== "BestEffort") return undefined;
   if (toleratesAny(pod.spec.tolerations, MEMORY_PRESSURE)) return undefined;
   return { reason: "Evicted", message: "The node had condition: [MemoryPressure]. " };

@@ -1,5 +1,6 @@
 /** A pod's status when the pod has been ended for good (`pkg/kubelet/status/status_manager.go` TerminatePod). */
-import type { ContainerStatus, Pod, PodStatus } from "../../../api/types";
+import { setCondition } from "../../../api/objects/meta";
+import type { ContainerStatus, Pod, PodCondition, PodStatus } from "../../../api/types";
 import { LOST } from "../status/container-statuses";
 import { isSidecar, isStatic } from "./pod-kind";
 
@@ -14,6 +15,31 @@ export function endedStatus(pod: Pod, status: PodStatus): PodStatus {
   }
   if (!isStatic(pod) && phase !== "Succeeded") ended.phase = "Failed";
   return ended;
+}
+
+/** Of a pod that the kubelet ends for the node's sake. */
+export function disruptedStatus(
+  pod: Pod,
+  before: PodStatus,
+  reason: string,
+  message: string,
+  now: string,
+): PodStatus {
+  const disruption: PodCondition = {
+    type: "DisruptionTarget",
+    status: "True",
+    reason: "TerminationByKubelet",
+    message,
+    lastTransitionTime: now,
+  };
+  if (pod.metadata.generation !== undefined) disruption.observedGeneration = pod.metadata.generation;
+  return {
+    ...before,
+    phase: "Failed",
+    reason,
+    message,
+    conditions: setCondition(before.conditions, disruption),
+  };
 }
 
 function lostUnlessEnded(status: ContainerStatus): ContainerStatus {

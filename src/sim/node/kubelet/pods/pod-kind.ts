@@ -21,9 +21,11 @@ export function fullName(pod: Pod): string {
   return `${pod.metadata.name}_${pod.metadata.namespace}`;
 }
 
+export const CRITICAL_PRIORITY = 2_000_000_000;
+
 /** Critical pods are not refused for lack of room (`pkg/kubelet/types/pod_update.go` IsCriticalPod). */
 export function isCritical(pod: Pod): boolean {
-  return isStatic(pod) || isMirror(pod) || (pod.spec.priority ?? 0) >= 2_000_000_000;
+  return isStatic(pod) || isMirror(pod) || (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY;
 }
 
 /** An init container that keeps running beside the others. */

@@ -26,7 +26,7 @@ export function makeEmptyDir(host: Host, path: string, pod: Pod, { emptyDir }: V
   const top = owned(pod, 0o777);
   if (medium !== "Memory") {
     // Nothing keeps programs from writing more than it may hold: the kubelet finds out.
-    host.disk.provision(path, fileTree(top));
+    host.disk.provision(path, { ...fileTree(top), disk: host.disk });
     return;
   }
   const limit = sizeLimit === undefined ? 0 : value(sizeLimit);

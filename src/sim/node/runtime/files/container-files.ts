@@ -88,6 +88,7 @@ class ContainerFiles implements OwnFiles {
     this.#root = once(() => {
       const tree = ownTree(place, config, user, mounts);
       this.#atFirst = tree.used;
+      tree.disk = host.disk;
       return tree;
     });
     const files = onTop(this.#root);

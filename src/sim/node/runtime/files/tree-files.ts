@@ -1,12 +1,12 @@
 import { compareText } from "../../../../shared/compare";
 import type { Kernel } from "../../../kernel/kernel";
 import type { Micros } from "../../../kernel/time";
-import { statedSize, FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
+import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../../../kernel/disk-space";
+import { FileError, ProgramFile, type Folders, type FileStat } from "../../../userland/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
 
 const SET_GROUP = 0o2000;
-const FULL = "No space left on device";
 const NOT_YOURS = "Operation not permitted";
 
 type Clock = Pick<Kernel, "now">;
@@ -56,7 +56,7 @@ export class TreeFiles implements Folders {
     const { kind, mode, uid, gid } = node;
     if (node.kind === "file" && node.isDevice === true) return { kind: "device", mode, uid, gid, size: 0 };
     if (node.kind === "folder") return { kind, mode, uid, gid, size: 4096 };
-    return { kind, mode, uid, gid, size: sizeOf(node), changed: node.changed };
+    return { kind, mode, uid, gid, size: statedSize(node.content) ?? sizeOf(node), changed: node.changed };
   }
 
   linkAt(path: string): string | undefined {
@@ -91,13 +91,16 @@ export class TreeFiles implements Folders {
     if (known?.isDevice === true) return;
     const tree = this.#tree;
     const text = textIn(content) - (known === undefined ? 0 : textIn(known.content));
-    const room = tree.limit - tree.used + (known === undefined ? 0 : sizeOf(known));
-    if (text > 0 && tree.texts + text > TEXTS) throw new FileError(path, FULL);
+    const before = usedBy(known?.content);
+    const space = tree.disk && diskSpaces.get(tree.disk);
+    const room = space?.grant(before, usedBy(content)) ?? tree.limit - tree.used + before;
+    if (text > 0 && tree.texts + text > TEXTS) throw new FileError(path, NO_SPACE);
     // What is large and no text fills up what there is.
-    const fits = bytesIn(content) <= room;
-    if (!fits && typeof content === "string") throw new FileError(path, FULL);
-    const kept = fits ? content : { ...(content as object), size: room };
-    tree.used = tree.limit - room + bytesIn(kept);
+    const fits = usedBy(content) <= room;
+    if (!fits && typeof content === "string") throw new FileError(path, NO_SPACE);
+    const kept = fits ? content : largeFile(room);
+    tree.used += usedBy(kept) - before;
+    space?.changed();
     tree.texts += text;
     const changed = this.#clock?.now;
     if (known === undefined) {
@@ -105,7 +108,7 @@ export class TreeFiles implements Folders {
       const mode = content instanceof ProgramFile ? 0o755 : 0o644;
       folder.entries.set(name, { kind: "file", content: kept, changed, ...this.#made(folder, mode) });
     } else Object.assign(known, { content: kept, changed });
-    if (!fits) throw new FileError(path, FULL);
+    if (!fits) throw new FileError(path, NO_SPACE);
   }
 
   remove(path: string): boolean {
@@ -192,7 +195,7 @@ export class TreeFiles implements Folders {
   }
 }
 
-function sizeOf(node: TreeNode, measure: (content: string | object) => number = bytesIn): number {
+function sizeOf(node: TreeNode, measure: (content: string | object) => number = usedBy): number {
   if (node.kind === "file") return measure(node.content);
   let size = 0;
   for (const entry of node.entries.values()) if (entry.kind !== "link") size += sizeOf(entry, measure);
@@ -200,12 +203,6 @@ function sizeOf(node: TreeNode, measure: (content: string | object) => number = 
 }
 
 const textIn = (content: string | object): number => (typeof content === "string" ? content.length : 0);
-
-/** What is no text may say how large it is. */
-function bytesIn(content: string | object): number {
-  if (typeof content === "string") return content.length;
-  return statedSize(content) ?? 0;
-}
 
 /** Copies a file, or a folder with all that is in it. */
 export function copyBetween(source: Folders, from: string, target: Folders, to: string): void {

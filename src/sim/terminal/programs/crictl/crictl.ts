@@ -7,6 +7,7 @@ import { durationOrProblem } from "../../../kubectl/cli/duration";
 import { compileTemplate } from "../../../kubectl/print/template/execute";
 import { TemplateError } from "../../../kubectl/print/template/parse";
 import { toYaml } from "../../../kubectl/print/yaml";
+import { parseGoDuration } from "../../../api/notation/go-duration";
 import { CriClient, criErrorText } from "../../../node/runtime/cri/client";
 import { logPath } from "../../../node/runtime/cri/log-file";
 import type { ImageRecord } from "../../../node/runtime/cri/types";
@@ -94,14 +95,26 @@ export function* crictl(io: ShellIo): Task<number> {
   };
   try {
     if (given.problem !== undefined) throw new Fatal(given.problem);
+    yield* validateConnection(io, cri, first.value("timeout"));
     yield* run({ io, cri, given, ask });
     return 0;
   } catch (e) {
     if (e instanceof Ended) return e.code;
     if (!(e instanceof Fatal || e instanceof TemplateError)) throw e;
-    io.err(`FATA[0000] ${e.message}\n`);
+    const seconds = Math.floor((io.process.now - io.process.startedAt) / SECOND);
+    io.err(`FATA[${String(seconds).padStart(4, "0")}] ${e.message}\n`);
     return 1;
   }
+}
+
+/** crictl asks before anything else whether the runtime answers. Here it does so where that makes a difference. */
+function* validateConnection(io: ShellIo, cri: CriClient, flag = ""): Task {
+  if (io.process.host.processes.get("containerd")?.frozen !== true) return;
+  const written = /^timeout: *(\d+)/m.exec(io.files.read("/etc/crictl.yaml") ?? "")?.[1];
+  const timeout = Math.max(0, parseGoDuration(flag) ?? 0) || (Number(written) || 2) * SECOND;
+  const answer = yield* cri.call("Status", {}, { timeout });
+  const what = 'validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock"';
+  if (!answer.ok) throw new Fatal(`validate service connection: ${what}: ${criErrorText(answer.error)}`);
 }
 
 /** What was run has ended with a code of its own. */

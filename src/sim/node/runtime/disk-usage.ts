@@ -1,0 +1,70 @@
+/** Counts what lies on a machine's one disk: files, emptyDirs, images, and what containers have written. */
+import type { Host } from "../../kernel/host";
+import { FILE_LIMIT } from "../../userland/disk-files";
+import { BLOCK, DISK_BYTES, diskSpaces, usedBy, type DiskSpace } from "../../kernel/disk-space";
+import { imagesOn } from "./image-store";
+import { containersOn } from "./shims";
+
+/** With less than this a kubelet evicts by default, and the disk is shown as full. */
+const LOW = DISK_BYTES * 0.15;
+
+const inBlocks = (bytes: number): number => Math.ceil(bytes / BLOCK) * BLOCK;
+
+/** A log that takes all the room that becomes free, until somebody removes or empties it. */
+export class RunawayLog {
+  size = 0;
+
+  asText(): string {
+    return "DEBUG request failed, trying again\n".repeat(100);
+  }
+}
+
+class DiskUsage implements DiskSpace {
+  readonly #host: Host;
+  /** False: the last count left so much that no text can take it. */
+  #mayBeLow = false;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  get #isNode(): boolean {
+    return this.#host.kind !== "workstation";
+  }
+
+  runtimeBytes(): number {
+    const images = new Map(imagesOn(this.#host).map(({ id, size }) => [id, size]));
+    const sizes = [...images.values(), ...containersOn(this.#host).map(({ written }) => written)];
+    return sizes.reduce((sum, size) => sum + inBlocks(size), 0);
+  }
+
+  available(): number {
+    const { disk, kernel, name } = this.#host;
+    const files = disk.list("/").map((path) => disk.read(path));
+    const used = files.reduce<number>((sum, file) => sum + inBlocks(usedBy(file)), this.runtimeBytes());
+    const log = files.find((file) => file instanceof RunawayLog);
+    if (log !== undefined) log.size += Math.max(0, DISK_BYTES - used);
+    const available = log === undefined ? Math.max(0, DISK_BYTES - used) : 0;
+    // The page writes its texts onto the workstation, however full that is.
+    this.#mayBeLow = this.#isNode && available < LOW;
+    kernel.faults.note("disk-full", name, this.#mayBeLow);
+    return available;
+  }
+
+  grant(before: number, wanted: number): number {
+    if (wanted <= inBlocks(before) || (wanted <= FILE_LIMIT && !this.#mayBeLow)) return wanted;
+    const room = this.available() + inBlocks(before);
+    this.#mayBeLow = this.#isNode;
+    return Math.min(wanted, room);
+  }
+
+  changed(): void {
+    if (this.#mayBeLow) this.available();
+  }
+}
+
+export function diskUsageOf(host: Host): DiskSpace {
+  const space = diskSpaces.get(host.disk) ?? new DiskUsage(host);
+  diskSpaces.set(host.disk, space);
+  return space;
+}
