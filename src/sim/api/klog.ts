@@ -6,7 +6,7 @@ import { formatMicroTime } from "./notation/time";
 
 /** Where lines go: a process and its standard output, if anybody keeps that. */
 export interface LogTarget {
-  readonly now: number;
+  readonly wallTime: number;
   readonly output: unknown;
   print(line: () => string): void;
 }
@@ -18,7 +18,7 @@ export type LogValues = Readonly<Record<string, string | number | boolean | read
 /** Writes a plain line. `where`: file and line of upstream's source. */
 export function klog(to: LogTarget, severity: Severity, where: string, text: string): void {
   if (to.output === undefined) return;
-  const { now } = to;
+  const now = to.wallTime;
   to.print(() => klogLine(now, severity, where, text));
 }
 
@@ -40,7 +40,7 @@ export function klogS(
   values: LogValues = {},
 ): void {
   if (to.output === undefined) return;
-  const { now } = to;
+  const now = to.wallTime;
   to.print(() => `${severity}${stamp(now)}       1 ${where}] ${structured(message, values)}`);
 }
 

@@ -33,6 +33,8 @@ interface Queued {
   readonly reason: string;
   readonly message: string;
   readonly at: number;
+  /** What the machine's clock said then. */
+  readonly date: number;
   readonly context: KernelEvent;
 }
 
@@ -106,7 +108,7 @@ export class EventRecorder {
     }
     const ref = "metadata" in about ? objectRef(about) : about;
     const context = process.kernel.context;
-    this.#queue.push({ ref, type, reason, message, at: process.now, context });
+    this.#queue.push({ ref, type, reason, message, at: process.now, date: process.wallTime, context });
     if (this.#running) return;
     this.#running = true;
     process.spawn(`events ${this.component}`, this.#run());
@@ -139,7 +141,7 @@ export class EventRecorder {
   /** Writes one Event; false if the server could not be reached. What the server refuses is given up. */
   *#write(item: Queued, what: Correlated): Task<boolean> {
     const { previous } = what;
-    const at = formatTime(item.at);
+    const at = formatTime(item.date);
     const namespace = item.ref.namespace || "default";
     if (previous !== undefined) {
       const count = previous.count + 1;
@@ -183,7 +185,7 @@ export class EventRecorder {
           ? { component: this.component }
           : { component: this.component, host: this.#host },
       firstTimestamp,
-      lastTimestamp: formatTime(item.at),
+      lastTimestamp: formatTime(item.date),
       count,
       type,
       reportingComponent: this.component,

@@ -158,7 +158,7 @@ export class LeaderElector {
 
   #spec(prev: LeaseSpec | undefined): LeaseSpec {
     const { identity } = this.#options;
-    const now = formatMicroTime(this.#process.now);
+    const now = formatMicroTime(this.#process.wallTime);
     const ours = prev?.holderIdentity === identity;
     const transitions = prev?.leaseTransitions ?? 0;
     return {

@@ -72,7 +72,7 @@ export class NodeController {
     return {
       type: "NetworkUnavailable",
       status: "True",
-      lastTransitionTime: formatTime(this.#tools.process.now),
+      lastTransitionTime: formatTime(this.#tools.process.wallTime),
       reason: "NoRouteCreated",
       message: "Node created without a route",
     };

@@ -90,7 +90,7 @@ export class NodeLifecycleController {
     const added: Taint = {
       key: SHUTDOWN,
       effect: "NoSchedule",
-      timeAdded: formatTime(this.#tools.process.now),
+      timeAdded: formatTime(this.#tools.process.wallTime),
     };
     yield* writeTaints(this.#tools.client, node, addTaint(node.spec.taints, added));
   }

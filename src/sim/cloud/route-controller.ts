@@ -120,7 +120,7 @@ export class RouteController {
   *#report(node: Node, created: boolean): Task {
     const current = this.#tools.nodes.get(node.metadata.name);
     if (current === undefined || (created && hasRoute(current))) return;
-    const now = formatTime(this.#tools.process.now);
+    const now = formatTime(this.#tools.process.wallTime);
     const condition: NodeCondition = {
       type: "NetworkUnavailable",
       status: created ? "False" : "True",

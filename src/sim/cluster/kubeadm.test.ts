@@ -62,8 +62,8 @@ describe("kubeadm", () => {
     expect(onMaster("kubeadm certs renew apiserver").screen).toContain(
       "certificate for serving the Kubernetes API renewed\n",
     );
-    const dates = "openssl x509 -noout -startdate -in /etc/kubernetes/pki/apiserver.crt";
-    expect(onMaster(dates).screen).toMatch(/^notBefore=Jan {2}1 00:0[^0].* 2026 GMT\n$/);
+    const dates = "openssl x509 -noout -enddate -in /etc/kubernetes/pki/apiserver.crt";
+    expect(onMaster(dates).screen).toMatch(/^notAfter=Jan {2}1 00:0[^0].* 2027 GMT\n$/);
   });
 
   it("renews all certificates, and makes requests for another authority", () => {

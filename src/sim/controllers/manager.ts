@@ -2,6 +2,7 @@
  * kube-controller-manager: one process that runs all controllers, as long as it leads
  * (`cmd/kube-controller-manager/app/controllermanager.go`).
  */
+import { clientValidity } from "../api/pki/validity";
 import { PORTS } from "../api/ports";
 import { SELF_SIGNED, type ApiResponse, type ClientCertificate } from "../api/requests/http";
 import { klogS, klogServing } from "../api/klog";
@@ -69,7 +70,10 @@ export function controllerManagerProgram(options: ControllerManagerOptions = {})
     const base = new RestClient(process, {
       ip: options.apiIp ?? process.host.ip,
       port: options.apiPort ?? PORTS.apiServer.port,
-      identity: options.identity ?? IDENTITY,
+      identity: options.identity ?? {
+        ...IDENTITY,
+        ...clientValidity(process.host.disk.read("/etc/kubernetes/controller-manager.conf")),
+      },
       userAgent: AGENT,
       qps: CONTROLLER_QPS,
       burst: CONTROLLER_BURST,

@@ -24,7 +24,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The last line of a member that cannot go on. */
 export function panicked(process: Process, msg: string): void {
-  const { now } = process;
+  const now = process.wallTime;
   process.print(() =>
     JSON.stringify({ level: "panic", ts: formatMicroTime(now), caller: "etcdserver/raft.go:248", msg }),
   );
@@ -169,7 +169,7 @@ export class MemberLog {
 
   #write(level: Level, caller: string, msg: string, fields: Fields, logger?: string): void {
     if (this.#process.output === undefined) return;
-    const { now } = this.#process;
+    const now = this.#process.wallTime;
     const named = logger === undefined ? {} : { logger };
     this.#process.print(() =>
       JSON.stringify({ level, ts: formatMicroTime(now), ...named, caller, msg, ...fields }),

@@ -99,7 +99,7 @@ export const jsonKeyValue = (kv: KeyValue, withValue: boolean): object => ({
 export function warn(io: ProgramIo, method: string, endpoint: string, error: string): void {
   const line = {
     level: "warn",
-    ts: formatMicroTime(io.process.now),
+    ts: formatMicroTime(io.process.wallTime),
     logger: "etcd-client",
     caller: `v3@v${ETCD_VERSION}/retry_interceptor.go:65`,
     msg: "retrying of unary invoker failed",

@@ -34,7 +34,7 @@ export function* restore(session: Session, words: readonly string[]): Task<numbe
   const place = { ...what, "snap-dir": `${dataDir}/member/snap` };
   const log = (caller: string, message: string, fields: object): void => {
     const shown = JSON.stringify(fields).replace(/(?<="):|,(?=")/g, "$& ");
-    io.err(`${formatTime(io.process.now)}\tinfo\t${caller}\t${message}\t${shown}\n`);
+    io.err(`${formatTime(io.process.wallTime)}\tinfo\t${caller}\t${message}\t${shown}\n`);
   };
   const snapshot = readSnapshot(session, name, "open");
   log("snapshot/v3_snapshot.go:305", "restoring snapshot", place);

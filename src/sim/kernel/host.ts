@@ -10,6 +10,7 @@ import { ANY_PORT, type Listener } from "./listener";
 import { Process, type ExitStatus, type Program } from "./process";
 import { Signal } from "./task";
 import { SECOND, type Micros } from "./time";
+import { WallClock } from "./wall-clock";
 
 /** A service of the operating system (systemd unit): started at boot, started again when it ends. */
 export interface Unit {
@@ -108,6 +109,8 @@ export class Host {
   freezer: Freezer | undefined;
   /** How far its clock is ahead. It counts where dates are written or checked, never for timers. */
   clockOffset: Micros = 0;
+  /** What sets that. */
+  readonly clock = new WallClock(this);
   /** Kernel state: lost with the power, not with the process that set it. */
   packetRules: PacketRules | undefined;
   /** Ports of this machine that lead elsewhere, before all other rules. */
@@ -196,6 +199,7 @@ export class Host {
     this.powered = true;
     this.boots++;
     this.bootedAt = this.kernel.now;
+    this.clock.boot();
     this.#cpuOfEnded = 0;
     this.kernel.fact("power-on", this.name, { boots: this.boots }, { host: this.name, process: "" });
     this.kernel.network.hostChanged(this);

@@ -47,7 +47,7 @@ export class PodWriter {
 
   /** Says in the pod's status why it has no node. `nominated` undefined: leaves that as it is. */
   *reportUnscheduled(pod: Pod, reason: string, message: string, nominated: string | undefined): Task {
-    const now = formatTime(this.#client.process.now);
+    const now = formatTime(this.#client.process.wallTime);
     const before = podCondition(pod, "PodScheduled");
     const same = before?.status === "False" && before.reason === reason && before.message === message;
     const hopes = nominated ?? pod.status.nominatedNodeName ?? "";
@@ -92,7 +92,7 @@ export class PodWriter {
       const condition: PodCondition = {
         type: "DisruptionTarget",
         status: "True",
-        lastTransitionTime: formatTime(this.#client.process.now),
+        lastTransitionTime: formatTime(this.#client.process.wallTime),
         reason: "PreemptionByScheduler",
         message: `${SCHEDULER_NAME}: preempting to accommodate a higher priority pod`,
       };

@@ -1,3 +1,4 @@
+import { clientValidity } from "../api/pki/validity";
 import { PORTS } from "../api/ports";
 import { SELF_SIGNED, type ClientCertificate } from "../api/requests/http";
 import type { Pod } from "../api/types";
@@ -118,7 +119,12 @@ class Scheduler {
       ip: options.ip ?? process.ip,
       port: options.port ?? PORTS.apiServer.port,
       ...(options.token === undefined
-        ? { identity: options.identity ?? IDENTITY }
+        ? {
+            identity: options.identity ?? {
+              ...IDENTITY,
+              ...clientValidity(process.host.disk.read("/etc/kubernetes/scheduler.conf")),
+            },
+          }
         : { token: options.token }),
       userAgent: "kube-scheduler",
       qps: CLIENT_QPS,

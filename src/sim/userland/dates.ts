@@ -168,4 +168,4 @@ const STEP =
 
 /** When a file was last written, in seconds since 1970. Those that keep no time have that of their machine's start. */
 export const timeOfFile = ({ process }: Pick<ProgramIo, "process">, { changed }: FileStat): number =>
-  unixTime(changed ?? process.host.bootedAt);
+  unixTime(changed ?? process.host.clock.at(process.host.bootedAt));

@@ -67,7 +67,7 @@ function printed(io: ShellIo, format: string, next: () => string | undefined): P
     const given = next();
     const text = given ?? "";
     if (time !== undefined) {
-      const at = given === undefined || Number(given) < 0 ? unixTime(io.process.now) : Number(given);
+      const at = given === undefined || Number(given) < 0 ? unixTime(io.process.wallTime) : Number(given);
       return shownText(dateText(at, time === "" ? "%T" : time), directive);
     }
     if (kind === "s") return shownText(text, directive);

@@ -83,7 +83,7 @@ function computed({ state, place, frame }: Interpreter, name: string): string | 
     case "SECONDS":
       return String(Math.floor((process.now - (state.secondZero ?? place.begun)) / SECOND));
     case "EPOCHSECONDS":
-      return state.isBash ? String(Math.floor(unixTime(process.now))) : undefined;
+      return state.isBash ? String(Math.floor(unixTime(process.wallTime))) : undefined;
     case "RANDOM":
       return String(process.kernel.rng(`random ${process.host.name}`).below(32_768));
     case "UID":

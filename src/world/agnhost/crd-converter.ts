@@ -52,7 +52,7 @@ export function* convertKinds(call: Call, flag: (name: string) => string | undef
     call.cwd,
   );
   if (typeof pair === "string") {
-    call.err(`${klogLine(call.process.now, "F", "config.go:48", pair)}\n`);
+    call.err(`${klogLine(call.process.wallTime, "F", "config.go:48", pair)}\n`);
     return 255;
   }
   const speed = { latency: [300, 2 * MS], cpuPerRequest: 500 } as const;

@@ -40,8 +40,8 @@ function* netexec(call: Call): Task<number> {
   const { process } = call;
   const voice = {
     start: () => [
-      klogLine(process.now, "I", "log.go:195", `Started HTTP server on port ${port}`),
-      klogLine(process.now, "I", "log.go:195", `Started UDP server on port  ${udp}`),
+      klogLine(process.wallTime, "I", "log.go:195", `Started HTTP server on port ${port}`),
+      klogLine(process.wallTime, "I", "log.go:195", `Started UDP server on port  ${udp}`),
     ],
     access: ({ method, path }: Asked) => {
       const at = process.now;
@@ -52,7 +52,7 @@ function* netexec(call: Call): Task<number> {
     const { path, query } = asked;
     switch (path) {
       case "/":
-        return plain(`NOW: ${formatTime(process.now).slice(0, 19).replace("T", " ")} +0000 UTC`);
+        return plain(`NOW: ${formatTime(process.wallTime).slice(0, 19).replace("T", " ")} +0000 UTC`);
       case "/hostname":
       case "/hostName":
         return plain(hostname(call));

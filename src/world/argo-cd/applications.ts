@@ -149,7 +149,7 @@ export class Applications {
 
   /** Makes the cluster as the repository says. @returns how that went */
   *#sync(app: Custom, parts: readonly Part[], revision: string): Task<object> {
-    const time = (): string => formatTime(this.#client.process.kernel.now);
+    const time = (): string => formatTime(this.#client.process.wallTime);
     const startedAt = time();
     const options = textsIn(at(app.spec, "syncPolicy.syncOptions"));
     const home = textIn(at(app.spec, "destination"), "namespace");
@@ -200,7 +200,7 @@ export class Applications {
     // The request for a sync goes in the same write that says how it went.
     const done = "operationState" in status && at(app, "operation") !== undefined && { operation: null };
     if (isUpToDate(app, { ...done, status })) return;
-    const reconciledAt = formatTime(this.#client.process.kernel.now);
+    const reconciledAt = formatTime(this.#client.process.wallTime);
     yield* patchObject(this.#client, APPLICATIONS, app, { ...done, status: { ...status, reconciledAt } });
   }
 }

@@ -46,7 +46,7 @@ class Workflow {
     const before = at(this.#it, "status");
     if (["Succeeded", "Failed"].includes(textIn(before, "phase"))) return;
     const phase = yield* this.#run(textIn(this.#it.spec, "entrypoint"), this.#it.metadata.name, this.#values);
-    const now = formatTime(this.#client.process.kernel.now);
+    const now = formatTime(this.#client.process.wallTime);
     const isOver = phase === "Succeeded" || phase === "Failed";
     const startedAt = textIn(before, "startedAt") || now;
     const body = { status: { phase, startedAt, ...(isOver && { finishedAt: now }) } };

@@ -152,7 +152,10 @@ export function* tigera(client: RestClient, call: Call): Task {
     const state = isUp ? "Available" : "Progressing";
     const wanted = CONDITIONS.map((type) => ({ type, status: type === state ? "True" : "False" }));
     if (hasSubset(at(known, "status.conditions"), wanted)) return;
-    const conditions = wanted.map((one) => ({ ...one, lastTransitionTime: formatTime(call.process.now) }));
+    const conditions = wanted.map((one) => ({
+      ...one,
+      lastTransitionTime: formatTime(call.process.wallTime),
+    }));
     yield* patchStatus(client, STATUSES, empty, { conditions });
   }
   operatorOf(CALICO_OPERATORS.map((row) => ({ ...row, report })))(client, call);

@@ -181,7 +181,7 @@ export class CertManager {
   }
 
   #ready({ metadata }: Issuer | Wanted, isReady: boolean, reason: string, message?: string): Condition {
-    const lastTransitionTime = formatTime(this.#call.process.now);
+    const lastTransitionTime = formatTime(this.#call.process.wallTime);
     const status = isReady ? "True" : "False";
     const said = {
       type: "Ready",
@@ -200,7 +200,7 @@ export class CertManager {
     const known = yield* getObject(this.#client, secrets, metadata.namespace, spec.secretName);
     const ready = findCondition(status.conditions, "Ready");
     const isNew = ready?.status === "True" && ready.observedGeneration === metadata.generation;
-    const left = parseTime(status.renewalTime ?? "") - this.#call.process.now;
+    const left = parseTime(status.renewalTime ?? "") - this.#call.process.wallTime;
     if (known && isNew && left > 0) return left;
     const def = ISSUERS.find(({ kind }) => kind === (spec.issuerRef.kind ?? "Issuer"));
     const home = def?.namespaced ? metadata.namespace : undefined;
@@ -212,7 +212,7 @@ export class CertManager {
       return yield* this.#updateStatus(CERTIFICATES, wanted, { conditions });
     }
     const revision = (status.revision ?? 0) + 1;
-    const from = EPOCH_SECONDS + Math.floor(this.#call.process.now / SECOND);
+    const from = EPOCH_SECONDS + Math.floor(this.#call.process.wallTime / SECOND);
     const lasts = spec.duration === undefined ? QUARTER : Math.max(HOUR, secondsIn(spec.duration));
     const data = secretData(wanted, signer, `${metadata.uid} ${revision}`, from, from + lasts);
     const { labels, annotations } = spec.secretTemplate ?? {};

@@ -83,7 +83,7 @@ class Paper {
   }
 
   get now(): number {
-    return EPOCH_SECONDS + Math.floor(this.io.process.now / SECOND);
+    return EPOCH_SECONDS + Math.floor(this.io.process.wallTime / SECOND);
   }
 
   answer(parts: Readonly<Record<string, string>>): number {

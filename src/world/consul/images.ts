@@ -54,7 +54,7 @@ class Agent {
   }
 
   #say(level: string, text: string): void {
-    this.#call.out(`${formatTime(this.#call.process.now)} [${level}] ${text}\n`);
+    this.#call.out(`${formatTime(this.#call.process.wallTime)} [${level}] ${text}\n`);
   }
 
   /** Itself first. */

@@ -164,7 +164,7 @@ export const VIDEO_COURSES: readonly Entry[] = [
     port: 80,
     size: 350,
     tools: "debian with curl",
-    answer: (_, { process }) => plain(dateText(unixTime(process.now), "The time is %-I:%M %p, UTC.\n")),
+    answer: (_, { process }) => plain(dateText(unixTime(process.wallTime), "The time is %-I:%M %p, UTC.\n")),
   }),
   ...["cheddar", "stilton", "wensleydale"].map((cheese) =>
     nginxWith("bretfisher/cheese errm/cheese", `=${cheese}`, {

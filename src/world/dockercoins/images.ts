@@ -70,7 +70,7 @@ function webui({ path }: Asked, { process }: Call): Answer {
   const read = (reply: string): Answer => ({
     status: 200,
     headers: JSON_TYPE,
-    body: JSON.stringify({ hashes: jsonOrText(reply), now: unixTime(process.now) }),
+    body: JSON.stringify({ hashes: jsonOrText(reply), now: unixTime(process.wallTime) }),
   });
   return { status: 200, body: "", passes: { ...command("redis", ["GET", "hashes"]), read } };
 }

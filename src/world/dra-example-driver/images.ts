@@ -33,7 +33,7 @@ function answer(request: unknown, log: (line: string) => void): DeviceAnswer {
 
 export function* offerGpus(client: RestClient, { process, variables, files, err }: Call): Task {
   const log = (line: string, level: Severity = "I"): void =>
-    err(`${klogLine(process.now, level, "driver.go:106", line)}\n`);
+    err(`${klogLine(process.wallTime, level, "driver.go:106", line)}\n`);
   process.listen(DRIVER_PORT, (exchange) => exchange.respond(answer(exchange.request, log)));
   try {
     files.write(registrationOf(DRIVER), process.ip);

@@ -59,7 +59,7 @@ function* ship(call: Call, { paths, server, index, documentOf }: Shipping): Task
   process.kernel.setQuiet(true);
   for (;;) {
     yield EVERY;
-    const now = formatTime(process.now);
+    const now = formatTime(process.wallTime);
     const head = JSON.stringify({ index: { _index: `${index}-${now.slice(0, 10).replaceAll("-", ".")}` } });
     const next = new Map<string, Mark>();
     let body = "";

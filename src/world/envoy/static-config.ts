@@ -105,7 +105,7 @@ export const envoyByFile: Executable = function* (call: Call) {
       if (log !== "") {
         const agent = asked.headers["user-agent"] ?? "-";
         const line =
-          `[${formatTime(call.process.now)}] "${asked.method} ${asked.text} HTTP/1.1" ${said.status} - ` +
+          `[${formatTime(call.process.wallTime)}] "${asked.method} ${asked.text} HTTP/1.1" ${said.status} - ` +
           `"${asked.ip}" "${agent}"`;
         const lines = (files.read(log) ?? "").split("\n").slice(0, -1);
         files.write(log, `${[...lines.slice(1 - KEPT), line].join("\n")}\n`);

@@ -143,7 +143,7 @@ const TROUBLES = [
 function* simulateEvents({ process, files, variables, out }: Call): Task<number> {
   const rng = process.kernel.rng("event-simulator");
   const say = (level: string, text: string): void => {
-    const time = formatTime(process.now).replace("T", " ").replace("Z", ",000");
+    const time = formatTime(process.wallTime).replace("T", " ").replace("Z", ",000");
     const line = `[${time}] ${level} in event-simulator: ${text}\n`;
     const where = variables.get("LOG_HANDLERS");
     if (where !== "file") out(line);

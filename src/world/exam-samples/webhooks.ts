@@ -42,7 +42,7 @@ function keptFromRoot({ namespace, resource, object }: Review): Judgement {
 }
 
 const demo: Executable = function* (call) {
-  const log = (line: string): void => call.err(`${slashed(call.process.now)} ${line}\n`);
+  const log = (line: string): void => call.err(`${slashed(call.process.wallTime)} ${line}\n`);
   const pair = keyPairAt(call.files, "/run/secrets/tls/tls.crt", "/run/secrets/tls/tls.key");
   if (typeof pair === "string") {
     log(pair);

@@ -58,7 +58,7 @@ export function startReconciler(client: RestClient, call: Call, { def, sync, fin
     else unfinished.delete(key);
     const [old] = [at(object, "status.conditions")].flat();
     const lastTransitionTime =
-      at(old, "status") === ready ? at(old, "lastTransitionTime") : formatTime(process.now);
+      at(old, "status") === ready ? at(old, "lastTransitionTime") : formatTime(process.wallTime);
     const conditions = [
       { type: "Ready", status: ready, reason, message, lastTransitionTime, observedGeneration: generation },
     ];

@@ -218,7 +218,7 @@ function* onObject(verb: string, named: Named): Task<number> {
   if (verb === "reconcile") {
     if (at(object, "spec.suspend") === true) return failed(io, "resource is suspended");
     say(io, `► annotating ${of.kind} ${where}`);
-    const annotations = { "reconcile.fluxcd.io/requestedAt": formatTime(io.process.now) };
+    const annotations = { "reconcile.fluxcd.io/requestedAt": formatTime(io.process.wallTime) };
     if ((yield* change(named, { metadata: { annotations } })) !== 0) return 1;
     say(io, `✔ ${of.kind} annotated`);
     return yield* settled(named);

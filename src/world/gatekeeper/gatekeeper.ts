@@ -265,7 +265,7 @@ export class Gatekeeper implements PolicyEngine {
     for (const { def, constraint } of all) {
       const violations = found.get(constraint) ?? [];
       const status = {
-        auditTimestamp: formatTime(this.#client.process.kernel.now),
+        auditTimestamp: formatTime(this.#client.process.wallTime),
         totalViolations: violations.length,
         violations: violations.slice(0, MOST_LISTED),
       };

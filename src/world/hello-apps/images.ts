@@ -90,7 +90,7 @@ const bootcamp = (names: string, tags: string): Entry =>
       memoryBytes: 30 * MIB,
       voice: {
         start: (call) => [
-          `Kubernetes Bootcamp App Started At: ${formatTime(call.process.now)} | Running On:  ${nameOf(call)} `,
+          `Kubernetes Bootcamp App Started At: ${formatTime(call.process.wallTime)} | Running On:  ${nameOf(call)} `,
         ],
       },
     },
@@ -150,7 +150,7 @@ const httpEcho: Executable = (call) => {
     answer,
   } as const;
   const voice = {
-    start: () => [`${slashed(call.process.now)} [INFO] server is listening on :${port}`],
+    start: () => [`${slashed(call.process.wallTime)} [INFO] server is listening on :${port}`],
   };
   return behave(ordinary({ memoryBytes: 4 * MIB, serving, voice }), call);
 };
@@ -180,7 +180,9 @@ export const IMAGES: readonly Entry[] = [
         plain(`Hello, world!\nVersion: ${versionOf(call.context, "1.0")}.0\nHostname: ${nameOf(call)}\n`),
       more: {
         voice: {
-          start: ({ process }, [port = 8080]) => [`${slashed(process.now)} Server listening on port ${port}`],
+          start: ({ process }, [port = 8080]) => [
+            `${slashed(process.wallTime)} Server listening on port ${port}`,
+          ],
           access:
             ({ path }, { at }) =>
             () =>

@@ -146,7 +146,7 @@ export function newRelease(
   event: Event,
   first?: Release,
 ): Release {
-  const now = formatMicroTime(context.io.process.now);
+  const now = formatMicroTime(context.io.process.wallTime);
   const { notes, ...rest } = about;
   return {
     ...rest,

@@ -176,7 +176,7 @@ export const install: Command = {
       const prefix = nameOf(loadChart(context.io, yield* located(context, first)));
       return yield* installRelease(
         context,
-        `${prefix}-${EPOCH_SECONDS + Math.floor(context.io.process.now / SECOND)}`,
+        `${prefix}-${EPOCH_SECONDS + Math.floor(context.io.process.wallTime / SECOND)}`,
         first,
         [],
       );
@@ -342,7 +342,10 @@ function* uninstallRelease(
     return;
   }
   const gone = become(last, "uninstalled", "Uninstallation complete");
-  yield* keep(context, { ...gone, info: { ...gone.info, deleted: formatMicroTime(context.io.process.now) } });
+  yield* keep(context, {
+    ...gone,
+    info: { ...gone.info, deleted: formatMicroTime(context.io.process.wallTime) },
+  });
 }
 
 const withoutNotes = (release: Release): Release => ({ ...release, info: { ...release.info, notes: "" } });
@@ -362,7 +365,7 @@ export const test: Command = {
     const [name = ""] = count(context, 1);
     const release = (yield* historyOf(context, name)).at(-1);
     if (release === undefined) return 0;
-    const begun = ansic(formatMicroTime(context.io.process.now));
+    const begun = ansic(formatMicroTime(context.io.process.wallTime));
     let failure: Failure | undefined;
     let [text, logs] = ["", ""];
     for (const hook of readHooks(release.hooks).filter(({ events }) => events.includes("test"))) {
@@ -373,7 +376,7 @@ export const test: Command = {
         failure = e;
       }
       if (context.flags.bool("logs") && hook.object.kind === "Pod") logs += yield* logOf(context, hook);
-      const ended = ansic(formatMicroTime(context.io.process.now));
+      const ended = ansic(formatMicroTime(context.io.process.wallTime));
       text +=
         `TEST SUITE:     ${hook.object.metadata?.name}\nLast Started:   ${begun}\nLast Completed: ${ended}\n` +
         `Phase:          ${failure === undefined ? "Succeeded" : "Failed"}\n`;

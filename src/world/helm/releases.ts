@@ -149,7 +149,7 @@ const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.$
 /** Writes a release, or what has become of it. */
 export function* keep(context: Context, release: Release, isNew = false): Task {
   const { name, namespace, version, info } = release;
-  const seconds = String(EPOCH_SECONDS + Math.floor(context.io.process.now / SECOND));
+  const seconds = String(EPOCH_SECONDS + Math.floor(context.io.process.wallTime / SECOND));
   const body = {
     apiVersion: "v1",
     kind: "Secret",

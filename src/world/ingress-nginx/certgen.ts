@@ -33,7 +33,7 @@ const certgen: Executable = function* (call) {
 };
 
 function say({ err, process }: Call, level: "info" | "fatal", msg: string): void {
-  err(`${JSON.stringify({ level, msg, time: formatTime(process.now) })}\n`);
+  err(`${JSON.stringify({ level, msg, time: formatTime(process.wallTime) })}\n`);
 }
 
 function fatal(call: Call, text: string): number {

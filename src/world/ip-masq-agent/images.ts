@@ -74,7 +74,7 @@ function masquerade(host: Host, chain: string, spared: readonly string[]): void 
 function* keep(call: Call): Task {
   const { process, context } = call;
   const complain = (line: string): void =>
-    call.err(`${klogLine(process.now, "E", "ip-masq-agent.go:171", line)}\n`);
+    call.err(`${klogLine(process.wallTime, "E", "ip-masq-agent.go:171", line)}\n`);
   for (let interval = MINUTE; ; yield interval) {
     const config = configOf(call);
     if (config.ok) interval = config.value.interval;
@@ -98,7 +98,7 @@ export const IMAGES: readonly Entry[] = [
     programs: {
       "ip-masq-agent"(call) {
         const version = `ip-masq-agent version: v${versionOf(call.context, "2.8.0")}`;
-        call.err(`${klogLine(call.process.now, "I", "ip-masq-agent.go:133", version)}\n`);
+        call.err(`${klogLine(call.process.wallTime, "I", "ip-masq-agent.go:133", version)}\n`);
         call.process.spawn("rules", keep(call));
         return behave(ordinary({}), call);
       },

@@ -44,7 +44,7 @@ const server: Executable = (call) => {
   const voice = {
     start: () => [
       ...password,
-      `${slashed(call.process.now)}\tINFO\thudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running`,
+      `${slashed(call.process.wallTime)}\tINFO\thudson.lifecycle.Lifecycle#onReady: Jenkins is fully up and running`,
     ],
   };
   return behave(ordinary({ startup, memoryBytes: 400 * MIB, cpuMilli: 20, serving, voice }), call);

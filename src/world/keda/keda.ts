@@ -121,7 +121,7 @@ export class Keda {
       const message = `error when getting metric values ${value?.error ?? `metric:${metric} not found`}`;
       return said(500, { kind: "Status", apiVersion: "v1", status: "Failure", message, code: 500 });
     }
-    const timestamp = formatTime(this.#call.process.now);
+    const timestamp = formatTime(this.#call.process.wallTime);
     const items = [{ metricName: metric, metricLabels: null, timestamp, value: String(value.value) }];
     return said(200, { kind: "ExternalMetricValueList", apiVersion: EXTERNAL, metadata: {}, items });
   }

@@ -38,7 +38,7 @@ const access =
 
 export const NGINX: Voice = {
   start({ process, context }) {
-    const at = `${slashed(process.now)} [notice] 1#1:`;
+    const at = `${slashed(process.wallTime)} [notice] 1#1:`;
     return [`${at} ${nginxVersion(context)}`, `${at} start worker processes`];
   },
   stop: (at) => [

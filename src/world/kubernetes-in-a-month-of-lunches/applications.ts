@@ -146,7 +146,7 @@ const timecheck: Executable = function* (call) {
   const path = "/logs/timecheck.log";
   for (;;) {
     yield Math.max(1, Number(settings.get("timer:intervalseconds")) || 5) * SECOND;
-    const [day, time = ""] = formatTime(call.process.now).split(/[TZ]/);
+    const [day, time = ""] = formatTime(call.process.wallTime).split(/[TZ]/);
     const line = `${day} ${time}.000 +00:00 [INF] ${what}; time check: ${time.replace(/:(?=\d+$)/, ".")}\n`;
     try {
       call.files.write(path, (call.files.read(path) ?? "") + line);

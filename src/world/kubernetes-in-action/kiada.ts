@@ -103,7 +103,7 @@ const kiada: Executable = function* (call) {
   const startedAt = process.now;
   const version = versionOf(call.context, "0.1").split(".").slice(0, 2).join(".");
   const port = Number(flagOf(call.words, "listen-port") ?? 8080);
-  const stamp = (line: string): string => (since(call, 4) ? `${formatTime(process.now)} ${line}` : line);
+  const stamp = (line: string): string => (since(call, 4) ? `${formatTime(process.wallTime)} ${line}` : line);
   const about = since(call, 4)
     ? [
         `Pod name is ${set(call, "POD_NAME", "unknown-pod")}`,
@@ -188,7 +188,7 @@ const quiz: Executable = function* (call) {
       const body = isRecord(request) ? request["body"] : undefined;
       const given = typeof body === "string" ? readJson(body) : body;
       const answerIndex = Number(isRecord(given) ? given["answerIndex"] : -1);
-      const timestamp = formatTime(process.now);
+      const timestamp = formatTime(process.wallTime);
       return json({
         timestamp,
         questionId,
@@ -198,7 +198,7 @@ const quiz: Executable = function* (call) {
       });
     });
   };
-  const say = (line: string): string => `${slashed(process.now)} ${line}`;
+  const say = (line: string): string => `${slashed(process.wallTime)} ${line}`;
   const voice = {
     start: () => [
       say(`Quiz API Server ${versionOf(call.context, "0.1")} starting...`),
@@ -228,7 +228,7 @@ const quoteWriter: Executable = function* (call) {
   const file = call.words[1] ?? "/var/local/output/quote";
   call.out(`Quote Writer 0.1\nConfigured to write quote to ${file} every ${every} seconds\n`);
   for (let i = 0; ; i++) {
-    call.out(`${formatTime(call.process.now)} Writing fortune...\n`);
+    call.out(`${formatTime(call.process.wallTime)} Writing fortune...\n`);
     call.files.write(file, `${QUOTES[i % QUOTES.length] ?? ""}\n`);
     yield every * SECOND;
   }

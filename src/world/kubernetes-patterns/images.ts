@@ -39,7 +39,7 @@ function setting({ variables, files }: Call, name: string): string | undefined {
 }
 
 const lineOf = (process: Process, value: number): string =>
-  `${formatTime(process.now).slice(11, 19)}.000,${idOf(process)},${1000 + (Math.abs(value) % 9000)},${value}\n`;
+  `${formatTime(process.wallTime).slice(11, 19)}.000,${idOf(process)},${1000 + (Math.abs(value) % 9000)},${value}\n`;
 
 function answer(asked: Asked, call: Call): Answer {
   const { process, files } = call;

@@ -151,7 +151,7 @@ function memq({ queues }: State, asked: Asked, process: Process): Answer {
   }
   if (verb === "enqueue") {
     const id = word(process, 32, "0123456789abcdef");
-    const creationTimestamp = formatTime(process.now);
+    const creationTimestamp = formatTime(process.wallTime);
     const message: Message = { kind: "message", id, body: bodyOf(asked), creationTimestamp };
     queue.messages.push(message);
     queue.enqueued++;
@@ -202,7 +202,7 @@ function versionOf({ context: { container } }: Call): string {
 /** Generates keys, so many or those that a queue asks for, and ends the program if it is to. */
 function* generate(call: Call): Task {
   const { process, words } = call;
-  const say = (text: string): void => call.out(`${slashed(process.now)} ${text}\n`);
+  const say = (text: string): void => call.out(`${slashed(process.wallTime)} ${text}\n`);
   const number = (name: string): number => Number(flagOf(words, `keygen-${name}`) ?? 0) || 0;
   const ends = words.some((one) => /^--keygen-exit-on-complete(?:=true)?$/.test(one));
   const key = function* (): Task<string> {
@@ -271,7 +271,7 @@ const kuard: Executable = function* (call) {
       `Serving on HTTP on :${port}`,
     ];
     if (generates) process.spawn("keygen", generate(call));
-    return lines.map((line) => `${slashed(process.now)} ${line}`);
+    return lines.map((line) => `${slashed(process.wallTime)} ${line}`);
   };
   const access =
     ({ ip, method, text }: Asked, { at }: { readonly at: number }) =>

@@ -51,7 +51,7 @@ export class Reports {
     const text = `${namespace}\n${JSON.stringify(findings)}`;
     if (this.#written.get(uid) === text) return;
     const { apiVersion, kind } = def;
-    const seconds = EPOCH_SECONDS + Math.floor(this.#client.process.kernel.now / SECOND);
+    const seconds = EPOCH_SECONDS + Math.floor(this.#client.process.wallTime / SECOND);
     const report = namespace === "" ? CLUSTER_REPORTS : REPORTS;
     const scope = { apiVersion, kind, name, uid, ...(namespace === "" ? {} : { namespace }) };
     const body = {

@@ -239,7 +239,7 @@ const hello = (place: Place): Document => ({
   ...(place.replicas === undefined
     ? {}
     : { setName: place.replicas.name, hosts: place.replicas.members, primary: place.replicas.members[0] }),
-  localTime: { $date: formatTime(place.process.now) },
+  localTime: { $date: formatTime(place.process.wallTime) },
   ok: 1,
 });
 
@@ -319,7 +319,7 @@ function ofReplicas(place: Place, { name, args = [] }: Link): Value {
     case "status":
       return {
         set: replicas.name,
-        date: { $date: formatTime(place.process.now) },
+        date: { $date: formatTime(place.process.wallTime) },
         myState: isPrimary(place) ? 1 : 2,
         members: all.map(({ _id, host }) => ({
           _id,

@@ -31,7 +31,7 @@ export function objectId(process: Process): Value {
     const rng = process.kernel.rng("mongo");
     return Array.from({ length }, () => rng.below(16).toString(16)).join("");
   };
-  const seconds = EPOCH_SECONDS + Math.floor(process.now / SECOND);
+  const seconds = EPOCH_SECONDS + Math.floor(process.wallTime / SECOND);
   return { $oid: seconds.toString(16).padStart(8, "0") + hex(16) };
 }
 
@@ -128,7 +128,7 @@ export class Reader {
     if (Object.hasOwn(WORDS, name)) return WORDS[name];
     const args = this.#take("(") ? this.#list(")") : undefined;
     if (name === "Date" || name === "ISODate")
-      return { $date: typeof args?.[0] === "string" ? args[0] : formatTime(this.#process.now) };
+      return { $date: typeof args?.[0] === "string" ? args[0] : formatTime(this.#process.wallTime) };
     if (name === "ObjectId")
       return typeof args?.[0] === "string" ? { $oid: args[0] } : objectId(this.#process);
     if (/^(?:Number\w+|Timestamp)$/.test(name)) return Number(args?.[0] ?? 0);

@@ -64,7 +64,7 @@ const DOCKER = {
 };
 
 const log = ({ err, process }: Call, level: Severity, where: string, line: string): void =>
-  err(`${klogLine(process.now, level, where, line)}\n`);
+  err(`${klogLine(process.wallTime, level, where, line)}\n`);
 
 function* awaitNode(call: Call, client: RestClient, name: string): Task {
   log(call, "I", "k8s_exporter.go:54", "Waiting for kube-apiserver to be ready (timeout 5m0s)...");
@@ -83,7 +83,7 @@ function* report(call: Call, client: RestClient, monitors: readonly Monitor[]): 
   const conditions = new Map<string, Condition & { readonly lastTransitionTime: string }>();
   let due = 0;
   const set = (condition: Condition): void => {
-    conditions.set(condition.type, { ...condition, lastTransitionTime: formatTime(process.now) });
+    conditions.set(condition.type, { ...condition, lastTransitionTime: formatTime(process.wallTime) });
     due = 0;
   };
   for (const condition of monitors.flatMap((one) => one.conditions)) set(condition);
@@ -108,7 +108,7 @@ function* report(call: Call, client: RestClient, monitors: readonly Monitor[]): 
         events.event(node, "Warning", reason, told);
       }
     if (process.now < due || conditions.size === 0) continue;
-    const lastHeartbeatTime = formatTime(process.now);
+    const lastHeartbeatTime = formatTime(process.wallTime);
     const body = {
       status: { conditions: Array.from(conditions.values(), (one) => ({ ...one, lastHeartbeatTime })) },
     };

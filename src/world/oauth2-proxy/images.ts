@@ -51,7 +51,7 @@ function* proxy(call: Call): Task<number> {
   if (!isServer || hasFile || call.words.some((word) => /^--?(?:h|help|version)$/.test(word)))
     return yield* standIn(call);
   const fail = (text: string): number => {
-    call.err(`[${slashed(call.process.now)}] [main.go:59] ${text}\n`);
+    call.err(`[${slashed(call.process.wallTime)}] [main.go:59] ${text}\n`);
     return 1;
   };
   const secret = secretProblem(settingOf(call, "cookie-secret") ?? "");

@@ -26,7 +26,9 @@ function* serve(io: Io, store: Store, given: GoFlags, usual: string, end: Future
       : keyPairAt(io.files, cert, given.value("tls-private-key-file") ?? "", io.cwd);
   if (typeof pair === "string") return fail(io, `error: ${pair}`);
   const addrs = given.has("addr") ? given.all("addr") : [usual];
-  io.err(`${jsonOf({ addrs, level: "info", msg: "Initializing server.", time: formatTime(process.now) })}\n`);
+  io.err(
+    `${jsonOf({ addrs, level: "info", msg: "Initializing server.", time: formatTime(process.wallTime) })}\n`,
+  );
   const accept: RequestHandler = (exchange) => {
     const [status, said = ""] = answer(store, isRecord(exchange.request) ? exchange.request : {});
     const body = typeof said === "string" ? said : `${jsonOf(said, status < 400 ? 0 : 2)}\n`;

@@ -166,7 +166,7 @@ export const mysqldump = (isMaria: boolean): Executable =>
         data: !given.has("d"),
       });
     }
-    text += `\n-- Dump completed on ${formatTime(call.process.now).slice(0, 19).replace("T", " ")}\n`;
+    text += `\n-- Dump completed on ${formatTime(call.process.wallTime).slice(0, 19).replace("T", " ")}\n`;
     const file = given.value("r");
     if (file === undefined) return text;
     call.files.write(file, text);

@@ -120,7 +120,7 @@ function constants(
   product: Product,
   { user, database, ip }: Wish,
 ): Readonly<Record<string, Value>> {
-  const time = formatTime(call.process.now).slice(0, 19).replace("T", " ");
+  const time = formatTime(call.process.wallTime).slice(0, 19).replace("T", " ");
   const now = product === "postgres" ? `${time}+00` : time;
   const date = time.slice(0, 10);
   const both = {

@@ -49,7 +49,7 @@ export const tekton: Controller = (client, call) => {
       *reconcile(run) {
         if (isDone(run)) return;
         const status = yield* advance(client, run);
-        const now = formatTime(call.process.now);
+        const now = formatTime(call.process.wallTime);
         const times = {
           startTime: textAt(run, "status.startTime", now),
           ...(isDone({ status }) && { completionTime: now }),

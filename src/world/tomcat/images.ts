@@ -41,7 +41,7 @@ const catalina: Executable = (call) => {
     "Server startup in [1500] milliseconds",
   ];
   const start = ({ process }: Call): readonly string[] =>
-    said.map((line) => `${dateText(unixTime(process.now), "%d-%b-%Y %T")}.000 INFO [main] ${line}`);
+    said.map((line) => `${dateText(unixTime(process.wallTime), "%d-%b-%Y %T")}.000 INFO [main] ${line}`);
   const serving = {
     ports: [port],
     onlyTcp: true,

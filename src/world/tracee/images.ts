@@ -76,7 +76,7 @@ const tracee: Executable = function* ({ process, context, words, out, err }) {
     )
       return;
     const say = (event: string, args = ""): void => {
-      const time = formatMicroTime(process.now).slice(11, 26).replace(".", ":");
+      const time = formatMicroTime(process.wallTime).slice(11, 26).replace(".", ":");
       if (allows(/^e(?:vent)?=/, event))
         lines.push(() => row(time, String(uid), program, String(shim.process?.pid), event, args));
     };

@@ -202,7 +202,7 @@ function secrets({ path, method, isList, body }: Wish, call: Call): Answer {
     change(call, { versions: others });
     return said(undefined);
   }
-  const now = formatMicroTime(call.process.now);
+  const now = formatMicroTime(call.process.wallTime);
   const last = versions.at(-1);
   if (method === "GET") return last === undefined || last.data === null ? refused(404) : data(last);
   const isGone = method === "DELETE";

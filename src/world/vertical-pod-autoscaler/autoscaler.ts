@@ -133,7 +133,7 @@ function* recommend(client: RestClient, targets: Targets): Task {
     for (const vpa of targets.vpas.list()) {
       const { uid, namespace, name } = vpa.metadata;
       const { since, samples } = known.get(uid) ?? {
-        since: formatTime(client.process.now),
+        since: formatTime(client.process.wallTime),
         samples: new Map<string, number[][]>(),
       };
       known.set(uid, { since, samples });

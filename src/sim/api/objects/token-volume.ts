@@ -3,7 +3,7 @@ import type { Volume } from "../types";
 
 export const TOKEN_PATH = "/var/run/secrets/kubernetes.io/serviceaccount";
 /** An hour and a bit, which old clients may be told apart by (`pkg/serviceaccount/claims.go`). */
-const TOKEN_SECONDS = 3607;
+export const TOKEN_SECONDS = 3607;
 const MODE = 0o644;
 
 /** What such a volume shows; the same object for all pods. */

@@ -16,6 +16,8 @@ export interface Authority {
 /** Seconds from 1970 to the beginning of virtual time, when clusters are made. */
 export const EPOCH_SECONDS = 20_454 * 86_400;
 export const YEAR = 365 * 86_400;
+/** A certificate begins so many seconds before it is made, for clocks that are a little behind. */
+export const BACKDATE = 300;
 
 export function makeAuthority(name: string): Authority {
   const key = newKey("rsa:2048", name);
@@ -81,7 +83,7 @@ function write(
       serial: serialOf(key.publicKey),
       issuer,
       subject,
-      notBefore: since,
+      notBefore: since - BACKDATE,
       notAfter,
       publicKey: key.publicKey,
       isAuthority: false,

@@ -1,16 +1,16 @@
 /** When a certificate is good, and what Go says of one that is not (`crypto/x509/verify.go`). */
-import { fromUtf8 } from "../notation/base64";
+import { decodeBase64, fromUtf8 } from "../notation/base64";
 import { daysFromCivil } from "../notation/civil";
 import { formatTime } from "../notation/time";
 import { certificateFor } from "../requests/http";
-import { EPOCH_SECONDS, YEAR } from "./authorities";
+import { BACKDATE, EPOCH_SECONDS, YEAR } from "./authorities";
 import type { Validity } from "./certificate";
 import { TAG, type Bytes } from "./der";
 import { elementsIn, Malformed, partsOf, type Element } from "./der-reader";
 import { readBlock } from "./read-pem";
 
 /** Of those that kubeadm has made with the cluster. */
-export const FIRST_YEAR: Validity = { notBefore: EPOCH_SECONDS, notAfter: EPOCH_SECONDS + YEAR };
+export const FIRST_YEAR: Validity = { notBefore: EPOCH_SECONDS - BACKDATE, notAfter: EPOCH_SECONDS + YEAR };
 
 /** What a certificate says, from its serial number on. */
 export function fieldsOf(bytes: Bytes): Element[] {
@@ -36,6 +36,12 @@ function secondsOf({ tag, content }: Element): number {
 /** Undefined if the text holds no certificate. */
 export const readValidity = (text: string): Validity | undefined =>
   readBlock(text, ["CERTIFICATE"], (bytes) => validityIn(fieldsOf(bytes)[3]));
+
+/** Of the certificate in a component's kubeconfig. The file is a text only when somebody has written it. */
+export function clientValidity(kubeconfig: unknown): Validity {
+  const data = typeof kubeconfig === "string" && /client-certificate-data: (\S+)/.exec(kubeconfig)?.[1];
+  return readValidity(decodeBase64(data || "") ?? "") ?? FIRST_YEAR;
+}
 
 /** Seconds since 1970 as virtual time. */
 export const fromUnix = (seconds: number): number => (seconds - EPOCH_SECONDS) * 1_000_000;

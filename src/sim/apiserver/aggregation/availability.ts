@@ -140,7 +140,7 @@ export function* noteCondition(server: Server, name: string, condition: Conditio
   if (before?.message === condition.message) return;
   server.kernel.setQuiet(false);
   const scope: Scope = { ...ownScope(server, apiServices, "update", "", name), subresource: "status" };
-  const lastTransitionTime = formatTime(server.kernel.now);
+  const lastTransitionTime = formatTime(server.process.wallTime);
   const since = before?.status === condition.status && before;
   const status = { conditions: [{ type: "Available", lastTransitionTime, ...since, ...condition }] };
   yield* guaranteedUpdate(server, scope, (old) => {

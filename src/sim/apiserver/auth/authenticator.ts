@@ -86,6 +86,13 @@ export class Authenticator {
     return bound?.ok ? bound.value : (this.#ofSecret(token) ?? this.#ofNewcomer(token, now));
   }
 
+  /** What the log says of a token that was refused, or of a certificate that is out of its time. */
+  refusalOf(identity: unknown, authorization: string | undefined, now: Micros): string | undefined {
+    return authorization === undefined
+      ? validityError(identity ?? {}, now)
+      : this.tokenError(authorization.slice(BEARER.length).trim(), now);
+  }
+
   /** What a TokenReview says of a token that is not valid. */
   tokenError(token: string, now: Micros): string {
     const bound = this.#tokens.authenticate(token, now);

@@ -7,7 +7,8 @@ import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { secrets } from "../../api/kinds/secret";
 import { serviceAccounts } from "../../api/kinds/service-account";
-import { EPOCH_SECONDS } from "../../api/pki/authorities";
+import { TOKEN_SECONDS } from "../../api/objects/token-volume";
+import { EPOCH_SECONDS, YEAR } from "../../api/pki/authorities";
 import { readClaims, signClaims } from "../../api/pki/signed-claims";
 import type { ApiObject } from "../../api/types";
 import { scatter } from "../../kernel/scatter";
@@ -17,6 +18,9 @@ import { uuid } from "../identity";
 import { serviceAccountUser, type User } from "./user";
 
 export const ISSUER = "https://kubernetes.default.svc.cluster.local";
+
+/** Seconds that the clock of who gave a token out may be ahead. */
+const LEEWAY = 60;
 
 export interface BoundPod {
   readonly name: string;
@@ -53,6 +57,7 @@ interface Claims {
     readonly secret?: { readonly name: string; readonly uid: string };
     /** Of a token that is bound to a pod, it only says where that runs. */
     readonly node?: { readonly name: string; readonly uid?: string };
+    readonly warnafter?: number;
   };
   readonly nbf?: number;
   readonly sub: string;
@@ -86,13 +91,17 @@ export class ServiceAccountTokens {
       ...(object === undefined ? {} : { [object.kind]: { name: object.name, uid: object.uid } }),
     };
     const seconds = EPOCH_SECONDS + Math.floor(now / SECOND);
+    const end = EPOCH_SECONDS + Math.floor(expires / SECOND);
+    // The token that every pod gets is due after an hour, but good for a year.
+    const isExtended =
+      pod !== undefined && end - seconds === TOKEN_SECONDS && audiences.every((one) => one === ISSUER);
     const claims: Claims = {
       aud: audiences,
-      exp: EPOCH_SECONDS + Math.floor(expires / SECOND),
+      exp: isExtended ? seconds + YEAR : end,
       iat: seconds,
       iss: ISSUER,
       jti: uuid(scatter(now, `${this.#key} ${JSON.stringify([audiences, expires, bound])}`)),
-      "kubernetes.io": bound,
+      "kubernetes.io": isExtended ? { ...bound, warnafter: end } : bound,
       nbf: seconds,
       sub: `system:serviceaccount:${namespace}:${name}`,
     };
@@ -104,7 +113,9 @@ export class ServiceAccountTokens {
     const verified = this.#verify(token);
     if (verified === undefined) return undefined;
     const { claims, user } = verified;
-    if (claims.exp <= EPOCH_SECONDS + now / SECOND) return err("service account token has expired");
+    const seconds = EPOCH_SECONDS + now / SECOND;
+    if (seconds + LEEWAY < (claims.nbf ?? 0)) return err("service account token is not valid yet");
+    if (claims.exp <= seconds) return err("service account token has expired");
     const { namespace, serviceaccount, pod, secret, node } = claims["kubernetes.io"];
     const account = this.#caches.find(serviceAccounts, namespace, serviceaccount.name);
     if (account === undefined) return err(`serviceaccounts "${serviceaccount.name}" not found`);

@@ -61,7 +61,7 @@ export function readAudit(
     const wanted = wantedOf(policy.value, served);
     if (wanted.level === "None") return;
     const id = uuid(scatter(process.kernel.seed, `audit ${process.host.name} ${served.asked} ${++events}`));
-    const { now } = process;
+    const now = process.wallTime;
     const stages: readonly (readonly [Stage, Micros])[] = [
       ["RequestReceived", served.asked],
       ["ResponseComplete", now],

@@ -108,7 +108,7 @@ function* settle(server: Server, name: string): Task {
   });
 }
 
-function withDangling({ caches, kernel }: Server, schema: FlowSchema): FlowSchema {
+function withDangling({ caches, process }: Server, schema: FlowSchema): FlowSchema {
   const level = schema.spec.priorityLevelConfiguration.name;
   const found = caches.find(priorityLevelConfigurations, "", level) !== undefined;
   const object = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)}`;
@@ -121,7 +121,8 @@ function withDangling({ caches, kernel }: Server, schema: FlowSchema): FlowSchem
   const before = schema.status?.conditions ?? [];
   const had = before.find(({ type }) => type === wanted.type);
   if (had !== undefined && had.status === wanted.status && had.message === wanted.message) return schema;
-  const lastTransitionTime = had?.status === wanted.status ? had.lastTransitionTime : formatTime(kernel.now);
+  const lastTransitionTime =
+    had?.status === wanted.status ? had.lastTransitionTime : formatTime(process.wallTime);
   const condition = lastTransitionTime === undefined ? wanted : { ...wanted, lastTransitionTime };
   const others = before.filter(({ type }) => type !== wanted.type);
   return { ...schema, status: { ...schema.status, conditions: [...others, condition] } };

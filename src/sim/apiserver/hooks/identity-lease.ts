@@ -40,7 +40,7 @@ export function* keepIdentityLease(server: Server): Task {
     const spec = {
       holderIdentity,
       leaseDurationSeconds: LEASE_SECONDS,
-      renewTime: formatMicroTime(kernel.now),
+      renewTime: formatMicroTime(process.wallTime),
     };
     if (known === undefined) yield* createObject(server, quietly(server, "create"), { ...draft, spec });
     else yield* updateObject(server, quietly(server, "update", name), copyWith(known, { spec }));
@@ -50,13 +50,13 @@ export function* keepIdentityLease(server: Server): Task {
 }
 
 function* removeExpired(server: Server): Task {
-  const { caches, kernel } = server;
+  const { caches, process } = server;
   const all = caches.of(leases).all();
   for (const { metadata } of all.filter((one) => one.metadata.labels?.[IDENTITY] === COMPONENT)) {
     const lease = caches.find(leases, NAMESPACE, metadata.name ?? "");
     if (lease === undefined) continue;
     const { renewTime, leaseDurationSeconds = 0 } = lease.spec;
-    if (renewTime === undefined || parseTime(renewTime) + leaseDurationSeconds * SECOND < kernel.now)
+    if (renewTime === undefined || parseTime(renewTime) + leaseDurationSeconds * SECOND < process.wallTime)
       yield* deleteObject(server, quietly(server, "delete", metadata.name), {});
   }
 }

@@ -28,7 +28,7 @@ export function* ensureServiceCidr(server: Server): Task<boolean> {
     status: "True",
     reason: "",
     message: "Kubernetes default Service CIDR is ready",
-    lastTransitionTime: formatTime(server.kernel.now),
+    lastTransitionTime: formatTime(server.process.wallTime),
   };
   const change = (existing: ApiObject) => ok({ ...existing, status: { conditions: [ready] } });
   return (yield* changeObject(server, scope, change, trackAs("status"))).ok;

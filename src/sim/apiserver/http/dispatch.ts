@@ -220,7 +220,7 @@ function* serveWatch(call: Call): Task<ApiResponse | undefined> {
   const { server, scope, exchange, shown, streamHeaders, converting } = call;
   const present = isPlain(shown)
     ? undefined
-    : (obj: ApiObject) => presentObject(shown, obj, server.kernel.now);
+    : (obj: ApiObject) => presentObject(shown, obj, server.process.wallTime);
   const relay = converting?.relay(exchange, present ?? ((obj) => obj));
   const begun = yield* watchObjects(
     server,
@@ -308,19 +308,21 @@ function answer(status: number, result: Result<unknown, Status>): ApiResponse {
 
 function showObject({ server, shown }: Call, result: Result<ApiObject, Status>, status = 200): ApiResponse {
   return result.ok
-    ? reply(status, presentObject(shown, result.value, server.kernel.now))
+    ? reply(status, presentObject(shown, result.value, server.process.wallTime))
     : refusal(result.error);
 }
 
 function showUpdated({ server, shown }: Call, updated: Result<Updated, Status>): ApiResponse {
   if (!updated.ok) return refusal(updated.error);
   const { created, object } = updated.value;
-  return reply(created ? 201 : 200, presentObject(shown, object, server.kernel.now));
+  return reply(created ? 201 : 200, presentObject(shown, object, server.process.wallTime));
 }
 
 function* showList({ server, shown, converting }: Call, read: Result<ApiList, Status>): Task<ApiResponse> {
   const result = read.ok && converting ? yield* converting.list(read.value) : read;
-  return result.ok ? reply(200, presentList(shown, result.value, server.kernel.now)) : refusal(result.error);
+  return result.ok
+    ? reply(200, presentList(shown, result.value, server.process.wallTime))
+    : refusal(result.error);
 }
 
 function showDeleted(call: Call, result: Result<Outcome, Status>): ApiResponse {
@@ -328,7 +330,7 @@ function showDeleted(call: Call, result: Result<Outcome, Status>): ApiResponse {
   const { object, removed } = result.value;
   const { def } = call.scope;
   if (!removed || (def.custom === undefined && RETURN_DELETED.has(def.kind))) {
-    return reply(200, presentObject(call.shown, object, call.server.kernel.now));
+    return reply(200, presentObject(call.shown, object, call.server.process.wallTime));
   }
   const details: NonNullable<Status["details"]> = { name: object.metadata.name ?? "", kind: def.resource };
   if (def.group !== "") details.group = def.group;

@@ -60,7 +60,7 @@ export class HandlerChain {
     const request = exchange.request as ApiRequest;
     const { kernel, process, requests, audit, etcd } = this.#server;
     const { identity, source } = exchange.connection;
-    const asked = kernel.now;
+    const asked = process.wallTime;
     let response: ApiResponse | undefined;
     let round: RequestRound | undefined;
     try {
@@ -103,13 +103,18 @@ export class HandlerChain {
     info: RequestInfo,
     round?: RequestRound,
   ): Result<User, Status> {
-    const { authenticator, feed, kernel } = this.#server;
-    const caller = authenticator.authenticate(identity, headers["authorization"], kernel.now);
+    const { authenticator, feed, process } = this.#server;
+    const caller = authenticator.authenticate(identity, headers["authorization"], process.wallTime);
     if (round) {
       round.sender = caller;
-      round.proof = authenticator.proofOf(identity, headers["authorization"], kernel.now);
+      round.proof = authenticator.proofOf(identity, headers["authorization"], process.wallTime);
     }
-    if (caller === undefined) return err(unauthorized());
+    if (caller === undefined) {
+      const why = authenticator.refusalOf(identity, headers["authorization"], process.wallTime);
+      if (why)
+        klogS(process, "E", "authentication.go:75", "Unable to authenticate the request", { err: why });
+      return err(unauthorized());
+    }
     // Without its caches the server knows no roles, and would refuse what it ought to allow.
     if (info.isResource && !feed.synced.settled)
       return err(tooManyRequests("storage is (re)initializing", 1));

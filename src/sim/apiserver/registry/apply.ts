@@ -89,7 +89,7 @@ export function applied(
     atVersion(before, after) {
       return atVersions(scope, before === undefined ? undefined : toHub(before), toHub(after));
     },
-    time: formatTime(server.kernel.now),
+    time: formatTime(server.process.wallTime),
   });
   if (!result.ok) return result;
   if (result.value === live && existing !== undefined) return ok(existing);

@@ -28,7 +28,7 @@ export function* bindPod(server: Server, scope: Scope, body: unknown): Task<Resu
     const pod = existing as Pod;
     const refused = refuse(scope, pod, metadata);
     if (refused !== undefined) return err(refused);
-    const object = boundTo(pod, node, metadata, formatTime(server.kernel.now));
+    const object = boundTo(pod, node, metadata, formatTime(server.process.wallTime));
     return ok({ act: "put", object, type: "update" });
   });
   return bound.ok ? ok(success(undefined, 201)) : bound;

@@ -91,7 +91,7 @@ function withServerMetadata(server: Server, scope: Scope, object: ApiObject, nam
   if (from.namespace !== undefined) metadata.namespace = from.namespace;
   metadata.uid = uidFor(server, scope, name, name !== from.name);
   metadata.resourceVersion = "";
-  metadata.creationTimestamp = formatTime(server.kernel.now);
+  metadata.creationTimestamp = formatTime(server.process.wallTime);
   if (from.labels !== undefined) metadata.labels = from.labels;
   if (from.annotations !== undefined) metadata.annotations = from.annotations;
   if (from.ownerReferences !== undefined) metadata.ownerReferences = from.ownerReferences;

@@ -83,7 +83,7 @@ function* admitDeletion(
     old: existing,
   });
   if (refused !== undefined) return err(refused);
-  const plan = planDeletion(scope, existing, options, server.kernel.now);
+  const plan = planDeletion(scope, existing, options, server.process.wallTime);
   if (plan.act !== "remove" || def !== services) return ok(plan);
   return ok({ act: "remove", claims: server.services.release(existing as Service) });
 }

@@ -78,7 +78,7 @@ function markEvicted(
   const conditions = setCondition(pod.status.conditions, {
     type: "DisruptionTarget",
     status: "True",
-    lastTransitionTime: formatTime(server.kernel.now),
+    lastTransitionTime: formatTime(server.process.wallTime),
     reason: "EvictionByEvictionAPI",
     message: "Eviction API: evicting",
   });
@@ -153,7 +153,7 @@ function* takeDisruption(
         `and has ${status.currentHealthy} currently`;
       return err(tooManyRequests(REFUSED, 0, [{ reason: "DisruptionBudget", message }]));
     }
-    const disruptedPods = { ...disrupted, [pod.metadata.name]: formatTime(server.kernel.now) };
+    const disruptedPods = { ...disrupted, [pod.metadata.name]: formatTime(server.process.wallTime) };
     const next = { ...status, disruptionsAllowed: status.disruptionsAllowed - 1, disruptedPods };
     return ok({ act: "put", object: { ...current, status: next } as PodDisruptionBudget, type: "status" });
   });

@@ -138,7 +138,7 @@ export const trackWrite: Manage = (server, scope, wanted, existing) =>
 export const asManaged: Manage = (_server, _scope, wanted) => wanted;
 
 function track(
-  { kernel }: Server,
+  { process }: Server,
   scope: Scope,
   wanted: ApiObject,
   existing: ApiObject | undefined,
@@ -150,7 +150,7 @@ function track(
     managerOf(scope, door, "Update"),
     atVersions(scope, existing, wanted),
     resetBy(scope, door),
-    formatTime(kernel.now),
+    formatTime(process.wallTime),
   );
   return withManagers(wanted, managers);
 }

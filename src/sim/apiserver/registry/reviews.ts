@@ -58,11 +58,11 @@ export function answerReview(server: Server, scope: Scope, body: unknown): Resul
 
 function reviewToken(server: Server, review: TokenReview): TokenReview {
   const token = review.spec?.token ?? "";
-  const user = server.authenticator.ofToken(token, server.kernel.now);
+  const user = server.authenticator.ofToken(token, server.process.wallTime);
   if (user === undefined) {
     return {
       ...review,
-      status: { user: {}, error: server.authenticator.tokenError(token, server.kernel.now) },
+      status: { user: {}, error: server.authenticator.tokenError(token, server.process.wallTime) },
     };
   }
   return { ...review, status: { authenticated: true, user: userInfo(user), audiences: [ISSUER] } };

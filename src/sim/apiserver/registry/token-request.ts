@@ -46,7 +46,7 @@ export function* requestToken(
   if (wrong !== undefined) return err(wrong);
   const bound = findBound(server, scope, request);
   if (!bound.ok) return bound;
-  const { now } = server.kernel;
+  const now = server.process.wallTime;
   const expires = now + seconds * SECOND;
   const audiences = request.spec?.audiences?.length ? request.spec.audiences : [ISSUER];
   const subject = { namespace, name, uid: account.metadata.uid, ...bound.value };

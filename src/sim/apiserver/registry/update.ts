@@ -55,7 +55,7 @@ export interface Updated {
 export function* updateObject(server: Server, scope: Scope, body: unknown): Task<Result<Updated, Status>> {
   const known =
     scope.def === scope.hub ? server.caches.find(scope.hub, scope.namespace, scope.name) : undefined;
-  const renewed = known && renewalOf(scope, body, known, server.kernel.now);
+  const renewed = known && renewalOf(scope, body, known, server.process.wallTime);
   const read = renewed === undefined ? readObject(scope, body, known) : ok(renewed);
   if (!read.ok) return read;
   const misnamed = checkName(read.value, scope.name);
@@ -174,7 +174,7 @@ function* planStatus(
 
 /** Of a write to certificatesigningrequests/NAME/approval only conditions count. */
 function planApproval(
-  { authorizer, kernel }: Server,
+  { authorizer, process }: Server,
   scope: Scope,
   wanted: ApiObject,
   existing: ApiObject,
@@ -184,7 +184,7 @@ function planApproval(
   const { checkSignerRight, withTimes } = lateDoors.get().certificates;
   const denied = checkSignerRight(authorizer, scope, prev, "approve");
   if (denied !== undefined) return err(denied);
-  const object = withTimes(withApproval(wanted as CertificateSigningRequest, prev), kernel.now);
+  const object = withTimes(withApproval(wanted as CertificateSigningRequest, prev), process.wallTime);
   const errors = hub.validateStatusUpdate(object, existing);
   if (errors.length > 0) return err(invalid(hub.group, hub.kind, scope.name, errors));
   return ok({ act: "put", object, type: "status" });

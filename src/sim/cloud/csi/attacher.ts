@@ -125,7 +125,7 @@ export class Attacher {
   }
 
   #error(message: string): { time: string; message: string } {
-    return { time: formatTime(this.#tools.process.now), message };
+    return { time: formatTime(this.#tools.process.wallTime), message };
   }
 
   *#writeStatus({ metadata: { name } }: VolumeAttachment, status: object): Task<boolean> {

@@ -101,7 +101,7 @@ export class Resizer {
     const { namespace, name } = claim.metadata;
     const live = yield* this.#tools.client.get(persistentVolumeClaims, namespace, name);
     if (!live.ok) return isNotFound(live.error);
-    const lastTransitionTime = formatTime(this.#tools.process.now);
+    const lastTransitionTime = formatTime(this.#tools.process.wallTime);
     const others = removeCondition(live.value.status.conditions, type === PENDING ? "Resizing" : PENDING);
     const condition = { type, status: "True", lastTransitionTime, ...(message !== "" && { message }) };
     const status = { ...live.value.status, conditions: setCondition(others, condition) };

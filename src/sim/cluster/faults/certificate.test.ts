@@ -13,6 +13,7 @@ function begin() {
   const operator = new Operator(world);
   const type = (line: string): string => operator.type(line, 900).screen;
   return {
+    world,
     cluster,
     type,
     onMaster: (line: string) => type(`ssh master-1 '${line}'`),
@@ -24,14 +25,12 @@ function begin() {
 
 describe("an API server's certificate that has ended", () => {
   it("is refused by all who check it, until it is renewed and the server has started anew", () => {
-    const { cluster, type, onMaster, expire, faults } = begin();
+    const { world, type, onMaster, expire, faults } = begin();
     expire(true);
     expect(type("sleep 60; kubectl get nodes")).toContain(`Unable to connect to the server: ${ENDED}`);
     expect(type("kubectl get nodes --insecure-skip-tls-verify")).toContain("worker-1");
-    let error = "";
-    cluster.workstation.submit({ method: "GET", path: "/api" }, (answer) => (error = answer.error));
     expect(type("ssh worker-1 journalctl -u kubelet")).toContain(ENDED);
-    expect(error).toContain(ENDED);
+    expect(world.get("/api").error).toContain(ENDED);
     expect(onMaster("crictl logs $(crictl ps -q --name kube-scheduler)")).toContain(ENDED);
     expect(onMaster(`curl --cacert ${PKI}/ca.crt https://10.0.0.10:6443`)).toContain(
       "(60) SSL certificate problem: certificate has expired",

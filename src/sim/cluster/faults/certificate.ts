@@ -1,5 +1,5 @@
 import { err, ok } from "../../../shared/result";
-import { EPOCH_SECONDS, KUBERNETES, YEAR } from "../../api/pki/authorities";
+import { BACKDATE, EPOCH_SECONDS, KUBERNETES, YEAR } from "../../api/pki/authorities";
 import { writeCertificate } from "../../api/pki/certificate";
 import { readCertificate } from "../../api/pki/read-certificate";
 import { SERVING_CERTIFICATE } from "../../apiserver/auth/serving-certificate";
@@ -15,8 +15,8 @@ export const planExpiredCertificate: MachineFaultPlanner = (host, { fault, on },
   return ok(() => {
     const now = EPOCH_SECONDS + Math.floor(kernel.now / SECOND);
     if (on !== old.notAfter <= now) {
-      const notBefore = on ? now - 1 - YEAR : now;
-      const next = { ...old, notBefore, notAfter: notBefore + YEAR };
+      const made = on ? now - 1 - YEAR : now;
+      const next = { ...old, notBefore: made - BACKDATE, notAfter: made + YEAR };
       host.disk.provision(SERVING_CERTIFICATE, writeCertificate(next, KUBERNETES.key.publicKey));
     }
     kernel.faults.note(fault, host.name, on);

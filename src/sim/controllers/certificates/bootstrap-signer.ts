@@ -65,7 +65,7 @@ class BootstrapSigner implements Controller {
     return this.#secrets.list().flatMap((secret) => {
       if (!isBootstrapToken(secret) || secret.metadata.namespace !== "kube-system") return [];
       const [id, end] = [textIn(secret, "token-id"), textIn(secret, "expiration")];
-      const isOver = end !== "" && parseTime(end) <= this.#process.now;
+      const isOver = end !== "" && parseTime(end) <= this.#process.wallTime;
       if (id === "" || isOver || textIn(secret, "usage-bootstrap-signing") !== "true") return [];
       return [
         [`${SIGNATURE_PREFIX}${id}`, detachedSignature(content, id, textIn(secret, "token-secret"))] as const,

@@ -41,7 +41,7 @@ class Cleaner implements Controller {
   *#sync(key: string): Task<SyncError> {
     const csr = this.#requests.get(key);
     if (csr === undefined) return undefined;
-    const left = endOf(csr) - this.#process.now;
+    const left = endOf(csr) - this.#process.wallTime;
     if (left > 0) {
       this.engine.queue.addAfter(key, left);
       return undefined;

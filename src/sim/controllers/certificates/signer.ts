@@ -5,7 +5,7 @@ import { digest } from "../../api/notation/digest";
 import { parseGoDuration } from "../../api/notation/go-duration";
 import { certificateSigningRequests } from "../../api/kinds/certificate-signing-request";
 import { conditionStatus } from "../../api/objects/meta";
-import { EPOCH_SECONDS, KUBERNETES } from "../../api/pki/authorities";
+import { BACKDATE, EPOCH_SECONDS, KUBERNETES } from "../../api/pki/authorities";
 import { writeCertificate } from "../../api/pki/certificate";
 import { readRequest, type CertificateRequest } from "../../api/pki/request";
 import { formatTime } from "../../api/notation/time";
@@ -28,8 +28,6 @@ const MINUTE = 60;
 /** The usual `--cluster-signing-duration`, and the least that may be asked for. */
 const LONGEST = 365 * 86_400;
 const SHORTEST = 10 * MINUTE;
-/** Certificates are good from a little earlier on, for those whose clocks are late. */
-const BACKDATE = 5 * MINUTE;
 /** Below this, that little is not taken from the end. */
 const SHORT = 8 * 3600;
 
@@ -141,13 +139,13 @@ class Signer implements Controller {
       status: "True",
       reason: "SignerValidationFailure",
       message,
-      lastUpdateTime: formatTime(this.#process.now),
+      lastUpdateTime: formatTime(this.#process.wallTime),
     };
     return { ...status, conditions: [...(status.conditions ?? []), condition] };
   }
 
   #signed({ spec, status, metadata }: CertificateSigningRequest, request: CertificateRequest): Status {
-    const now = EPOCH_SECONDS + Math.floor(this.#process.now / SECOND);
+    const now = EPOCH_SECONDS + Math.floor(this.#process.wallTime / SECOND);
     const lasts = Math.min(Math.max(spec.expirationSeconds ?? Infinity, SHORTEST), this.#longest);
     const text = writeCertificate(
       {

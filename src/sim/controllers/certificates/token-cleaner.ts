@@ -40,7 +40,7 @@ class TokenCleaner implements Controller {
     if (secret === undefined) return undefined;
     const end = textIn(secret, "expiration");
     if (end === "") return undefined;
-    const left = parseTime(end) - this.#process.now;
+    const left = parseTime(end) - this.#process.wallTime;
     if (left > 0) {
       this.engine.queue.addAfter(key, left);
       return undefined;

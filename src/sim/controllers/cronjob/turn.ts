@@ -50,7 +50,7 @@ export class CronTurn {
   }
 
   get #now(): Micros {
-    return this.#tools.process.now;
+    return this.#tools.process.wallTime;
   }
 
   *run(): Task<SyncError> {

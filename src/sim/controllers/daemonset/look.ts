@@ -129,7 +129,7 @@ export class DaemonSetLook {
     const { owned, hash } = seen;
     const set = this.#set;
     const byNode = this.#byNode(owned);
-    const { now } = this.#tools.process;
+    const now = this.#tools.process.wallTime;
     const basis = {
       hash,
       surges: updateBounds(set, seen.desired).surge > 0,
@@ -185,7 +185,7 @@ export class DaemonSetLook {
     const set = this.#set;
     const runs = ([name]: readonly [string, unknown]): boolean => places.get(name)?.run === true;
     const byNode: ByNode = new Map([...this.#byNode(owned)].filter(runs));
-    const step = rollingStep(set, byNode, hash, updateBounds(set, desired), this.#tools.process.now);
+    const step = rollingStep(set, byNode, hash, updateBounds(set, desired), this.#tools.process.wallTime);
     return yield* this.#apply(seen, step);
   }
 
@@ -227,7 +227,7 @@ export class DaemonSetLook {
       this.#byNode(owned),
       hash,
       collisionCount,
-      this.#tools.process.now,
+      this.#tools.process.wallTime,
     );
     const minReady = set.spec.minReadySeconds ?? 0;
     if (minReady > 0 && status.numberReady !== (status.numberAvailable ?? 0)) {

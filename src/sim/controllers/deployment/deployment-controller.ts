@@ -57,7 +57,7 @@ class DeploymentController implements Controller {
       client: this.#client,
       recorder: context.recorder(NAME),
       engine: this.engine,
-      now: () => process.now,
+      now: () => process.wallTime,
       replicaSet: (key) => this.#sets.get(key),
     };
     this.#listen();

@@ -39,7 +39,7 @@ export class BudgetLook {
     const error = yield* this.#count();
     if (error === undefined) return undefined;
     // When in doubt nothing may go.
-    yield* this.#write(syncFailed(this.#budget, error.message ?? "", this.#tools.process.now));
+    yield* this.#write(syncFailed(this.#budget, error.message ?? "", this.#tools.process.wallTime));
     return error;
   }
 
@@ -56,7 +56,7 @@ export class BudgetLook {
     }
     const { unmanaged } = expected.value;
     if (unmanaged.length > 0) this.#warnOfUnmanaged();
-    const { now } = this.#tools.process;
+    const now = this.#tools.process.wallTime;
     const disrupted = stillDisrupted(budget, mine, now);
     for (const pod of disrupted.overdue) {
       const text = `Pod was expected by PDB ${this.#key} to be deleted but it wasn't`;

@@ -55,7 +55,7 @@ class TtlAfterFinishedController implements Controller {
 
   #wait(job: Job): void {
     const at = expiry(job);
-    if (at !== undefined) this.engine.queue.addAfter(objectKey(job), at - this.#process.now);
+    if (at !== undefined) this.engine.queue.addAfter(objectKey(job), at - this.#process.wallTime);
   }
 
   *#sync(key: string): Task<SyncError> {
@@ -67,8 +67,8 @@ class TtlAfterFinishedController implements Controller {
     if (!fresh.ok) return isNotFound(fresh.error) ? undefined : fresh.error;
     const at = expiry(fresh.value);
     if (at === undefined) return undefined;
-    if (at > this.#process.now) {
-      this.engine.queue.addAfter(key, at - this.#process.now);
+    if (at > this.#process.wallTime) {
+      this.engine.queue.addAfter(key, at - this.#process.wallTime);
       return undefined;
     }
     this.engine.decide(key, "gone", "finished", ["drop", name]);

@@ -76,7 +76,7 @@ export class JobLook {
   }
 
   get #now(): Micros {
-    return this.#tools.process.now;
+    return this.#tools.process.wallTime;
   }
 
   *run(): Task<SyncError> {

@@ -84,7 +84,7 @@ class NamespaceController implements Controller {
     remaining: Remaining,
     error: Status | undefined,
   ): Task<{ namespace: Namespace; error: SyncError }> {
-    const now = formatTime(this.#process.now);
+    const now = formatTime(this.#process.wallTime);
     let conditions = namespace.status.conditions;
     for (const condition of lateWork.get().contentConditions(remaining, error, now)) {
       conditions = setCondition(conditions, condition);

@@ -95,7 +95,7 @@ class ResourceQuotaController implements Controller {
     if (quota === undefined) return undefined;
     this.engine.queue.addAfter(key, RESYNC);
     const hard = (quota.spec.hard ?? {}) as Amounts;
-    const used = lateWork.get().usedOf(quota, this.#counted, this.#process.now);
+    const used = lateWork.get().usedOf(quota, this.#counted, this.#process.wallTime);
     const status = { hard, used };
     const changed = !deepEqual(status, quota.status);
     this.engine.decide(

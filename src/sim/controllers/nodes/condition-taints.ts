@@ -63,7 +63,7 @@ export function* writeTaintChange(
   change: TaintChange,
 ): Task<Status | undefined> {
   const { name } = node.metadata;
-  const at = formatTime(client.process.now);
+  const at = formatTime(client.process.wallTime);
   const stamped = { add: change.add.map((t) => ({ ...t, timeAdded: at })), remove: change.remove };
   let current = node;
   for (let tries = 1; ; tries++) {

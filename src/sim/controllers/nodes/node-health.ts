@@ -70,9 +70,9 @@ export class NodeHealths {
   }
 
   /** Takes in what node and lease say now. Cheap when neither has changed. */
-  observe(node: Node, lease: Lease | undefined, now: Micros): Observation {
+  observe(node: Node, lease: Lease | undefined, now: Micros, wallTime = now): Observation {
     let health = this.#healths.get(node.metadata.name);
-    if (health === undefined || health.node !== node) health = this.#takeNode(health, node, now);
+    if (health === undefined || health.node !== node) health = this.#takeNode(health, node, now, wallTime);
     if (lease !== undefined && lease !== health.lease) {
       if (isRenewed(health.lease, lease)) health.probeAt = now;
       health.lease = lease;
@@ -93,10 +93,10 @@ export class NodeHealths {
     health.ready = findCondition(node.status.conditions, "Ready");
   }
 
-  #takeNode(before: NodeHealth | undefined, node: Node, now: Micros): NodeHealth {
+  #takeNode(before: NodeHealth | undefined, node: Node, now: Micros, wallTime: Micros): NodeHealth {
     const ready = findCondition(node.status.conditions, "Ready");
     if (before === undefined) {
-      const since = ready === undefined ? parseTime(node.metadata.creationTimestamp) : now;
+      const since = ready === undefined ? parseTime(node.metadata.creationTimestamp) + now - wallTime : now;
       const made: NodeHealth = { node, zone: zoneKey(node), lease: undefined, ready, probeAt: since };
       this.#healths.set(node.metadata.name, made);
       return made;

@@ -180,7 +180,12 @@ class NodeLifecycle {
     const troubled: Node[] = [];
     for (const node of this.#nodes.values()) {
       const { name } = node.metadata;
-      const { observed, silent } = this.#healths.observe(node, this.#heartbeats.get(name), now);
+      const { observed, silent } = this.#healths.observe(
+        node,
+        this.#heartbeats.get(name),
+        now,
+        this.#process.wallTime,
+      );
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
       else troubled.push(node);
     }
@@ -300,8 +305,13 @@ class NodeLifecycle {
     let node = listed;
     for (let tries = 0; tries < STATUS_TRIES; tries++) {
       const { now } = this.#process;
-      const { observed, silent } = this.#healths.observe(node, this.#heartbeats.get(name), now);
-      const conditions = silent ? silencedConditions(node, now) : node.status.conditions;
+      const { observed, silent } = this.#healths.observe(
+        node,
+        this.#heartbeats.get(name),
+        now,
+        this.#process.wallTime,
+      );
+      const conditions = silent ? silencedConditions(node, this.#process.wallTime) : node.status.conditions;
       if (conditions === node.status.conditions) return { node, observed, current: observed };
       const values = { node: name, nodeConditionType: "Ready", currentStatus: observed };
       klogS(this.#process, "I", "node_lifecycle_controller.go:960", "Node hasn't been updated", values);
@@ -443,7 +453,11 @@ class NodeLifecycle {
   *#markPodNotReady(pod: Pod): Task<SyncError> {
     if (podCondition(pod, "Ready")?.status !== "True") return undefined;
     const { name, namespace, uid } = pod.metadata;
-    const condition = { type: "Ready", status: "False", lastTransitionTime: formatTime(this.#process.now) };
+    const condition = {
+      type: "Ready",
+      status: "False",
+      lastTransitionTime: formatTime(this.#process.wallTime),
+    };
     const written = yield* this.#client.patch(pods, namespace, name, {
       type: "strategic",
       body: { metadata: { uid }, status: { conditions: [condition] } },

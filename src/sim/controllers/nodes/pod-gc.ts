@@ -80,7 +80,7 @@ export function podGarbageCollector(context: ControllerContext): Controller {
       ["data", pod.status.phase ?? ""],
       "delete it",
     );
-    if (!isPodTerminal(pod) && !(yield* markFailed(client, pod, process.now, disruption))) return;
+    if (!isPodTerminal(pod) && !(yield* markFailed(client, pod, process.wallTime, disruption))) return;
     const options = { gracePeriodSeconds: 0, preconditions: { uid } };
     yield* client.delete(pods, namespace, name, options);
   }

@@ -225,7 +225,7 @@ class TaintEviction {
     const condition: PodCondition = {
       type: "DisruptionTarget",
       status: "True",
-      lastTransitionTime: formatTime(this.#process.now),
+      lastTransitionTime: formatTime(this.#process.wallTime),
       reason: "DeletionByTaintManager",
       message: "Taint manager: deleting due to NoExecute taint",
     };

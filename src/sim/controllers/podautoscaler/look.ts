@@ -73,7 +73,7 @@ export class AutoscalerLook {
       status,
       reason,
       message,
-      lastTransitionTime: formatTime(this.#tools.process.now),
+      lastTransitionTime: formatTime(this.#tools.process.wallTime),
     };
     draft.status = { ...draft.status, conditions: setCondition(draft.status.conditions, next) };
   }
@@ -183,7 +183,7 @@ export class AutoscalerLook {
     }
     const metrics = hpa.spec.metrics ?? [];
     const client = this.#tools.client;
-    const { now } = this.#tools.process;
+    const now = this.#tools.process.wallTime;
     const mine = this.#tools.pods.byIndex(BY_NAMESPACE, hpa.metadata.namespace);
     const asking = { client, hpa, pods: mine, selector, replicas: current, now };
     const answers: MetricAnswer[] = [];
@@ -251,7 +251,7 @@ export class AutoscalerLook {
     draft.status = {
       ...draft.status,
       desiredReplicas: replicas,
-      lastScaleTime: formatTime(this.#tools.process.now),
+      lastScaleTime: formatTime(this.#tools.process.wallTime),
     };
   }
 

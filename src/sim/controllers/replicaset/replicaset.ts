@@ -70,7 +70,7 @@ export class ReplicaSetController {
     const claimed = yield* this.#managed.claim(owner, isPodActive);
     if (claimed !== undefined) return claimed;
     // The status tells what this sync found. What it makes of that, the next one tells.
-    const counts = replicaCounts(owner, set, this.#process.now);
+    const counts = replicaCounts(owner, set, this.#process.wallTime);
     let failure: Status | undefined;
     if (!this.#control.settled(owner)) {
       this.#decide(key, owner, set, ["see", this.#control.awaited(owner), "pod"]);
@@ -111,7 +111,12 @@ export class ReplicaSetController {
   *#remove(key: string, owner: ReplicaObject, set: PodSet, count: number): Task<SyncError> {
     this.#decide(key, owner, set, ["delete", count, "pod"]);
     this.#log("Too many replicas", key, owner, { deleting: count });
-    const victims = podsToDelete([...set.active.values()], this.#related(owner), count, this.#process.now);
+    const victims = podsToDelete(
+      [...set.active.values()],
+      this.#related(owner),
+      count,
+      this.#process.wallTime,
+    );
     this.#control.expect(owner, 0, victims);
     return yield* this.#control.delete(victims, owner);
   }
@@ -136,7 +141,7 @@ export class ReplicaSetController {
     counts: ReplicaStatus,
     failure: Status | undefined,
   ): Task<{ ok: true; value: ReplicaObject } | { ok: false; error: Status }> {
-    const status = replicaStatus(owner, counts, failure, this.#process.now);
+    const status = replicaStatus(owner, counts, failure, this.#process.wallTime);
     if (sameReplicaStatus(status, owner.status)) return { ok: true, value: owner };
     const { def } = this.#kind;
     const first = yield* this.#client.update(def, { ...owner, status } as ReplicaObject, {

@@ -94,7 +94,7 @@ class ServiceCidrController implements Controller {
   *#say(range: ServiceCidr, about: typeof READY): Task<SyncError> {
     const { conditions: [known] = [] } = range.status;
     if (known?.status === about.status) return undefined;
-    const lastTransitionTime = formatTime(this.#process.now);
+    const lastTransitionTime = formatTime(this.#process.wallTime);
     const status = { conditions: [{ type: "Ready", ...about, lastTransitionTime }] };
     const written = yield* this.#client.update(serviceCidrs, { ...range, status }, { subresource: "status" });
     return written.ok || isNotFound(written.error) ? undefined : written.error;

@@ -81,8 +81,8 @@ export class StatefulSetLook {
     const set = this.#set;
     // As they are by now: what this turn created or deleted shows as soon as the watch has said so.
     const fresh = members.map((pod) => this.#tools.managed.pods.get(objectKey(pod)) ?? pod);
-    const status = statefulStatus(set, fresh, names, this.#tools.process.now);
-    const next = untilAvailable(fresh, set.spec.minReadySeconds ?? 0, this.#tools.process.now);
+    const status = statefulStatus(set, fresh, names, this.#tools.process.wallTime);
+    const next = untilAvailable(fresh, set.spec.minReadySeconds ?? 0, this.#tools.process.wallTime);
     if (next !== undefined) this.#tools.engine.queue.addAfter(this.#key, next);
     if (deepEqual(status, set.status)) return undefined;
     const written = yield* this.#tools.client.update(

@@ -150,7 +150,7 @@ export class Turn {
   }
 
   #isSettled(pod: Pod): boolean {
-    const { now } = this.#tools.process;
+    const now = this.#tools.process.wallTime;
     return !isDeleting(pod) && isRunningAndReady(pod) && isRunningAndAvailable(pod, this.#set, now);
   }
 
@@ -181,7 +181,7 @@ export class Turn {
   /** Replaces the highest pod that is of an old template, once all above it are well. */
   *#roll(): Task<SyncError> {
     const partition = this.#set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
-    const { now } = this.#tools.process;
+    const now = this.#tools.process.wallTime;
     for (const { ordinal, pod } of this.#places.toReversed()) {
       if (ordinal < startOrdinal(this.#set) + partition) return undefined;
       if (pod === undefined) return undefined;

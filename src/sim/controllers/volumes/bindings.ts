@@ -56,7 +56,7 @@ export class Bindings {
     const status: PersistentVolume["status"] = { ...volume.status, phase };
     delete status.message;
     if (telling?.[0] === "Warning") status.message = telling[2];
-    Object.assign(status, { lastPhaseTransitionTime: formatTime(this.#client.process.now) });
+    Object.assign(status, { lastPhaseTransitionTime: formatTime(this.#client.process.wallTime) });
     const written = yield* this.writeVolume({ ...volume, status }, "status");
     if (written.ok) this.#tell(written.value, telling);
     return written;

@@ -14,6 +14,6 @@ export function klogError(process: Process, where: string, message: string): str
 }
 
 function stampOf(process: Process): string {
-  const time = formatMicroTime(process.now);
+  const time = formatMicroTime(process.wallTime);
   return `${time.slice(5, 7)}${time.slice(8, 10)} ${time.slice(11, 26)} ${String(process.pid).padStart(7)}`;
 }

@@ -110,7 +110,7 @@ function* decideOne(context: Context, info: Info, decision: Decision): Task {
       status: "True",
       reason: decision.reason,
       message: decision.message,
-      lastUpdateTime: formatTime(context.io.process.now),
+      lastUpdateTime: formatTime(context.io.process.wallTime),
     };
     const body = {
       ...csr,

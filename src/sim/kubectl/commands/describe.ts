@@ -119,7 +119,7 @@ function related(context: Context, isOne: boolean): Related {
   const { flags, rest, io } = context;
   const failed = <T>(answer: T | Failure): T | undefined => (answer instanceof Failure ? undefined : answer);
   return {
-    nowUs: io.process.now,
+    nowUs: io.process.wallTime,
     showEvents: flags.changed("show-events") ? flags.bool("show-events") : isOne,
     *get<T extends ApiObject>(path: string) {
       return failed(yield* rest.attempt<T>("GET", path));

@@ -97,7 +97,7 @@ function* skipDeleted(context: Context, pod: Pod): Task<Verdict> {
 export function isLongGone(context: Context, { metadata }: Pod): boolean {
   const limit = context.flags.int("skip-wait-for-delete-timeout");
   if (limit <= 0 || metadata?.deletionTimestamp === undefined) return false;
-  return context.io.process.now - parseTime(metadata.deletionTimestamp) > limit * SECOND;
+  return context.io.process.wallTime - parseTime(metadata.deletionTimestamp) > limit * SECOND;
 }
 
 function* ofDaemonSet({ flags, rest }: Context, pod: Pod): Task<Verdict> {

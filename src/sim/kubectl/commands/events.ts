@@ -150,7 +150,7 @@ function rowsOf(context: Context, mapping: ResourceInfo): (events: readonly Even
       out.row(
         [
           ...(withNamespace ? [namespace] : []),
-          seenText(event, context.io.process.now),
+          seenText(event, context.io.process.wallTime),
           event.type ?? "",
           event.reason ?? "",
           `${kind}/${of}`,

@@ -72,5 +72,5 @@ export function formatPrinter(context: Context): ObjectPrinter {
 /** What the server sent as a table; what it did not, as the plainest one. */
 export function tableOf(context: Context, object: AnyObject | undefined): ServerTable {
   if (object !== undefined && isTable(object)) return object as ServerTable;
-  return plainTable(object ?? {}, context.io.process.now);
+  return plainTable(object ?? {}, context.io.process.wallTime);
 }

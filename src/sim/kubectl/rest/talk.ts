@@ -40,7 +40,7 @@ function bodyText(body: unknown, level: number): string {
 export function talkOfFiles(io: ProgramIo, level: number, files: readonly string[]): void {
   if (level < TALKS) return;
   for (const file of files.filter((one) => io.files.read(one) !== undefined))
-    io.err(`${klogLine(io.process.now, "I", "loader.go:407", `Config loaded from file:  ${file}`)}\n`);
+    io.err(`${klogLine(io.process.wallTime, "I", "loader.go:407", `Config loaded from file:  ${file}`)}\n`);
 }
 
 /** Says what is asked; gives what says how it ended. */
@@ -52,7 +52,7 @@ export function talk(
 ): (response: ApiResponse) => void {
   const began = io.process.now;
   const say = (where: string, text: string): void =>
-    io.err(`${klogLine(io.process.now, "I", where, text)}\n`);
+    io.err(`${klogLine(io.process.wallTime, "I", where, text)}\n`);
   const asked = ` verb=${JSON.stringify(request.method)} url=${JSON.stringify(url)}`;
   if (level >= BODIES) say("helper.go:113", `"Request Body" body=${bodyText(request.body, level)}`);
   if (level >= WHOLE) say("round_trippers.go:527", `"Request" curlCommand=<\n\t${asCurl(request, url)}\n >`);

@@ -65,7 +65,7 @@ export function* keepClientCertificate(client: RestClient, node: string, rotates
     const { notBefore = 0, notAfter = 0 } = holder;
     const percent = 70 + process.kernel.rng(`rotation/${node}`).below(21);
     const due = notBefore + Math.floor(((notAfter - notBefore) * percent) / 100);
-    yield Math.max(SECOND, (due - EPOCH_SECONDS) * SECOND - process.now);
+    yield Math.max(SECOND, (due - EPOCH_SECONDS) * SECOND - process.wallTime);
     process.kernel.setQuiet(false);
     disk.write(KUBELET_PAIR, yield* requestCertificate(client, node, "client"));
     yield* disk.fsync();

@@ -5,6 +5,7 @@ import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { toResources } from "../../api/objects/pod-requests";
 import { formatTime } from "../../api/notation/time";
+import { FIRST_YEAR } from "../../api/pki/validity";
 import type { Node, Pod } from "../../api/types";
 import { EventRecorder } from "../../client/event-recorder";
 import { Informer } from "../../client/informer";
@@ -117,7 +118,11 @@ class Kubelet {
     this.#nodeName = options.nodeName ?? process.host.name;
     this.#facts = factsOf(process, options, this.#nodeName);
     const { ip, port } = options.apiServer;
-    const identity = { commonName: `system:node:${this.#nodeName}`, organizations: ["system:nodes"] };
+    const identity = {
+      commonName: `system:node:${this.#nodeName}`,
+      organizations: ["system:nodes"],
+      ...FIRST_YEAR,
+    };
     const userAgent = `kubelet/${this.#facts.version}`;
     this.#client = new RestClient(process, { ip, port, identity, userAgent, qps: API_QPS, burst: API_BURST });
     const eventClient = this.#client.sibling({ qps: API_QPS, burst: API_BURST });
@@ -454,7 +459,7 @@ class Kubelet {
       nodeEvent: (type, reason, message) => this.#nodeAgent.event(type, reason, message),
       activePods: () => this.#intake.active(),
       evict: (pod, message, graceSeconds, reason = "Evicted") => {
-        const now = formatTime(this.#process.now);
+        const now = formatTime(this.#process.wallTime);
         this.#statuses.set(pod, disruptedStatus(pod, this.#statuses.previous(pod), reason, message, now));
         this.#workers.end(pod.metadata.uid, pod, graceSeconds);
       },

@@ -99,7 +99,7 @@ class MetricsServer {
     const Api = metricsApi.get();
     return new Api(this.#store, this.#client, () => [...this.#nodes.list()]).answer(
       request,
-      this.#process.now,
+      this.#process.wallTime,
     );
   }
 

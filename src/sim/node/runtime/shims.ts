@@ -63,7 +63,7 @@ export class ContainerShim {
 
   constructor(shims: Shims, id: string, sandbox: SandboxShim, config: ContainerConfig, stop: StopAction) {
     const { kernel, disk } = shims.host;
-    this.logFile = new LogFile();
+    this.logFile = new LogFile(shims.host.clock.at);
     if (config.tty) this.terminal = new Terminal(kernel, (text) => this.#show(text));
     this.#live = this.terminal?.input ?? new Pipe(kernel, true);
     disk.write(logPath(sandbox.config, config.name, config.attempt), this.logFile);

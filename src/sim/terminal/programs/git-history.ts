@@ -50,7 +50,7 @@ export function begin(io: ShellIo, top: string, origin: string): void {
   if (origin === "") return keep(io, top, EMPTY);
   const files = filesIn(io, top);
   const id = longHash(origin, 5);
-  const commit = { parent: "", message: "Initial commit", time: unixTime(io.process.now), files };
+  const commit = { parent: "", message: "Initial commit", time: unixTime(io.process.wallTime), files };
   keep(io, top, { ...EMPTY, branches: { main: id }, commits: { [id]: commit }, index: files, origin });
 }
 
@@ -136,7 +136,7 @@ class Repository {
     const files = given.has("a") ? Object.fromEntries(known) : index;
     const changes = this.#changes(commits[this.#head]?.files ?? {}, files);
     if (changes.length === 0) return this.status(given) + 1;
-    const time = unixTime(this.#io.process.now);
+    const time = unixTime(this.#io.process.wallTime);
     const message = given.value("m") ?? "";
     if (message === "") return this.#io.complain("Aborting commit due to empty commit message.", 1);
     const commit: Commit = { parent: this.#head, message, time, files };

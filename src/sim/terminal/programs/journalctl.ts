@@ -1,4 +1,5 @@
 /** journalctl: what the services of the machine have written. */
+import type { Host } from "../../kernel/host";
 import { parseTimespan } from "./timespan";
 import type { JournalEntry } from "../../kernel/journal";
 import type { Task } from "../../kernel/task";
@@ -46,10 +47,12 @@ const priorityOf = ({ pid, text }: JournalEntry): number =>
   PRIORITIES.indexOf(pid === 1 && String(text).includes("exited") ? "notice" : "info");
 
 /** `Jan 01 00:00:07 worker-1 kubelet[12]: …` */
-export function lineOf(host: string, { at, unit, pid, text }: JournalEntry, isBare: boolean): string {
+export function lineOf(host: Host, { at, unit, pid, text }: JournalEntry, isBare: boolean): string {
   const said = typeof text === "string" ? text : text();
   const who = pid === 0 ? unit : `${pid === 1 ? "systemd" : unit}[${pid}]`;
-  return isBare ? `${said}\n` : `${dateText(unixTime(at), "%b %d %H:%M:%S")} ${host} ${who}: ${said}\n`;
+  return isBare
+    ? `${said}\n`
+    : `${dateText(unixTime(host.clock.at(at)), "%b %d %H:%M:%S")} ${host.name} ${who}: ${said}\n`;
 }
 
 /** `10 min ago`, `-5m`, or a date: in seconds since 1970. */
@@ -61,7 +64,7 @@ function sinceOf(text: string, now: number): number | undefined {
 }
 
 /** Which entries are asked for; a text: what is wrong with the question. */
-function filterOf(given: Options, now: number): ((entry: JournalEntry) => boolean) | string {
+function filterOf(host: Host, given: Options, now: number): ((entry: JournalEntry) => boolean) | string {
   const units = [...given.all("u"), ...given.all("t")].map(unitNamed);
   const [from, to, level = "debug"] = [given.value("S"), given.value("U"), given.value("p")];
   const since = from === undefined ? 0 : sinceOf(from, now);
@@ -76,10 +79,10 @@ function filterOf(given: Options, now: number): ((entry: JournalEntry) => boolea
   return (entry) =>
     (!given.has("k") || entry.pid === 0) &&
     (units.length === 0 || units.some((one) => matches(entry.unit, one))) &&
-    unixTime(entry.at) >= since &&
-    unixTime(entry.at) <= until &&
+    unixTime(host.clock.at(entry.at)) >= since &&
+    unixTime(host.clock.at(entry.at)) <= until &&
     priorityOf(entry) <= least &&
-    (wanted === "" || search.value.test(lineOf("", entry, true)));
+    (wanted === "" || search.value.test(lineOf(host, entry, true)));
 }
 
 export function* journalctl(io: ShellIo): Task<number> {
@@ -90,7 +93,7 @@ export function* journalctl(io: ShellIo): Task<number> {
   const isBare = given.value("o") === "cat";
   const most = Number(given.value("n") ?? (given.has("f") ? 10 : 1e6));
   if (!(most >= 0)) return misused(io, `Failed to parse lines '${given.value("n")}'`);
-  const isAsked = filterOf(given, unixTime(io.process.now));
+  const isAsked = filterOf(io.process.host, given, unixTime(io.process.wallTime));
   if (typeof isAsked === "string") return misused(io, isAsked);
   let seen = journal.count;
   const found = journal
@@ -98,11 +101,10 @@ export function* journalctl(io: ShellIo): Task<number> {
     .filter((one) => isAsked(one) && (!given.has("b") || one.at >= host.bootedAt));
   const shown = most === 0 ? [] : found.slice(-most);
   if (found.length === 0 && !given.has("f")) io.out("-- No entries --\n");
-  for (const entry of given.has("r") ? shown.toReversed() : shown) io.out(lineOf(host.name, entry, isBare));
+  for (const entry of given.has("r") ? shown.toReversed() : shown) io.out(lineOf(host, entry, isBare));
   while (given.has("f")) {
     yield SECOND;
-    for (const entry of journal.entries(undefined, seen).filter(isAsked))
-      io.out(lineOf(host.name, entry, isBare));
+    for (const entry of journal.entries(undefined, seen).filter(isAsked)) io.out(lineOf(host, entry, isBare));
     seen = journal.count;
   }
   return 0;

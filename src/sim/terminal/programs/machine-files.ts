@@ -172,10 +172,10 @@ const TEXTS: Readonly<Record<(typeof MACHINE_FILES)[number], Text>> = {
 `,
   "/var/lib/kubelet/pki/kubelet.crt": (name) => servingPair(name).certificate,
   "/var/lib/kubelet/pki/kubelet.key": (name) => servingPair(name).key,
-  "/var/log/syslog": (name, _, { journal }) =>
-    journal
+  "/var/log/syslog": (_name, _api, host) =>
+    host.journal
       .entries()
-      .map((entry) => lineOf(name, entry, false))
+      .map((entry) => lineOf(host, entry, false))
       .join(""),
   "/usr/lib/systemd/system/containerd.service": () =>
     "[Unit]\nDescription=containerd container runtime\n\n[Service]\nExecStart=/usr/bin/containerd\nRestart=always\n",

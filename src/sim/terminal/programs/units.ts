@@ -105,11 +105,11 @@ export function unitOf(io: ShellIo, name: string): Unit {
 }
 
 /** `Thu 2026-01-01 00:00:05 UTC; 3min 4s ago` */
-function since(at: Micros, now: Micros): string {
+function since(at: Micros, now: Micros, date: Micros): string {
   const seconds = Math.floor((now - at) / SECOND);
   const [h, min, s] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   const ago = h > 0 ? `${h}h ${min}min` : min > 0 ? `${min}min ${s}s` : `${s}s`;
-  return `since ${dateText(unixTime(at), "%a %Y-%m-%d %H:%M:%S")} UTC; ${ago} ago`;
+  return `since ${dateText(unixTime(date), "%a %Y-%m-%d %H:%M:%S")} UTC; ${ago} ago`;
 }
 
 /** As systemd shows a service, with so many of the last lines of its journal. */
@@ -135,9 +135,9 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
     unit.SubState === "failed"
       ? "failed (Result: exit-code)"
       : `${unit.ActiveState} (${unit.SubState})${hasFailed ? " (Result: exit-code)" : ""}`;
-  row("Active:", changed === undefined ? state : `${state} ${since(changed, now)}`);
+  row("Active:", changed === undefined ? state : `${state} ${since(changed, now, host.clock.at(changed))}`);
   if (hasFailed) {
-    const [end = ""] = entries.slice(-1).map((entry) => lineOf("", entry, true));
+    const [end = ""] = entries.slice(-1).map((entry) => lineOf(host, entry, true));
     const how = /code=.*/.exec(end)?.[0].replace(/=1$/, "=1/FAILURE");
     const pid = entries.findLast((entry) => entry.pid !== 1)?.pid;
     if (pid !== undefined && unit.ExecStart !== "")
@@ -151,5 +151,5 @@ export function printStatus(io: ShellIo, name: string, lines: number): void {
   }
   if (lines === 0 || entries.length === 0) return;
   io.out("\n");
-  for (const entry of entries.slice(-lines)) io.out(lineOf(host.name, entry, false));
+  for (const entry of entries.slice(-lines)) io.out(lineOf(host, entry, false));
 }

@@ -190,7 +190,7 @@ function* dig(io: ShellIo): Task<number> {
   if (shows("additional")) section("ADDITIONAL", extra);
   if (!all) return 0;
   const took = Math.round((io.process.now - from) / MS);
-  const when = formatTime(io.process.now).replace("T", " ").replace("Z", " UTC");
+  const when = formatTime(io.process.wallTime).replace("T", " ").replace("Z", " UTC");
   io.out(
     `;; Query time: ${took} msec\n;; SERVER: ${asked.server}#53(${asked.server}) (UDP)\n;; WHEN: ${when}\n\n`,
   );

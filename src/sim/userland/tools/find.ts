@@ -144,7 +144,8 @@ class Expression {
         if (count === undefined) throw new Wrong(`invalid argument to '${name}'`);
         return simple(({ stat }) => {
           const age =
-            (unixTime(this.#io.process.now) - timeOfFile(this.#io, stat)) / (name === "-mmin" ? 60 : 86_400);
+            (unixTime(this.#io.process.wallTime) - timeOfFile(this.#io, stat)) /
+            (name === "-mmin" ? 60 : 86_400);
           // Only whole days count.
           const counted = name === "-mmin" && sign !== "" ? age : Math.floor(age);
           return sign === "+"

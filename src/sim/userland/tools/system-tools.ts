@@ -26,6 +26,27 @@ const ISO: Readonly<Record<string, string>> = {
   seconds: "%FT%T%:z",
 };
 
+/** Linux takes no date after the year 2232. */
+const LATEST = 8_277_292_036;
+
+/** `MMDDhhmm[[CC]YY][.ss]` sets the clock without `-s`. Gives it as `-s` takes it. */
+function bareDate(word: string, now: number): string | undefined {
+  const [, month, day, hour, minute, year = dateText(now, "%Y"), second = "00"] =
+    /^(0[1-9]|1[0-2])([0-3]\d)([0-2]\d)([0-5]\d)(\d\d|\d{4})?(?:\.(\d\d))?$/.exec(word) ?? [];
+  return (
+    month && `${year.padStart(4, year < "69" ? "20" : "19")}-${month}-${day} ${hour}:${minute}:${second}`
+  );
+}
+
+/** A machine and its containers have one clock. @returns why it was not set */
+function setClock(io: ShellIo, time: number): string | undefined {
+  if (!(time >= 0 && time < LATEST)) return "Invalid argument";
+  if (!isCapableOf(io, "SYS_TIME")) return "Operation not permitted";
+  const { host, now } = io.process;
+  host.clock.set(Math.round((time - unixTime(now)) * SECOND));
+  return undefined;
+}
+
 function* date(io: ShellIo): Task<number> {
   const iso = io.args
     .map((arg) => /^(?:-I|--iso-8601=?)(.*)$/.exec(arg)?.[1])
@@ -37,21 +58,22 @@ function* date(io: ShellIo): Task<number> {
     long: { utc: "u", date: "d", set: "s", "rfc-email": "R" },
   });
   if (given.problem !== undefined) return misused(io, given.problem);
-  const now = unixTime(io.process.now);
-  const text = given.value("s") ?? given.value("d");
+  const now = unixTime(io.process.wallTime);
+  const bare = bareDate(given.rest[0] ?? "", now);
+  const wanted = given.value("s") ?? bare;
+  const text = wanted ?? given.value("d");
   const file = given.value("r");
   const stat = file === undefined ? undefined : io.files.stat(resolvePath(io.cwd, file));
   if (file !== undefined && stat === undefined) return misused(io, `${file}: No such file or directory`);
   const time = stat ? timeOfFile(io, stat) : text === undefined ? now : readDate(text, now);
   if (time === undefined) return misused(io, `invalid date '${text}'`);
-  const [format] = given.rest;
+  const format = given.rest[bare === undefined ? 0 : 1];
   if (format !== undefined && !format.startsWith("+")) return misused(io, `invalid date '${format}'`);
   const other = iso !== undefined ? (ISO[iso] ?? "%F") : given.has("R") ? "%a, %d %b %Y %T %z" : undefined;
-  // Who may is told that it is done; all clocks go on as before.
-  const isRefused = given.has("s") && !isCapableOf(io, "SYS_TIME");
-  if (isRefused) misused(io, "cannot set date: Operation not permitted");
+  const refusal = wanted === undefined ? undefined : setClock(io, time);
+  if (refusal !== undefined) misused(io, `cannot set date: ${refusal}`);
   io.out(`${dateText(time, format?.slice(1) ?? other)}\n`);
-  return isRefused ? 1 : 0;
+  return refusal === undefined ? 0 : 1;
 }
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
@@ -177,7 +199,7 @@ function* uptime(io: ShellIo): Task<number> {
   const up = hours === 0 ? `${rest} min` : `${hours}:${String(rest).padStart(2, "0")}`;
   const busy = [...io.process.host.processes.values()].reduce((sum, { cpuMilli }) => sum + cpuMilli, 0);
   const load = `load average: ${Array.from({ length: 3 }, () => (busy / 1000).toFixed(2)).join(", ")}`;
-  io.out(` ${dateText(unixTime(io.process.now), "%T")} up ${up},  1 user,  ${load}\n`);
+  io.out(` ${dateText(unixTime(io.process.wallTime), "%T")} up ${up},  1 user,  ${load}\n`);
   return 0;
 }
 
@@ -260,7 +282,7 @@ function* watch(io: ShellIo): Task<number> {
     if (io.isTerminal) io.out("\u001B[H\u001B[2J");
     if (!given.has("t")) {
       const left = `Every ${wait.toFixed(1)}s: ${line}`;
-      const right = `${io.process.host.name}: ${dateText(unixTime(io.process.now))}`;
+      const right = `${io.process.host.name}: ${dateText(unixTime(io.process.wallTime))}`;
       io.out(`${left}${" ".repeat(Math.max(2, io.width - left.length - right.length))}${right}\n\n`);
     }
     yield* io.runLine(line);

@@ -83,7 +83,7 @@ function create(io: ShellIo, given: Options, folder: string): number {
     if (stat === undefined) return;
     const { kind, mode, uid, gid } = stat;
     const text = kind === "folder" ? "" : (io.files.read(path) ?? "");
-    const time = EPOCH + Math.floor(io.process.now / SECOND);
+    const time = EPOCH + Math.floor(io.process.wallTime / SECOND);
     entries.push({ name, kind: kind === "folder" ? kind : "file", mode, uid, gid, time, text });
     if (given.has("v")) io.err(`${name}${kind === "folder" ? "/" : ""}\n`);
     if (kind !== "folder") return;

@@ -8,7 +8,7 @@ import { options, type Options } from "./options";
 
 /** The time that it is told to give, in seconds since 1970; undefined: that cannot be read. */
 function timeIn(io: ShellIo, given: Options): number | undefined {
-  const now = unixTime(io.process.now);
+  const now = unixTime(io.process.wallTime);
   const other = given.value("r");
   const stat = other === undefined ? undefined : io.files.stat(resolvePath(io.cwd, other));
   if (other !== undefined) return stat && timeOfFile(io, stat);

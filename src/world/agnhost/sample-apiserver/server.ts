@@ -66,7 +66,9 @@ function* answer(
 export function* sampleApiServer(call: Call, flag: (name: string) => string | undefined): Task<number> {
   const { process, files } = call;
   const fail = (why: string): number => {
-    call.err(`${klogLine(process.now, "E", "run.go:74", `"command failed" err=${JSON.stringify(why)}`)}\n`);
+    call.err(
+      `${klogLine(process.wallTime, "E", "run.go:74", `"command failed" err=${JSON.stringify(why)}`)}\n`,
+    );
     return 1;
   };
   if (flag("etcd-servers") === undefined) return fail("--etcd-servers must be specified");
@@ -94,6 +96,8 @@ export function* sampleApiServer(call: Call, flag: (name: string) => string | un
     httpOnly((exchange) => void process.spawn("request", serve(exchange, client))),
     pair,
   );
-  call.err(`${klogLine(process.now, "I", "secure_serving.go:213", `Serving securely on [::]:${port}`)}\n`);
+  call.err(
+    `${klogLine(process.wallTime, "I", "secure_serving.go:213", `Serving securely on [::]:${port}`)}\n`,
+  );
   return yield* behave(ordinary({}), call);
 }

@@ -123,7 +123,7 @@ export class Store {
       ...(info.namespace !== "" && { namespace: info.namespace }),
       uid: old?.metadata.uid ?? newId(this.#process, "wardle"),
       resourceVersion: String(++this.#revision),
-      creationTimestamp: old?.metadata.creationTimestamp ?? formatTime(this.#process.now),
+      creationTimestamp: old?.metadata.creationTimestamp ?? formatTime(this.#process.wallTime),
       ...(labels && { labels }),
       ...(annotations && { annotations }),
     };

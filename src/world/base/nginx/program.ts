@@ -188,7 +188,7 @@ export const nginx: Executable = function* (call) {
     return 0;
   } catch (e) {
     if (!(e instanceof ConfError)) throw e;
-    if (!isTest && signal === undefined) call.err(`${slashed(process.now)} [emerg] 1#1: ${e.message}\n`);
+    if (!isTest && signal === undefined) call.err(`${slashed(process.wallTime)} [emerg] 1#1: ${e.message}\n`);
     call.err(`nginx: [emerg] ${e.message}\n`);
     if (isTest) call.err(`nginx: configuration file ${path} test failed\n`);
     return 1;
@@ -210,7 +210,7 @@ function signalled(call: Call, signal: string, site: Site): number {
     call.err(`nginx: invalid option: "-s ${signal}"\n`);
     return 1;
   }
-  call.err(`${slashed(call.process.now)} [notice] 1#1: signal process started\n`);
+  call.err(`${slashed(call.process.wallTime)} [notice] 1#1: signal process started\n`);
   return 0;
 }
 

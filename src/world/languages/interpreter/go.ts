@@ -201,7 +201,7 @@ function http(world: World): Thing {
 
 function packageOf(world: World, name: string): Thing {
   const log = (text: string): Value =>
-    world.say(`${slashed(world.call.process.now)} ${text.replace(/\n$/, "")}`);
+    world.say(`${slashed(world.call.process.wallTime)} ${text.replace(/\n$/, "")}`);
   const exit = (code: Value): never => {
     throw new Exit(code);
   };

@@ -202,7 +202,7 @@ export function nodeNames(world: World, folder: string): Thing {
     argv: words,
     platform: "linux",
     version: `v${variables.get("NODE_VERSION") ?? NEWEST_NODE}`,
-    uptime: () => (world.now - world.begun) / SECOND,
+    uptime: () => (world.call.process.now + world.ahead - world.begun) / SECOND,
     on: ([signal, handler]) => void (signal === "SIGTERM" && (world.onTerm = handler)),
     exit,
   });

@@ -55,7 +55,7 @@ export class World {
   }
 
   get now(): Micros {
-    return this.call.process.now + this.ahead;
+    return this.call.process.wallTime + this.ahead;
   }
 
   /** `2026-01-01T00:00:00Z` */

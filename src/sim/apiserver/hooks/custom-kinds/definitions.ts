@@ -56,7 +56,7 @@ function withNames(server: Server, crd: CustomResourceDefinition): CustomResourc
   const { names } = crd.spec;
   const conflict = conflictOf(names, takenNames(server, crd));
   const accepted = conflict === undefined;
-  const now = server.kernel.now;
+  const now = server.process.wallTime;
   const verdict: Condition = accepted
     ? { type: "NamesAccepted", status: "True", reason: "NoConflicts", message: "no conflicts found" }
     : { type: "NamesAccepted", status: "False", ...conflict };
@@ -137,13 +137,13 @@ export function* cleanUp(server: Server, name: string): Task<boolean> {
   return yield* changeStatus(server, name, (existing) => {
     const finalizers = (existing.metadata.finalizers ?? []).filter((f) => f !== CLEANUP_FINALIZER);
     const done = { status: "False", reason: "InstanceDeletionCompleted", message: "removed all instances" };
-    const next = withTermination(existing, done, server.kernel.now);
+    const next = withTermination(existing, done, server.process.wallTime);
     return { ...next, metadata: { ...next.metadata, finalizers } };
   });
 }
 
 function* note(server: Server, name: string, verdict: Omit<Condition, "type">): Task {
-  yield* changeStatus(server, name, (crd) => withTermination(crd, verdict, server.kernel.now));
+  yield* changeStatus(server, name, (crd) => withTermination(crd, verdict, server.process.wallTime));
 }
 
 /** Whether all objects of a kind have gone. */

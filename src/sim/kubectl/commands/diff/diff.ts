@@ -166,7 +166,7 @@ function fileName({ mapping, namespace, name }: Info): string {
 function print(context: Context, pairs: readonly FilePair[]): number {
   const { process } = context.io;
   const number = randomNumber(process);
-  const time = `${formatMicroTime(process.now).replace("T", " ").replace("Z", "")}000 +0000`;
+  const time = `${formatMicroTime(process.wallTime).replace("T", " ").replace("Z", "")}000 +0000`;
   const sorted = [...pairs].sort((a, b) => compareCodePoints(a.name, b.name));
   const side = (folder: string): { folder: string; time: string } => ({
     folder: `/tmp/${folder}-${number}`,

@@ -71,7 +71,7 @@ export const restart = stepCommand("restart", "Replaces all pods, one after the 
       throw fail("can't restart paused deployment (run rollout resume first)");
     }
     const { template } = spec;
-    const restartedAt = formatTime(context.io.process.now);
+    const restartedAt = formatTime(context.io.process.wallTime);
     const annotations = { ...template.metadata?.annotations, [RESTARTED_AT]: restartedAt };
     return withSpec(object, {
       ...spec,

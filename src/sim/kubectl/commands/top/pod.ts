@@ -84,7 +84,7 @@ function queryOf({ flags }: Context): Readonly<Record<string, string>> {
 /** There are pods, but nothing is known of them. */
 function notYet(context: Context, pods: readonly AnyObject[]): Error {
   for (const { metadata = {} } of pods) {
-    const age = context.io.process.now - parseTime(metadata.creationTimestamp ?? "");
+    const age = context.io.process.wallTime - parseTime(metadata.creationTimestamp ?? "");
     if (age > CREATION_DELAY) {
       const text = formatGoDuration(age);
       return fail(`Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${text}`);

@@ -96,7 +96,7 @@ export class NodeAgent {
     let wait = REGISTER_BACKOFF_INITIAL;
     for (;;) {
       const { metadata, spec } = initialNode(this.#facts);
-      const status = nodeStatus(this.#facts, this.#health(), [], this.#process.now);
+      const status = nodeStatus(this.#facts, this.#health(), [], this.#process.wallTime);
       const draft = { apiVersion: "v1", kind: "Node", metadata, spec, status };
       const made = yield* this.#client.create<Node>(nodes, undefined, draft);
       if (made.ok) {
@@ -138,7 +138,7 @@ export class NodeAgent {
     }
     this.#node = node;
     const before = node.status.nodeInfo?.bootID;
-    const next = nodeStatus(this.#facts, this.#health(), [], this.#process.now).nodeInfo?.bootID;
+    const next = nodeStatus(this.#facts, this.#health(), [], this.#process.wallTime).nodeInfo?.bootID;
     if (before !== undefined && before !== "" && before !== next) {
       this.event("Warning", "Rebooted", `Node ${host.name} has been rebooted, boot id: ${next}`);
     }
@@ -153,7 +153,10 @@ export class NodeAgent {
     const due = now - this.#reportedAt >= NODE_STATUS_REPORT + this.#jitter;
     const health = this.#health();
     if (!due && this.#reported !== undefined && this.#seen(health)) return;
-    const status = withOthers(nodeStatus(this.#facts, health, before?.conditions ?? [], now), before);
+    const status = withOthers(
+      nodeStatus(this.#facts, health, before?.conditions ?? [], this.#process.wallTime),
+      before,
+    );
     const reported = this.#reported;
     const changed =
       reported === undefined ||

@@ -53,7 +53,7 @@ export class NodeLease {
     for (let attempt = 0; attempt < LEASE_UPDATE_RETRIES; attempt++) {
       const lease = this.#lease;
       if (lease === undefined) return false;
-      const spec = copyWith(lease.spec, { renewTime: formatMicroTime(this.#process.now) });
+      const spec = copyWith(lease.spec, { renewTime: formatMicroTime(this.#process.wallTime) });
       const options = { quiet: true, timeout: TIMEOUT };
       const updated = yield* this.#client.update<Lease>(leases, copyWith(lease, { spec }), options);
       if (updated.ok) {
@@ -113,7 +113,7 @@ export class NodeLease {
       spec: {
         holderIdentity: this.#nodeName,
         leaseDurationSeconds: LEASE_DURATION_SECONDS,
-        renewTime: formatMicroTime(this.#process.now),
+        renewTime: formatMicroTime(this.#process.wallTime),
       },
     };
     const options = { quiet: true, timeout: 10 * SECOND };

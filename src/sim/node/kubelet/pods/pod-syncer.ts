@@ -89,7 +89,7 @@ export class KubeletPodSyncer implements PodSyncer {
       rounds?.note(pod, "sandbox", "done");
       rounds?.see(pod, listed);
       const { process, statuses } = this.#parts;
-      statuses.set(pod, withSandbox(pod, statuses.previous(pod), formatTime(process.now)));
+      statuses.set(pod, withSandbox(pod, statuses.previous(pod), formatTime(process.wallTime)));
     });
     if (worker.ending.settled) return DONE;
     if (outcome.resizeError !== undefined) {
@@ -162,7 +162,7 @@ export class KubeletPodSyncer implements PodSyncer {
       facts: this.#facts(pod),
       resize: resizes.conditions(pod.metadata.uid),
       hostIp: process.host.ip,
-      now: process.now,
+      now: process.wallTime,
       terminal,
     });
     statuses.set(pod, status);
@@ -170,8 +170,9 @@ export class KubeletPodSyncer implements PodSyncer {
   }
 
   #facts(pod: Pod): ContainerFacts {
-    const { probes, reasons } = this.#parts;
+    const { probes, reasons, process } = this.#parts;
     return {
+      dateOf: process.host.clock.at,
       waitingReason: (name) => reasons.get(pod.metadata.uid, name),
       ready: (container, id) => probes.succeeded(pod, container, "readiness", id),
       started: (container, id) => probes.succeeded(pod, container, "startup", id),
@@ -199,7 +200,7 @@ export class KubeletPodSyncer implements PodSyncer {
     const seconds = pod.spec.activeDeadlineSeconds;
     worker.due = Infinity;
     if (seconds === undefined || status.startTime === undefined) return false;
-    const end = parseTime(status.startTime) + seconds * SECOND;
+    const end = parseTime(status.startTime) + seconds * SECOND - process.host.clockOffset;
     if (end > process.now) {
       worker.due = end;
       return false;

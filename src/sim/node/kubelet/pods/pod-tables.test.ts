@@ -64,7 +64,12 @@ function runtime(states: Readonly<Record<string, State>>, ready = true): CriPod 
   };
 }
 
-const FACTS: ContainerFacts = { waitingReason: () => undefined, ready: () => true, started: () => true };
+const FACTS: ContainerFacts = {
+  dateOf: (at) => at,
+  waitingReason: () => undefined,
+  ready: () => true,
+  started: () => true,
+};
 
 function status(
   p: Pod,

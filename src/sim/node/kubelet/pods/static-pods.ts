@@ -138,7 +138,7 @@ export class StaticPods {
           ...metadata.annotations,
           [CONFIG_HASH]: uid,
           [CONFIG_SOURCE]: this.#fetched.has(file) ? "http" : "file",
-          "kubernetes.io/config.seen": formatTime(this.#process.now),
+          "kubernetes.io/config.seen": formatTime(this.#process.wallTime),
         },
       },
       spec: {

@@ -237,7 +237,8 @@ export class ProbeManager {
     const delay = (worker.probe.initialDelaySeconds ?? 0) * SECOND;
     const cast = this.#cast;
     const startup = cast?.isReady(worker.pod, worker.container) === undefined ? 0 : cast.startup;
-    const first = Math.max(parseTime(startedAt) + delay, this.#process.now + startup);
+    const { now, host } = this.#process;
+    const first = Math.max(Math.min(now, parseTime(startedAt) - host.clockOffset) + delay, now + startup);
     if (worker.type !== "liveness") return first;
     const late = (first - worker.created) % period;
     return late === 0 ? first : first + period - late;

@@ -227,7 +227,7 @@ export class ResizeManager {
     observedGeneration: number,
     why?: Refusal,
   ): PodCondition {
-    const now = formatTime(this.#parts.process.now);
+    const now = formatTime(this.#parts.process.wallTime);
     const since = old?.reason === why?.reason ? old?.lastTransitionTime : undefined;
     const dates = { lastProbeTime: now, lastTransitionTime: since ?? now };
     return { type, status: "True", ...dates, observedGeneration, ...why };

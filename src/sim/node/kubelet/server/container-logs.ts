@@ -46,7 +46,7 @@ export function* containerLogs(
   // Whoever works on the machine may have removed it, or written another in its place.
   if (!(file instanceof LogFile))
     return text(400, `unable to retrieve container logs for containerd://${id.value}`);
-  const options = optionsOf(query, parts.process.now);
+  const options = optionsOf(query, parts.process.wallTime);
   if (query["follow"] !== "true") return { status: 200, headers: TEXT, body: readLog(file, options) };
   yield* follow(exchange, file, options, state === "RUNNING");
   return undefined;

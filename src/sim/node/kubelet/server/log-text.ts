@@ -44,7 +44,7 @@ export class LogText {
     this.#position = this.#file.end;
     let text = "";
     for (const line of lines) {
-      if (line.at < this.#options.since) continue;
+      if (this.#file.dateOf(line.at) < this.#options.since) continue;
       const whole = this.#format(line);
       const piece = cut(whole, this.#left);
       this.#left = piece === whole ? this.#left - byteLength(piece) : 0;
@@ -57,7 +57,9 @@ export class LogText {
   #format({ at, text }: LogLine): string {
     const words = typeof text === "string" ? text : text();
     // Nine decimals, as the runtime writes them; the clock of the simulation has six.
-    const time = this.#options.timestamps ? `${formatMicroTime(at).slice(0, -1)}000Z ` : "";
+    const time = this.#options.timestamps
+      ? `${formatMicroTime(this.#file.dateOf(at)).slice(0, -1)}000Z `
+      : "";
     return `${time}${words}\n`;
   }
 }

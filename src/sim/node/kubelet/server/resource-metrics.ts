@@ -17,6 +17,7 @@ export function resourceMetrics({ process, pods }: ServerParts): ApiResponse {
     containers.push({ namespace, pod: name, container: found.container, startedAt, cpuTime, memoryBytes });
   }
   const node = { startedAt: host.bootedAt, cpuTime: host.cpuTime, memoryBytes: memory };
-  const body: ResourceMetrics = { at: process.now, node, containers };
+  const dated = containers.map((one) => ({ ...one, startedAt: process.host.clock.at(one.startedAt) }));
+  const body: ResourceMetrics = { at: process.wallTime, node, containers: dated };
   return { status: 200, headers: {}, body };
 }

@@ -16,6 +16,8 @@ export interface WaitingReason {
 
 /** What the kubelet knows of a pod's containers beside what the runtime tells. */
 export interface ContainerFacts {
+  /** What the machine's clock said at an instant. */
+  readonly dateOf: (at: number) => number;
   /** Why the last attempt to start it came to nothing. */
   waitingReason(container: string): WaitingReason | undefined;
   /** Result of the readiness probe for a container by its id; true when there is no probe. */
@@ -112,9 +114,13 @@ function fromRuntime(
   const started = running && facts.started(container, current.id);
   const status: ContainerStatus = {
     name: container.name,
-    state: stateOf(current),
+    state: stateOf(current, facts),
     lastState:
-      last?.state === "EXITED" ? stateOf(last) : old !== undefined && wasReset(old) ? RESET.lastState : {},
+      last?.state === "EXITED"
+        ? stateOf(last, facts)
+        : old !== undefined && wasReset(old)
+          ? RESET.lastState
+          : {},
     ready: started && facts.ready(container, current.id),
     restartCount: current.attempt,
     // By the whole name, as the runtime knows it.
@@ -143,23 +149,24 @@ export function containerId(id: string): string {
 const states = new WeakMap<CriContainer, State>();
 
 /** The state of one container; the same object for the same record. */
-function stateOf(container: CriContainer): State {
+function stateOf(container: CriContainer, facts: ContainerFacts): State {
   const known = states.get(container);
   if (known !== undefined) return known;
-  const made = makeState(container);
+  const made = makeState(container, facts);
   states.set(container, made);
   return made;
 }
 
-function makeState(container: CriContainer): State {
-  if (container.state === "RUNNING") return { running: { startedAt: formatTime(container.startedAt) } };
+function makeState(container: CriContainer, { dateOf }: ContainerFacts): State {
+  if (container.state === "RUNNING")
+    return { running: { startedAt: formatTime(dateOf(container.startedAt)) } };
   if (container.state !== "EXITED") return { waiting: { reason: "ContainerCreating" } };
   const { exitCode, reason, message } = container;
   const terminated: NonNullable<State["terminated"]> = {
     exitCode,
     reason,
-    startedAt: formatTime(container.startedAt),
-    finishedAt: formatTime(container.finishedAt),
+    startedAt: formatTime(dateOf(container.startedAt)),
+    finishedAt: formatTime(dateOf(container.finishedAt)),
     containerID: containerId(container.id),
   };
   if (message !== "") terminated.message = message;

@@ -24,6 +24,12 @@ export class LogFile implements GrowingFile {
   #base = 0;
   #open = true;
   #readers: (() => void)[] = [];
+  /** What the machine's clock said when a line was written. */
+  readonly dateOf: (at: Micros) => Micros;
+
+  constructor(dateOf = (at: Micros): Micros => at) {
+    this.dateOf = dateOf;
+  }
 
   /** Position after the newest line. */
   get end(): number {
@@ -53,7 +59,10 @@ export class LogFile implements GrowingFile {
   /** As `cat` on its host shows it. Models cri-api: the format of CRI's log files. */
   asText(): string {
     return this.#lines
-      .map(({ at, text }) => `${formatMicroTime(at)} stdout F ${typeof text === "string" ? text : text()}\n`)
+      .map(
+        ({ at, text }) =>
+          `${formatMicroTime(this.dateOf(at))} stdout F ${typeof text === "string" ? text : text()}\n`,
+      )
       .join("");
   }
 

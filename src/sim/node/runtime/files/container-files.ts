@@ -81,7 +81,7 @@ class ContainerFiles implements OwnFiles {
     const { terminationMessage } = config;
     if (terminationMessage !== undefined) mounts.push(lastWords(terminationMessage.path, user));
     const onTop = (tree: () => FileTree): (() => Folders) =>
-      once(() => new TreeFiles(tree(), tree().root, user, host.kernel));
+      once(() => new TreeFiles(tree(), tree().root, user, host.clock));
     const settings = onTop(
       once(() => kernelSettings(host, new Map(sandbox.sysctls).set("kernel.hostname", hostnameOf(place)))),
     );
@@ -413,7 +413,7 @@ function mounted(
   const { mode, uid, gid } = tree.root;
   const made = { mode: mode & 0o2777, uid, gid };
   const top = nodeAt(tree.root, subPath) ?? makeFolders(tree.root, subPath, made) ?? tree.root;
-  return { at, files: new TreeFiles(tree, top, user, host.kernel), inner: "", readOnly: readOnly === true };
+  return { at, files: new TreeFiles(tree, top, user, host.clock), inner: "", readOnly: readOnly === true };
 }
 
 /** What somebody makes on a machine's disk is theirs. */

@@ -33,7 +33,7 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
     const taken = server.open();
     if (taken !== undefined) {
       const text = `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`;
-      say([voice.taken?.(taken, process.now) ?? text]);
+      say([voice.taken?.(taken, process.wallTime) ?? text]);
       return 1;
     }
   }
@@ -65,7 +65,7 @@ function* onTerm(call: Call, behaviour: Behaviour, server: RequestServer | undef
     yield* new Future<void>(process.kernel);
     return 0;
   }
-  for (const line of voice.stop?.(process.now) ?? []) call.out(`${line}\n`);
+  for (const line of voice.stop?.(process.wallTime) ?? []) call.out(`${line}\n`);
   yield TERM_MOMENT;
   if (action.kind === "drain") {
     while ((server?.inFlight ?? 0) > 0) yield DRAIN_POLL;

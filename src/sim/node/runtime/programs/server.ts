@@ -193,9 +193,9 @@ export class RequestServer {
     this.served++;
     const { status, headers = TEXT } = answer;
     const body = asked.method === "HEAD" ? "" : answer.body;
-    const at = this.#process.now;
+    const { now, wallTime: at } = this.#process;
     const bytes = String(body).length;
-    const line = this.#voice.access?.(asked, { status, bytes, at, took: at - from, tries });
+    const line = this.#voice.access?.(asked, { status, bytes, at, took: now - from, tries });
     if (line !== undefined && this.#serving.log !== undefined) this.#serving.log(asked, line);
     else if (line !== undefined) this.#call.context.log(line);
     exchange.respond({ status, headers, body } satisfies ApiResponse);

@@ -221,7 +221,7 @@ function* logs(call: Call): Task {
   const tail = given.value("tail");
   const age = durationOrProblem(given.value("since") ?? "");
   const since =
-    typeof age === "string" ? (given.value("since") ?? "") : formatMicroTime(io.process.now - age);
+    typeof age === "string" ? (given.value("since") ?? "") : formatMicroTime(io.process.wallTime - age);
   let shown = lines();
   for (const line of tail === undefined ? shown : shown.slice(-Number(tail) || shown.length))
     if (line >= since) show(line);

@@ -81,7 +81,7 @@ export function* iptablesSave(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "c", values: "t", long: { table: "t" } });
   if (given.problem !== undefined) return misused(io, given.problem);
   const wanted = given.value("t");
-  const at = dateText(unixTime(io.process.now), "%a %b %e %H:%M:%S %Y");
+  const at = dateText(unixTime(io.process.wallTime), "%a %b %e %H:%M:%S %Y");
   for (const name of ["filter", "nat"] as const) {
     if (wanted !== undefined && wanted !== name) continue;
     const { chains, rules } = listedIn(io, name);

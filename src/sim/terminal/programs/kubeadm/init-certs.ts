@@ -106,7 +106,7 @@ export function* makeCertificates(io: ShellIo): Task<number> {
       subject,
       usages,
       known,
-      Math.floor(unixTime(io.process.now)),
+      Math.floor(unixTime(io.process.wallTime)),
     );
     io.files.write(`${path}.crt`, certificate);
     io.files.write(`${path}.key`, key);

@@ -135,7 +135,7 @@ function* createToken(io: ShellIo): Task<number> {
   const ttl = durationOrProblem(given.value("ttl") ?? "24h");
   if (typeof ttl === "string")
     return io.complain(`invalid argument ${JSON.stringify(given.value("ttl"))} for "--ttl" flag: ${ttl}`);
-  const end = formatTime(io.process.now + ttl);
+  const end = formatTime(io.process.wallTime + ttl);
   const stringData = {
     "token-id": id,
     "token-secret": secret,
@@ -197,7 +197,7 @@ function* listTokens(io: ShellIo): Task<number> {
   if (rows.length > 0) print(...Object.keys(COLUMNS));
   for (const row of rows) {
     const [id, secret, end = "", about = "", groups = ""] = row.split("|");
-    const left = end === "" ? "<forever>" : inOneUnit(parseTime(end) - io.process.now);
+    const left = end === "" ? "<forever>" : inOneUnit(parseTime(end) - io.process.wallTime);
     print(
       `${id}.${secret}`,
       left,

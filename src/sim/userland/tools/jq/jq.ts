@@ -179,7 +179,7 @@ export function* jq(io: ShellIo): Task<number> {
   const inputs = yield* inputsOf(io, settings);
   if (typeof inputs === "number") return inputs;
   const { flags, indent } = settings;
-  const machine = new Machine(NATIVES, io.process.now / SECOND);
+  const machine = new Machine(NATIVES, io.process.wallTime / SECOND);
   const scope = machine.scope(settings.variables, parseDefinitions(PRELUDE));
   let code = 0;
   let last: unknown;

@@ -54,7 +54,7 @@ export class Desk {
 
   /** Seconds since 1970. */
   get now(): number {
-    return EPOCH_SECONDS + Math.floor(this.io.process.now / SECOND);
+    return EPOCH_SECONDS + Math.floor(this.io.process.wallTime / SECOND);
   }
 
   /** A number below another. */

@@ -1,0 +1,42 @@
+import type { Host } from "./host";
+import { SECOND, type Micros } from "./time";
+
+/** Who sets a clock by another one's whole seconds misses it by less than this. */
+const CLOSE_ENOUGH = 2 * SECOND;
+
+/** A machine's own clock. Records keep the kernel's time, and get their date from here when they are shown. */
+export class WallClock {
+  /** How far it was ahead from which time on, the oldest first. */
+  readonly steps: { readonly since: Micros; readonly offset: Micros }[] = [{ since: 0, offset: 0 }];
+  readonly #host: Host;
+  #hardwareOffset: Micros = 0;
+
+  constructor(host: Host) {
+    this.#host = host;
+  }
+
+  get now(): Micros {
+    return this.at(this.#host.kernel.now);
+  }
+
+  /** What it said at an instant. */
+  readonly at = (instant: Micros): Micros =>
+    instant + (this.steps.findLast(({ since }) => since <= instant)?.offset ?? 0);
+
+  /** @param lasts the hardware's clock is set, too; so it always is when the time is right */
+  set(offset: Micros, lasts = false): void {
+    const host = this.#host;
+    const isWrong = Math.abs(offset) >= CLOSE_ENOUGH;
+    if (lasts || !isWrong) this.#hardwareOffset = offset;
+    if (offset === host.clockOffset) return;
+    host.clockOffset = offset;
+    this.steps.push({ since: host.kernel.now, offset });
+    if (host.kind === "master" || host.kind === "worker")
+      host.kernel.faults.note("clock-skew", host.name, isWrong);
+  }
+
+  /** A machine that starts takes the time from its hardware. */
+  boot(): void {
+    this.set(this.#hardwareOffset);
+  }
+}
