@@ -121,7 +121,7 @@ export function* renew(io: ShellIo): Task<number> {
   const config = given.value("config");
   if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
     return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);
-  const period = durationOrProblem(textIn(givenConfiguration(io), "certificateValidityPeriod") ?? "8760h");
+  const period = durationOrProblem(textIn(givenConfiguration(io), "certificateValidityPeriod") || "8760h");
   if (typeof period === "string") return io.complain(period);
   const chosen = Object.entries(FILES).filter(([name]) => wanted === "all" || wanted === name);
   if (chosen.length === 0)
