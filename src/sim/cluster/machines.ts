@@ -135,6 +135,7 @@ export class Machines {
     this.kernel.fact("remove-worker", host.name, {});
     this.cloud?.removeMachine(host.name);
     this.kernel.network.removeHost(host);
+    for (const { fault } of this.kernel.faults.active) this.kernel.faults.note(fault, host.name, false);
   }
 
   /** The live processes of a pod's containers, wherever they run. */

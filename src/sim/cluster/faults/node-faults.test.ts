@@ -20,6 +20,7 @@ function lab(workers = 1) {
   const ssh = (line: string): string => sh(`ssh ${NODE} '${line}'`);
   wait(40);
   return {
+    world,
     wait,
     sh,
     ssh,
@@ -102,6 +103,13 @@ describe("a full disk", () => {
       expect(faults()).toEqual([]);
     }
     expect(ssh("truncate -s 1T /hole; du /hole")).toBe("0\t/hole\n");
+  });
+
+  it("is forgotten with its machine", () => {
+    const { world, fault, faults } = lab();
+    fault("disk-full", true);
+    world.do({ type: "remove-worker", host: NODE });
+    expect(faults()).toEqual([]);
   });
 
   it.each(["/f", "/v/f"])("costs only the pod that has filled it by %s", (path) => {

@@ -313,11 +313,11 @@ class Kubelet {
     if (this.#housekeepingArmed) return;
     this.#housekeepingArmed = true;
     const late = (this.#process.now - this.#process.startedAt) % HOUSEKEEPING_PERIOD;
-    this.#process.after(HOUSEKEEPING_PERIOD - late, housekeep, this as Kubelet);
+    this.#process.after(HOUSEKEEPING_PERIOD - late, () => this.#housekeep(), undefined);
   }
 
   /** Ends what runs without being wanted, and clears away what has ended (`kubelet_pods.go` HandlePodCleanups). */
-  housekeep(): void {
+  #housekeep(): void {
     this.#housekeepingArmed = false;
     for (const worker of [...this.#workers.values()]) {
       if (worker.state !== "finished" || this.#podManager.pods.has(worker.uid)) continue;
@@ -480,8 +480,4 @@ class Kubelet {
       now: () => this.#process.now,
     });
   }
-}
-
-function housekeep(kubelet: Kubelet): void {
-  kubelet.housekeep();
 }
