@@ -1,6 +1,5 @@
 import { Late } from "../../../shared/late";
 import { err } from "../../../shared/result";
-import { klogS } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { toResources } from "../../api/objects/pod-requests";
@@ -38,7 +37,7 @@ import { PodManager } from "./pods/pod-manager";
 import { PodRuntime } from "./pods/pod-runtime";
 import { KubeletPodSyncer } from "./pods/pod-syncer";
 import { commandFailed, extrasOf, giveUp, type Extras } from "./extras";
-import { commandLineOf, launched, missingProgram, noRuntimeAt } from "./launch";
+import { commandLineOf, launched, missingProgram } from "./launch";
 import { PodWorkers } from "./pods/pod-workers";
 import { ProbeManager } from "./probes/probe-manager";
 import { ReasonCache } from "./containers/reason-cache";
@@ -297,9 +296,7 @@ class Kubelet {
   #runtimeReached(up: boolean): void {
     this.#runtimeState.setUp(up, this.#process.now);
     if (!up) {
-      klogS(this.#process, "E", "log.go:32", "Status from runtime service failed", { err: noRuntimeAt() });
-      const wait = Math.max(0, (this.#runtimeState.nextChange ?? 0) - this.#process.now);
-      this.#process.after(wait, (agent: NodeAgent) => agent.poke(), this.#nodeAgent, true);
+      this.#runtimeState.reportLoss(this.#control);
       return;
     }
     this.#process.spawn("runtime config", this.#configureNetwork());
@@ -435,10 +432,8 @@ class Kubelet {
   }
 
   #health(): NodeHealth {
-    const errors = this.#runtimeState.errors(this.#process.now);
-    if (this.#control.isShuttingDown) errors.push("node is shutting down");
     return {
-      errors,
+      errors: this.#runtimeState.errors(this.#process.now, this.#control.isShuttingDown),
       memoryPressure: this.#eviction.memoryPressure,
       diskPressure: this.#control.diskPressure,
       images: this.#imageRecords,

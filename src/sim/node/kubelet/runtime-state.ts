@@ -4,6 +4,7 @@ import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { criErrorText } from "../runtime/cri/client";
 import { RELIST_THRESHOLD, RUNTIME_GRACE } from "./defaults";
+import { noRuntimeAt } from "./launch";
 import type { KubeletControl } from "./machine/control";
 import { aggregated } from "./machine/node-object";
 
@@ -50,9 +51,10 @@ export class RuntimeState {
   }
 
   /** What keeps the node from being Ready. */
-  errors(now: Micros): string[] {
+  errors(now: Micros, isShuttingDown: boolean): string[] {
     const errors = this.#runtimeErrors(now);
     if (this.#network !== undefined) errors.push(`container runtime network not ready: ${this.#network}`);
+    if (isShuttingDown) errors.push("node is shutting down");
     return errors;
   }
 
@@ -89,8 +91,11 @@ export class RuntimeState {
       klogS(process, "E", "kubelet.go:2460", "Skipping pod synchronization", { err: aggregated(errors) });
   }
 
-  /** When the errors change by time alone; undefined: not at all. */
-  get nextChange(): Micros | undefined {
-    return this.#up ? undefined : this.#lastUp + RUNTIME_GRACE;
+  /** The runtime's socket has closed: that is logged now, and told to the API when its grace is over. */
+  reportLoss(kubelet: KubeletControl): void {
+    const { process } = kubelet;
+    klogS(process, "E", "log.go:32", "Status from runtime service failed", { err: noRuntimeAt() });
+    const wait = Math.max(0, this.#lastUp + RUNTIME_GRACE - process.now);
+    process.after(wait, () => kubelet.healthChanged(), undefined, true);
   }
 }
