@@ -3,7 +3,7 @@ import type { EtcdRole } from "../../sim/etcd/view";
 export interface MemberView {
   readonly host: string;
   /** undefined: not known of an earlier time. */
-  readonly role: EtcdRole | "stopped" | "no-power" | undefined;
+  readonly role: EtcdRole | "frozen" | "stopped" | "no-power" | undefined;
 }
 
 export interface EntryBrief {

@@ -10,7 +10,7 @@ import type { EtcdView } from "../../sim/etcd/view";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { keysView } from "./etcd-keys";
-import type { EntryBrief, EntryView, EtcdPicture } from "./etcd-types";
+import type { EntryBrief, EntryView, EtcdPicture, MemberView } from "./etcd-types";
 import type { Reader, Visit } from "./reader";
 import { nameOf } from "./sync-view";
 
@@ -85,6 +85,11 @@ function entryView(round: EntryRound, members: readonly Member[], time: number):
   };
 }
 
+function roleOf([{ processes, powered }, live]: Member): MemberView["role"] {
+  if (processes.get("etcd")?.frozen) return "frozen";
+  return live?.role ?? (powered ? "stopped" : "no-power");
+}
+
 function picture({ cluster: { kernel }, process, detail, time, round, rounds }: Visit): EtcdPicture {
   const isNow = time >= kernel.now;
   const members = [...kernel.network.hosts.values()]
@@ -100,10 +105,7 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
   const open = process && memberOf(process.host);
   return {
     kind: "etcd",
-    members: members.map(([{ name, powered }, live]) => ({
-      host: name,
-      role: isNow ? (live?.role ?? (powered ? "stopped" : "no-power")) : undefined,
-    })),
+    members: members.map((member) => ({ host: member[0].name, role: isNow ? roleOf(member) : undefined })),
     entries: newest ? upTo(newest).map((one) => entryView(one, members, time)) : [],
     rounds: listed
       .filter((one, place) => one === round || place >= listed.length - LISTED)

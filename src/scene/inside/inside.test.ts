@@ -4,6 +4,7 @@ import { textIn } from "../../shared/record";
 import { Rng } from "../../sim/kernel/rng";
 import { SECOND } from "../../sim/kernel/time";
 import { doSomething } from "../../sim/testing/swarm/deeds";
+import { injectFault } from "../../sim/testing/swarm/faults";
 import { World } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
@@ -35,6 +36,7 @@ function lived(seed: number, rounds: boolean) {
   const components = Object.keys(COMPONENTS).filter(isComponent);
   for (let step = 0; step < 24; step++) {
     doSomething(cluster, rng);
+    if (step > 16) injectFault(cluster, rng);
     world.run(4 * SECOND);
     // The last one is watched until the next step.
     for (const component of [...components, components[step % components.length]!])

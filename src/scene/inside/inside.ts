@@ -2,9 +2,11 @@
 import { COMPONENTS, isComponent, type Component } from "../../shared/components";
 import { firstPart } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
+import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { KEPT, type Ring, type RoundLog } from "../../sim/kernel/round-log";
 import { leaderOf } from "../path";
+import { backlogOf, faultsFeltBy } from "./faults";
 import { headOf } from "./reader";
 import { matters, readerOf, READERS } from "./readers";
 import { staleCopyOf } from "./stale-copy";
@@ -108,6 +110,19 @@ function isForgotten(log: RoundLog, { round, behind, since }: InsideQuery, scope
   return log.behind.size >= KEPT.facts && behind.fact < oldest;
 }
 
+function faultsOf(
+  cluster: Cluster,
+  host: Host | undefined,
+  component: Component,
+): Pick<InsideView, "isFrozen" | "backlog" | "faults"> {
+  const { hangs = false, frozen = false } = host?.processes.get(component) ?? {};
+  return {
+    isFrozen: hangs || frozen,
+    backlog: host && backlogOf(cluster, host, component),
+    faults: host?.powered ? faultsFeltBy(host, workerOf(component)) : [],
+  };
+}
+
 /** @returns null where no rounds are noted */
 export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = false): InsideView | null {
   const { kernel, recorded } = cluster;
@@ -138,7 +153,8 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const shown = { name, host: reader.isShared ? undefined : host, loop };
   const kept = roundsIn(log, shown, time);
   const rounds = round && !kept.includes(round) ? [round, ...kept] : kept;
-  const process = isPast ? undefined : kernel.network.hosts.get(host)?.processes.get(name);
+  const machine = isPast ? undefined : kernel.network.hosts.get(host);
+  const process = machine?.processes.get(name);
   const trail = query.withTrail ? trailOf(kernel, ofAction, isUnsettled) : undefined;
   return {
     component,
@@ -149,7 +165,7 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
     leader,
     round: round && headOf(round),
     isForgotten: !round && isForgotten(log, query, shown),
-    isFrozen: process?.hangs === true,
+    ...faultsOf(cluster, machine, component),
     quietRounds: process?.quietRounds ?? 0,
     stale: process && staleCopyOf(cluster, process),
     picture: reader.picture({ cluster, host, name, process, loop, detail, time, round, rounds }),

@@ -3,6 +3,7 @@ import type { Component, InsidePlace } from "../../shared/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
 import type { EtcdPicture } from "./etcd-types";
+import type { Backlog, FeltFault } from "./fault-types";
 import type { KubeletPicture } from "./kubelet-types";
 import type { ProxyPicture } from "./proxy-types";
 import type { RoundHead, StaleCopy } from "./round-types";
@@ -55,4 +56,6 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly trailState: TrailState;
   /** Its process is there, and does nothing. */
   readonly isFrozen: boolean;
+  readonly backlog: Backlog | undefined;
+  readonly faults: readonly FeltFault[];
 }

@@ -13,6 +13,7 @@ import type { Station } from "./drawing";
 import "./inside.css";
 import { Band } from "./band";
 import { draw } from "./draw";
+import { Faults } from "./faults";
 import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
@@ -34,10 +35,12 @@ const useCondition = ({ host, component, isFrozen }: InsideView): Condition =>
 
 /** What is wrong with the component as a whole. */
 function troubleOf(
-  { component, host, leader, stale, time, isPast }: InsideView,
+  { component, host, leader, stale, time, isPast, backlog }: InsideView,
   condition: Condition,
 ): Spoken | undefined {
-  const { frame } = insideWords();
+  const { frame, faults } = insideWords();
+  if (backlog)
+    return backlog.process === component ? faults.frozen(component) : faults.partner(backlog.process);
   if (condition === "standby")
     return { ...frame.standby(leader === host ? "" : leader), ...(isPast && { more: "" }) };
   if (condition !== "works") return frame[condition](component, host);
@@ -108,6 +111,7 @@ function Opened({ answer, tools }: { readonly answer: Answer; readonly tools: Re
       <Header view={view} tools={tools} />
       <StationContext value={shown}>
         <div className="picture" role="group" aria-label={component} tabIndex={0}>
+          <Faults view={view} />
           {picture}
         </div>
       </StationContext>

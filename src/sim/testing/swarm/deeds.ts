@@ -35,7 +35,8 @@ type Deed<T extends Command["type"]> = readonly [
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
-const DEEDS: { readonly [T in Command["type"]]: Deed<T> } = {
+/** `faults.ts` draws the command `fault`. */
+const DEEDS: { readonly [T in Exclude<Command["type"], "fault">]: Deed<T> } = {
   "power-off": [5, ({ host }) => ({ type: "power-off", host: host.name })],
   "power-on": [
     10,
@@ -88,7 +89,6 @@ const DEEDS: { readonly [T in Command["type"]]: Deed<T> } = {
     3,
     ({ host, rng }) => ({ type: "slow-disk", host: host.name, factor: rng.pick([1, 10, 100]) }),
   ],
-  fault: [0, () => undefined],
   "add-worker": [1, ({ hosts }) => (hosts.length < 10 ? { type: "add-worker" } : undefined)],
   "remove-worker": [1, ({ host }) => ({ type: "remove-worker", host: host.name })],
   "set-traffic": [1, ({ rng }) => ({ type: "set-traffic", requestsPerSecond: rng.below(20) })],

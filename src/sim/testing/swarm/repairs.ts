@@ -23,6 +23,7 @@ import type { Cluster } from "../../cluster/cluster";
 import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./deeds";
+import { waysBack } from "./faults";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
 
 /** So many workers are enough for all that swarms declare. */
@@ -41,11 +42,15 @@ export function endFaults(cluster: Cluster): void {
     cluster.apply({ type: "slow-disk", host, factor: 1 });
     if (!powered) cluster.apply({ type: "power-on", host });
   }
+  for (const command of waysBack(cluster)) cluster.apply(command);
   while (machinesOf(cluster).length < cluster.config.masters + WORKERS) cluster.apply({ type: "add-worker" });
 }
 
 /** Does what an operator would do about it, unless that is under way. @returns whether there was anything to do */
 export function repair(cluster: Cluster): boolean {
+  // Some ways back need a cluster that works.
+  for (const { fault, target } of cluster.kernel.faults.active)
+    cluster.apply({ type: "fault", fault, target, on: false });
   const crowdedOut = [...cluster.recorded.pods.values()].filter((pod) =>
     podCondition(pod, "PodScheduled")?.message?.includes("Insufficient"),
   );

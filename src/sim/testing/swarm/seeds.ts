@@ -1,7 +1,10 @@
-/** Seeds that are lived in every run of the tests. Whoever mends what a new one has found adds it here. */
-export const KNOWN_SEEDS: readonly number[] = [
+/** These are lived without `faults.ts`: with it they would be other runs, and miss what they guard. */
+export const PLAIN_SEEDS: readonly number[] = [
   1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 12, 13, 129, 139, 148, 155, 160, 161, 169, 173, 180, 198, 212, 225,
   328341663, 1222480477, 1696897339, 2217779193, 2448853673, 161099837, 1708423393, 2643004340, 2675250788,
   2736525517, 3030381890, 3092179320, 3279293457, 3417869133, 3437041861, 3688364292, 3703662359, 4012739532,
   4175586483, 4181271661, 1902122568, 3837323034, 872964179, 1795484418, 507466860, 3772800287,
 ];
+
+/** Seeds that are lived in every run of the tests. Whoever mends what a new one has found adds it here. */
+export const KNOWN_SEEDS: readonly number[] = [...PLAIN_SEEDS];

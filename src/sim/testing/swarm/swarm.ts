@@ -6,8 +6,10 @@ import { MS, SECOND, type Micros } from "../../kernel/time";
 import { Invariants } from "../invariants/invariants";
 import { listOf } from "../invariants/list-of";
 import { doSomething } from "./deeds";
+import { injectFault } from "./faults";
 import { complaints, unrest } from "./health";
 import { endFaults, repair } from "./repairs";
+import { PLAIN_SEEDS } from "./seeds";
 
 /** Virtual time of random faults, and the time in which everything must be well again after they ended. */
 const FAULTS = 90 * SECOND;
@@ -53,11 +55,14 @@ export function swarm(seed: number): Life {
     workload: rng.below(4) > 0 ? "web" : "none",
     traffic: rng.pick([0, 5]),
   };
+  const faults = new Rng(seed, "faults");
+  const faultsPpm = PLAIN_SEEDS.includes(seed) ? 0 : faults.pick([50_000, 150_000, 300_000]);
   let next = 0;
   return live(config, (cluster) => {
     const { now } = cluster.kernel;
     if (now >= next) {
-      doSomething(cluster, rng);
+      if (faults.chance(faultsPpm)) injectFault(cluster, faults);
+      else doSomething(cluster, rng);
       next = now + rng.between(100, 3500) * MS;
     }
     return now < cluster.openedAt + FAULTS;
@@ -106,7 +111,8 @@ function recover(cluster: Cluster, pass: (time: Micros) => boolean): string[] {
   const end = cluster.kernel.now + CONVERGENCE;
   for (;;) {
     for (let time = 0; time < REPAIR_EVERY; time += GLANCE) if (!pass(GLANCE)) return [];
-    const left = complaints(cluster);
+    const lasting = cluster.kernel.faults.active.map(({ fault, target }) => `${fault} ${target} lasts`);
+    const left = [...lasting, ...complaints(cluster)];
     if (cluster.kernel.now > end || (!repair(cluster) && left.length === 0)) return left;
   }
 }

@@ -18,6 +18,7 @@ export const etcd: InsideWords["etcd"] = {
     "pre-candidate": "Kandidat",
     learner: "Learner",
     stopped: "läuft nicht",
+    frozen: "eingefroren",
     "no-power": "kein Strom",
   },
   deeds: { create: "neu", update: "geändert", status: "Status", delete: "entfernt", bind: "gebunden" },

@@ -2,9 +2,10 @@ import type { InsideWords } from "../../en/inside/words";
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
 import { etcd } from "./etcd";
+import { faults } from "./faults";
 import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
 
-export const inside: InsideWords = { apiserver, controller, etcd, frame, kubelet, proxy, scheduler };
+export const inside: InsideWords = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler };

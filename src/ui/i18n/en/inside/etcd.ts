@@ -18,6 +18,7 @@ export const etcd = {
     "pre-candidate": "candidate",
     learner: "learner",
     stopped: "not running",
+    frozen: "frozen",
     "no-power": "no power",
   },
   deeds: { create: "new", update: "changed", status: "status", delete: "removed", bind: "bound" },

@@ -1,11 +1,12 @@
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
 import { etcd } from "./etcd";
+import { faults } from "./faults";
 import { frame } from "./frame";
 import { kubelet } from "./kubelet";
 import { proxy } from "./proxy";
 import { scheduler } from "./scheduler";
 
-export const inside = { apiserver, controller, etcd, frame, kubelet, proxy, scheduler };
+export const inside = { apiserver, controller, etcd, frame, faults, kubelet, proxy, scheduler };
 
 export type InsideWords = typeof inside;

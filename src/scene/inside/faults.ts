@@ -1,0 +1,72 @@
+/** What a component feels of the faults of its machine. */
+import type { FaultName } from "../../shared/faults";
+import { baseName, firstPart } from "../../shared/path";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { memberOf } from "../../sim/cluster/member-of";
+import type { Host } from "../../sim/kernel/host";
+import type { Message } from "../../sim/kernel/message";
+import { messageView } from "../message-view";
+import type { Backlog, FeltFault } from "./fault-types";
+
+/** The process on its machine without which it cannot work. */
+const PARTNERS: Readonly<Record<string, string>> = {
+  kubelet: "containerd",
+  containerd: "kubelet",
+  "kube-apiserver": "etcd",
+};
+const LISTED = 4;
+
+/** `MODIFIED pods`, `PUT leases`, `append`: without what tells one from the next. */
+function kindOf(message: Message): string {
+  const { label = "", shape } = messageView(message) ?? {};
+  if (shape === "call") return `${message.kind} · ${baseName(message.from.name)}`;
+  return firstPart(label.split(" · ")[0] ?? "").trim();
+}
+
+/** Of the component if it is frozen, or else of its partner. */
+export function backlogOf({ recorded }: Cluster, host: Host, component: string): Backlog | undefined {
+  const process = [component, PARTNERS[component] ?? ""]
+    .map((name) => host.processes.get(name))
+    .find((one) => one?.frozen);
+  if (!process?.freezer) return undefined;
+  const unread = process.freezer.unread.filter(({ kind }) => kind !== "cancel" && kind !== "end");
+  const counts = new Map<string, number>();
+  // What people did comes before the heartbeats.
+  for (const kind of unread.toSorted((a, b) => Number(a.quiet) - Number(b.quiet)).map(kindOf))
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const member = process.name === "etcd" ? memberOf(host) : undefined;
+  return {
+    process: process.name,
+    isMachine: host.frozen,
+    since: process.freezer.since,
+    unread: unread.length,
+    kinds: [...counts].slice(0, LISTED).map(([label, count]) => ({ label, count })),
+    revisionsBehind: member ? recorded.revision - member.revision : 0,
+  };
+}
+
+/** @param name of the process whose rounds are shown */
+export function faultsFeltBy(host: Host, name: string): FeltFault[] {
+  const { faults, network } = host.kernel;
+  const here = (fault: FaultName): boolean =>
+    faults.active.some((one) => one.fault === fault && one.target === host.name);
+  const anywhere = (fault: FaultName): boolean => faults.active.some((one) => one.fault === fault);
+  const links = [...network.hosts.values()].filter((to) => to !== host).map((to) => network.fault(host, to));
+  // One bad link is the fault of the machine at its other end.
+  const mostly = (what: "delay" | "lossPpm"): boolean =>
+    2 * links.filter((link) => link?.[what]).length > links.length;
+  const isKubelet = name === "kubelet";
+  const stores = name === "etcd" || name === "kube-apiserver";
+  const felt: readonly (FeltFault | false)[] = [
+    isKubelet && here("shutdown") && "shutdown",
+    isKubelet && here("disk-full") && "disk-full",
+    isKubelet && anywhere("registry-outage") && "registry-outage",
+    stores && anywhere("etcd-full") && "etcd-full",
+    stores && host.disk.slowdown > 1 && "slow-disk",
+    name === "kube-apiserver" && here("certificate-expired") && "certificate-expired",
+    here("clock-skew") && "clock-skew",
+    mostly("delay") && "slow-link",
+    mostly("lossPpm") && "lossy-link",
+  ];
+  return felt.filter((one) => one !== false);
+}

@@ -1,0 +1,48 @@
+/** What leaves a machine half alive, drawn at random. */
+import { FAULT_TARGETS, VERY_SLOW_DISK, type FaultCommand, type FaultName } from "../../../shared/faults";
+import type { Cluster } from "../../cluster/cluster";
+import type { Host } from "../../kernel/host";
+import type { Rng } from "../../kernel/rng";
+import { machinesOf } from "./deeds";
+
+const isFault = (name: string): name is FaultName => name in FAULT_TARGETS;
+/** There are more processes than anything else. */
+const FAULTS = [...Object.keys(FAULT_TARGETS), "process-frozen", "process-frozen"].filter(isFault);
+/** In seconds. */
+const SKEWS = [-2 * 86_400, -90, 90, 2 * 86_400, 400 * 86_400];
+
+function targetOf(fault: FaultName, host: Host, cluster: Cluster, rng: Rng): string {
+  switch (FAULT_TARGETS[fault]) {
+    case "process":
+      return `${host.name}/${rng.pick(["kubelet", "containerd", ...host.processes.keys()])}`;
+    case "machine":
+      return host.name;
+    case "master":
+      return rng.pick(machinesOf(cluster).filter(({ kind }) => kind === "master")).name;
+    case "zone":
+      return cluster.machines.zoneOf(host.name);
+    case "nothing":
+      return "";
+  }
+}
+
+/** For each fault that was made, or has come by itself, the command that takes it back. */
+export function waysBack({ history, kernel }: Cluster): FaultCommand[] {
+  const made = history.entries.flatMap(({ command }) => (command.type === "fault" ? command : []));
+  const all = new Map([...made, ...kernel.faults.active].map((one) => [`${one.fault} ${one.target}`, one]));
+  return [...all.values()].map(({ fault, target }) => ({ type: "fault", fault, target, on: false }));
+}
+
+/** Makes a fault, or takes one back. What is refused is simply not done. */
+export function injectFault(cluster: Cluster, rng: Rng): void {
+  const host = rng.pick(machinesOf(cluster));
+  const back = waysBack(cluster);
+  if (back.length > 0 && rng.below(3) === 0) cluster.apply(rng.pick(back));
+  else if (rng.below(FAULTS.length) === 0)
+    cluster.apply({ type: "slow-disk", host: host.name, factor: VERY_SLOW_DISK });
+  else {
+    const fault = rng.pick(FAULTS);
+    const skew = fault === "clock-skew" && { seconds: rng.pick(SKEWS) };
+    cluster.apply({ type: "fault", fault, target: targetOf(fault, host, cluster, rng), on: true, ...skew });
+  }
+}

@@ -1,0 +1,57 @@
+import type { InsideWords } from "../../en/inside/words";
+import { spoken } from "../../spoken";
+import { plural } from "../plural";
+
+export const faults: InsideWords["faults"] = {
+  frozenFor: (name, seconds) => `${name}: seit ${seconds} s eingefroren`,
+  oldCopy: (seconds, missed) =>
+    `Die eigene Kopie ist seit ${seconds} s veraltet, um ${plural(missed, "Änderung", "Änderungen")}.`,
+  behind: (revisions) => `Seine Daten liegen ${plural(revisions, "Revision", "Revisionen")} zurück.`,
+  unread: (count) => `${plural(count, "Nachricht", "Nachrichten")} ungelesen`,
+  nothingArrives: "Nichts erreicht diese Maschine. Für die anderen wirkt sie wie vom Netz getrennt.",
+  frozen: (name) =>
+    spoken(
+      `${name} *ist eingefroren*.`,
+      "Der Prozess liest nichts und antwortet nicht. Später macht er mit altem Wissen weiter.",
+    ),
+  partner: (name) =>
+    spoken(`*${name}* auf dieser Maschine ist eingefroren.`, "Alles, was davon abhängt, muss warten."),
+  felt: {
+    shutdown: spoken(
+      "Die Maschine fährt herunter.",
+      "Hat das kubelet eine Frist, beendet es vorher seine Pods.",
+    ),
+    "disk-full": spoken(
+      "Auf der Platte fehlt Platz.",
+      "Das kubelet löscht ungenutzte Images und räumt dann Pods.",
+    ),
+    "registry-outage": spoken(
+      "Die Registry ist ausgefallen.",
+      "Pulls scheitern. Pods ohne Pull starten wie sonst.",
+    ),
+    "etcd-full": spoken(
+      "etcd ist voll (NOSPACE).",
+      "Es liest und löscht noch Schlüssel, schreibt aber keine.",
+    ),
+    "slow-disk": spoken(
+      "Die Platte von etcd ist hier langsam.",
+      "Dieses Mitglied wartet bei jedem Schreiben auf sie.",
+    ),
+    "certificate-expired": spoken(
+      "Sein Zertifikat ist abgelaufen.",
+      "Clients, die es prüfen, legen vor der Anfrage auf.",
+    ),
+    "clock-skew": spoken(
+      "Die Uhr dieser Maschine geht falsch.",
+      "Sie gilt für Tokens und Zertifikate. Timer laufen wie sonst.",
+    ),
+    "slow-link": spoken(
+      "Das Netz dieser Maschine ist langsam.",
+      "Nachrichten von ihr und an sie kommen spät.",
+    ),
+    "lossy-link": spoken(
+      "Das Netz dieser Maschine verliert Pakete.",
+      "Sie werden neu gesendet. Das kostet Zeit.",
+    ),
+  },
+};
