@@ -130,7 +130,8 @@ export class RestClient {
     this.#options = options;
     this.userAgent = options.userAgent;
     const { ip, port, identity } = options;
-    this.#channel = channel ?? new Channel(process, ip, port, { identity, verify: verifyDates });
+    this.#channel =
+      channel ?? new Channel(process, ip, port, { identity, verify: verifyDates, keepalive: 45 * SECOND });
     this.#bucket = new TokenBucket(options.qps ?? 5, options.burst ?? 10);
     this.#timeout = options.timeout ?? 60 * SECOND;
     this.#json = headersOf(options.userAgent, "application/json");

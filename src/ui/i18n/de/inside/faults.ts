@@ -22,7 +22,7 @@ export const faults: InsideWords["faults"] = {
       "Hat das kubelet eine Frist, beendet es vorher seine Pods.",
     ),
     "disk-full": spoken(
-      "Auf der Platte fehlt Platz.",
+      "Auf der Festplatte fehlt Platz.",
       "Das kubelet löscht ungenutzte Images und räumt dann Pods.",
     ),
     "registry-outage": spoken(
@@ -34,7 +34,7 @@ export const faults: InsideWords["faults"] = {
       "Es liest und löscht noch Schlüssel, schreibt aber keine.",
     ),
     "slow-disk": spoken(
-      "Die Platte von etcd ist hier langsam.",
+      "Die Festplatte von etcd ist hier langsam.",
       "Dieses Mitglied wartet bei jedem Schreiben auf sie.",
     ),
     "certificate-expired": spoken(

@@ -52,7 +52,7 @@ export const kubelet: InsideWords["kubelet"] = {
     "Es handelt, wenn ein Pod seiner Maschine kommt, geht oder ausfällt.",
   ),
   runtimeDown: spoken(
-    "*containerd* läuft nicht. Seine Container laufen weiter.",
+    "*containerd* antwortet nicht. Seine Container laufen weiter.",
     "Bis es zurück ist, kann das kubelet nichts starten oder stoppen.",
   ),
   leaseLate: (seconds) =>

@@ -49,7 +49,7 @@ export const kubelet = {
   ago: (seconds: number) => `${seconds} s ago`,
   idle: spoken("The kubelet *waits* for work.", "It acts when a pod of its machine comes, goes or fails."),
   runtimeDown: spoken(
-    "*containerd* does not run. Its containers go on.",
+    "*containerd* does not answer. Its containers go on.",
     "The kubelet can start and stop nothing until it is back.",
   ),
   leaseLate: (seconds: number) =>
