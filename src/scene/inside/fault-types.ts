@@ -15,7 +15,7 @@ export interface Backlog {
   readonly since: number;
   /** Messages whose sender has not hung up. */
   readonly unread: number;
-  /** The first few kinds of them. */
+  /** The first few kinds of them, and the most frequent of the rest. */
   readonly kinds: readonly { readonly label: string; readonly count: number }[];
   /** Of a member of etcd. */
   readonly revisionsBehind: number;

@@ -14,7 +14,7 @@ const PARTNERS: Readonly<Record<string, string>> = {
   containerd: "kubelet",
   "kube-apiserver": "etcd",
 };
-const LISTED = 4;
+const LISTED = 3;
 
 /** `MODIFIED pods`, `PUT leases`, `append`: without what tells one from the next. */
 function kindOf(message: Message): string {
@@ -34,13 +34,18 @@ export function backlogOf({ recorded }: Cluster, host: Host, component: string):
   // What people did comes before the heartbeats.
   for (const kind of unread.toSorted((a, b) => Number(a.quiet) - Number(b.quiet)).map(kindOf))
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  const all = [...counts].map(([label, count]) => ({ label, count }));
+  const most = all
+    .slice(LISTED)
+    .toSorted((a, b) => b.count - a.count)
+    .slice(0, 1);
   const member = process.name === "etcd" ? memberOf(host) : undefined;
   return {
     process: process.name,
     isMachine: host.frozen,
     since: process.freezer.since,
     unread: unread.length,
-    kinds: [...counts].slice(0, LISTED).map(([label, count]) => ({ label, count })),
+    kinds: [...all.slice(0, LISTED), ...most],
     revisionsBehind: member ? recorded.revision - member.revision : 0,
   };
 }

@@ -1,5 +1,6 @@
 /** The shape of a loop: the API server on top, the watch down at the left, the write up at the right. */
 import type { ReactNode } from "react";
+import type { InsideView } from "../../scene/inside/types";
 import { insideWords } from "../i18n/inside";
 import { useStation } from "./station";
 
@@ -10,6 +11,10 @@ interface Leg {
   /** Nothing gets through. */
   readonly isCut?: boolean;
 }
+
+/** Why a copy is out of date. */
+export const stalledWatch = ({ isFrozen }: InsideView): string =>
+  isFrozen ? insideWords().faults.watchWaits : insideWords().controller.watchCut;
 
 function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up" }): ReactNode {
   const { state, marks } = useStation(leg.station);

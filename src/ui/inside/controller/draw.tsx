@@ -6,7 +6,7 @@ import { insideWords } from "../../i18n/inside";
 import { phraseText } from "../../i18n/views";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop } from "../loop";
+import { Loop, stalledWatch } from "../loop";
 import { Arrow, StationBox, useStation } from "../station";
 import { Act, Compare, OwnCopy, ToDo } from "./boxes";
 import "./controller.css";
@@ -35,7 +35,7 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
     <>
       <LoopTabs view={view} />
       <Loop
-        watch={{ station: "watch", label: stale ? words.watchCut : watched, isCut: stale !== undefined }}
+        watch={{ station: "watch", label: stale ? stalledWatch(view) : watched, isCut: stale !== undefined }}
         write={{ station: "act", label: isReached && main?.line }}
         other={(main?.isCloud ?? component === "cloud-controller-manager") ? words.cloudApi : undefined}
       >

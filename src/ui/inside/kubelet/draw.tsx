@@ -5,7 +5,7 @@ import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop } from "../loop";
+import { Loop, stalledWatch } from "../loop";
 import { Arrow } from "../station";
 import { CloseGap, Report, RunsHere, ShouldRun, type KubeletProps } from "./boxes";
 import "./kubelet.css";
@@ -20,7 +20,7 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
       <Loop
         watch={{
           station: "should",
-          label: stale ? controller.watchCut : words.watch(host),
+          label: stale ? stalledWatch(view) : words.watch(host),
           isCut: stale !== undefined,
         }}
         write={{

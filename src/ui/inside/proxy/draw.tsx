@@ -6,7 +6,7 @@ import type { InsideView } from "../../../scene/inside/types";
 import { insideWords } from "../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop } from "../loop";
+import { Loop, stalledWatch } from "../loop";
 import { Heading, StationContext, useStation } from "../station";
 import { SendRequest, ServiceChoice, type ProxyProps } from "./controls";
 import "./proxy.css";
@@ -29,7 +29,7 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
       <Loop
         watch={{
           station: "watch",
-          label: stale ? controller.watchCut : words.stations.watch.term,
+          label: stale ? stalledWatch(view) : words.stations.watch.term,
           isCut: stale !== undefined,
         }}
       >

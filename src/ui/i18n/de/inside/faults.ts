@@ -14,6 +14,7 @@ export const faults: InsideWords["faults"] = {
       `${name} *ist eingefroren*.`,
       "Der Prozess liest nichts und antwortet nicht. Später macht er mit altem Wissen weiter.",
     ),
+  watchWaits: "Watch: Niemand liest ihn",
   partner: (name) =>
     spoken(`*${name}* auf dieser Maschine ist eingefroren.`, "Alles, was davon abhängt, muss warten."),
   felt: {

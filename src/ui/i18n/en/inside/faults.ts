@@ -14,6 +14,7 @@ export const faults = {
       `${name} *is frozen*.`,
       "It reads nothing and answers nobody. When it goes on, it starts from what it knew.",
     ),
+  watchWaits: "watch: nobody reads it",
   partner: (name: string) =>
     spoken(`*${name}* on this machine is frozen.`, "All work that needs it has to wait."),
   felt: {
