@@ -58,6 +58,8 @@ export class Network {
   /** Takes a machine away for good, with what was routed to it. Its peers find out as after a power cut. */
   removeHost(host: Host): void {
     host.powerOff();
+    const { faults } = this.kernel;
+    for (const { fault } of faults.active) faults.note(fault, host.name, false);
     this.hosts.delete(host.name);
     this.#byIp.delete(host.ip);
     for (const r of this.#routes.values()) if (r.host === host) this.#routes.delete(r.prefix);

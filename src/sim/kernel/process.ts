@@ -191,7 +191,10 @@ export class Process {
   own<A extends unknown[], R>(code: (...args: A) => R): (...args: A) => R | undefined {
     return (...args) => {
       if (this.#hangs) return undefined;
-      if (this.freezer?.holds) return void this.freezer.holdCall(this.own(code), args);
+      if (this.freezer?.holds) {
+        this.freezer.holdCall(this.own(code), args);
+        return undefined;
+      }
       try {
         return code(...args);
       } catch (e) {

@@ -214,7 +214,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
         child.done.resolve(code);
       };
       const end = (code: number): void => {
-        thread.cancel();
+        child.thread?.cancel();
         ended(code);
       };
       const main = first ? mains.get(process) : undefined;
@@ -228,14 +228,13 @@ export function containerSystem(process: Process, context: ContainerContext, tty
       if (child !== main) mayCall(host, container, "execve", words[0]);
       const isOver = (): boolean => child.done.settled;
       reportSyscall(host, () => ({ kind: "start", command, tty, isOver, sandbox, container, uid: user.uid }));
-      const thread = process.spawn(
+      child.thread = process.spawn(
         words[0] ?? "",
         (function* run() {
           yield FORK;
           ended(yield* program(process, child));
         })(),
       );
-      child.thread = thread;
       return child;
     },
   };
