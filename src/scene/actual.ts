@@ -55,7 +55,7 @@ export function actualPods(host: Host): ActualPods {
   let signature = Math.imul(shims.sandboxes.size, 7919) + shims.boot;
   for (const c of shims.containers.values()) {
     const p = c.process;
-    const state = p?.alive ? 1 + 4 * p.listening + (standsIn(p) ? 1 : 0) + (p.hangs ? 2 : 0) : 0;
+    const state = p?.alive ? 1 + 4 * p.listening + (standsIn(p) ? 1 : 0) + (p.hangs || p.frozen ? 2 : 0) : 0;
     signature = (Math.imul(signature, 31) + (p?.pid ?? 0) + state) | 0;
   }
   const known = memo.get(host);
@@ -81,7 +81,7 @@ function build(host: Host): ActualPods {
       alive: c.alive,
       exited: c.exit !== undefined,
       listening: (c.process?.listening ?? 0) > 0,
-      hangs: c.process?.hangs === true,
+      hangs: c.process?.hangs === true || c.process?.frozen === true,
       standsIn: c.process !== undefined && standsIn(c.process),
       onlyTcp: c.process !== undefined && shows(c.process, "onlyTcp"),
     });

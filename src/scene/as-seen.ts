@@ -13,6 +13,8 @@ const STANDS: ReadonlySet<string> = new Set<BeatKey>([
   "cloud-silent",
   "link-bad",
   "link-cut",
+  "fault-began",
+  "disk-pressure",
   "cut-off",
   "quorum-lost",
   "quorum-back",
@@ -48,7 +50,7 @@ function counts(beat: Beat, seen: Seen): Beat {
     case "power-lost": {
       const { host } = beat.values;
       const known = seen.hosts.get(host)?.node?.word !== "Ready";
-      return known ? { ...beat, values: { host, known } } : beat;
+      return known ? { ...beat, values: { ...beat.values, known } } : beat;
     }
     case "quorum-lost":
     case "quorum-back":

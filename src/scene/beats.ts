@@ -43,6 +43,7 @@ const family = ({ pods }: { readonly pods: readonly string[] }): string =>
   (pods[0] ?? "").slice(0, Math.max(0, (pods[0] ?? "").lastIndexOf("-")));
 const host = (values: { readonly host: string }): string => values.host;
 const name = (values: { readonly name: string }): string => values.name;
+const fault = (values: Values<"fault-began">): string => `${values.fault} ${values.target}`;
 const always = (): string => "";
 
 const BEATS: Names = {
@@ -59,6 +60,10 @@ const BEATS: Names = {
   "link-bad": ({ from, to }) => (from < to ? `${from} ${to}` : `${to} ${from}`),
   "link-cut": always,
   "link-back": always,
+  "network-set": host,
+  "fault-began": fault,
+  "fault-ended": fault,
+  "woke-late": host,
   "cut-off": host,
   "in-touch": host,
   "cloud-silent": always,
@@ -74,7 +79,8 @@ const BEATS: Names = {
   "node-deleted": host,
   "node-ready": host,
   "node-silent": host,
-  "node-unready": host,
+  "node-unready": ({ host: at, message }) => `${at} ${message.includes("PLEG")}`,
+  "disk-pressure": ({ host: at, on }) => `${at} ${on}`,
   "node-cordoned": host,
   "node-uncordoned": host,
   "pods-created": family,
@@ -92,6 +98,7 @@ const BEATS: Names = {
     `${family(values)} ${values.reason.replace("ErrImagePull", "ImagePullBackOff")}`,
   "pods-done": family,
   "pods-evicted": host,
+  "pods-ended": family,
   "pods-preempted": family,
   "pods-deleted": family,
   "pods-moved-on": host,
@@ -124,12 +131,18 @@ const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
   "deployments-done": ["pods-ready", "workloads-settled"],
   "pods-restarted": ["container-died"],
   "cut-off": ["link-bad", "link-cut"],
+  "network-set": ["link-bad", "link-back", "link-cut"],
   "in-touch": ["link-back"],
 };
 
+/** The power of a zone is one beat, however many machines it has. */
+const isOfZone = ({ values, at }: CaptionView, other: CaptionView): boolean =>
+  "fault" in values && values.fault === "zone-outage" && at === other.at && other.key.startsWith("power-");
+
 /** Does a beat say of the same thing what the other would? */
 const covers = (beat: CaptionView, other: CaptionView): boolean =>
-  SAYS_ALSO[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id));
+  isOfZone(beat, other) ||
+  (SAYS_ALSO[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id)));
 
 const isEnding = ({ values }: CaptionView): boolean => "wants" in values;
 const isSystemEnding = (caption: CaptionView): boolean =>
@@ -214,7 +227,9 @@ export class Narrator {
     if (this.#told.has(news) || this.#waiting.some(({ heard }) => covers(heard, caption))) return;
     this.#told.add(news);
     const also = SAYS_ALSO[caption.key] ?? [];
-    const others = this.#waiting.filter(({ heard }) => !also.includes(heard.key));
+    const others = this.#waiting.filter(
+      ({ heard }) => !also.includes(heard.key) && !isOfZone(caption, heard),
+    );
     this.#waiting = [...others, { heard: caption, news }];
   }
 

@@ -1,3 +1,4 @@
+import { firstPart } from "../shared/path";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import type { Fact } from "../sim/kernel/trace";
 import { objectCaption } from "./captions/object-caption";
@@ -42,6 +43,8 @@ function sentenceOf(fact: Fact): Sentence | undefined {
     }
     case "link":
       return link(fact);
+    case "fault":
+      return faultSentence(fact);
     case "cloud-outage":
       return say(fact.data.on ? "cloud-silent" : "cloud-back", {}, 2, ["cloud"]);
     case "answer":
@@ -81,6 +84,9 @@ function commandSentence(c: Command): Sentence | undefined {
       return say("you-removed-worker", { host: c.host }, 2, [c.host]);
     case "slow-disk":
       return say("you-slowed-disk", { host: c.host, factor: c.factor }, 1, [c.host]);
+    case "set-link":
+      if (c.b !== "*") return undefined;
+      return say("network-set", { host: c.a, ms: c.delay / 1000, percent: c.lossPpm / 10_000 }, 2, [c.a]);
     case "set-traffic":
       return say("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
     case "shell":
@@ -129,6 +135,17 @@ function leader({ host, process, data }: Fact<"leader">): Sentence | undefined {
   return data.leading
     ? say("leases-taken", { hosts: [host], processes }, 2, about)
     : say("leases-lost", { host, processes }, 2, about);
+}
+
+function faultSentence({ subject: target, data: { fault, on } }: Fact<"fault">): Sentence {
+  const about = [...new Set([target, firstPart(target)])].filter(Boolean);
+  // How a shutdown ends is told by the power.
+  return say(
+    on ? "fault-began" : "fault-ended",
+    { fault, target },
+    on || fault !== "shutdown" ? 2 : 0,
+    about,
+  );
 }
 
 function link(fact: Fact<"link">): Sentence | undefined {

@@ -1,4 +1,4 @@
-import { hasQuorum, type Standing } from "./standing";
+import { hasQuorum, isEtcdFull, type Standing } from "./standing";
 import type { HealthView, HostView, PodView, WorkloadView } from "./types";
 
 /** So many pods can each say that something stands in for their program; more of them say it once. */
@@ -34,7 +34,7 @@ export function healthView(
     nodesTotal++;
     if (h.node.word === "Ready") {
       nodesReady++;
-      if (!h.powered) nodesReallyDown++;
+      if (!h.powered || h.faults?.includes("machine-frozen")) nodesReallyDown++;
     }
   }
   // Who is gone altogether leaves nobody to ask how many members there should be.
@@ -61,15 +61,26 @@ export function healthView(
   const writes = writesOf(standing, quorum);
   const numbers = { etcdUp, etcdTotal, quorum, writes, apiUp, apiTotal, nodesReady, nodesTotal };
   const slow = writeTime > 0 && { writeTime };
-  return { ...numbers, ...slow, ...most, nodesReallyDown, podsReady, podsWanted, podsReallyReady };
+  const { faults } = standing;
+  return {
+    ...numbers,
+    ...(faults && { faults }),
+    ...slow,
+    ...most,
+    nodesReallyDown,
+    podsReady,
+    podsWanted,
+    podsReallyReady,
+  };
 }
 
 function writesOf(standing: Standing, led: boolean): HealthView["writes"] {
   if (!hasQuorum(standing)) return "no-quorum";
   if (!led) return "electing";
-  return standing.api ? "ok" : "no-api";
+  if (!standing.api) return "no-api";
+  return isEtcdFull(standing) ? "no-space" : "ok";
 }
 
 function alive(h: HostView, process: string): boolean {
-  return h.processes.some((p) => p.name === process && p.alive);
+  return h.processes.some((p) => p.name === process && p.alive && !p.frozen);
 }

@@ -1,3 +1,4 @@
+import { conditionHolds } from "../sim/api/objects/meta";
 import { parseTime } from "../sim/api/notation/time";
 import { milliValue, value } from "../sim/api/notation/quantity";
 import { effectiveSpec } from "../sim/api/objects/effective-spec";
@@ -8,6 +9,8 @@ import type { Host } from "../sim/kernel/host";
 import { SECOND } from "../sim/kernel/time";
 import { etcdView } from "./etcd-view";
 import { processViews } from "./process-views";
+import { works } from "./standing";
+import { renewedAt, trueTime } from "./true-time";
 import type { HostView, NodeView } from "./types";
 
 interface Memo {
@@ -81,7 +84,7 @@ export class HostViews {
       cpu += p.cpuMilli;
       memory += p.memoryBytes;
     }
-    const etcd = etcdView(host);
+    const etcd = works(host, "etcd") ? etcdView(host) : undefined;
     return {
       id: host.name,
       kind: host.kind as HostView["kind"],
@@ -94,7 +97,7 @@ export class HostViews {
       memoryBytes: host.memoryBytes,
       processes: processViews(this.#cluster, host),
       ...(etcd === undefined ? {} : { etcd }),
-      ...(node === undefined ? {} : { node: nodeView(node, lease, load) }),
+      ...(node === undefined ? {} : { node: nodeView(host, node, lease, load) }),
       ...(host.disk.slowdown > 1 && { diskSlowdown: host.disk.slowdown }),
       cpuUsedMilli: cpu,
       memoryUsedBytes: memory,
@@ -127,17 +130,19 @@ function addPod(load: Load, pod: Pod): void {
   }
 }
 
-function nodeView(node: Node, lease: Lease | undefined, load: Load): NodeView {
+function nodeView(host: Host, node: Node, lease: Lease | undefined, load: Load): NodeView {
   const ready = node.status.conditions?.find((c) => c.type === "Ready");
   const allocatable = node.status.allocatable ?? {};
-  const renewed = lease?.spec.renewTime;
   return {
     word: ready === undefined ? "Unknown" : ready.status === "True" ? "Ready" : "NotReady",
     reason: ready?.reason ?? "",
-    since: ready?.lastTransitionTime === undefined ? 0 : parseTime(ready.lastTransitionTime),
+    since:
+      ready?.lastTransitionTime === undefined
+        ? 0
+        : trueTime(host.kernel, parseTime(ready.lastTransitionTime)),
     schedulable: node.spec.unschedulable !== true,
     taints: (node.spec.taints ?? []).map((t) => `${t.key}${t.value ? `=${t.value}` : ""}:${t.effect}`),
-    leaseRenewed: renewed === undefined ? 0 : parseTime(renewed),
+    leaseRenewed: lease ? renewedAt(lease, host) : 0,
     leaseDuration: (lease?.spec.leaseDurationSeconds ?? 0) * SECOND,
     cpuAllocatableMilli: milliValue(allocatable["cpu"] ?? "0"),
     memoryAllocatableBytes: value(allocatable["memory"] ?? "0"),
@@ -145,16 +150,17 @@ function nodeView(node: Node, lease: Lease | undefined, load: Load): NodeView {
     memoryRequestedBytes: load.memory,
     cpuLimitsMilli: load.cpuLimits,
     memoryLimitsBytes: load.memoryLimits,
+    ...(conditionHolds(node.status.conditions, "DiskPressure") && { diskPressure: true }),
     maxPods: Number(allocatable["pods"] ?? 110),
     timers: [],
   };
 }
 
-/** Changes when a process starts or ends, the power goes or comes, or use changes visibly. */
+/** Changes when a process starts, freezes or ends, the power goes or comes, or use changes visibly. */
 function signatureOf(host: Host): number {
-  let s = host.powered ? host.boots : -host.boots;
+  let s = (host.powered ? host.boots : -host.boots) * host.disk.slowdown;
   for (const p of host.processes.values()) {
-    s = (Math.imul(s, 31) + p.pid) | 0;
+    s = (Math.imul(s, 31) + (p.frozen ? -p.pid : p.pid)) | 0;
     s = (Math.imul(s, 31) + Math.round(p.cpuMilli / 50) + Math.round(p.memoryBytes / (16 * 1024 * 1024))) | 0;
   }
   return s;

@@ -1,9 +1,10 @@
-import { parseTime } from "../sim/api/notation/time";
+import { VERY_SLOW_DISK } from "../shared/faults";
 import type { Cluster } from "../sim/cluster/cluster";
 import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
-import { isKeptFromApi, hasQuorum, type Standing } from "./standing";
+import { isKeptFromApi, hasQuorum, isEtcdFull, works, type Standing } from "./standing";
+import { renewedAt } from "./true-time";
 import type { PodView, TimerView, WorkloadView } from "./types";
 
 /** What is to be expected if nobody does anything. */
@@ -21,27 +22,23 @@ const LEADERS = ["kube-scheduler", "kube-controller-manager", "cloud-controller-
 export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): TimerView | undefined {
   const { recorded } = cluster;
   const ready = recorded.nodes.get(host.name)?.status.conditions?.find(({ type }) => type === "Ready");
-  const renewed = recorded.leases.get(`kube-node-lease/${host.name}`)?.spec.renewTime;
-  if (ready?.status !== "True" || renewed === undefined) return undefined;
+  const lease = recorded.leases.get(`kube-node-lease/${host.name}`);
+  if (ready?.status !== "True" || lease?.spec.renewTime === undefined) return undefined;
   const speaks =
-    host.powered &&
-    host.processes.get("kubelet")?.alive === true &&
-    !standing.cutOff.has(host.name) &&
-    !isKeptFromApi(host);
+    host.powered && works(host, "kubelet") && !standing.cutOff.has(host.name) && !isKeptFromApi(host);
   if (speaks) return undefined;
-  const start = parseTime(renewed);
+  const start = renewedAt(lease, host);
   return { name: "node-monitor-grace-period", start, end: start + MONITOR_GRACE };
 }
 
 /** When others may take over from a leader that is gone. */
 function leaderWaits({ recorded, kernel }: Cluster): Micros[] {
   return LEADERS.flatMap((name) => {
-    const spec = recorded.leases.get(`kube-system/${name}`)?.spec;
-    const holder = spec?.holderIdentity?.split("_", 1)[0] ?? "";
+    const lease = recorded.leases.get(`kube-system/${name}`);
+    const holder = lease?.spec.holderIdentity?.split("_", 1)[0] ?? "";
     const host = kernel.network.hosts.get(holder);
-    if (spec?.renewTime === undefined || host === undefined || host.processes.get(name)?.alive === true)
-      return [];
-    return [parseTime(spec.renewTime) + (spec.leaseDurationSeconds ?? 0) * SECOND];
+    if (lease?.spec.renewTime === undefined || host === undefined || works(host, name)) return [];
+    return [renewedAt(lease, host) + (lease.spec.leaseDurationSeconds ?? 0) * SECOND];
   });
 }
 
@@ -52,13 +49,17 @@ export function outlookOf(
   standing: Standing,
   pods: Iterable<PodView>,
   workloads: Iterable<WorkloadView>,
+  afterFaults: Outlook,
 ): Outlook {
   const { kernel } = cluster;
   // Without a majority nothing is decided: no wait leads anywhere.
   if (!hasQuorum(standing) || !standing.api) return { until: undefined, unsettled: false };
+  if (isEtcdFull(standing)) return { ...afterFaults, until: undefined };
   const ends = leaderWaits(cluster);
-  let unsettled = ends.length > 0;
+  let unsettled = ends.length > 0 || afterFaults.unsettled;
+  ends.push(afterFaults.until ?? 0);
   for (const host of kernel.network.hosts.values()) {
+    unsettled ||= host.disk.slowdown >= VERY_SLOW_DISK;
     const timer = host.kind === "worker" ? silenceTimer(cluster, host, standing) : undefined;
     if (timer === undefined) continue;
     ends.push(timer.end);
@@ -67,7 +68,7 @@ export function outlookOf(
   }
   for (const { system, timers, look } of pods) {
     if (system) continue;
-    for (const { end } of timers) ends.push(end);
+    for (const { start, end } of timers) if (start <= kernel.now) ends.push(end);
     if (STARTING.has(look)) unsettled = true;
   }
   for (const { want, believedReady, rolling } of workloads)

@@ -3,6 +3,7 @@ import type { Node, Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { KubeletView } from "../sim/node/kubelet/view";
+import { trueTime } from "./true-time";
 import type { TimerView } from "./types";
 
 const NO_TIMERS: readonly TimerView[] = [];
@@ -19,6 +20,7 @@ export const kubeletOf = ({ kernel }: Cluster, { spec }: Pod): KubeletView | und
 
 /** The timers that a pod waits for. */
 export function podTimers(
+  { kernel }: Cluster,
   pod: Pod,
   node: Node | undefined,
   kubelet: KubeletView | undefined,
@@ -33,6 +35,10 @@ export function podTimers(
     const t = evictionTimer(pod, node);
     if (t !== undefined) timers = [t];
   }
+  timers = timers?.map(({ name, start, end }) => {
+    const at = trueTime(kernel, start);
+    return { name, start: at, end: at + end - start };
+  });
   const backoffs = kubelet === undefined ? NO_TIMERS : backoffTimers(pod, kubelet);
   return backoffs.length > 0 ? [...(timers ?? []), ...backoffs] : (timers ?? NO_TIMERS);
 }

@@ -67,7 +67,7 @@ export class PodViews {
     kubelet: KubeletView | undefined,
   ): Memo {
     const known = this.#memo.get(pod.metadata.uid);
-    const timers = podTimers(pod, node, kubelet);
+    const timers = podTimers(this.#cluster, pod, node, kubelet);
     const why = whyNot(pod) || failingProbe(pod, kubelet);
     if (
       known !== undefined &&

@@ -40,6 +40,7 @@ function processView(host: Host, name: string): ProcessView {
     host: host.name,
     name,
     alive: process !== undefined,
+    ...(process?.frozen && { frozen: true }),
     role: roleOf(name, process),
     ...(detail === undefined ? {} : { detail }),
     restarts: restartsOf(host, name),
@@ -48,7 +49,7 @@ function processView(host: Host, name: string): ProcessView {
 }
 
 function roleOf(name: string, process: Process | undefined): ProcessRole {
-  if (process === undefined) return "none";
+  if (process === undefined || process.frozen) return "none";
   const view = process.view as { leading?: boolean; role?: string } | undefined;
   switch (name) {
     case "kube-scheduler":

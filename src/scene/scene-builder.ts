@@ -2,6 +2,7 @@ import { deepEqual } from "../sim/api/deep-equal";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Message } from "../sim/kernel/message";
 import type { Fact } from "../sim/kernel/trace";
+import { Aftermath } from "./aftermath";
 import { Narrator } from "./beats";
 import { asSeen, tellsHowItStands } from "./as-seen";
 import { captionOf } from "./captions";
@@ -10,6 +11,7 @@ import type { Doors } from "./doors";
 import { Endings } from "./gap/endings";
 import { gapLogOf } from "./gap/recorder";
 import { healthView } from "./health-view";
+import { addFaults } from "./host-faults";
 import { HostViews } from "./host-views";
 import { linkViews } from "./link-view";
 import { comparedFor } from "./loops";
@@ -38,7 +40,7 @@ const STORY_KEPT = 20_000;
 const MESSAGES_PER_FRAME = 240;
 
 /** Facts after which the cluster as a whole may stand otherwise. */
-const TURNS = new Set(["power-off", "power-on", "process-exit", "process-start", "link"]);
+const TURNS = new Set(["power-off", "power-on", "process-exit", "process-start", "link", "fault"]);
 
 type Table<T> = Map<string, T>;
 type Entities = Pick<Scene, "hosts" | "pods" | "workloads" | "services" | "policies" | "links" | "volumes">;
@@ -72,6 +74,7 @@ export class SceneBuilder {
   /** Captions that no scene has yet. */
   #news: CaptionView[] = [];
   readonly #narrator = new Narrator();
+  readonly #aftermath = new Aftermath();
   readonly #endings: Endings;
   #beat: CaptionView | null = null;
   #beatChanged = false;
@@ -165,6 +168,7 @@ export class SceneBuilder {
       this.#standing,
       this.#tables.pods.values(),
       this.#tables.workloads.values(),
+      this.#aftermath.outlook(this.#cluster.kernel.now),
     );
   }
 
@@ -199,6 +203,8 @@ export class SceneBuilder {
     this.listen();
     const pods = this.#pods.build();
     const hosts = this.#hosts.build();
+    const links = linkViews(this.#cluster.kernel.network);
+    addFaults(hosts, this.#cluster.kernel.faults.active, links);
     const workloads = workloadViews(recorded, pods);
     const own = [...recorded.services.values()].map((s) => serviceView(s, recorded));
     const hasWays = recorded.ingresses.size + recorded.gateways.size > 0;
@@ -211,7 +217,7 @@ export class SceneBuilder {
     this.#diff("workloads", byId(workloads), upsert, remove);
     this.#diff("services", byId(services), upsert, remove);
     this.#diff("policies", this.#policies.build(), upsert, remove);
-    this.#diff("links", byId(linkViews(this.#cluster.kernel.network)), upsert, remove);
+    this.#diff("links", byId(links), upsert, remove);
     const before = this.#whole;
     const { health, traffic, cloud } = (this.#whole = this.#look());
     this.#see({ ...this.#tables, health, traffic, cloud }, newest);
@@ -297,7 +303,8 @@ export class SceneBuilder {
       if (f.kind === "firewall") rules = f;
       this.#volumes.hear(f);
       const told = this.#served(inStanding(refusalOf(trace, f) ?? captionOf(f), this.#standing));
-      const caption = told && this.#volumes.told(this.#endings.timed(told), this.#cluster.recorded);
+      const caption =
+        told && this.#volumes.told(this.#endings.timed(this.#aftermath.told(told)), this.#cluster.recorded);
       const cause = this.#toldBy.get(f.cause) ?? 0;
       this.#toldBy.set(f.id, caption === undefined ? cause : f.id);
       if (caption !== undefined) news.push(withDeleter({ ...caption, cause, ...this.#hands(f, caption) }));

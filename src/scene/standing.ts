@@ -4,6 +4,7 @@ import { memberOf } from "../sim/cluster/member-of";
 import type { Host } from "../sim/kernel/host";
 import { isBarred, type Network } from "../sim/kernel/network";
 import { say, type Sentence } from "./captions/say";
+import type { FaultView } from "./types";
 
 /** What no single component knows, and everybody should: whether anything can be written, asked, or reached. */
 export interface Standing {
@@ -17,15 +18,32 @@ export interface Standing {
   readonly masters: readonly string[];
   /** Machines that are on and reach no other one. */
   readonly cutOff: ReadonlySet<string>;
+  readonly faults?: readonly FaultView[];
 }
 
-export function standingOf({ kernel: { network } }: Cluster): Standing {
+/** Does it run, and is not frozen? */
+export function works(host: Host, name: string): boolean {
+  const process = host.processes.get(name);
+  return process?.alive === true && !process.frozen;
+}
+
+export const isEtcdFull = ({ faults = [] }: Standing): boolean =>
+  faults.some(({ fault }) => fault === "etcd-full");
+
+export function standingOf({ kernel: { network, faults } }: Cluster): Standing {
   const machines = [...network.hosts.values()].filter(({ kind }) => kind === "master" || kind === "worker");
   const up = machines.filter(({ powered }) => powered);
-  const apiUp = up.some((host) => host.processes.get("kube-apiserver")?.alive === true);
+  const apiUp = up.some((host) => works(host, "kube-apiserver"));
   const masters = machines.filter(({ kind }) => kind === "master").map(({ name }) => name);
   const mastersUp = masters.filter((name) => up.some((host) => host.name === name));
-  return { ...etcdOf(up, network), api: apiUp, masters, mastersUp, cutOff: cutOff(up, network) };
+  return {
+    ...etcdOf(up, network),
+    api: apiUp,
+    masters,
+    mastersUp,
+    cutOff: cutOff(up, network),
+    ...(faults.active.length > 0 && { faults: faults.active }),
+  };
 }
 
 function etcdOf(up: readonly Host[], network: Network): Pick<Standing, "members" | "together"> {
@@ -34,7 +52,9 @@ function etcdOf(up: readonly Host[], network: Network): Pick<Standing, "members"
     return member === undefined || member.lost ? [] : [{ host, member }];
   });
   const newest = running.toSorted((a, b) => b.member.applied - a.member.applied)[0];
-  const voters = running.filter(({ member }) => newest?.member.voters.includes(member.id) === true);
+  const voters = running.filter(
+    ({ host, member }) => works(host, "etcd") && newest?.member.voters.includes(member.id) === true,
+  );
   const hear = (a: Host, b: Host): boolean => a === b || !(isCut(network, a, b) || arePeersBarred(a, b));
   const groups = voters.map(({ host }) => voters.filter((other) => hear(host, other.host)).length);
   return { members: newest?.member.voters.length ?? 0, together: Math.max(0, ...groups) };

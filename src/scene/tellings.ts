@@ -1,3 +1,4 @@
+import type { FaultName } from "../shared/faults";
 import type { Deed } from "./deeds";
 import type { Convergence } from "./gap/types";
 
@@ -15,6 +16,11 @@ interface OfPods {
 interface Ended {
   readonly code: number;
   readonly isFault?: true;
+}
+
+interface OfFault {
+  readonly fault: FaultName;
+  readonly target: string;
 }
 
 interface OfClaims {
@@ -76,7 +82,7 @@ export interface Tellings {
 
   // Machines, processes and what joins them.
   /** `known`: the cluster counts it as not ready already. */
-  "power-lost": OfHost & { readonly known?: boolean };
+  "power-lost": OfHost & { readonly known?: boolean; readonly shutDown?: true };
   "power-back": OfHost;
   "container-died": OfHost & Ended & { readonly pod: string; readonly reason: string };
   "processes-died": OfHost & Ended & { readonly processes: readonly string[] };
@@ -84,6 +90,10 @@ export interface Tellings {
   "link-cut": { readonly from: string; readonly to: string };
   "link-bad": { readonly from: string; readonly to: string };
   "link-back": { readonly from: string; readonly to: string };
+  /** All its links at once; they are well again where both numbers are 0. */
+  "network-set": OfHost & { readonly ms: number; readonly percent: number };
+  "fault-began": OfFault;
+  "fault-ended": OfFault;
   "cut-off": OfHost;
   "in-touch": OfHost;
   "cloud-silent": object;
@@ -91,6 +101,8 @@ export interface Tellings {
 
   // Who leads, and whether anything can be written.
   "leases-lost": OfHost & { readonly processes: readonly string[] };
+  /** They were frozen for longer than their leases last. */
+  "woke-late": Tellings["leases-lost"];
   "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
   /** `votes` of `members`; 0 where nobody had to be asked. */
   "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
@@ -109,6 +121,7 @@ export interface Tellings {
   "node-ready": OfHost;
   "node-silent": OfHost;
   "node-unready": OfHost & { readonly message: string };
+  "disk-pressure": OfHost & { readonly on: boolean };
   "node-cordoned": OfHost;
   "node-uncordoned": OfHost;
   "node-tainted": OfHost;
@@ -133,6 +146,8 @@ export interface Tellings {
   "pods-done": OfPods;
   /** `seconds`: how long they put up with their node's taint. */
   "pods-evicted": OfPods & OfHost & { readonly seconds: number };
+  /** By their own kubelet. */
+  "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
   "pods-preempted": OfPods;
   /** `by`: the controller that did it, as `replicaset-controller`. */
   "pods-deleted": OneByOne & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };

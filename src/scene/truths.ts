@@ -41,6 +41,7 @@ export const POD_TRUTHS = {
   "pods-waiting": (pod) => isThere(pod) && pod?.believedReady === false,
   "pods-done": (pod) => isGone(pod) || pod?.phase === "Succeeded",
   "pods-evicted": isEnding,
+  "pods-ended": (pod) => isGone(pod) || pod?.phase !== "Running",
   "pods-preempted": isEnding,
   "pods-deleted": isEnding,
   "pods-moved-on": isEnding,
@@ -97,6 +98,9 @@ const workload = ({ workloads }: Seen, [id = ""]: readonly string[]): WorkloadVi
 const endpoints = ({ services }: Seen, [id = ""]: readonly string[]): number | undefined =>
   services.get(id)?.readyEndpoints;
 
+const isBroken = ({ fault, target }: Tellings["fault-began"], { health }: Seen): boolean =>
+  health.faults?.some((one) => one.fault === fault && one.target === target) === true;
+
 const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "you-added-worker": (_, { hosts }) =>
     [...hosts.values()].some((host) => host.kind === "worker" && host.node?.word !== "Ready"),
@@ -114,6 +118,13 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "link-cut": ({ from, to }, { links }) =>
     [...links.values()].some((link) => joins(link, from, to) && (link.cutAB || link.cutBA)),
   "link-back": ({ from, to }, { links }) => ![...links.values()].some((link) => joins(link, from, to)),
+  "network-set": happened,
+  "fault-began": isBroken,
+  // What ends with the power is not mended.
+  "fault-ended": (values, seen, about) =>
+    !isBroken(values, seen) && about.every((id) => seen.hosts.get(id)?.powered !== false),
+  "woke-late": happened,
+  "disk-pressure": ({ host, on }, seen) => on === (node(seen, host)?.diskPressure ?? false),
   "cut-off": ({ host }, seen) => isOn(seen, host) && isCut(seen, host),
   "in-touch": ({ host }, { hosts }) => hosts.has(host),
   "cloud-silent": (_, { cloud }) => !cloud.up,
@@ -152,6 +163,7 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "pods-waiting": ofPods("pods-waiting"),
   "pods-done": ofPods("pods-done"),
   "pods-evicted": ofPods("pods-evicted"),
+  "pods-ended": ofPods("pods-ended"),
   "pods-preempted": ofPods("pods-preempted"),
   "pods-deleted": ofPods("pods-deleted"),
   "pods-moved-on": ofPods("pods-moved-on"),

@@ -6,6 +6,7 @@
  * since boot; all ids are stable for the life of what they name.
  */
 
+import type { FaultName } from "../shared/faults";
 import type { Phrase } from "./phrases";
 import type { Told } from "./tellings";
 
@@ -100,6 +101,8 @@ export interface ProcessView {
   readonly name: string;
   /** Does it run right now? */
   readonly alive: boolean;
+  /** It is there, and does nothing: it has no role then. */
+  readonly frozen?: true;
   readonly role: ProcessRole;
   /** The one thing to know about it. */
   readonly detail?: ProcessDetail;
@@ -122,6 +125,15 @@ export interface EtcdView {
   readonly log: readonly { readonly index: number; readonly committed: boolean }[];
 }
 
+export interface FaultView {
+  readonly fault: FaultName;
+  /** A machine, `host/process`, a zone, or "". */
+  readonly target: string;
+}
+
+/** What a machine can have a sign for. */
+export type HostFault = FaultName | "slow-link" | "lossy-link";
+
 export interface HostView {
   /** Its name: `load-balancer`, `workstation`, `users`, `cloud`; machines have any, so ask `kind`. */
   readonly id: string;
@@ -142,6 +154,8 @@ export interface HostView {
   readonly node?: NodeView;
   /** So many times slower is its disk than it should be; absent where it is not. */
   readonly diskSlowdown?: number;
+  /** What else is wrong with it; absent where nothing is. */
+  readonly faults?: readonly HostFault[];
   /** Really used right now. */
   readonly cpuUsedMilli: number;
   readonly memoryUsedBytes: number;
@@ -165,6 +179,7 @@ export interface NodeView {
   readonly memoryRequestedBytes: number;
   readonly cpuLimitsMilli: number;
   readonly memoryLimitsBytes: number;
+  readonly diskPressure?: true;
   readonly maxPods: number;
   readonly timers: readonly TimerView[];
 }
@@ -293,8 +308,10 @@ export interface HealthView {
   readonly etcdUp: number;
   /** Members of etcd that have a vote. */
   readonly etcdTotal: number;
-  /** Can anything be written? If not, what is missing: a leader, a majority, or an API server to ask. */
-  readonly writes: "ok" | "electing" | "no-quorum" | "no-api";
+  /** Can anything be written? If not, what is missing: a leader, a majority, an API server to ask, or space. */
+  readonly writes: "ok" | "electing" | "no-quorum" | "no-api" | "no-space";
+  /** What is broken, oldest first; absent where nothing is. */
+  readonly faults?: readonly FaultView[];
   /** A leader exists and a majority follows it: writes succeed. */
   readonly quorum: boolean;
   readonly apiUp: number;

@@ -1,7 +1,7 @@
 import { afterFirst, firstPart } from "../../shared/path";
 import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 import { isRolledOut } from "../../sim/api/objects/rolled-out";
-import { findCondition, isPodReady } from "../../sim/api/objects/meta";
+import { conditionHolds, findCondition, isPodReady } from "../../sim/api/objects/meta";
 import type {
   ApiObject,
   ContainerStatus,
@@ -81,7 +81,17 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
   }
   if (!prev.metadata.deletionTimestamp && next.metadata.deletionTimestamp)
     return deletion(pods, next, change);
+  const because = endedFor(next);
+  const host = next.spec.nodeName ?? "";
+  if (because)
+    return endedFor(prev) ? undefined : say("pods-ended", { pods, host, because }, 2, [...about, host]);
   return placement(pods, prev, next, change) ?? podStatusChange(pods, prev, next, change);
+}
+
+/** Why its kubelet has ended a pod, if it was for the machine's sake. */
+export function endedFor({ status: { reason, message = "" } }: Pod): "disk" | "shutdown" | undefined {
+  if (reason === "Terminated") return "shutdown";
+  return message.includes("low on resource: ephemeral-storage") ? "disk" : undefined;
 }
 
 /** A pod gets its node, or that node does not take it. */
@@ -189,11 +199,15 @@ function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | 
   if (prev === undefined) return say("node-registered", { host }, 1, about);
   const before = findCondition(prev.status.conditions, "Ready");
   const after = findCondition(next.status.conditions, "Ready");
-  if (before?.status !== after?.status && after !== undefined) {
+  const hasPlegFailed = after?.message?.includes("PLEG") === true && !before?.message?.includes("PLEG");
+  if ((before?.status !== after?.status || hasPlegFailed) && after !== undefined) {
     if (after.status === "True") return say("node-ready", { host }, 2, about);
     if (after.status === "Unknown") return say("node-silent", { host }, 2, about);
     return say("node-unready", { host, message: after.message ?? "" }, 2, about);
   }
+  const on = conditionHolds(next.status.conditions, "DiskPressure");
+  if (on !== conditionHolds(prev.status.conditions, "DiskPressure"))
+    return say("disk-pressure", { host, on }, 2, about);
   const cordoned = next.spec.unschedulable === true;
   if (cordoned !== (prev.spec.unschedulable === true))
     return say(cordoned ? "node-cordoned" : "node-uncordoned", { host }, 2, about);

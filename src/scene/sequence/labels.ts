@@ -58,6 +58,9 @@ export function writeLabel(fact: Write, told: Told | undefined = captionOf(fact)
   if (replicas) return label("scale", name, replicas);
   const ready = changed(fact, "status.readyReplicas");
   if (ready) return label("count", name, ready);
+  if (told?.key === "disk-pressure")
+    return label("raw", `${name}: DiskPressure=${told.values.on ? "True" : "False"}`);
+  if (told?.key === "pods-ended") return label("raw", `${name}: ${textIn(at(next, "status"), "reason")}`);
   if (told?.key === "pods-waiting") return label("raw", `${name}: ${told.values.reason}`);
   return label(type === "status" ? "status" : "change", name);
 }

@@ -1,10 +1,12 @@
-import { findCondition } from "../../sim/api/objects/meta";
+import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
 import { parseTime } from "../../sim/api/notation/time";
 import type { Node, Service } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import { loreOf } from "../lore";
 import { trafficView } from "../outside-view";
 import type { Source } from "../source";
+import { trueTime } from "../true-time";
+import { faultReasons, lesserFaults } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { hostTroubles, standingTroubles } from "./standing";
@@ -34,7 +36,9 @@ export function whyHost(source: Source, host: string): Why {
   const machine = kind === "master" || kind === "worker";
   return {
     time: source.time,
-    really: machine ? hostTroubles(source, host) : [],
+    really: machine
+      ? [...hostTroubles(source, host), ...lesserFaults(source, host)]
+      : faultReasons(source, [kind === "cloud" ? "registry-outage" : "certificate-expired"]),
     reasons: reasonsOf(source, host, kind),
     from: [host],
     verdicts: [],
@@ -59,14 +63,21 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
   if (node === undefined) return [because("not-joined", { host })];
   const ready = findCondition(node.status.conditions, "Ready");
   const changed = ready?.lastTransitionTime;
-  const seconds = changed === undefined ? 0 : Math.round((source.time - parseTime(changed)) / SECOND);
+  const seconds =
+    changed === undefined
+      ? 0
+      : Math.round((source.time - trueTime(source.cluster.kernel, parseTime(changed))) / SECOND);
   const state =
     ready?.status === "True"
       ? because(hostTroubles(source, host).length > 0 ? "believed-ready" : "node-fine", { host, seconds })
       : ready?.status === "Unknown"
         ? because("silent", { host, seconds })
         : because("unready", { host, message: ready?.message ?? "" });
-  return node.spec.unschedulable === true ? [because("cordoned", { host }), state] : [state];
+  return [
+    ...(node.spec.unschedulable === true ? [because("cordoned", { host })] : []),
+    ...(conditionHolds(node.status.conditions, "DiskPressure") ? [because("disk-pressure", { host })] : []),
+    state,
+  ];
 }
 
 /** How the newest request from outside was answered. */

@@ -7,7 +7,7 @@ import type { Fact } from "../../sim/kernel/trace";
 import { LogFile, logPath } from "../../sim/node/runtime/cri/log-file";
 import { SCHEDULER_NAME } from "../../sim/scheduler/config";
 import type { Decision } from "../../sim/scheduler/decision";
-import { plainMessage } from "../captions/object-caption";
+import { endedFor, plainMessage } from "../captions/object-caption";
 import { newestEvent } from "../events";
 import { isNodeReady } from "../gap/wait";
 import { loreOf } from "../lore";
@@ -15,6 +15,7 @@ import { kubeletOf, podTimers } from "../pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
 import type { TimerView } from "../types";
+import { faultReasons } from "./faults";
 import { fatalProbe } from "./probes";
 import { because, type Reason, type ReasonKey, type Verdict, type Why } from "./reasons";
 import { hostTroubles, standingTroubles } from "./standing";
@@ -36,7 +37,11 @@ interface Asked {
 /** No NetworkPolicy has to do with it. */
 const UNTOUCHED = { reasons: [], policies: [] } as const;
 
-const WAITS_FOR_NODE: ReadonlySet<ReasonKey | undefined> = new Set(["tolerates", "unready"] as const);
+const WAITS_FOR_NODE: ReadonlySet<ReasonKey | undefined> = new Set([
+  "tolerates",
+  "tolerates-unready",
+  "unready",
+] as const);
 
 export function whyPod(source: Source, pod: Pod): Why {
   const asked = ask(source, pod);
@@ -66,8 +71,21 @@ export const troublesOf = (source: Source, pod: Pod): Pick<Why, "really" | "reas
   reasons: podTroubles(ask(source, pod)),
 });
 
-const reallyOf = (source: Source, { spec, status }: Pod): readonly Reason[] =>
-  spec.nodeName === undefined || status.phase === "Succeeded" ? [] : hostTroubles(source, spec.nodeName);
+function reallyOf(source: Source, { metadata, spec: { nodeName }, status }: Pod): readonly Reason[] {
+  if (nodeName === undefined || status.phase === "Succeeded") return [];
+  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
+  const pulls = all.some(({ state }) => PULLING.has(state?.waiting?.reason ?? ""));
+  return [
+    ...hostTroubles(source, nodeName),
+    ...faultReasons(source, ["process-frozen"], (target) =>
+      target.startsWith(`${nodeName}/${metadata.name}/`),
+    ),
+    ...faultReasons(source, ["registry-outage"], () => pulls),
+  ];
+}
+
+const saysUnready = (node: Node): boolean =>
+  findCondition(node.status.conditions, "Ready")?.status === "False";
 
 function ask(source: Source, pod: Pod): Asked {
   const host = pod.spec.nodeName ?? "";
@@ -77,12 +95,13 @@ function ask(source: Source, pod: Pod): Asked {
     pod,
     node,
     decision: decisionOn(source, pod),
-    timers: podTimers(pod, node, source.standing && kubeletOf(source.cluster, pod)),
+    timers: podTimers(source.cluster, pod, node, source.standing && kubeletOf(source.cluster, pod)),
   };
 }
 
 function podTroubles(asked: Asked): readonly Reason[] {
   const { pod } = asked;
+  if (endedFor(pod)) return [because("ended-by-kubelet", { message: pod.status.message ?? "" })];
   if (pod.status.phase === "Succeeded") return [because("done", {})];
   const found = [
     ...volumeTroubles(asked.source, pod),
@@ -106,7 +125,7 @@ function ending(asked: Asked): Reason[] {
   const { pod, node } = asked;
   if (pod.metadata.deletionTimestamp === undefined) return [];
   if (node !== undefined && !isNodeReady(node))
-    return [because("ending-unheard", { host: node.metadata.name })];
+    return [because(saysUnready(node) ? "ending-unready" : "ending-unheard", { host: node.metadata.name })];
   return [because("ending", { seconds: left(asked, named(asked, "termination grace period")) })];
 }
 
@@ -116,7 +135,13 @@ function away(asked: Asked): Reason[] {
   if (node === undefined || isNodeReady(node) || pod.metadata.deletionTimestamp !== undefined) return [];
   const host = node.metadata.name;
   const toleration = named(asked, "toleration");
-  if (toleration !== undefined) return [because("tolerates", { host, seconds: left(asked, toleration) })];
+  if (toleration !== undefined)
+    return [
+      because(saysUnready(node) ? "tolerates-unready" : "tolerates", {
+        host,
+        seconds: left(asked, toleration),
+      }),
+    ];
   const since = findCondition(node.status.conditions, "Ready")?.message ?? "";
   return [because("unready", { host, message: since })];
 }

@@ -1,6 +1,7 @@
 import { SECOND } from "../../sim/kernel/time";
 import { leaderOf } from "../path";
 import type { Source } from "../source";
+import { faultReasons, slowDisk } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { hostTroubles, standingTroubles } from "./standing";
 
@@ -11,7 +12,13 @@ export function whyProcess(source: Source, host: string, name: string): Why {
   const troubles = standingTroubles(source);
   return {
     time: source.time,
-    really: downOf(source, host, name),
+    really: [
+      ...downOf(source, host, name),
+      ...(name === "etcd" ? slowDisk(source, host) : []),
+      ...(name === "kube-apiserver"
+        ? faultReasons(source, ["certificate-expired", "clock-skew"], (target) => target === host)
+        : []),
+    ],
     reasons: troubles.length > 0 ? troubles : roleOf(source, host, name),
     from: [`${host}/${name}`, host],
     verdicts: [],
@@ -20,9 +27,13 @@ export function whyProcess(source: Source, host: string, name: string): Why {
 
 export function downOf(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
-  const off = hostTroubles(source, host).filter(({ key }) => key !== "process-down" && key !== "barred");
+  const off = hostTroubles(source, host).filter(({ key, values }) =>
+    key === "fault" ? values.fault !== "process-frozen" : key !== "process-down" && key !== "barred",
+  );
   if (off.length > 0 || machine === undefined) return off;
-  return machine.processes.get(process)?.alive === true ? [] : [because("process-down", { host, process })];
+  return machine.processes.get(process)?.alive === true
+    ? faultReasons(source, ["process-frozen"], (target) => target === `${host}/${process}`)
+    : [because("process-down", { host, process })];
 }
 
 export function roleOf(
@@ -31,7 +42,7 @@ export function roleOf(
   process: string,
 ): readonly Reason[] {
   const running = standing && cluster.kernel.network.hosts.get(host)?.processes.get(process);
-  if (running === undefined) return [];
+  if (running === undefined || running.frozen) return [];
   const role = (running.view as { readonly role?: string } | undefined)?.role;
   const leader = ELECTED.has(process) ? leaderOf(cluster, process) : undefined;
   if (role === "leader" || leader === `${host}/${process}`) return [because("leads", { process })];

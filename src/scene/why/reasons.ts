@@ -1,4 +1,5 @@
 /** What stands in the way of a thing, or keeps it as it is: by key, with what the sentence needs. */
+import type { FaultName } from "../../shared/faults";
 
 interface OfHost {
   readonly host: string;
@@ -31,17 +32,25 @@ export interface Reasons {
   "no-power": OfHost;
   "cut-off": OfHost;
   barred: OfHost;
+  /** `seconds`: how far a clock is ahead. */
+  fault: OfHost & { readonly fault: FaultName; readonly target: string; readonly seconds: number };
+  "slow-disk": OfHost & { readonly times: number };
+  "bad-link": OfHost & { readonly ms: number; readonly percent: number };
   "process-down": OfHost & { readonly process: string };
 
   // The cluster as a whole.
   "no-quorum": { readonly alive: number; readonly members: number };
   "no-api": object;
+  "no-space": object;
 
   // Pods.
   "not-recorded": object;
   forgotten: object;
   ending: { readonly seconds: number };
   "ending-unheard": OfHost;
+  /** As "ending-unheard" and "tolerates", where the node itself says that it is not ready. */
+  "ending-unready": OfHost;
+  "tolerates-unready": OfHost & { readonly seconds: number };
   "too-big": {
     readonly resource: "cpu" | "memory";
     readonly needs: number;
@@ -65,6 +74,7 @@ export interface Reasons {
   probe: { readonly message: string };
   "not-ready": { readonly message: string };
   failed: { readonly reason: string; readonly message: string };
+  "ended-by-kubelet": { readonly message: string };
   done: object;
 
   // Why it is there at all.
@@ -156,6 +166,7 @@ export interface Reasons {
   "not-joined": OfHost;
   silent: OfHost & { readonly seconds: number };
   unready: OfHost & { readonly message: string };
+  "disk-pressure": OfHost;
   cordoned: OfHost;
   "node-fine": OfHost & { readonly seconds: number };
   /** Something is wrong with it, and the cluster does not know it yet. */

@@ -1,24 +1,33 @@
 import type { Source } from "../source";
-import { hasQuorum, isKeptFromApi } from "../standing";
+import { hasQuorum, isEtcdFull, isKeptFromApi } from "../standing";
+import { faultReasons, isNodeAgent } from "./faults";
 import { because, type Reason } from "./reasons";
 
-/** Without a majority of etcd, or without an API server, nothing is decided. */
+/** Without a majority of etcd, an API server or space in etcd, nothing is decided. */
 export function standingTroubles({ standing }: Source): Reason[] {
   if (standing === undefined) return [];
   const { together: alive, members, api } = standing;
   if (!hasQuorum(standing)) return [because("no-quorum", { alive, members })];
-  return api ? [] : [because("no-api", {})];
+  if (!api) return [because("no-api", {})];
+  return isEtcdFull(standing) ? [because("no-space", {})] : [];
 }
 
 /** What really keeps a machine from taking part, whether the cluster knows it or not. */
-export function hostTroubles({ cluster, standing }: Source, name: string): Reason[] {
+export function hostTroubles(source: Source, name: string): Reason[] {
+  const { cluster, standing } = source;
   const host = standing && cluster.kernel.network.hosts.get(name);
   if (host === undefined) return [];
-  if (!host.powered) return [because("no-power", { host: name })];
+  if (!host.powered)
+    return [
+      because("no-power", { host: name }),
+      ...faultReasons(source, ["zone-outage"], (zone) => zone === cluster.machines.zoneOf(name)),
+    ];
+  const stopped = faultReasons(source, ["machine-frozen", "shutdown"], (target) => target === name);
+  if (stopped.length > 0) return stopped;
   if (standing?.cutOff.has(name) === true) return [because("cut-off", { host: name })];
   if (isKeptFromApi(host)) return [because("barred", { host: name })];
   const process = "kubelet";
   return host.processes.get(process)?.alive === true
-    ? []
+    ? faultReasons(source, ["process-frozen"], (target) => isNodeAgent(name, target))
     : [because("process-down", { host: name, process })];
 }

@@ -1,17 +1,18 @@
 /** What can be done to machines and to the network between them. */
 import type { Command, HostView } from "../../worker/protocol/protocol";
+import { SLOW_DISK } from "../../shared/faults";
 import { drainLine } from "../../shared/kubectl-drain";
+import { firstPart } from "../../shared/path";
 import { text } from "../i18n/text";
 import { run } from "../store/session";
 import { noteKubectl } from "../store/kubectl-log";
-import { inspect } from "../store/ui-store";
+import { inspect, useUi, type MenuRequest } from "../store/ui-store";
 import { drain, stopDraining, useDrains } from "./draining";
 import { ask, attempt, cordonRequest } from "./requests";
 import type { Action, ActionContext } from "./types";
 
 /** More hosts than this are chosen from the inspector's check list. */
 const MOST_IN_MENU = 12;
-const SLOW_DISK_FACTOR = 50;
 
 export function hostOf({ scene, entity }: ActionContext): HostView | undefined {
   return entity?.kind === "host" ? scene?.hosts[entity.id] : undefined;
@@ -89,6 +90,32 @@ export const powerAction: Action = {
   },
 };
 
+/** Menus that have other rows than those of their thing. */
+export const menuRows = new WeakMap<MenuRequest, readonly Action[]>();
+
+/** Its menu takes the place of the open one, or opens at its button. */
+async function openBreakMenu(context: ActionContext): Promise<void> {
+  const { entity } = context;
+  const button = document.querySelector("[data-main=break]")?.getBoundingClientRect();
+  const { x, y } = useUi.getState().menu ?? { x: button?.left ?? 0, y: button?.bottom ?? 0 };
+  const { faultActions } = await import("./fault-actions");
+  if (!entity) return;
+  const menu = { entity, x, y };
+  menuRows.set(menu, faultActions(context));
+  useUi.setState({ menu });
+}
+
+const breakAction: Action = {
+  id: "break",
+  group: "selected",
+  main: () => text.menu.break,
+  label: () => text.menu.break,
+  shown: ({ scene, entity }) =>
+    (entity?.kind === "host" || entity?.kind === "process") && isMachine(scene?.hosts[firstPart(entity.id)]),
+  harms: ({ entity }) => entity?.id,
+  perform: (context) => attempt(text.menu.break, openBreakMenu(context)),
+};
+
 const drainAction: Action = {
   id: "drain",
   group: "selected",
@@ -161,7 +188,7 @@ const slowDiskAction: Action = {
   perform: (context) => {
     const host = hostOf(context);
     if (!host) return;
-    commandOn(text.menu.slowDisk, { type: "slow-disk", host: host.id, factor: SLOW_DISK_FACTOR });
+    commandOn(text.menu.slowDisk, { type: "slow-disk", host: host.id, factor: SLOW_DISK });
   },
 };
 
@@ -248,6 +275,8 @@ const crashProcessAction: Action = {
 
 export const hostActions: readonly Action[] = [
   powerAction,
+  crashProcessAction,
+  breakAction,
   cutAction,
   healAction,
   drainAction,
@@ -259,5 +288,4 @@ export const hostActions: readonly Action[] = [
   addWorkerAction,
   removeWorkerAction,
   healLinkAction,
-  crashProcessAction,
 ];

@@ -24,6 +24,8 @@ export interface Action {
   readonly plain?: (context: ActionContext) => string;
   /** The same with kubectl, where there is such a command. */
   readonly kubectl?: (context: ActionContext) => string;
+  /** One line on what it is. */
+  readonly note?: string;
   /** Shown for this entity at all? Absent = for none in particular. */
   readonly shown?: (context: ActionContext) => boolean;
   readonly enabled?: (context: ActionContext) => boolean;

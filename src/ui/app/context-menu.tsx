@@ -3,6 +3,7 @@ import { DropdownMenu } from "radix-ui";
 import { Fragment } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { performByKey } from "../actions/ask-first";
+import { menuRows } from "../actions/host-actions";
 import { keyOf, rowOf } from "../actions/keys";
 import { nameOf } from "../actions/names";
 import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
@@ -12,6 +13,7 @@ import { useUi } from "../store/ui-store";
 import { focusEntity } from "../store/entity-mark";
 
 function KubectlLine({ action, context }: RowProps): ReactNode {
+  if (action.note) return <small className="none">{action.note}</small>;
   const words = action.kubectl?.(context);
   return words ? <small lang="en">{words}</small> : null;
 }
@@ -60,9 +62,11 @@ function Row({ action, context }: RowProps): ReactNode {
 
 const close = (): void => useUi.setState({ menu: null });
 
-function Opened({ entity, x, y }: MenuRequest): ReactNode {
+function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
+  const { entity, x, y } = menu;
+  const own = menuRows.get(menu);
   const context = contextOf(entity);
-  const actions = actionsFor(context);
+  const actions = own ?? actionsFor(context);
   if (actions.length === 0) return null;
   const onKeyDown = (event: KeyboardEvent): void => {
     const row = rowOf(event, actions, context);
@@ -94,8 +98,8 @@ function Opened({ entity, x, y }: MenuRequest): ReactNode {
         >
           <div className="menu-title mono">{nameOf(entity)}</div>
           {actions.map((action, at) => (
-            <Fragment key={action.id}>
-              {at === 3 && <div className="menu-line" />}
+            <Fragment key={at}>
+              {at === 3 && !own && <div className="menu-line" />}
               <Row action={action} context={context} />
             </Fragment>
           ))}
@@ -110,7 +114,7 @@ export function ContextMenu(): ReactNode {
   const menu = useUi((state) => state.menu);
   return (
     <DropdownMenu.Root open={menu !== null} modal={false} onOpenChange={(open) => !open && close()}>
-      {menu && <Opened key={`${menu.x} ${menu.y}`} {...menu} />}
+      {menu && <Opened key={`${menu.x} ${menu.y} ${menuRows.has(menu)}`} menu={menu} />}
     </DropdownMenu.Root>
   );
 }

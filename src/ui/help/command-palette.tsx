@@ -1,6 +1,7 @@
 /** Ctrl/Cmd+K: every thing and every action by name. */
-import { Command } from "cmdk";
+import { Command, useCommandState } from "cmdk";
 import type { ReactNode } from "react";
+import { allFaultActions } from "../actions/fault-actions";
 import { keyOf } from "../actions/keys";
 import { contextOf, isEnabled, paletteOffers, perform } from "../actions/registry";
 import { text } from "../i18n/text";
@@ -55,6 +56,27 @@ export function matchOf(row: string, typed: string): number {
 }
 
 const close = (): void => useUi.setState({ palette: false });
+
+/** They are many, so they come when something is typed. "Break" finds all of them. */
+function Faults(): ReactNode {
+  const isSought = useCommandState(({ search }) => search !== "");
+  const context = contextOf();
+  return [...(isSought ? allFaultActions(context) : [])].map(([label, action]) => (
+    <Command.Item
+      key={label}
+      value={`${text.menu.break} ${label} ${action.id}`}
+      className="menu-item"
+      disabled={!isEnabled(action, context)}
+      onSelect={() => {
+        close();
+        perform(action, context);
+      }}
+    >
+      {label}
+      <small className="none">{action.note}</small>
+    </Command.Item>
+  ));
+}
 
 /** What a word means is read in Help. */
 function Words(): ReactNode {
@@ -122,6 +144,7 @@ export function CommandPalette({ children }: { readonly children?: ReactNode }):
           </Command.Item>
         ))}
         {children}
+        <Faults />
         <Words />
       </Command.List>
     </Command.Dialog>

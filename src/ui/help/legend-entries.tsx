@@ -1,9 +1,11 @@
 /** All signs of the stage, each with what it means. */
 import type { ReactNode } from "react";
 import { HardDrive, Scissors, Turtle } from "lucide-react";
+import { FAULT_SIGNS } from "../components/fault-signs";
 import { Cross, Crown, Disk, Lock, LookSign, PartSign, PowerSign, Unplugged } from "../components/glyphs";
 import type { LookName } from "../components/glyphs";
 import type { LegendWords } from "../i18n/en/legend";
+import { faultWords } from "../i18n/faults";
 import { text } from "../i18n/text";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
@@ -104,6 +106,10 @@ const machines = (signs: LegendWords["signs"]): Entry[] => [
     </span>,
   ],
   [signs.power, <PowerSign key="power" />],
+  ...FAULT_SIGNS.map(([fault, Sign]): Entry => [
+    faultWords()[fault].sign,
+    <Sign key={fault} size={16} className="text-gold" />,
+  ]),
   [signs.slowDisk, <HardDrive key="slowDisk" size={16} className="text-gold" />],
   [
     signs.meter,

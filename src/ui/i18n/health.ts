@@ -35,6 +35,9 @@ export function healthFacts(
       words: hidden ? words.reallyDown(nodesReady, nodesReallyDown) : words.nodes(nodesReady, nodesTotal),
     },
     { tone: tone(podsReady, podsWanted), words: words.pods(podsReady, podsWanted) },
+    ...Object.entries(words.faults)
+      .filter(([name]) => truth && health.faults?.some(({ fault }) => fault === name))
+      .map(([, words]) => ({ tone: "bad", words }) as const),
     ...(usersFail(traffic) ? [{ tone: "bad", words: usersText(traffic, words) } as const] : []),
   ];
 }

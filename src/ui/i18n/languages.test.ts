@@ -7,6 +7,7 @@ import { german } from "./de/words";
 import { classroom } from "./en/classroom";
 import { desk } from "./en/console";
 import { exporting } from "./en/exporting";
+import { faults } from "./en/faults";
 import { futures } from "./en/futures";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/words";
@@ -51,6 +52,7 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
     inside,
     objects,
     sequence,
+    faults,
     gap,
     exporting,
     desk,
@@ -63,6 +65,12 @@ const LANGUAGES: Readonly<Record<string, Words>> = {
 };
 
 const ONE: Values<Tellings> = {
+  fault: "process-frozen",
+  target: "worker-1/kubelet",
+  on: true,
+  ms: 500,
+  percent: 0,
+  because: "disk",
   host: "worker-1",
   process: "etcd",
   pod: "web-a",
@@ -112,6 +120,10 @@ const ONE: Values<Tellings> = {
 };
 const SEVERAL: Values<Tellings> = {
   ...ONE,
+  on: false,
+  percent: 30,
+  because: "shutdown",
+  shutDown: true,
   client: "Helm",
   placed: 1,
   message: "no room",
@@ -135,6 +147,9 @@ const SEVERAL: Values<Tellings> = {
 };
 
 const REASON: Values<Reasons> = {
+  fault: "disk-full",
+  target: "worker-1",
+  ms: 500,
   host: "worker-1",
   process: "etcd",
   alive: 1,
@@ -178,6 +193,7 @@ const REASON: Values<Reasons> = {
 };
 const OTHER_REASON: Values<Reasons> = {
   ...REASON,
+  fault: "clock-skew",
   seconds: 30,
   resource: "memory",
   message: "no room",
@@ -201,6 +217,9 @@ const OTHER_REASON: Values<Reasons> = {
 };
 
 const DEED: Values<Deeds> = {
+  fault: "disk-full",
+  target: "worker-1",
+  on: true,
   service: "web",
   host: "worker-1",
   what: "default/web-a",

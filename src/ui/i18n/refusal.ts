@@ -1,6 +1,7 @@
 /** Why a request was refused. The first pattern that fits `STATUS MESSAGE` counts. */
 const REASONS = [
   ["policy", /admission webhook|AdmissionPolicy|violates PodSecurity/],
+  ["space", /space exceeded/],
   ["quota", /^403 .*(?:exceeded|failed) quota/],
   ["unknown", /^401/],
   ["forbidden", /^403 .*(?:User ".*" cannot|RBAC)/],

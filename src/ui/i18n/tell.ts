@@ -22,7 +22,7 @@ export interface Spoken {
 }
 
 /** Values that name what a sentence is about, the first of them that there is. */
-const NAMING = ["pods", "names", "processes", "host", "name", "pod", "process", "from"] as const;
+const NAMING = ["pods", "names", "processes", "host", "name", "pod", "process", "from", "target"] as const;
 type Named = Readonly<Partial<Record<(typeof NAMING)[number], string | readonly string[]>>>;
 
 const story = (): Story => foreign?.story ?? english;

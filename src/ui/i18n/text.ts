@@ -4,6 +4,7 @@
  * Names of components, kinds, reasons and kubectl stay English in every language.
  */
 import type { ExportWords } from "./en/exporting";
+import type { FaultWords } from "./en/faults";
 import type { GapWords } from "./en/gap";
 import type { ObjectsWords } from "./en/objects";
 import type { SequenceWords } from "./en/sequence";
@@ -47,6 +48,7 @@ export interface Words {
   readonly inside: InsideWords;
   readonly objects: ObjectsWords;
   readonly sequence: SequenceWords;
+  readonly faults: FaultWords;
   readonly gap: GapWords;
   readonly exporting: ExportWords;
   readonly desk: DeskWords;

@@ -28,12 +28,40 @@ const UNTOLD: ReadonlySet<Key> = new Set<Key>([
   "link-back",
   "cut-off",
   "in-touch",
+  "network-set",
+  "fault-began",
+  "fault-ended",
   "cloud-silent",
   "cloud-back",
 ]);
 
 /** What makes a machine fall silent. Silence has no message that could name its cause. */
 const SILENCING: ReadonlySet<Key> = new Set<Key>(["power-lost", "cut-off", "processes-died", "link-cut"]);
+
+/** What a kubelet or a controller finds out by its timers, and the faults that can be why. */
+const FOUND_OUT: { readonly [K in Key]?: RegExp } = {
+  "node-silent": /^machine-frozen|\/kubelet$/,
+  "node-unready": /^shutdown|\/containerd$/,
+  "disk-pressure": /^disk-full/,
+  "pods-ended": /^(?:disk-full|shutdown)/,
+};
+
+/** The newest such fault of its machine that was still there. */
+function faultBehind(
+  { id, key, values }: CaptionView,
+  story: readonly CaptionView[],
+): CaptionView | undefined {
+  const pattern = FOUND_OUT[key];
+  if (!pattern || !("host" in values)) return undefined;
+  const last = story.findLast(
+    (one) =>
+      one.id < id &&
+      one.about.includes(values.host) &&
+      "fault" in one.values &&
+      pattern.test(`${one.values.fault} ${one.values.target}`),
+  );
+  return last?.key === "fault-began" ? last : undefined;
+}
 
 const isAbout = ({ about }: CaptionView, id: string): boolean => about[0] === id;
 
@@ -57,6 +85,8 @@ function causeOf(
   story: readonly CaptionView[],
   byId: ReadonlyMap<number, CaptionView>,
 ): CaptionView | undefined {
+  const fault = faultBehind(caption, story);
+  if (fault) return fault;
   if (caption.key === "node-silent") {
     const { host } = caption.values;
     return story.findLast(

@@ -3,6 +3,7 @@ import { MoreHorizontal } from "lucide-react";
 import { memo } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { Button } from "../components/button";
+import { FaultSigns } from "../components/fault-signs";
 import { text } from "../i18n/text";
 import { viewWords } from "../i18n/views";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../store/cluster-store";
@@ -44,7 +45,15 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
     <tr data-host={id} data-believed={word} data-actual={host.powered ? "on" : "off"}>
       <th scope="row">{id}</th>
       <td>{word}</td>
-      {truth && <td>{host.powered ? text.outline.on : text.outline.off}</td>}
+      {truth && (
+        <td>
+          {host.powered ? text.outline.on : text.outline.off}
+          <div className="grid">
+            <FaultSigns faults={host.faults ?? []} said />
+            {host.diskSlowdown !== undefined && text.stage.slowDisk(host.diskSlowdown)}
+          </div>
+        </td>
+      )}
       <td className="own-line">
         <div className="flex flex-wrap gap-1">
           {host.processes.map((process) => (
@@ -53,11 +62,12 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
               type="button"
               className="btn"
               data-process={process.id}
-              data-actual={process.alive ? "on" : "off"}
+              data-actual={process.frozen ? "frozen" : process.alive ? "on" : "off"}
               onClick={(event) => openFrom(event, { kind: "process", id: process.id })}
             >
               {process.name}
               {process.role !== "none" && process.role !== "active" && `: ${viewWords().roles[process.role]}`}
+              {truth && process.frozen && ` (${text.stage.frozen})`}
               {truth && !process.alive && ` (${text.stage.down})`}
             </button>
           ))}

@@ -32,12 +32,12 @@ const isCut = ({ cutAB, cutBA }: LinkView): boolean => cutAB || cutBA;
 const isBad = (link: LinkView): boolean => !isCut(link) && (link.delay > 0 || link.lossPpm > 0);
 const isWhole = ({ cutAB, cutBA }: LinkView): boolean => cutAB && cutBA;
 
-/** Machines that are cut off, both ways, from every other machine. */
+/** Machines that have one of these links to every other machine. */
 function isolated(links: readonly LinkView[], machines: readonly string[]): readonly string[] {
   const cuts = new Map<string, number>();
   const known = new Set(machines);
   for (const link of links) {
-    if (!isWhole(link) || !known.has(link.a) || !known.has(link.b)) continue;
+    if (!known.has(link.a) || !known.has(link.b)) continue;
     cuts.set(link.a, (cuts.get(link.a) ?? 0) + 1);
     cuts.set(link.b, (cuts.get(link.b) ?? 0) + 1);
   }
@@ -84,14 +84,25 @@ export function cutMarks(
   machines: readonly string[],
 ): readonly CutMark[] {
   const marked = links.filter((link) => isCut(link) || isBad(link));
-  const alone = isolated(marked, machines);
+  const alone = isolated(marked.filter(isWhole), machines);
+  const slowed = isolated(
+    marked.filter(({ delay, lossPpm }) => delay + lossPpm > 0),
+    machines,
+  ).filter((id) => !alone.includes(id) && wireOf(layout, id));
   const marks: CutMark[] = [];
   const taken = new Map<string, number>();
   for (const id of alone) {
     const place = wireOf(layout, id);
     if (place) marks.push({ id: `${id} *`, a: id, b: "*", label: "", ...place });
   }
+  for (const id of slowed) {
+    const place = wireOf(layout, id);
+    const own = marked.filter(({ a, b }) => a === id || b === id);
+    const bad = own.find(({ a, b }) => a === LOAD_BALANCER || b === LOAD_BALANCER);
+    if (place && bad) marks.push({ id: `${id} *`, a: id, b: "*", label: "", bad, ...place });
+  }
   for (const link of marked) {
+    if (isBad(link) && (slowed.includes(link.a) || slowed.includes(link.b))) continue;
     if (alone.includes(link.a) || alone.includes(link.b)) continue;
     const { id, a, b } = link;
     const bad = isBad(link) && { bad: link };

@@ -4,6 +4,7 @@ import { HardDrive } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import type { HostView } from "../../worker/protocol/protocol";
 import { Lock, Unplugged } from "../components/glyphs";
+import { lazyExtra } from "../components/lazy-extra";
 import { withShortNames } from "../i18n/short-names";
 import { text } from "../i18n/text";
 import { sizeText } from "../i18n/units";
@@ -14,6 +15,9 @@ import { useSelected, useTruth } from "./use-scene";
 interface HostProps {
   readonly host: HostView;
 }
+
+export const isRunning = ({ powered, faults }: HostView): boolean =>
+  powered && !faults?.includes("machine-frozen");
 
 export const nodeWord = (host: HostView): string => host.node?.word ?? "Unknown";
 
@@ -54,9 +58,12 @@ export function HostName({ host }: HostProps): ReactNode {
   );
 }
 
+export const FaultSigns = lazyExtra(() => import("../components/fault-signs").then((m) => m.FaultSigns));
+
 /** What was done to it. */
 export function HostSigns({ host }: HostProps): ReactNode {
-  const off = useTruth() && !host.powered;
+  const truth = useTruth();
+  const off = truth && !host.powered;
   return (
     <>
       {host.node?.schedulable === false && (
@@ -69,6 +76,7 @@ export function HostSigns({ host }: HostProps): ReactNode {
           <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}
         </span>
       )}
+      {truth && host.faults && <FaultSigns faults={host.faults} />}
       {off && (
         <span className="no-power" title={text.stage.noPower}>
           <Unplugged />

@@ -8,11 +8,12 @@ import { text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
 import { useUi } from "../store/ui-store";
-import { HostCard, HostName, HostSigns, HostSize, NodeWord } from "./host-card";
+import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeWord } from "./host-card";
 import { HostTimer, LeaseRing } from "./host-timer";
 import { styleOf } from "./layout/geometry";
 import { MachinePods, type MachineProps } from "./machine-pods";
 import { ProcessBox } from "./process-box";
+import { isStopped } from "./process-marks";
 import { Meters } from "./resources";
 import { useHost, useSelectedOf, useTruth } from "./use-scene";
 
@@ -35,7 +36,9 @@ function FoldedParts({
     (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
   );
   const isOpen =
-    isAsked || isTold || parts.some(({ id, alive }) => id === selected || (truth && host.powered && !alive));
+    isAsked ||
+    isTold ||
+    parts.some((part) => part.id === selected || (truth && isRunning(host) && isStopped(part)));
   const label = text.stage.nodeParts(host.id);
   return (
     <>

@@ -14,7 +14,7 @@ import type { HostView } from "../../worker/protocol/protocol";
 import { entityHandlers } from "./entity";
 import { HostTimer } from "./host-timer";
 import { Ledger } from "./ledger";
-import { partName, processMarks } from "./process-marks";
+import { isStopped, partName, processMarks } from "./process-marks";
 import { OutsideCard } from "./outside-card";
 import { PodGrid } from "./pod-grid";
 import type { PodLevel } from "./layout/pod-places";
@@ -30,7 +30,7 @@ import { usePointed } from "./use-pointed";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes";
 import { WaitingRow } from "./waiting-row";
-import { HostCard, HostHead } from "./host-card";
+import { HostCard, HostHead, isRunning } from "./host-card";
 
 /** Of more workers than this each is a line with one bar. */
 const MOST_CARDS = 12;
@@ -62,13 +62,17 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const process = host.processes.find(({ name }) => name === "etcd");
   const { etcd } = host;
   if (!process) return null;
-  const dead = truth && !process.alive;
+  const dead = truth && isStopped(process);
   const leads = !dead && etcd?.role === "leader";
   return (
     <button type="button" {...processMarks(process, dead, process.id === selected)}>
       <span className={clsx(leads && "lead")}>
         {leads && <Crown />}
-        {dead || !etcd ? text.pocket.noEtcd : text.pocket.etcd[etcd.role]}
+        {dead && process.frozen
+          ? `etcd ${text.stage.frozen}`
+          : dead || !etcd
+            ? text.pocket.noEtcd
+            : text.pocket.etcd[etcd.role]}
       </span>
       {etcd && !dead && (
         <span className="log" aria-hidden>
@@ -111,11 +115,15 @@ function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode 
 /** A tap on a running machine opens its parts. Until then it shows only those that have stopped. */
 function useParts(host: HostView | undefined): Record<"opened" | "stopped", HostView["processes"]> {
   const truth = useTruth();
-  const parts = host && (host.powered || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
+  const parts =
+    host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
   const isOpen = useUi(
     ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
   );
-  return { opened: isOpen ? parts : [], stopped: parts.filter(({ alive }) => truth && !alive && !isOpen) };
+  return {
+    opened: isOpen ? parts : [],
+    stopped: parts.filter((part) => truth && isStopped(part) && !isOpen),
+  };
 }
 
 /** The system's pods, folded: a dot for each of the first few. */

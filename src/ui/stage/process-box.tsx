@@ -6,7 +6,7 @@ import { Crown, PartSign } from "../components/glyphs";
 import { text } from "../i18n/text";
 import type { CardPlan } from "./layout/card-plans";
 import { styleOf, type Rect } from "./layout/geometry";
-import { partName, processMarks, stateWords } from "./process-marks";
+import { isStopped, partName, processMarks, stateWords } from "./process-marks";
 import { useSelected, useTruth } from "./use-scene";
 
 /** One entry of etcd's log with its gap, and what the name and the crown take. */
@@ -34,7 +34,7 @@ export const ProcessBox = memo(function ProcessBox({
   etcd,
   children,
 }: ProcessBoxProps): ReactNode {
-  const dead = useTruth() && !process.alive;
+  const dead = useTruth() && isStopped(process);
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead ? undefined : etcd;

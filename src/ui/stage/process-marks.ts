@@ -10,8 +10,11 @@ export function partName(process: string): string {
   return names[process] ?? process;
 }
 
+/** It has ended, or is frozen. */
+export const isStopped = ({ alive, frozen }: ProcessView): boolean => frozen ?? !alive;
+
 export function stateWords(process: ProcessView, dead: boolean): string {
-  if (dead) return text.stage.down;
+  if (dead) return process.frozen ? text.stage.frozen : text.stage.down;
   if (process.role === "leading") return text.stage.leading;
   return process.role === "standby" ? text.stage.standby : detailText(process);
 }
@@ -22,12 +25,12 @@ export function processMarks(process: ProcessView, dead: boolean, selected: bool
     className: clsx(
       "proc",
       process.role === "standby" && !dead && "standby",
-      dead && "dead",
+      dead && (process.frozen ? "frozen" : "dead"),
       selected && "selected",
     ),
     "data-entity": entityMark("process", process.id),
     "data-process": process.id,
-    "data-actual": process.alive ? "on" : "off",
+    "data-actual": process.frozen ? "frozen" : process.alive ? "on" : "off",
     "data-role": process.role,
     "aria-label": [process.id, state].filter(Boolean).join(", "),
     title: [process.name, state].filter(Boolean).join(" · "),

@@ -9,7 +9,7 @@ import type { HostView } from "../../worker/protocol/protocol";
 import { entityMark } from "./entity";
 import { USUAL_MAX_PODS } from "./crowd";
 import { useSelectedOf, useTruth } from "./use-scene";
-import { nodeWord } from "./host-card";
+import { FaultSigns, nodeWord } from "./host-card";
 
 /** What runs is filled a little even when it is empty (percent). */
 const LEAST_FILL = 14;
@@ -25,6 +25,7 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
   const { id } = host;
   const room = host.node?.maxPods || USUAL_MAX_PODS;
   const off = truth && !host.powered;
+  const faults = truth && !off ? host.faults : undefined;
   const label = `${id}: ${nodeWord(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
   return (
     <button
@@ -37,8 +38,14 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
       tabIndex={-1}
       title={label}
       aria-label={label}
+      aria-describedby={faults && `faults-${id}`}
     >
       {!off && <i style={{ height: `${Math.min(100, LEAST_FILL + (pods / room) * 100)}%` }} />}
+      {faults && (
+        <span id={`faults-${id}`}>
+          <FaultSigns faults={faults} />
+        </span>
+      )}
     </button>
   );
 });

@@ -1,12 +1,12 @@
 /** What is selected, and the few things that are mostly done to it: nobody needs the right mouse button. */
 import { Ellipsis } from "lucide-react";
-import { lazy, Suspense } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { firstPart } from "../../shared/path";
 import { useDrains } from "../actions/draining";
 import { nameOf } from "../actions/names";
 import { contextOf, isEnabled, mainActions, perform } from "../actions/registry";
 import { Button, once } from "../components/button";
+import { lazyExtra } from "../components/lazy-extra";
 import { text } from "../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
@@ -40,12 +40,7 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 }
 
 /** Where it cannot be fetched, the actions stand alone. */
-const About = lazy(() =>
-  import("../words/about").then(
-    ({ AboutSelected }) => ({ default: AboutSelected }),
-    () => ({ default: (): ReactNode => null }),
-  ),
-);
+const About = lazyExtra(() => import("../words/about").then((m) => m.AboutSelected));
 
 /** Parts of the architecture say what they do. */
 const isPart = ({ kind, id }: Entity): boolean =>
@@ -84,6 +79,7 @@ export function Actions({
           return (
             <Button
               key={action.id}
+              data-main={action.id}
               disabled={!isEnabled(action, context)}
               aria-label={words ?? action.label(context)}
               title={action.kubectl?.(context) || action.label(context)}
@@ -98,11 +94,7 @@ export function Actions({
         </Button>
       </div>
       {/* It comes late, so it stands last: no button moves away under a hand. */}
-      {isPart(entity) && !inspecting && (
-        <Suspense>
-          <About key={entity.id} entity={entity} />
-        </Suspense>
-      )}
+      {isPart(entity) && !inspecting && <About key={entity.id} entity={entity} />}
     </>
   );
 }

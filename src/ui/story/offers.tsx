@@ -2,7 +2,9 @@
 import type { ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button, once } from "../components/button";
+import { lazyExtra } from "../components/lazy-extra";
 import { text } from "../i18n/text";
+import { useBoard } from "../store/board";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
 import { run } from "../store/session";
@@ -27,7 +29,7 @@ function situation(state: ClusterState): string {
   const { canUndo, led } = state.clock;
   if (!scene?.beat || state.looking || !canUndo || led) return "";
   const off = Object.values(scene.hosts).filter(
-    ({ kind, powered }) => !powered && /master|worker/.test(kind),
+    ({ kind, powered, faults }) => !powered && !faults?.includes("zone-outage") && /master|worker/.test(kind),
   );
   const cut = scene.beat.key === "cut-off" ? scene.beat.values.host : "";
   return [scene.beat.key, cut, ...off.map(({ id }) => id)].join(" ");
@@ -53,13 +55,25 @@ function offersIn(now: string): readonly Offer[] {
   }
 }
 
+const MendOffer = lazyExtra(() => import("./mend-offer").then((m) => m.MendOffer));
+
+function canMend(state: ClusterState): boolean {
+  const scene = sceneOf(state);
+  if (!scene || state.looking || state.clock.led) return false;
+  return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
+}
+
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situation));
   // For an audience the chart and its sentence are the picture.
   const isCharted = useUi(({ present, dock }) => present && dock === "gap");
-  if (offers.length === 0 || isCharted) return null;
+  // In a lesson, the way back is for the learner to find.
+  const learns = useBoard((state) => state.board !== null);
+  const mends = useCluster(canMend) && !learns;
+  if ((offers.length === 0 && !mends) || isCharted) return null;
   return (
     <div className="offers" role="group" aria-label={text.story.offers}>
+      {mends && <MendOffer />}
       {offers.map(({ label, act }) => (
         <Button key={label} onClick={once(() => attempt(label, act()))}>
           {label}

@@ -20,7 +20,10 @@ export function deedOf(command: Command): Deed {
     case "heal":
       return { key: command.type, values: { a: command.a, b: command.b } };
     case "set-link":
-      return { key: "bad-link", values: { a: command.a, b: command.b } };
+      return {
+        key: command.delay + command.lossPpm > 0 ? "bad-link" : "heal",
+        values: { a: command.a, b: command.b },
+      };
     case "slow-disk":
       return { key: "slow-disk", values: { host: command.host, factor: command.factor } };
     case "fault":

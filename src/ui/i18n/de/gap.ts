@@ -25,6 +25,7 @@ export const gap: GapWords = {
     "node-silent": "NotReady",
     "node-unready": "NotReady",
     "node-deleted": "Node gelöscht",
+    "pods-ended": "beendet",
     "pods-evicted": "geräumt",
     "pods-moved-on": "geräumt",
     "pods-preempted": "verdrängt",

@@ -54,6 +54,7 @@ export const stage: Pick<Words["text"], "volume" | "stage" | "pocket" | "pod" | 
     memory: "Speicher",
     lease: (seconds) => (seconds > 0 ? `Lease ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
+    frozen: "eingefroren",
     cordoned: "gesperrt",
     zone: (name) => (/^zone/i.test(name) ? name : `Zone ${name}`),
     you: "du",

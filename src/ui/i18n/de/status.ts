@@ -11,7 +11,12 @@ export const status: Pick<Words["text"], "health" | "story"> = {
       ok: "Speichern geht",
       electing: "etcd wählt einen Leader",
       "no-quorum": "keine Mehrheit: nichts wird gespeichert",
+      "no-space": "etcd ist voll: nichts wird gespeichert",
       "no-api": "kein API-Server antwortet",
+    },
+    faults: {
+      "registry-outage": "die Registry ist ausgefallen",
+      "certificate-expired": "ein Zertifikat ist abgelaufen",
     },
     slowWrites: (seconds) => `Schreiben dauert ${seconds.replace(".", ",")} s`,
     nodes: (ready, total) => `${ready} von ${total} Nodes bereit`,

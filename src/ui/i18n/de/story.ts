@@ -65,12 +65,61 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   invalid: "lehnt ab: Deine Angaben sind ungültig",
   budget: "lehnt ab: Es blieben zu wenige Pods übrig",
   etcd: "hat von etcd keine Antwort bekommen",
+  space: "kann das nicht speichern: etcd ist voll",
   failed: "konnte deine Anfrage nicht ausführen",
   other: "lehnt deine Anfrage ab",
 };
 const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd hat keine Mehrheit. Anfragen warten darauf und scheitern dann."] : said;
+
+/** Each fault, what it means, and its end; % is the target. */
+const FAULTS = {
+  "process-frozen": [
+    "% ist eingefroren.",
+    "Der Prozess ist noch da, antwortet aber niemandem.",
+    "% ist nicht mehr eingefroren.",
+  ],
+  "machine-frozen": [
+    "% ist eingefroren.",
+    "Die Programme dort sind noch da, antworten aber niemandem.",
+    "% ist nicht mehr eingefroren.",
+  ],
+  shutdown: [
+    "% fährt herunter.",
+    "Mit einer shutdownGracePeriod beendet das kubelet vorher die Pods.",
+    "Das Herunterfahren von % ist vorbei.",
+  ],
+  "disk-full": [
+    "Auf der Festplatte von % geht der Platz aus.",
+    "Das kubelet löscht zuerst unbenutzte Images.",
+    "Auf der Festplatte von % ist wieder Platz.",
+  ],
+  "etcd-full": [
+    "etcd auf % ist voll: NOSPACE.",
+    "Lesen geht, aber nichts Neues wird gespeichert.",
+    "etcd auf % ist nicht mehr voll.",
+  ],
+  "clock-skew": [
+    "Die Uhr von % geht falsch.",
+    "Tokens und Zertifikate werden dort mit dem falschen Datum geprüft.",
+    "Die Uhr von % geht wieder richtig.",
+  ],
+  "certificate-expired": [
+    "Das Zertifikat des API-Servers auf % ist abgelaufen.",
+    "Neue Verbindungen zu ihm scheitern.",
+    "Das Zertifikat auf % ist wieder gültig.",
+  ],
+  "zone-outage": ["% hat keinen Strom mehr.", "Alle Maschinen dieser Zone sind aus.", "% hat wieder Strom."],
+  "registry-outage": [
+    "Die Registry ist ausgefallen.",
+    "Kein Image lässt sich laden. Was läuft, läuft weiter.",
+    "Die Registry antwortet wieder.",
+  ],
+} as const;
+
+const ofFault = ({ fault, target }: Tellings["fault-began"], at: 0 | 2): string =>
+  FAULTS[fault][at].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
@@ -106,7 +155,11 @@ const tellings: Story["tellings"] = {
     ),
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",
   "no-answer": ({ error, noMajority }) => [
-    noMajority ? NO_MAJORITY : "Kein API-Server hat dir geantwortet.",
+    noMajority
+      ? NO_MAJORITY
+      : error.includes("x509")
+        ? "Das Zertifikat des API-Servers ist nicht gültig."
+        : "Kein API-Server hat dir geantwortet.",
     error,
   ],
   refused: ({ status, message, noMajority }) => [
@@ -114,10 +167,10 @@ const tellings: Story["tellings"] = {
     `${status}${message && `: ${message}`}`,
   ],
 
-  "power-lost": ({ host, known = false }) => [
-    `${host} hat keinen Strom mehr.`,
+  "power-lost": ({ host, known = false, shutDown }) => [
+    shutDown ? `${host} ist jetzt aus.` : `${host} hat keinen Strom mehr.`,
     known
-      ? "Für den Cluster ist die Maschine schon länger nicht bereit."
+      ? "Für den Cluster ist die Maschine schon nicht mehr bereit."
       : "Der Cluster weiß es noch nicht. Er glaubt, dass dort noch alles läuft.",
   ],
   "power-back": ({ host }) => `${host} startet.`,
@@ -139,6 +192,15 @@ const tellings: Story["tellings"] = {
   "link-cut": ({ from, to }) => `${from} kann ${to} nicht mehr erreichen.`,
   "link-bad": ({ from, to }) => `Die Leitung von ${from} zu ${to} ist schlecht.`,
   "link-back": ({ from, to }) => `${from} erreicht ${to} wieder.`,
+  "network-set": ({ host, ms, percent }) =>
+    `Das Netz von ${host} ` +
+    (percent > 0
+      ? `verliert ${percent} % der Pakete.`
+      : ms > 0
+        ? `braucht ${ms} ms länger.`
+        : "ist wieder schnell."),
+  "fault-began": (values) => [ofFault(values, 0), FAULTS[values.fault][1]],
+  "fault-ended": (values) => ofFault(values, 2),
   "cut-off": ({ host }) => [
     `${host} ist abgeschnitten.`,
     "Die Programme dort laufen weiter, aber die Maschine kann mit dem Rest des Clusters nicht sprechen.",
@@ -154,6 +216,10 @@ const tellings: Story["tellings"] = {
       "konnte den Lease nicht erneuern und führt nicht mehr.",
       "konnten die Leases nicht erneuern und führen nicht mehr.",
     ),
+  "woke-late": ({ host, processes }) => [
+    `${all(processes)} auf ${host} ${are(processes)} zu spät aufgewacht.`,
+    "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert.",
+  ],
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${all(processes)}.`,
     "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
@@ -193,9 +259,17 @@ const tellings: Story["tellings"] = {
     "Das stellt der Node-Controller fest. Die Pods dort bekommen keine Anfragen mehr.",
   ],
   "node-unready": ({ host, message }) => [
-    `${host} meldet, nicht bereit zu sein.`,
+    message.includes("PLEG")
+      ? `Das kubelet von ${host} sieht seine Container nicht mehr.`
+      : message.includes("runtime is down")
+        ? `${host} ist nicht bereit: containerd antwortet nicht.`
+        : `${host} meldet, nicht bereit zu sein.`,
     message || "Dorthin kommen keine neuen Pods.",
   ],
+  "disk-pressure": ({ host, on }) =>
+    on
+      ? [`${host} meldet DiskPressure.`, "Der Node bekommt einen Taint: Keine neuen Pods kommen dorthin."]
+      : `${host} meldet kein DiskPressure mehr.`,
   "node-cordoned": ({ host }) => `${host} ist gesperrt (cordon): Keine neuen Pods kommen dorthin.`,
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
   "node-tainted": ({ host }) => [
@@ -273,11 +347,14 @@ const tellings: Story["tellings"] = {
     by(
       pods,
       "Der Taint-Eviction-Controller löscht ihn über die API. " +
-        "Solange dort niemand antwortet, bleibt er „Terminating“.",
+        "Bis das kubelet ihn beendet hat, bleibt er „Terminating“.",
       "Der Taint-Eviction-Controller löscht sie über die API. " +
-        "Solange dort niemand antwortet, bleiben sie „Terminating“.",
+        "Bis das kubelet sie beendet hat, bleiben sie „Terminating“.",
     ),
   ],
+  "pods-ended": ({ pods, host, because }) =>
+    `Das kubelet von ${host} beendet ${these(pods)}` +
+    (because === "disk" ? ", um Platz auf der Festplatte zu schaffen." : " vor dem Herunterfahren."),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} ${by(pods, "muss einem Pod", "müssen Pods")} mit höherer Priorität weichen.`,
   "pods-deleted": ({ pods, seconds, byYou, by: controller = "", all: wanted = 0 }) => [

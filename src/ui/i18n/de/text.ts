@@ -255,6 +255,7 @@ export const text: Words["text"] = {
     installIngress: "Einen Ingress-Controller installieren",
     installShort: "Controller installieren",
     removeWorker: "Diesen Worker für immer entfernen",
+    break: "Stören…",
     slowDisk: "Die Festplatte bremsen",
     fastDisk: "Die Festplatte nicht mehr bremsen",
     cloudOut: "Die API der Cloud ausfallen lassen",

@@ -1,5 +1,6 @@
 /** Why things are as they are, in German. */
 import type { PeerWords } from "../../../scene/why/reasons";
+import { story } from "./story";
 import type { WhyWords } from "../en/why";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
@@ -26,10 +27,21 @@ const reasons: WhyWords["reasons"] = {
   "no-power": ({ host }) => `${host} hat keinen Strom.`,
   "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
   barred: ({ host }) => `Die Firewall von ${host} lässt die Maschine nicht zur API.`,
+  fault: ({ fault, target, seconds }) =>
+    fault === "clock-skew"
+      ? `Die Uhr von ${target} geht ${span(Math.abs(seconds))} ${seconds > 0 ? "vor" : "nach"}.`
+      : [story.tellings["fault-began"]({ fault, target })].flat().join(" "),
+  "slow-disk": ({ host, times: count }) =>
+    `Die Festplatte von ${host} ist ${count}-mal so langsam wie sonst.`,
+  "bad-link": ({ host, ms, percent }) =>
+    `Zwischen ${host} und der API ` +
+    (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
     `Keine Mehrheit in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
+  "no-space": () =>
+    "etcd ist voll (NOSPACE): Nichts Neues wird gespeichert. Es helfen compact, defrag und alarm disarm.",
   "no-api": () => "Kein API-Server ist erreichbar.",
 
   "not-recorded": () => "In etcd steht nichts davon.",
@@ -38,6 +50,11 @@ const reasons: WhyWords["reasons"] = {
     seconds > 0 ? `Der Pod soll enden und hat dafür noch ${seconds} s.` : "Der Pod soll enden.",
   "ending-unheard": ({ host }) =>
     `Der Pod soll enden, aber ${host} schweigt: Niemand kann sagen, ob es geschehen ist.`,
+  "ending-unready": ({ host }) =>
+    `Der Pod soll enden, aber ${host} ist nicht bereit und hat ihn noch nicht beendet.`,
+  "tolerates-unready": ({ host, seconds }) =>
+    `${host} meldet, nicht bereit zu sein. Bleibt das so, wird der Pod in ${seconds} s entfernt.`,
+  "ended-by-kubelet": ({ message }) => `Der Pod wurde von seinem kubelet beendet${because(message)}`,
   "too-big": ({ resource, needs, free, node }) => {
     const amount = resource === "cpu" ? coresText : bytesText;
     const what = resource === "cpu" ? "CPU" : "Speicher";
@@ -165,6 +182,9 @@ const reasons: WhyWords["reasons"] = {
   silent: ({ host, seconds }) =>
     `${host} hat keinen Heartbeat geschickt und gilt seit ${span(seconds)} als NotReady.`,
   unready: ({ host, message }) => `${host} ist nicht bereit${because(message)}`,
+  "disk-pressure": ({ host }) =>
+    `${host} meldet DiskPressure und nimmt keine neuen Pods. ` +
+    "Das endet normalerweise 5 Minuten, nachdem wieder Platz ist.",
   cordoned: ({ host }) => `${host} ist gesperrt (cordon) und nimmt keine neuen Pods auf.`,
   "believed-ready": ({ host }) => `Der Cluster hält ${host} noch für bereit.`,
   "node-fine": ({ host, seconds }) => `${host} ist seit ${span(seconds)} bereit.`,

@@ -4,6 +4,7 @@ import { browser } from "./browser";
 import { classroom } from "./classroom";
 import { desk } from "./console";
 import { exporting } from "./exporting";
+import { faults } from "./faults";
 import { futures } from "./futures";
 import { gap } from "./gap";
 import { inside } from "./inside/words";
@@ -37,6 +38,7 @@ export const german: Words = {
   inside,
   objects,
   sequence,
+  faults,
   gap,
   exporting,
   desk,

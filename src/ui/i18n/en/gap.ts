@@ -31,6 +31,7 @@ const marks = {
   "node-silent": "NotReady",
   "node-unready": "NotReady",
   "node-deleted": "node deleted",
+  "pods-ended": "ended",
   "pods-evicted": "evicted",
   "pods-moved-on": "evicted",
   "pods-preempted": "preempted",

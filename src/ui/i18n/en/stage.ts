@@ -47,6 +47,7 @@ export const stage = {
     memory: "memory",
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
+    frozen: "frozen",
     cordoned: "cordoned",
     zone: (name: string): string => (/^zone/i.test(name) ? name : `zone ${name}`),
     you: "you",

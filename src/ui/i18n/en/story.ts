@@ -76,12 +76,57 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   invalid: "refuses: what you sent is not valid",
   budget: "refuses: too few pods would be left",
   etcd: "got no answer from etcd",
+  space: "cannot save that: etcd is full",
   failed: "could not carry out your request",
   other: "refuses your request",
 };
 const NO_MAJORITY = "Your request failed: etcd has no majority.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd has no majority. Requests wait for it, and then fail."] : said;
+
+/** Each fault, what it means, and its end; % is the target. */
+const FAULTS = {
+  "process-frozen": ["% is frozen.", "It is still there, but it answers nobody.", "% is no longer frozen."],
+  "machine-frozen": [
+    "% is frozen.",
+    "Its programs are still there, but they answer nobody.",
+    "% is no longer frozen.",
+  ],
+  shutdown: [
+    "% shuts down.",
+    "With a shutdownGracePeriod, its kubelet ends the pods first.",
+    "The shutdown of % is over.",
+  ],
+  "disk-full": [
+    "The disk of % is running out of space.",
+    "The kubelet deletes unused images first.",
+    "The disk of % has space again.",
+  ],
+  "etcd-full": [
+    "etcd on % is full: NOSPACE.",
+    "Reads work, but nothing new is saved.",
+    "etcd on % is no longer full.",
+  ],
+  "clock-skew": [
+    "The clock of % is wrong.",
+    "It checks tokens and certificates against the wrong date.",
+    "The clock of % is right again.",
+  ],
+  "certificate-expired": [
+    "The API server’s certificate on % has expired.",
+    "New connections to it fail.",
+    "The certificate on % is valid again.",
+  ],
+  "zone-outage": ["% lost its power.", "All machines of this zone are off.", "% has power again."],
+  "registry-outage": [
+    "The registry is down.",
+    "No image can be pulled. Running programs keep running.",
+    "The registry answers again.",
+  ],
+} as const;
+
+const ofFault = ({ fault, target }: Tellings["fault-began"], at: 0 | 2): string =>
+  FAULTS[fault][at].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
@@ -91,7 +136,10 @@ const tellings: Story["tellings"] = {
     hangs ? `You made the program in ${pod} hang.` : `You killed the container of ${pod}.`,
   "you-added-worker": () => ["You added a machine.", "It boots and will join as a worker."],
   "you-removed-worker": ({ host }) => `You removed ${host} for good.`,
-  "you-slowed-disk": ({ host, factor }) => `The disk of ${host} is now ${factor} times as slow.`,
+  "you-slowed-disk": ({ host, factor }) =>
+    factor === 1
+      ? `The disk of ${host} is fast again.`
+      : `The disk of ${host} is now ${factor} times as slow.`,
   "you-set-traffic": ({ rate }) => `Users now send ${rate} requests a second.`,
   "you-typed": ({ line, byLesson = false, noMajority }) =>
     waiting(`${byLesson ? "The lesson" : "You"} typed: ${line}`, noMajority),
@@ -101,14 +149,21 @@ const tellings: Story["tellings"] = {
       noMajority,
     ),
   "you-did": () => "You repeated an earlier action.",
-  "no-answer": ({ error, noMajority }) => [noMajority ? NO_MAJORITY : "No API server answered you.", error],
+  "no-answer": ({ error, noMajority }) => [
+    noMajority
+      ? NO_MAJORITY
+      : error.includes("x509")
+        ? "The API server’s certificate is not valid."
+        : "No API server answered you.",
+    error,
+  ],
   refused: ({ status, message, noMajority }) => [
     noMajority ? NO_MAJORITY : `The API server ${REFUSALS[refusalReason(status, message)]}.`,
     `${status}${message && `: ${message}`}`,
   ],
 
-  "power-lost": ({ host, known = false }) => [
-    `${host} lost its power.`,
+  "power-lost": ({ host, known = false, shutDown }) => [
+    shutDown ? `${host} is off now.` : `${host} lost its power.`,
     known
       ? "The cluster counts it as not ready already."
       : "The cluster does not know it yet. It still believes that everything there runs.",
@@ -128,6 +183,15 @@ const tellings: Story["tellings"] = {
   "link-cut": ({ from, to }) => `${from} cannot reach ${to} any more.`,
   "link-bad": ({ from, to }) => `The link from ${from} to ${to} is bad.`,
   "link-back": ({ from, to }) => `${from} reaches ${to} again.`,
+  "network-set": ({ host, ms, percent }) =>
+    `The network of ${host} ` +
+    (percent > 0
+      ? `loses ${percent} % of its packets.`
+      : ms > 0
+        ? `takes ${ms} ms longer.`
+        : "is fast again."),
+  "fault-began": (values) => [ofFault(values, 0), FAULTS[values.fault][1]],
+  "fault-ended": (values) => ofFault(values, 2),
   "cut-off": ({ host }) => [
     `${host} is cut off.`,
     "Its programs keep running, but it cannot talk to the rest of the cluster.",
@@ -138,6 +202,10 @@ const tellings: Story["tellings"] = {
 
   "leases-lost": ({ host, processes }) =>
     `${host} could not renew its lease: its ${all(processes)} ${it(processes, "stops", "stop")} leading.`,
+  "woke-late": ({ host, processes }) => [
+    `${all(processes)} on ${host} woke up too late.`,
+    "The lease, the right to lead, was not renewed in time.",
+  ],
   "leases-taken": ({ hosts, processes }) => [
     `${all(hosts)} ${it([...new Set(hosts)], "leads", "lead")} now: ${all(processes)}.`,
     "The lease, the right to lead, was not renewed in time. The first to take it leads.",
@@ -176,9 +244,15 @@ const tellings: Story["tellings"] = {
     "The node controller marks it, and its pods get no more requests.",
   ],
   "node-unready": ({ host, message }) => [
-    `${host} says that it is not ready.`,
+    message.includes("PLEG")
+      ? `The kubelet of ${host} cannot see its containers any more.`
+      : `${host} says that it is not ready${message.includes("runtime is down") ? ": containerd does not answer" : ""}.`,
     message || "It gets no new pods.",
   ],
+  "disk-pressure": ({ host, on }) =>
+    on
+      ? [`${host} reports DiskPressure.`, "It is tainted: no new pods go there."]
+      : `${host} no longer reports DiskPressure.`,
   "node-cordoned": ({ host }) => `${host} is cordoned: no new pods go there.`,
   "node-uncordoned": ({ host }) => `${host} takes new pods again.`,
   "node-tainted": ({ host }) => [
@@ -251,10 +325,15 @@ const tellings: Story["tellings"] = {
     "The taint eviction controller deletes " +
       it(
         pods,
-        "it through the API. It stays “Terminating” until the machine answers.",
-        "them through the API. They stay “Terminating” until the machine answers.",
+        "it through the API. It stays “Terminating” until the kubelet has ended it.",
+        "them through the API. They stay “Terminating” until the kubelet has ended them.",
       ),
   ],
+  "pods-ended": ({ pods, host, because }) =>
+    `The kubelet of ${host} ` +
+    (because === "disk"
+      ? `evicts ${these(pods)} to free disk space.`
+      : `ends ${these(pods)} for the shutdown.`),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} must make room for ${it(pods, "a pod", "pods")} of higher priority.`,
   "pods-deleted": ({ pods, seconds, byYou, by = "", all: wanted = 0 }) => [

@@ -255,6 +255,7 @@ export const text = {
     installIngress: "Install an ingress controller",
     installShort: "Install a controller",
     removeWorker: "Remove this worker for good",
+    break: "Break…",
     slowDisk: "Make its disk slow",
     fastDisk: "Make its disk fast again",
     cloudOut: "Take the cloud's API down",

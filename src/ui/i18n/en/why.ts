@@ -4,7 +4,7 @@ import type { PeerWords, Reasons } from "../../../scene/why/reasons";
 import type { TellingKey } from "../../../scene/tellings";
 import { bytesText, coresText, spanText } from "../units";
 import { plural } from "./plural";
-import type { Wording } from "./story";
+import { story, type Wording } from "./story";
 
 export interface WhyWords {
   readonly acts: Readonly<Record<ActKey, (first: string, second: string) => string>>;
@@ -58,10 +58,20 @@ const reasons: WhyWords["reasons"] = {
   "no-power": ({ host }) => `${host} has no power.`,
   "cut-off": ({ host }) => `${host} is cut off from all others.`,
   barred: ({ host }) => `The firewall of ${host} does not let it reach the API.`,
+  fault: ({ fault, target, seconds }) =>
+    fault === "clock-skew"
+      ? `The clock of ${target} is ${span(Math.abs(seconds))} ${seconds > 0 ? "ahead" : "behind"}.`
+      : [story.tellings["fault-began"]({ fault, target })].flat().join(" "),
+  "slow-disk": ({ host, times: count }) => `The disk of ${host} is ${count} times as slow as it should be.`,
+  "bad-link": ({ host, ms, percent }) =>
+    `Between ${host} and the API, ` +
+    (percent > 0 ? `${percent} % of the packets are lost.` : `each packet takes ${ms} ms longer.`),
   "process-down": ({ host, process }) => `${process} does not run on ${host}.`,
 
   "no-quorum": ({ alive, members }) =>
     `etcd has no majority (${alive} of ${members}): nobody can write anything. Most reads fail, too.`,
+  "no-space": () =>
+    "etcd is full (NOSPACE): nothing new is saved. Compact it, defragment it and disarm the alarm.",
   "no-api": () => "No API server can be reached.",
 
   "not-recorded": () => "etcd has no record of it.",
@@ -70,6 +80,10 @@ const reasons: WhyWords["reasons"] = {
     seconds > 0 ? `It was told to end, and has ${seconds} s left for that.` : "It was told to end.",
   "ending-unheard": ({ host }) =>
     `It was told to end, but ${host} is silent: nobody can say whether it has ended.`,
+  "ending-unready": ({ host }) => `It was told to end, but ${host} is not ready and has not ended it yet.`,
+  "tolerates-unready": ({ host, seconds }) =>
+    `${host} says that it is not ready. Unless that changes, this pod is evicted in ${seconds} s.`,
+  "ended-by-kubelet": ({ message }) => `Its kubelet has ended it${because(message)}`,
   "too-big": ({ resource, needs, free, node }) => {
     const amount = resource === "cpu" ? coresText : bytesText;
     const what = resource === "cpu" ? "CPU" : "memory";
@@ -192,6 +206,8 @@ const reasons: WhyWords["reasons"] = {
   silent: ({ host, seconds }) =>
     `${host} has sent no heartbeat; it has counted as NotReady for ${span(seconds)}.`,
   unready: ({ host, message }) => `${host} is not ready${because(message)}`,
+  "disk-pressure": ({ host }) =>
+    `${host} reports DiskPressure and takes no new pods. By default that ends 5 minutes after there is space again.`,
   cordoned: ({ host }) => `${host} is cordoned: it takes no new pods.`,
   "believed-ready": ({ host }) => `The cluster still believes that ${host} is ready.`,
   "node-fine": ({ host, seconds }) => `${host} has been ready for ${span(seconds)}.`,

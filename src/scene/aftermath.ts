@@ -1,0 +1,50 @@
+import { MINUTE, type Micros } from "../sim/kernel/time";
+import type { Outlook } from "./outlook";
+import type { CaptionView } from "./types";
+
+/** After so long a kubelet says that its PLEG is not healthy, and that the pressure on its disk is over. */
+const PLEG = 3 * MINUTE;
+const PRESSURE = 5 * MINUTE;
+
+/** What follows from a fault some time after it began or ended. */
+export class Aftermath {
+  /** When each fault last began or ended, by `key fault target`. */
+  readonly #times = new Map<string, Micros>();
+  /** When a kubelet will have more to say, by the target of the fault. */
+  readonly #waits = new Map<string, Micros>();
+  readonly #shuttingDown = new Set<string>();
+
+  /** Takes note of a caption. @returns it as it is told after the faults before it */
+  told(caption: CaptionView): CaptionView {
+    const { key, values, at } = caption;
+    if (key === "fault-began" || key === "fault-ended") {
+      const { fault, target } = values;
+      const on = key === "fault-began";
+      this.#times.set(`${key} ${fault} ${target}`, at);
+      if (target.endsWith("/containerd")) this.#waits.set(target, on ? at + PLEG : -Infinity);
+      if (fault === "disk-full") this.#waits.set(target, on ? -Infinity : at + PRESSURE);
+      if (fault === "shutdown") this.#shuttingDown[on ? "add" : "delete"](target);
+    }
+    const since = (what: string): Micros => at - (this.#times.get(`fault-ended ${what}`) ?? -Infinity);
+    if (
+      key === "power-lost" &&
+      (this.#shuttingDown.has(values.host) || since(`shutdown ${values.host}`) === 0)
+    )
+      return { ...caption, values: { ...values, shutDown: true } };
+    if (key !== "leases-lost") return caption;
+    const awake = Math.min(
+      since(`machine-frozen ${values.host}`),
+      since(`process-frozen ${caption.about[0]}`),
+    );
+    return awake < MINUTE / 3 ? { ...caption, key: "woke-late" } : caption;
+  }
+
+  /** Most that follows at all does so within a minute. */
+  outlook(now: Micros): Outlook {
+    const waits = [...this.#waits.values()];
+    return {
+      until: waits.filter((at) => at > now).sort((a, b) => a - b)[0],
+      unsettled: [...waits, ...this.#times.values()].some((at) => now - at < MINUTE),
+    };
+  }
+}

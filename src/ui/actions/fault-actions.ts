@@ -1,0 +1,129 @@
+/** The rows of "Break…": each fault, or its way back while it is there. They are loaded when they are asked for. */
+import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
+import { afterFirst, firstPart } from "../../shared/path";
+import type { Command, HostView } from "../../worker/protocol/protocol";
+import type { FaultWords } from "../i18n/en/faults";
+import { faultWords } from "../i18n/faults";
+import { viewWords } from "../i18n/views";
+import type { LiveScene } from "../store/fold";
+import { run } from "../store/session";
+import { attempt } from "./requests";
+import type { Action, ActionContext } from "./types";
+
+interface Row {
+  readonly name: keyof FaultWords;
+  readonly target: string;
+  /** False: it is the way back. */
+  readonly on: boolean;
+  /** What is off or has ended cannot be broken. */
+  readonly isPossible?: boolean;
+}
+
+function commandOf({ name, target, on }: Row): Command {
+  switch (name) {
+    case "slow-disk":
+    case "very-slow-disk":
+      return {
+        type: "slow-disk",
+        host: target,
+        factor: !on ? 1 : name === "slow-disk" ? SLOW_DISK : VERY_SLOW_DISK,
+      };
+    case "slow-link":
+    case "lossy-link": {
+      const link = name === "slow-link" ? SLOW_LINK : LOSSY_LINK;
+      return { type: "set-link", a: target, b: "*", ...(on ? link : { delay: 0, lossPpm: 0 }) };
+    }
+    default:
+      return { type: "fault", fault: name, target, on };
+  }
+}
+
+function actionOf(row: Row): Action {
+  const { name, target, on, isPossible = true } = row;
+  const { make, means, mend, sign } = faultWords()[name];
+  const what = name === "process-frozen" ? viewWords().on(afterFirst(target), firstPart(target)) : target;
+  const label = (on ? make : mend).replace("%", what);
+  return {
+    id: on ? name : name.endsWith("slow-disk") ? "fast-disk" : `mend-${name}`,
+    group: "selected",
+    label: () => label,
+    note: on ? means : `${sign}.`,
+    enabled: () => !on || isPossible,
+    harms: () => (on ? target : undefined),
+    perform: () => attempt(label, run(commandOf(row))),
+  };
+}
+
+const rowOf = ({ health }: LiveScene, name: FaultName, target: string, isPossible = true): Row => ({
+  name,
+  target,
+  on: !health.faults?.some((one) => one.fault === name && one.target === target),
+  isPossible,
+});
+
+const processRows = (scene: LiveScene, { processes }: HostView): readonly Row[] =>
+  processes.map(({ id, alive, frozen }) => rowOf(scene, "process-frozen", id, alive && !frozen));
+
+/** A worker has no etcd: nothing there waits for its disk. */
+function slowRows({ id: target, kind, diskSlowdown = 1, faults = [] }: HostView): readonly Row[] {
+  const disks: readonly Row[] = [
+    { name: "slow-disk", target, on: diskSlowdown === 1 || diskSlowdown >= VERY_SLOW_DISK },
+    { name: "very-slow-disk", target, on: diskSlowdown < VERY_SLOW_DISK },
+  ];
+  return [
+    ...disks.filter(({ on }) => kind === "master" || !on),
+    ...(["slow-link", "lossy-link"] as const).map((name) => ({ name, target, on: !faults.includes(name) })),
+  ];
+}
+
+function machineRows(scene: LiveScene, host: HostView): readonly Row[] {
+  const { id, kind, zone, powered } = host;
+  const own = (name: FaultName): Row => rowOf(scene, name, id, powered);
+  return [
+    own("machine-frozen"),
+    ...processRows(scene, host).filter(({ target, on }) => !on || target.endsWith("/containerd")),
+    own("shutdown"),
+    own("disk-full"),
+    ...slowRows(host),
+    own("clock-skew"),
+    ...(kind === "master" ? [own("etcd-full"), own("certificate-expired")] : []),
+    ...(zone === "" ? [] : [rowOf(scene, "zone-outage", zone)]),
+    rowOf(scene, "registry-outage", ""),
+  ];
+}
+
+/** Of a machine or of one of its processes. The ways back come first. */
+export function faultActions({ scene, entity }: ActionContext): readonly Action[] {
+  const host = entity && scene?.hosts[firstPart(entity.id)];
+  if (!scene || !host) return [];
+  const rows =
+    entity.kind === "host"
+      ? machineRows(scene, host)
+      : processRows(scene, host).filter(({ target }) => target === entity.id);
+  return rows.toSorted((a, b) => Number(a.on) - Number(b.on)).map(actionOf);
+}
+
+/** The way back of all that is broken; of the faults of `fault` the newest is first. */
+export const mendActions = (scene: LiveScene): readonly Action[] =>
+  [
+    ...(scene.health.faults ?? []).map(({ fault, target }) => rowOf(scene, fault, target)).toReversed(),
+    ...Object.values(scene.hosts).flatMap((host) =>
+      (host.faults ?? host.diskSlowdown) ? slowRows(host) : [],
+    ),
+  ]
+    .filter(({ on }) => !on)
+    .map(actionOf);
+
+/** Of more machines than this, one is selected first. */
+const MOST_MACHINES = 12;
+
+/** For the palette, by their labels. */
+export function allFaultActions(context: ActionContext): ReadonlyMap<string, Action> {
+  const { scene, entity } = context;
+  if (!scene) return new Map();
+  const rows = Object.values(scene.hosts)
+    .filter(({ kind }) => kind === "master" || kind === "worker")
+    .filter(({ id }, at) => at < MOST_MACHINES || id === firstPart(entity?.id ?? ""))
+    .flatMap((host) => [...machineRows(scene, host), ...processRows(scene, host)]);
+  return new Map([...mendActions(scene), ...rows.map(actionOf)].map((one) => [one.label(context), one]));
+}

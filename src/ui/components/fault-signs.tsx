@@ -1,0 +1,47 @@
+/** The signs of what is wrong with a machine. They are loaded with the first fault. */
+import {
+  ClockAlert,
+  DatabaseZap,
+  MapPinOff,
+  Moon,
+  Pause,
+  SaveOff,
+  ShieldX,
+  Snowflake,
+  Turtle,
+  WifiOff,
+} from "lucide-react";
+import type { ReactNode } from "react";
+import { faultWords } from "../i18n/faults";
+
+/** The registry is no machine: the line of health says that it is down. */
+export const FAULT_SIGNS = [
+  ["machine-frozen", Snowflake],
+  ["process-frozen", Pause],
+  ["shutdown", Moon],
+  ["disk-full", SaveOff],
+  ["etcd-full", DatabaseZap],
+  ["clock-skew", ClockAlert],
+  ["certificate-expired", ShieldX],
+  ["zone-outage", MapPinOff],
+  ["slow-link", Turtle],
+  ["lossy-link", WifiOff],
+] as const;
+
+interface FaultSignsProps {
+  readonly faults: readonly string[];
+  /** Each has its words beside it. */
+  readonly said?: boolean;
+}
+
+export function FaultSigns({ faults, said = false }: FaultSignsProps): ReactNode {
+  return FAULT_SIGNS.filter(([fault]) => faults.includes(fault)).map(([fault, Sign]) => {
+    const { sign } = faultWords()[fault];
+    return (
+      <span key={fault} className="fault-sign" title={sign} data-fault={fault}>
+        <Sign size={18} aria-hidden />
+        <span className={said ? undefined : "sr-only"}>{sign}</span>
+      </span>
+    );
+  });
+}
