@@ -31,6 +31,8 @@ export class Aftermath {
       (this.#shuttingDown.has(values.host) || since(`shutdown ${values.host}`) === 0)
     )
       return { ...caption, values: { ...values, shutDown: true } };
+    if ((key === "processes-died" || key === "container-died") && this.#shuttingDown.has(values.host))
+      return { ...caption, weight: 0 };
     if (key !== "leases-lost") return caption;
     const awake = Math.min(
       since(`machine-frozen ${values.host}`),

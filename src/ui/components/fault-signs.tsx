@@ -28,7 +28,7 @@ export const FAULT_SIGNS = [
   ["lossy-link", WifiOff],
 ] as const;
 
-interface FaultSignsProps {
+export interface FaultSignsProps {
   readonly faults: readonly string[];
   /** Each has its words beside it. */
   readonly said?: boolean;

@@ -39,6 +39,12 @@ describe("cut marks", () => {
     ]);
   });
 
+  it("a host whose links are all slow has one mark", () => {
+    const slow = { cutAB: false, cutBA: false, delay: 500 };
+    const links = MACHINES.filter((id) => id !== "worker-2").map((id) => cut(id, "worker-2", slow));
+    expect(cutMarks(layout, links, MACHINES)).toMatchObject([{ a: "worker-2", b: "*", bad: slow }]);
+  });
+
   it("marks at one wire don't cover each other", () => {
     const marks = cutMarks(layout, [cut("worker-1", "master-1"), cut("worker-1", "master-2")], MACHINES);
     expect(new Set(marks.map(({ x, y }) => `${x} ${y}`)).size).toBe(2);

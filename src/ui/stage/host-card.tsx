@@ -58,7 +58,7 @@ export function HostName({ host }: HostProps): ReactNode {
   );
 }
 
-export const FaultSigns = lazyExtra(() => import("../components/fault-signs").then((m) => m.FaultSigns));
+export const FaultSigns = lazyExtra(async () => (await import("../components/fault-signs")).FaultSigns);
 
 /** What was done to it. */
 export function HostSigns({ host }: HostProps): ReactNode {

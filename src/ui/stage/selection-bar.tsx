@@ -40,7 +40,7 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 }
 
 /** Where it cannot be fetched, the actions stand alone. */
-const About = lazyExtra(() => import("../words/about").then((m) => m.AboutSelected));
+const About = lazyExtra(async () => (await import("../words/about")).AboutSelected);
 
 /** Parts of the architecture say what they do. */
 const isPart = ({ kind, id }: Entity): boolean =>

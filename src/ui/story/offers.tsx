@@ -55,7 +55,7 @@ function offersIn(now: string): readonly Offer[] {
   }
 }
 
-const MendOffer = lazyExtra(() => import("./mend-offer").then((m) => m.MendOffer));
+const MendOffer = lazyExtra(async () => (await import("./mend-offer")).MendOffer);
 
 function canMend(state: ClusterState): boolean {
   const scene = sceneOf(state);

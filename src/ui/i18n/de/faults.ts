@@ -16,13 +16,13 @@ export const faults: FaultWords = {
   },
   shutdown: {
     make: "% herunterfahren",
-    means: "Geordnet: Das kubelet kann vorher die Pods beenden.",
+    means: "Geordnet: Das Kubelet kann vorher die Pods beenden.",
     mend: "% wieder starten",
     sign: "Sie wird oder ist heruntergefahren",
   },
   "disk-full": {
     make: "Festplatte von % füllen",
-    means: "Das kubelet löscht Images, dann beendet es Pods.",
+    means: "Das Kubelet löscht Images, dann beendet es Pods.",
     mend: "Festplatte von % freiräumen",
     sign: "Die Festplatte ist voll oder fast voll",
   },

@@ -87,12 +87,12 @@ const FAULTS = {
   ],
   shutdown: [
     "% fährt herunter.",
-    "Mit einer shutdownGracePeriod beendet das kubelet vorher die Pods.",
+    "Mit einer shutdownGracePeriod beendet das Kubelet vorher die Pods.",
     "Das Herunterfahren von % ist vorbei.",
   ],
   "disk-full": [
     "Auf der Festplatte von % geht der Platz aus.",
-    "Das kubelet löscht zuerst unbenutzte Images.",
+    "Das Kubelet löscht zuerst unbenutzte Images.",
     "Auf der Festplatte von % ist wieder Platz.",
   ],
   "etcd-full": [
@@ -110,7 +110,11 @@ const FAULTS = {
     "Neue Verbindungen zu ihm scheitern.",
     "Das Zertifikat auf % ist wieder gültig.",
   ],
-  "zone-outage": ["% hat keinen Strom mehr.", "Alle Maschinen dieser Zone sind aus.", "% hat wieder Strom."],
+  "zone-outage": [
+    "% hat keinen Strom mehr.",
+    "Alle Maschinen dieser Zone sind zugleich ausgegangen.",
+    "% hat wieder Strom.",
+  ],
   "registry-outage": [
     "Die Registry ist ausgefallen.",
     "Kein Image lässt sich laden. Was läuft, läuft weiter.",
@@ -260,7 +264,7 @@ const tellings: Story["tellings"] = {
   ],
   "node-unready": ({ host, message }) => [
     message.includes("PLEG")
-      ? `Das kubelet von ${host} sieht seine Container nicht mehr.`
+      ? `Das Kubelet von ${host} sieht seine Container nicht mehr.`
       : message.includes("runtime is down")
         ? `${host} ist nicht bereit: containerd antwortet nicht.`
         : `${host} meldet, nicht bereit zu sein.`,
@@ -308,7 +312,7 @@ const tellings: Story["tellings"] = {
     "Kein Scheduler hat das geprüft.",
   ],
   "pods-rejected": ({ pods, host, reason }) => [
-    `Das kubelet von ${host} lehnt ${these(pods)} ab.`,
+    `Das Kubelet von ${host} lehnt ${these(pods)} ab.`,
     `Sein Grund: ${reason}. Ein Pod zieht nie auf einen anderen Node um.`,
   ],
   "pods-found": ({ pods, nodes }) => [
@@ -347,13 +351,13 @@ const tellings: Story["tellings"] = {
     by(
       pods,
       "Der Taint-Eviction-Controller löscht ihn über die API. " +
-        "Bis das kubelet ihn beendet hat, bleibt er „Terminating“.",
+        "Bis das Kubelet ihn beendet hat, bleibt er „Terminating“.",
       "Der Taint-Eviction-Controller löscht sie über die API. " +
-        "Bis das kubelet sie beendet hat, bleiben sie „Terminating“.",
+        "Bis das Kubelet sie beendet hat, bleiben sie „Terminating“.",
     ),
   ],
   "pods-ended": ({ pods, host, because }) =>
-    `Das kubelet von ${host} beendet ${these(pods)}` +
+    `Das Kubelet von ${host} beendet ${these(pods)}` +
     (because === "disk" ? ", um Platz auf der Festplatte zu schaffen." : " vor dem Herunterfahren."),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} ${by(pods, "muss einem Pod", "müssen Pods")} mit höherer Priorität weichen.`,

@@ -54,7 +54,7 @@ const reasons: WhyWords["reasons"] = {
     `Der Pod soll enden, aber ${host} ist nicht bereit und hat ihn noch nicht beendet.`,
   "tolerates-unready": ({ host, seconds }) =>
     `${host} meldet, nicht bereit zu sein. Bleibt das so, wird der Pod in ${seconds} s entfernt.`,
-  "ended-by-kubelet": ({ message }) => `Der Pod wurde von seinem kubelet beendet${because(message)}`,
+  "ended-by-kubelet": ({ message }) => `Der Pod wurde von seinem Kubelet beendet${because(message)}`,
   "too-big": ({ resource, needs, free, node }) => {
     const amount = resource === "cpu" ? coresText : bytesText;
     const what = resource === "cpu" ? "CPU" : "Speicher";

@@ -117,7 +117,7 @@ const FAULTS = {
     "New connections to it fail.",
     "The certificate on % is valid again.",
   ],
-  "zone-outage": ["% lost its power.", "All machines of this zone are off.", "% has power again."],
+  "zone-outage": ["% lost its power.", "All machines of this zone went off at once.", "% has power again."],
   "registry-outage": [
     "The registry is down.",
     "No image can be pulled. Running programs keep running.",

@@ -1,0 +1,15 @@
+import { expect } from "@playwright/test";
+import { test } from "./fixtures/tab";
+
+test("a fault is chosen under Break…, has its sign, and is taken back", async ({ page }) => {
+  await page.goto("/");
+  await page.evaluate(() => window.kubarium.ready);
+  const worker = page.locator("section[data-host=worker-2]");
+  await worker.locator(".name").click();
+  await page.getByRole("button", { name: "Break…" }).click();
+  await page.getByRole("menuitem", { name: /Freeze worker-2/ }).click();
+  await expect(page.locator("[data-caption=fault-began]")).toContainText("worker-2 is frozen.");
+  await expect(worker.locator("[data-fault=machine-frozen]")).toBeVisible();
+  await page.getByRole("button", { name: "Resume worker-2" }).click();
+  await expect(worker.locator("[data-fault]")).toHaveCount(0);
+});

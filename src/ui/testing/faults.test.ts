@@ -1,0 +1,167 @@
+/** Each fault, from its row in "Break…" to its way back. */
+import { expect, it, vi } from "vitest";
+import "../../late/whole";
+import { gapLogOf } from "../../scene/gap/recorder";
+import { inspect } from "../../scene/inspect";
+import { SceneBuilder } from "../../scene/scene-builder";
+import { sequenceOf } from "../../scene/sequence/sequence";
+import type { Scene } from "../../scene/types";
+import { FAULT_TARGETS } from "../../shared/faults";
+import { SECOND } from "../../sim/kernel/time";
+import { World } from "../../sim/testing/world";
+import { deedOf } from "../../worker/host/deeds";
+import type { Command } from "../../worker/protocol/protocol";
+import { faultActions, mendActions } from "../actions/fault-actions";
+import { FAULT_SIGNS } from "../components/fault-signs";
+import { faults, type FaultWords } from "../i18n/en/faults";
+import { tellText } from "../i18n/tell";
+import { reasonText } from "../i18n/why";
+
+const sent = vi.hoisted((): Command[] => []);
+vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));
+
+class Watched {
+  readonly world: World;
+  readonly builder: SceneBuilder;
+
+  constructor(masters = 3) {
+    this.world = new World({ masters });
+    this.builder = new SceneBuilder(this.world.cluster);
+  }
+
+  get scene(): Scene {
+    return this.builder.snapshot();
+  }
+
+  /** @returns the beats of so many seconds, a line each */
+  live(seconds: number): string {
+    const told: string[] = [];
+    this.builder.acted();
+    for (const command of sent.splice(0)) this.world.do(command);
+    for (let second = 0; second < seconds; second++) {
+      this.builder.delta();
+      while (this.builder.tell() && this.builder.beat) told.push(tellText(this.builder.beat));
+      this.world.run(SECOND);
+    }
+    console.log(told.join("\n")); //DEBUG
+    return told.join("\n");
+  }
+
+  break(fault: string, id: string, seconds: number): string {
+    const context = {
+      scene: this.scene,
+      entity: { kind: id.includes("/") ? "process" : "host", id },
+    } as const;
+    faultActions(context)
+      .find((one) => one.id === fault)
+      ?.perform(context);
+    return this.live(seconds);
+  }
+
+  mend(seconds: number): string {
+    mendActions(this.scene)[0]?.perform({ scene: null, entity: null });
+    return this.live(seconds);
+  }
+
+  why(id: string): string {
+    const { really, reasons } = inspect(this.world.cluster, { kind: "host", host: id }).why;
+    console.log("WHY", [...really, ...reasons].map(reasonText).join(" ")); //DEBUG
+    return [...really, ...reasons].map(reasonText).join(" ");
+  }
+}
+
+type Story = readonly [host: string, seconds: number, told: RegExp, why: string, mended: string];
+
+const STORIES: Readonly<Record<keyof FaultWords, Story>> = {
+  "process-frozen": [
+    "worker-1",
+    210,
+    /frozen.*containerd does not answer.*cannot see/s,
+    "frozen",
+    "no longer frozen",
+  ],
+  "machine-frozen": ["worker-1", 60, /frozen.*silent/s, "frozen", "no longer frozen"],
+  shutdown: ["worker-1", 45, /shuts down.*for the shutdown.*is off now/s, "no power", "boots"],
+  "disk-full": [
+    "worker-1",
+    60,
+    /out of space(?=.*DiskPressure).*free disk space/s,
+    "DiskPressure",
+    "space again",
+  ],
+  "etcd-full": ["master-1", 30, /NOSPACE/, "NOSPACE", "no longer full"],
+  "clock-skew": ["worker-1", 2, /clock of worker-1 is wrong/, "ahead", "right again"],
+  "certificate-expired": ["master-1", 20, /has expired/, "has expired", "valid again"],
+  "zone-outage": ["worker-1", 1, /^zone-a lost its power(?!.*lost its power)/s, "this zone", "power again"],
+  "registry-outage": ["worker-1", 1, /registry is down/, "registry is down", "answers again"],
+  "slow-disk": ["master-1", 1, /50 times/, "50 times", "fast again"],
+  "very-slow-disk": ["master-1", 1, /5000 times/, "5000 times", "fast again"],
+  "slow-link": ["worker-1", 1, /^.*500 ms longer.$/, "500 ms", "fast again"],
+  "lossy-link": ["worker-1", 1, /^.*30 % of its packets.$/, "30 %", "fast again"],
+};
+
+it("has words for each fault, and a sign for each of a machine", () => {
+  expect(Object.keys(faults)).toEqual(expect.arrayContaining(Object.keys(FAULT_TARGETS)));
+  const shownOtherwise = Object.keys(faults).filter((name) => !FAULT_SIGNS.some(([fault]) => fault === name));
+  expect(shownOtherwise).toEqual(["registry-outage", "slow-disk", "very-slow-disk"]);
+});
+
+it.each(Object.entries(STORIES))("%s is made, told, explained and mended", (fault, story) => {
+  const [host, seconds, told, why, mended] = story;
+  const watched = new Watched();
+  expect(watched.break(fault, host, seconds)).toMatch(told);
+  expect(watched.scene.hosts[host]?.faults ?? []).toEqual(
+    FAULT_SIGNS.flatMap(([one]) => (one === fault ? one : [])),
+  );
+  expect(watched.scene.hosts["worker-2"]?.faults).toBeUndefined();
+  expect(watched.why(fault === "registry-outage" ? "cloud" : host)).toContain(why);
+  expect(watched.mend(15)).toContain(mended);
+  expect(mendActions(watched.scene)).toEqual([]);
+});
+
+it.each([
+  ["process-frozen", "master-1/etcd", { etcdUp: 0, writes: "no-quorum" }],
+  ["process-frozen", "master-1/kube-apiserver", { apiUp: 0, writes: "no-api" }],
+  ["machine-frozen", "master-1", { etcdUp: 0, apiUp: 0, nodesReallyDown: 1 }],
+  ["etcd-full", "master-1", { writes: "no-space" }],
+])("health knows of %s at %s", (fault, id, health) => {
+  const watched = new Watched(1);
+  watched.break(fault, id, 10);
+  expect(watched.scene.health).toMatchObject(health);
+});
+
+it("a frozen machine opens a gap and a sequence, and is waited for whatever its clock says", () => {
+  const watched = new Watched();
+  const { cluster } = watched.world;
+  watched.break("clock-skew", "worker-1", 15);
+  watched.break("machine-frozen", "worker-1", 1);
+  const point = gapLogOf(cluster).series.get("Deployment/default/web")?.points.at(-1);
+  expect(point).toMatchObject({ believed: 3, actual: 2 });
+  expect(watched.builder.outlook().until).toBeLessThan(watched.world.now + 60 * SECOND);
+  watched.live(60);
+  const actions = cluster.history.entries.map(({ at, command }, done) => ({
+    at,
+    deed: deedOf(command),
+    done,
+  }));
+  expect(JSON.stringify(sequenceOf(cluster, {}, actions)?.rows)).toMatch(/machine-frozen.*silent/);
+});
+
+it("tells of a leader that wakes too late", () => {
+  const watched = new Watched();
+  const leader = Object.values(watched.scene.hosts)
+    .flatMap(({ processes }) => processes)
+    .find(({ name, role }) => name === "kube-scheduler" && role === "leading");
+  expect(watched.break("process-frozen", leader?.id ?? "", 25)).toContain("leads now");
+  expect(watched.mend(20)).toContain("woke up too late");
+});
+
+it.each([
+  ["certificate-expired", "certificate is not valid"],
+  ["etcd-full", "cannot save that"],
+])("says why a request fails: %s", (fault, words) => {
+  const watched = new Watched(1);
+  watched.break(fault, "master-1", 30);
+  watched.world.request({ method: "POST", path: "/api/v1/namespaces", body: { metadata: { name: "a" } } });
+  expect(watched.scene.captions.map((one) => tellText(one)).join()).toContain(words);
+});
