@@ -124,6 +124,7 @@ export function allFaultActions(context: ActionContext): ReadonlyMap<string, Act
   const rows = Object.values(scene.hosts)
     .filter(({ kind }) => kind === "master" || kind === "worker")
     .filter(({ id }, at) => at < MOST_MACHINES || id === firstPart(entity?.id ?? ""))
-    .flatMap((host) => [...machineRows(scene, host), ...processRows(scene, host)]);
+    .flatMap((host) => [...machineRows(scene, host), ...processRows(scene, host)])
+    .filter(({ isPossible = true }) => isPossible);
   return new Map([...mendActions(scene), ...rows.map(actionOf)].map((one) => [one.label(context), one]));
 }

@@ -84,6 +84,7 @@ function Opened({ menu }: { readonly menu: MenuRequest }): ReactNode {
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className="menu"
+          style={own && { maxHeight: "var(--radix-popper-available-height)" }}
           align="start"
           sideOffset={2}
           collisionPadding={8}

@@ -66,7 +66,6 @@ function Faults(): ReactNode {
       key={label}
       value={`${text.menu.break} ${label} ${action.id}`}
       className="menu-item"
-      disabled={!isEnabled(action, context)}
       onSelect={() => {
         close();
         perform(action, context);
