@@ -28,7 +28,7 @@ export function healthView(
         writeTime = Math.max(writeTime, h.etcd?.writeTime ?? 0);
         if (h.etcd?.role === "leader") leaderTerm = Math.max(leaderTerm, h.etcd.term);
       }
-      if (alive(h, "kube-apiserver")) apiUp++;
+      if (alive(h, "kube-apiserver") && !h.faults?.includes("certificate-expired")) apiUp++;
     }
     if (h.node === undefined) continue;
     nodesTotal++;

@@ -123,6 +123,7 @@ it.each([
   ["process-frozen", "master-1/etcd", { etcdUp: 0, writes: "no-quorum" }],
   ["process-frozen", "master-1/kube-apiserver", { apiUp: 0, writes: "no-api" }],
   ["machine-frozen", "master-1", { etcdUp: 0, apiUp: 0, nodesReallyDown: 1 }],
+  ["certificate-expired", "master-1", { apiUp: 0, writes: "no-api" }],
   ["etcd-full", "master-1", { writes: "no-space" }],
 ])("health knows of %s at %s", (fault, id, health) => {
   const watched = new Watched(1);
