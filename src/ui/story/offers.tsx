@@ -32,7 +32,11 @@ function situation(state: ClusterState): string {
     ({ kind, powered, faults }) => !powered && !faults?.includes("zone-outage") && /master|worker/.test(kind),
   );
   const cut = scene.beat.key === "cut-off" ? scene.beat.values.host : "";
-  return [scene.beat.key, cut, ...off.map(({ id }) => id)].join(" ");
+  return [
+    "shutDown" in scene.beat.values ? "shutdown" : scene.beat.key,
+    cut,
+    ...off.map(({ id }) => id),
+  ].join(" ");
 }
 
 function offersIn(now: string): readonly Offer[] {
@@ -41,6 +45,7 @@ function offersIn(now: string): readonly Offer[] {
     case "quorum-lost":
     case "api-gone":
     case "node-silent":
+    case "shutdown":
       return off.slice(0, 1).map(powerOn);
     case "cut-off":
       return [{ label: `${text.menu.heal}: ${cut}`, act: () => run({ type: "heal", a: cut, b: "*" }) }];

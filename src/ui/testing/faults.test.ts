@@ -43,7 +43,6 @@ class Watched {
       while (this.builder.tell() && this.builder.beat) told.push(tellText(this.builder.beat));
       this.world.run(SECOND);
     }
-    console.log(told.join("\n")); //DEBUG
     return told.join("\n");
   }
 
@@ -65,7 +64,6 @@ class Watched {
 
   why(id: string): string {
     const { really, reasons } = inspect(this.world.cluster, { kind: "host", host: id }).why;
-    console.log("WHY", [...really, ...reasons].map(reasonText).join(" ")); //DEBUG
     return [...really, ...reasons].map(reasonText).join(" ");
   }
 }
@@ -81,7 +79,7 @@ const STORIES: Readonly<Record<keyof FaultWords, Story>> = {
     "no longer frozen",
   ],
   "machine-frozen": ["worker-1", 60, /frozen.*silent/s, "frozen", "no longer frozen"],
-  shutdown: ["worker-1", 45, /shuts down.*for the shutdown.*is off now/s, "no power", "boots"],
+  shutdown: ["worker-1", 1, /shuts down/, "shuts down", "boots"],
   "disk-full": [
     "worker-1",
     60,
@@ -115,7 +113,7 @@ it.each(Object.entries(STORIES))("%s is made, told, explained and mended", (faul
   );
   expect(watched.scene.hosts["worker-2"]?.faults).toBeUndefined();
   expect(watched.why(fault === "registry-outage" ? "cloud" : host)).toContain(why);
-  expect(watched.mend(15)).toContain(mended);
+  expect(watched.mend(fault === "shutdown" ? 45 : 15)).toContain(mended);
   expect(mendActions(watched.scene)).toEqual([]);
 });
 
@@ -146,6 +144,12 @@ it("a frozen machine opens a gap and a sequence, and is waited for whatever its 
     done,
   }));
   expect(JSON.stringify(sequenceOf(cluster, {}, actions)?.rows)).toMatch(/machine-frozen.*silent/);
+});
+
+it("tells a shutdown as no loss of power, and its pods as neither done nor crashed", () => {
+  const told = new Watched().break("shutdown", "worker-1", 45);
+  expect(told).toMatch(/for the shutdown.*is off now/s);
+  expect(told).not.toMatch(/lost its power|done its work|exit code/);
 });
 
 it("tells of a leader that wakes too late", () => {

@@ -18,7 +18,7 @@ export const faults: FaultWords = {
     make: "% herunterfahren",
     means: "Geordnet: Das Kubelet kann vorher die Pods beenden.",
     mend: "% wieder starten",
-    sign: "Sie wird oder ist heruntergefahren",
+    sign: "Sie fährt herunter",
   },
   "disk-full": {
     make: "Festplatte von % füllen",

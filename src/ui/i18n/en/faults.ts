@@ -19,7 +19,7 @@ export const faults = {
     make: "Shut down %",
     means: "In order: its kubelet can end the pods first.",
     mend: "Start % again",
-    sign: "It was told to shut down",
+    sign: "It is shutting down",
   },
   "disk-full": {
     make: "Fill the disk of %",
