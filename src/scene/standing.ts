@@ -33,10 +33,10 @@ export const isEtcdFull = ({ faults = [] }: Standing): boolean =>
 export function standingOf({ kernel: { network, faults } }: Cluster): Standing {
   const machines = [...network.hosts.values()].filter(({ kind }) => kind === "master" || kind === "worker");
   const up = machines.filter(({ powered }) => powered);
-  const distrusted = faults.active.flatMap(({ fault, target }) =>
-    fault === "certificate-expired" ? target : [],
+  const distrusted = new Set(
+    faults.active.flatMap(({ fault, target }) => (fault === "certificate-expired" ? target : [])),
   );
-  const apiUp = up.some((host) => works(host, "kube-apiserver") && !distrusted.includes(host.name));
+  const apiUp = up.some((host) => works(host, "kube-apiserver") && !distrusted.has(host.name));
   const masters = machines.filter(({ kind }) => kind === "master").map(({ name }) => name);
   const mastersUp = masters.filter((name) => up.some((host) => host.name === name));
   return {

@@ -4,13 +4,8 @@ import { lazy, Suspense, type ReactNode } from "react";
 export function lazyExtra<Props extends object>(
   load: () => Promise<(props: Props) => ReactNode>,
 ): (props: Props) => ReactNode {
-  const Extra = lazy(async () => ({
-    default: await load().catch(
-      () =>
-        (_: Props): ReactNode =>
-          null,
-    ),
-  }));
+  const nothing: (props: Props) => ReactNode = () => null;
+  const Extra = lazy(async () => ({ default: await load().catch(() => nothing) }));
   return (props) => (
     <Suspense>
       <Extra {...props} />

@@ -246,7 +246,8 @@ const tellings: Story["tellings"] = {
   "node-unready": ({ host, message }) => [
     message.includes("PLEG")
       ? `The kubelet of ${host} cannot see its containers any more.`
-      : `${host} says that it is not ready${message.includes("runtime is down") ? ": containerd does not answer" : ""}.`,
+      : `${host} says that it is not ready` +
+        (message.includes("runtime is down") ? ": containerd does not answer." : "."),
     message || "It gets no new pods.",
   ],
   "disk-pressure": ({ host, on }) =>
