@@ -72,6 +72,10 @@ class Archive {
     }
   }
 
+  versionsOf(subject: string): readonly Version[] {
+    return this.#versions.get(subject) ?? [];
+  }
+
   subjects(): readonly string[] {
     return [...this.#versions.keys()];
   }
@@ -150,6 +154,12 @@ export function lastRecordOf(cluster: Cluster, uid: string, time: Micros): Pod |
 export function recordsAt(cluster: Cluster, time: Micros): Records | undefined {
   keepRecords(cluster);
   return archiveOf(cluster).at(time);
+}
+
+/** Those of an object that are kept, the oldest first. */
+export function versionsOf(cluster: Cluster, subject: string): readonly Version[] {
+  keepRecords(cluster);
+  return archiveOf(cluster).versionsOf(subject);
 }
 
 /** Of every object of which a version is kept. */

@@ -1,5 +1,4 @@
 import { conditionHolds } from "../sim/api/objects/meta";
-import { parseTime } from "../sim/api/notation/time";
 import { milliValue, value } from "../sim/api/notation/quantity";
 import { effectiveSpec } from "../sim/api/objects/effective-spec";
 import { specRequests } from "../sim/api/objects/pod-requests";
@@ -10,7 +9,7 @@ import { SECOND } from "../sim/kernel/time";
 import { etcdView } from "./etcd-view";
 import { processViews } from "./process-views";
 import { works } from "./standing";
-import { renewedAt, trueTime } from "./true-time";
+import { changedAt, renewedAt } from "./true-time";
 import type { HostView, NodeView } from "./types";
 
 interface Memo {
@@ -97,7 +96,7 @@ export class HostViews {
       memoryBytes: host.memoryBytes,
       processes: processViews(this.#cluster, host),
       ...(etcd === undefined ? {} : { etcd }),
-      ...(node === undefined ? {} : { node: nodeView(host, node, lease, load) }),
+      ...(node === undefined ? {} : { node: nodeView(this.#cluster, host, node, lease, load) }),
       ...(host.disk.slowdown > 1 && { diskSlowdown: host.disk.slowdown }),
       cpuUsedMilli: cpu,
       memoryUsedBytes: memory,
@@ -130,16 +129,13 @@ function addPod(load: Load, pod: Pod): void {
   }
 }
 
-function nodeView(host: Host, node: Node, lease: Lease | undefined, load: Load): NodeView {
+function nodeView(cluster: Cluster, host: Host, node: Node, lease: Lease | undefined, load: Load): NodeView {
   const ready = node.status.conditions?.find((c) => c.type === "Ready");
   const allocatable = node.status.allocatable ?? {};
   return {
     word: ready === undefined ? "Unknown" : ready.status === "True" ? "Ready" : "NotReady",
     reason: ready?.reason ?? "",
-    since:
-      ready?.lastTransitionTime === undefined
-        ? 0
-        : trueTime(host.kernel, parseTime(ready.lastTransitionTime)),
+    since: changedAt(cluster, node, ready?.lastTransitionTime),
     schedulable: node.spec.unschedulable !== true,
     taints: (node.spec.taints ?? []).map((t) => `${t.key}${t.value ? `=${t.value}` : ""}:${t.effect}`),
     leaseRenewed: lease ? renewedAt(lease, host) : 0,

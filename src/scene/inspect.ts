@@ -1,7 +1,7 @@
 import { standsIn } from "./actual";
 import { afterFirst } from "../shared/path";
 import { isRecord } from "../shared/record";
-import { formatTime, parseTime } from "../sim/api/notation/time";
+import { formatTime } from "../sim/api/notation/time";
 import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
@@ -14,6 +14,7 @@ import { lore } from "./lore";
 import { loopsOf } from "./loops";
 import { storedAt } from "./objects/stored";
 import { sourceOf, subjectOf, type Source } from "./source";
+import { changedAt, writtenAt } from "./true-time";
 import { ways } from "./ways";
 import { whyHost } from "./why/host";
 import { whyObject } from "./why/object";
@@ -264,10 +265,10 @@ function inspectObject(source: Source, object: ApiObject | undefined, title: str
       status: c.status,
       reason: c.reason ?? "",
       message: c.message ?? "",
-      since: c.lastTransitionTime === undefined ? 0 : parseTime(c.lastTransitionTime),
+      since: changedAt(source.cluster, object, c.lastTransitionTime),
     })),
     events: eventsOf(source, object).map((e) => ({
-      at: timeOf(e),
+      at: writtenAt(source.cluster, e, "lastTimestamp", e.lastTimestamp ?? "") ?? timeOf(e),
       type: e.type ?? "",
       reason: e.reason ?? "",
       message: e.message ?? "",

@@ -1,9 +1,9 @@
-import { parseTime } from "../sim/api/notation/time";
+import { formatTime, parseTime } from "../sim/api/notation/time";
 import type { Node, Pod } from "../sim/api/types";
 import { SECOND } from "../sim/kernel/time";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { KubeletView } from "../sim/node/kubelet/view";
-import { trueTime } from "./true-time";
+import { writtenAt } from "./true-time";
 import type { TimerView } from "./types";
 
 const NO_TIMERS: readonly TimerView[] = [];
@@ -20,7 +20,7 @@ export const kubeletOf = ({ kernel }: Cluster, { spec }: Pod): KubeletView | und
 
 /** The timers that a pod waits for. */
 export function podTimers(
-  { kernel }: Cluster,
+  cluster: Cluster,
   pod: Pod,
   node: Node | undefined,
   kubelet: KubeletView | undefined,
@@ -36,7 +36,10 @@ export function podTimers(
     if (t !== undefined) timers = [t];
   }
   timers = timers?.map(({ name, start, end }) => {
-    const at = trueTime(kernel, start);
+    const at =
+      (deletion === undefined
+        ? node && writtenAt(cluster, node, "timeAdded", formatTime(start))
+        : writtenAt(cluster, pod, "deletionTimestamp", deletion)) ?? start;
     return { name, start: at, end: at + end - start };
   });
   const backoffs = kubelet === undefined ? NO_TIMERS : backoffTimers(pod, kubelet);

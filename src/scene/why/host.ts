@@ -1,11 +1,10 @@
 import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
-import { parseTime } from "../../sim/api/notation/time";
 import type { Node, Service } from "../../sim/api/types";
 import { SECOND } from "../../sim/kernel/time";
 import { loreOf } from "../lore";
 import { trafficView } from "../outside-view";
 import type { Source } from "../source";
-import { trueTime } from "../true-time";
+import { changedAt } from "../true-time";
 import { faultReasons, lesserFaults } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
@@ -64,9 +63,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
   const ready = findCondition(node.status.conditions, "Ready");
   const changed = ready?.lastTransitionTime;
   const seconds =
-    changed === undefined
-      ? 0
-      : Math.round((source.time - trueTime(source.cluster.kernel, parseTime(changed))) / SECOND);
+    changed === undefined ? 0 : Math.round((source.time - changedAt(source.cluster, node, changed)) / SECOND);
   const state =
     ready?.status === "True"
       ? because(hostTroubles(source, host).length > 0 ? "believed-ready" : "node-fine", { host, seconds })

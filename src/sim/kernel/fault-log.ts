@@ -11,6 +11,8 @@ export interface ActiveFault {
 export class FaultLog {
   /** Replaced with each change. */
   active: readonly ActiveFault[] = [];
+  /** All that was ever broken. */
+  readonly hasBeen = new Set<FaultName>();
   readonly #kernel: Kernel;
 
   constructor(kernel: Kernel) {
@@ -21,6 +23,7 @@ export class FaultLog {
   note(fault: FaultName, target: string, on: boolean): void {
     const others = this.active.filter((one) => one.fault !== fault || one.target !== target);
     if (on === others.length < this.active.length) return;
+    this.hasBeen.add(fault);
     this.active = on ? [...others, { fault, target, since: this.#kernel.now }] : others;
     this.#kernel.fact("fault", target, { fault, on });
   }

@@ -1,0 +1,45 @@
+import { expect, it } from "vitest";
+import { SECOND } from "../sim/kernel/time";
+import { World } from "../sim/testing/world";
+import { keepRecords } from "./archive";
+import { silenceTimer } from "./outlook";
+import { podTimers } from "./pod-timers";
+import { standingOf } from "./standing";
+
+/** In seconds: when the waits after a machine's loss end. Each is looked at when the clocks are right again. */
+function ends(seconds: number): number[] {
+  const world = new World({ masters: 1, workers: 2 });
+  const { cluster } = world;
+  const { recorded, kernel } = cluster;
+  const set = (on: boolean): void => {
+    for (const target of ["master-1", "worker-1"])
+      world.do({ type: "fault", fault: "clock-skew", target, on, seconds });
+  };
+  const pass = (time: number): void => {
+    set(true);
+    world.run(time * SECOND);
+    set(false);
+    recorded.refresh();
+    keepRecords(cluster);
+  };
+  const ofPod = (): number => {
+    const pod = [...recorded.pods.values()].find(
+      ({ metadata, spec }) => metadata.namespace === "default" && spec.nodeName === "worker-1",
+    )!;
+    return podTimers(cluster, pod, recorded.nodes.get("worker-1"), undefined)[0]!.end;
+  };
+  pass(45);
+  world.do({ type: "power-off", host: "worker-1" });
+  const found = [silenceTimer(cluster, kernel.network.hosts.get("worker-1")!, standingOf(cluster))!.end];
+  for (const time of [90, 280]) {
+    pass(time);
+    found.push(ofPod());
+  }
+  return found.map((end) => Math.floor(end / SECOND));
+}
+
+const right = ends(0);
+
+it.each([172_800, 20, -20])("countdowns are the same where clocks were %i s ahead", (seconds) => {
+  expect(ends(seconds)).toEqual(right);
+});
