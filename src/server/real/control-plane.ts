@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import type { Manager } from "./target";
+import type { FrozenProcess, Manager } from "./target";
 
 export const LOOPBACK = "127.0.0.1";
 const SERVICES = "--service-cluster-ip-range=10.96.0.0/12";
@@ -64,7 +64,7 @@ export class ControlPlane {
   }
 
   /** Starts etcd, and an API server that speaks to its first member. */
-  async startApi(members: number): Promise<void> {
+  async startApi(members: number, quota = 0): Promise<void> {
     const certificate = `req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=kubernetes
       -addext subjectAltName=IP:${LOOPBACK} -keyout ca.key -out ca.crt`;
     execFileSync("openssl", certificate.split(/\s+/), { cwd: this.folder, stdio: "ignore" });
@@ -79,7 +79,7 @@ export class ControlPlane {
     const all = peers.map((url, i) => `master-${i + 1}=${url}`).join();
     for (const [i, url] of this.endpoints.entries()) {
       const flags = `--name=master-${i + 1} --logger=zap --pre-vote --unsafe-no-fsync --initial-cluster=${all}
-        --listen-client-urls=${url} --advertise-client-urls=${url}
+        --listen-client-urls=${url} --advertise-client-urls=${url} --quota-backend-bytes=${quota}
         --listen-peer-urls=${peers[i]} --initial-advertise-peer-urls=${peers[i]}`;
       this.#start("etcd", flags);
     }
@@ -101,11 +101,20 @@ export class ControlPlane {
   }
 
   killLeader(manager: Manager): void {
+    this.#start(manager, this.#signalLeader(manager, "SIGKILL").flags);
+  }
+
+  freezeLeader(manager: Manager): FrozenProcess {
+    const { child } = this.#signalLeader(manager, "SIGSTOP");
+    return { resume: () => void child.kill("SIGCONT"), exitCode: () => child.exitCode ?? undefined };
+  }
+
+  #signalLeader(manager: Manager, signal: NodeJS.Signals): Part {
     const leader = this.#parts.find((part) => part.program === manager && part.leads);
     if (leader === undefined) throw new Error(`No ${manager} leads.`);
     leader.leads = false;
-    leader.child.kill("SIGKILL");
-    this.#start(manager, leader.flags);
+    leader.child.kill(signal);
+    return leader;
   }
 
   close(): void {

@@ -42,6 +42,12 @@ const IN_STORIES: readonly Difference[] = [
     /^quorum \| (get|list) without a majority \| (real: \.status = 0|simulated: .*(504|allotted timeout))/,
     { help: "A real server may hang up instead" },
   ),
+  story(/^etcd-quota \| kubectl delete configmap spare \| /, {
+    change: "Above its quota the recorded etcd refuses every transaction. 3.6 takes one that adds nothing.",
+  }),
+  story(/^frozen-scheduler \| end: pods .*\[PodScheduled\]\.(reason|status) /, {
+    help: "A real one may try to place such a pod again",
+  }),
   story(/^budgets \| watched .* UnmanagedPods .*selector: &LabelSelector/, RARE_MESSAGE),
   story(
     /^refusals .* (real: \* spec\.template|simulated: \* spec\.template\.spec): Invalid .*immutable$/,

@@ -12,7 +12,7 @@ import type { Outcome } from "../clients/programs";
 import { findKubectl } from "./binaries";
 import { ControlPlane, LOOPBACK } from "./control-plane";
 import { FakeKubelets } from "./fake-kubelets";
-import { headersOf, type Layout, type Manager, type Target } from "./target";
+import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
 const BOOT_LIMIT = 180;
 
@@ -38,7 +38,7 @@ export class RealTarget implements Target {
 
   static async start(binaries: string, layout: Layout): Promise<RealTarget> {
     const plane = new ControlPlane(binaries);
-    await plane.startApi(layout.replicated === "etcd" ? 3 : 1);
+    await plane.startApi(layout.replicated === "etcd" ? 3 : 1, layout.etcdQuota);
     const target = new RealTarget(plane, layout);
     await target.#untilServed("/readyz");
     await target.#kubelets.start();
@@ -107,6 +107,10 @@ export class RealTarget implements Target {
 
   killLeader(manager: Manager): void {
     this.#plane.killLeader(manager);
+  }
+
+  freezeLeader(manager: Manager): FrozenProcess {
+    return this.#plane.freezeLeader(manager);
   }
 
   async #untilServed(what: string): Promise<void> {

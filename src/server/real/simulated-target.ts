@@ -6,7 +6,7 @@ import { ADDRESSES } from "../../sim/cluster/topology";
 import { Workstation, type Answer } from "../../sim/cluster/workstation";
 import { SECOND } from "../../sim/kernel/time";
 import type { Outcome } from "../clients/programs";
-import { headersOf, type Layout, type Manager, type Target } from "./target";
+import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
 /** Longest that anything is waited for. */
 const LIMIT = 600 * SECOND;
@@ -24,10 +24,11 @@ export class SimulatedTarget implements Target {
   #isDue = false;
   #lines = 0;
 
-  constructor({ workers }: Layout = { workers: 3 }, seed = 1) {
+  constructor({ workers, etcdQuota }: Layout = { workers: 3 }, seed = 1) {
     this.cluster = new Cluster({ seed, masters: 3, workers, cloud: true, workload: "none", traffic: 0 });
     this.cluster.boot();
     const { kernel } = this.cluster;
+    if (etcdQuota !== undefined) this.#setQuota(etcdQuota);
     this.#client = new Workstation({ ip: kernel.network.host("master-1").ip, port: ADDRESSES.apiPort });
     kernel.external(() => kernel.network.host("workstation").start("record", this.#client.program));
     kernel.runUntil(kernel.now + SECOND);
@@ -80,6 +81,22 @@ export class SimulatedTarget implements Target {
       namespace: "kube-system",
       pod: `${manager}-${holder.split("_")[0]}`,
     });
+  }
+
+  freezeLeader(manager: Manager, holder: string): FrozenProcess {
+    const [host = ""] = holder.split("_");
+    const exited = this.cluster.kernel.network.host(host).processes.get(manager)?.exited;
+    const freeze = (on: boolean): void =>
+      this.#apply({ type: "fault", fault: "process-frozen", target: `${host}/${manager}`, on });
+    freeze(true);
+    return { resume: () => freeze(false), exitCode: () => exited?.value?.code };
+  }
+
+  #setQuota(bytes: number): void {
+    const edit = `sed -i "s|- --data-dir|- --quota-backend-bytes=${bytes}\\n    &|"`;
+    const line = `for n in 1 2 3; do ssh master-$n '${edit} /etc/kubernetes/manifests/etcd.yaml'; done`;
+    this.#apply({ type: "shell", id: "quota", session: "quota", line, width: 200 });
+    this.cluster.kernel.runUntil(this.cluster.kernel.now + 90 * SECOND);
   }
 
   #apply(command: Command): void {

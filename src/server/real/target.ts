@@ -7,9 +7,17 @@ export interface Layout {
   readonly workers: number;
   /** What the real side runs more than once. The simulated side has three of everything. */
   readonly replicated?: "etcd" | "managers";
+  /** etcd's `--quota-backend-bytes`. */
+  readonly etcdQuota?: number;
 }
 
 export type Manager = "kube-scheduler" | "kube-controller-manager";
+
+export interface FrozenProcess {
+  resume(): void;
+  /** undefined while it runs. */
+  exitCode(): number | undefined;
+}
 
 /** A cluster, real or simulated. Requests go to the API server of master-1. All times are seconds. */
 export interface Target {
@@ -27,6 +35,8 @@ export interface Target {
   power(node: string, on: boolean): void;
   /** Kills the one that holds the lease, under the identity `holder`. It is started again. */
   killLeader(manager: Manager, holder: string): void;
+  /** Stops it instead, as `kill -STOP` does. */
+  freezeLeader(manager: Manager, holder: string): FrozenProcess;
 }
 
 /** The headers of a request: a body is JSON, or a strategic merge patch, unless they say otherwise. */

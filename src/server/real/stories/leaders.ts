@@ -1,11 +1,13 @@
-/** The leading scheduler and controller-manager are killed. */
-import { at, listIn } from "../../../shared/record";
+/** The leading scheduler and controller-manager are killed, or freeze. */
+import { at, listIn, textIn } from "../../../shared/record";
 import type { Step, Stories } from "./play";
-import { mark, note, timed } from "./steps";
+import { mark, note, ready, timed } from "./steps";
 import type { Manager } from "../target";
 
+const LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+
 function takeOver(manager: Manager): Step[] {
-  const path = `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${manager}`;
+  const path = `${LEASES}/${manager}`;
   const kill = note("the lease", async (play) => {
     const read = async (field: string): Promise<string> => String(at(await play.get(path), `spec.${field}`));
     const [holder, before] = [await read("holderIdentity"), Number(await read("leaseTransitions"))];
@@ -27,6 +29,38 @@ function takeOver(manager: Manager): Step[] {
   });
   return [kill, 6, kill, 6, kill, 2, events];
 }
+
+/** Its work waits until another leads. When it wakes, it finds its lease gone. */
+function wakeTooLate(manager: Manager): Step {
+  return async (play) => {
+    const holder = async (): Promise<string> =>
+      String(at(await play.get(`${LEASES}/${manager}`), "spec.holderIdentity"));
+    const first = await holder();
+    const frozen = play.target.freezeLeader(manager, first);
+    await play.run([
+      mark,
+      "create deployment web --image=nginx:1.27",
+      4,
+      note("pods meanwhile", () =>
+        play
+          .all("pods")
+          .map((pod) => textIn(at(pod, "spec"), "nodeName") || "unbound")
+          .join(),
+      ),
+      timed("another leads", async () => (await holder()) !== first, 4),
+      ready(1),
+    ]);
+    const second = await holder();
+    frozen.resume();
+    await play.run([mark, timed("it ends", () => frozen.exitCode() !== undefined, 2, 30)]);
+    play.note("afterwards", { exitCode: frozen.exitCode(), sameHolder: (await holder()) === second });
+  };
+}
+
+export const FROZEN_LEADERS: Stories = {
+  "frozen-scheduler": [wakeTooLate("kube-scheduler")],
+  "frozen-manager": [wakeTooLate("kube-controller-manager")],
+};
 
 export const LEADERS: Stories = {
   "leader-scheduler": takeOver("kube-scheduler"),

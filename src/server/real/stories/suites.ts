@@ -1,8 +1,9 @@
 import { ACCESS } from "./access";
 import { API } from "./api";
 import { ETCD } from "./etcd";
+import { ETCD_QUOTA, QUOTA_BYTES } from "./etcd-quota";
 import { JOBS } from "./jobs";
-import { LEADERS } from "./leaders";
+import { FROZEN_LEADERS, LEADERS } from "./leaders";
 import { NAMESPACES } from "./namespaces";
 import { NODES, SILENT, ZONES } from "./nodes";
 import type { Suite } from "./play";
@@ -23,6 +24,8 @@ const SUITES: readonly Suite[] = [
   { layout: { workers: 1 }, atOnce: 5, stories: WRITES },
   { layout: { workers: 1, replicated: "etcd" }, atOnce: 1, stories: ETCD },
   { layout: { workers: 1, replicated: "managers" }, atOnce: 2, stories: LEADERS },
+  { layout: { workers: 1, replicated: "managers" }, atOnce: 1, stories: FROZEN_LEADERS },
+  { layout: { workers: 1, etcdQuota: QUOTA_BYTES }, atOnce: 1, stories: ETCD_QUOTA },
 ];
 
 export const STORY_NAMES = SUITES.flatMap(({ stories }) => Object.keys(stories));

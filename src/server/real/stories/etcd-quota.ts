@@ -1,0 +1,57 @@
+/** Old versions of one large object fill etcd, and the way back. */
+import { at } from "../../../shared/record";
+import type { Step, Stories } from "./play";
+import { note, quietly, request, until } from "./steps";
+
+export const QUOTA_BYTES = 12_000_000;
+/** Outside the story's namespace, and so of its record. */
+const MAPS = "/api/v1/namespaces/default/configmaps";
+
+const fill = note("the write that is too much", async ({ target }) => {
+  await target.request({ method: "POST", path: MAPS, body: { metadata: { name: "large" } } });
+  for (let i = 0; i < 60; i++) {
+    const data = { text: String(i).padEnd(500_000, "x") };
+    const { status, body } = await target.request({ method: "PATCH", path: `${MAPS}/large`, body: { data } });
+    if (status !== 200) return body;
+    await target.wait(0.2);
+  }
+  return "none";
+});
+
+/** Each member has its own id, and the simulation has more members. */
+const alarms = (line: string): Step =>
+  note(line, async ({ target }) => (await target.etcdctl(line)).split("\n")[0]?.replace(/\d+/, "ID"));
+
+const size = (when: string): Step =>
+  note(`the database ${when}`, async (play) => {
+    const [member]: unknown[] = JSON.parse(await play.target.etcdctl("endpoint status -w json"));
+    play.kept = String(at(member, "Status.header.revision"));
+    return Number(at(member, "Status.dbSize")) > QUOTA_BYTES / 2 ? "large" : "small";
+  });
+
+export const ETCD_QUOTA: Stories = {
+  "etcd-quota": [
+    "create configmap old",
+    "create configmap spare",
+    size("at first"),
+    fill,
+    1,
+    alarms("alarm list"),
+    "create configmap new",
+    "label configmap old a=b",
+    "get configmaps -o name",
+    "delete configmap spare",
+    ["/livez", "/readyz"].map((path) => request({ method: "GET", path })),
+    size("when full"),
+    ({ target, kept }) => target.etcdctl(`compact --physical ${kept}`),
+    size("when compacted"),
+    ({ target }) => target.etcdctl("defrag"),
+    size("when defragmented"),
+    "create configmap new",
+    "delete configmap old",
+    quietly("delete configmap spare"),
+    alarms("alarm disarm"),
+    until("no alarm is on", async ({ target }) => (await target.etcdctl("alarm list")) === ""),
+    "create configmap new",
+  ],
+};
