@@ -46,8 +46,10 @@ export type Fate =
 
 /** What happens in a future, for those who put it into words. */
 export type What =
+  /** They lose their power, or freeze. */
   | { readonly key: "lose"; readonly hosts: readonly string[]; readonly zone?: string }
   | { readonly key: "drain"; readonly host: string }
+  | { readonly key: "fill-disk"; readonly host: string }
   | { readonly key: "lose-pod"; readonly workload: string; readonly pod: string }
   /** All its pods are renewed, as `kubectl rollout restart` does. */
   | { readonly key: "restart"; readonly workload: string }

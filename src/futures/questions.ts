@@ -10,6 +10,8 @@ export const QUESTIONS = [
   "lose worker",
   "lose zone",
   "lose master",
+  "freeze machine",
+  "fill-disk machine",
   "drain worker",
   "lose-pod workload",
   "restart workload",
@@ -43,6 +45,20 @@ export const losing = (hosts: readonly string[], zone?: string): Variation =>
     `lose ${zone ?? hosts.join(",")}`,
     { key: "lose", hosts, ...(zone !== undefined && { zone }) },
     ...hosts.map(powerOff),
+  );
+
+const freezing = (host: string): Variation =>
+  one(
+    `freeze ${host}`,
+    { key: "lose", hosts: [host] },
+    { type: "fault", fault: "machine-frozen", target: host, on: true },
+  );
+
+const fillingDisk = (host: string): Variation =>
+  one(
+    `fill-disk ${host}`,
+    { key: "fill-disk", host },
+    { type: "fault", fault: "disk-full", target: host, on: true },
   );
 
 export const drainCommand = (host: string): Command => typing(drainLine(host));
@@ -98,6 +114,10 @@ export function variationsFor(question: Question, asked: Asked): readonly Variat
       return named("worker").map((host) => losing([host]));
     case "lose master":
       return named("master").map((host) => losing([host]));
+    case "freeze machine":
+      return [...named("worker"), ...named("master")].map(freezing);
+    case "fill-disk machine":
+      return [...named("worker"), ...named("master")].map(fillingDisk);
     case "drain worker":
       return named("worker").map(draining);
     case "lose zone": {

@@ -134,6 +134,21 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });
 
+it("misses the one copy on a frozen machine for minutes, and on a full disk for seconds", () => {
+  const { past, ask } = after(
+    "kubectl cordon worker-2",
+    "kubectl create deployment shop --image=nginx:1.27 && kubectl rollout status deployment shop",
+    "kubectl uncordon worker-2",
+  );
+  const missed = ({ finding }: Future): number => (finding.key === "gone" ? finding.values.time / SECOND : 0);
+  const [worker, , master] = ask("freeze machine");
+  expect(missed(live(past, worker, 420 * SECOND))).toBeGreaterThan(300);
+  expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
+  const evicted = live(past, ask("fill-disk machine")[0], 180 * SECOND);
+  expect(told(evicted)).toMatchObject({ fares: ["declared", "gone", "declared"] });
+  expect(missed(evicted)).toBeLessThan(60);
+});
+
 it("says why one of three masters is not missed", () => {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 3, workers: 1, workload: "none", traffic: 0 });
   cluster.boot();

@@ -244,7 +244,7 @@ const why = (reason: Reason | undefined): readonly Ground[] =>
 /** Did all copies run on what was taken away? */
 function wereTogether(hosts: readonly string[], what: What): boolean {
   if (what.key === "lose") return hosts.every((host) => what.hosts.includes(host));
-  return hosts.length === 1 && (what.key !== "drain" || hosts[0] === what.host);
+  return hosts.length === 1 && (!("host" in what) || hosts[0] === what.host);
 }
 
 /** Why a pod that was told to leave a machine is still there. */

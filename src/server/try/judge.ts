@@ -45,6 +45,8 @@ function whatText(what: What): string {
       return `without ${what.zone ?? what.hosts.join(", ")}`;
     case "drain":
       return `${what.host} drained`;
+    case "fill-disk":
+      return `${what.host} with a full disk`;
     case "lose-pod":
       return `${what.workload.split("/").at(-1)} loses a pod`;
     case "restart":

@@ -7,18 +7,21 @@ import { Button } from "../components/button";
 import { futureWords } from "../i18n/futures";
 import { toast } from "../store/ui-store";
 
-const FLAGS: Readonly<Record<Question, string>> = {
+/** undefined: `try` does not ask it. */
+export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
   "lose worker": "--lose each",
   "lose zone": "--lose each-zone",
   "lose master": "--lose each-master",
+  "freeze machine": undefined,
+  "fill-disk machine": undefined,
   "drain worker": "--drain each",
   "lose-pod workload": "--lose each-pod",
   "restart workload": "--restart each",
 };
 
-export function CiLine({ question }: { readonly question: Question }): ReactNode {
+export function CiLine({ flags }: { readonly flags: string }): ReactNode {
   const words = futureWords();
-  const args = `k8s/*.yaml ${FLAGS[question]}`;
+  const args = `k8s/*.yaml ${flags}`;
   return (
     <>
       <Line hint={words.ciHint} line={`npx --yes --allow-git=root git+https://…/kubarium.git try ${args}`} />

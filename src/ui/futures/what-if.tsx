@@ -14,7 +14,7 @@ import { faultText } from "../i18n/twin-faults";
 import { currentScene } from "../store/cluster-store";
 import { endWondering, enter, isKnob, liveAll, stopLiving, tryChance, useFutures } from "../store/futures";
 import { Asked, nameOf } from "./asked";
-import { CiLine } from "./ci-line";
+import { CiLine, TRY_FLAGS } from "./ci-line";
 import { FutureTable } from "./future-table";
 import { Guess, Guessed } from "./guess";
 import { Hours } from "./hours";
@@ -118,6 +118,7 @@ export function WhatIf(): ReactNode {
   const sorted = isKnob(subject) ? inOrder : inOrder.toSorted(byHarm);
   const isAsked = guess === null;
   const what = variations[0]?.what;
+  const flags = isKnob(subject) ? undefined : TRY_FLAGS[subject];
   const opened = currentScene()?.openedAt ?? 0;
   const show = (what: "table" | "ci"): void => setShown(shown === what ? "strips" : what);
   if (breaking !== null) return <Survived />;
@@ -136,7 +137,7 @@ export function WhatIf(): ReactNode {
           <Button onClick={() => show("table")} aria-pressed={shown === "table"}>
             {shown === "table" ? words.asStrips : words.asTable}
           </Button>
-          {!isKnob(subject) && (
+          {flags !== undefined && (
             <Button onClick={() => show("ci")} aria-pressed={shown === "ci"}>
               {words.forCi}
             </Button>
@@ -157,7 +158,7 @@ export function WhatIf(): ReactNode {
       {isAsked && <Guess />}
       {error !== "" && <p role="alert">{error}</p>}
       {variations.length === 0 && <p>{words.none}</p>}
-      {shown === "ci" && !isKnob(subject) && <CiLine question={subject} />}
+      {shown === "ci" && flags !== undefined && <CiLine flags={flags} />}
       {shown === "table" ? (
         <FutureTable futures={sorted} />
       ) : (

@@ -38,6 +38,7 @@ export function lostText(what: What): readonly [name: string, more: string] {
         ? [what.hosts.join(", "), ""]
         : [text.stage.zone(what.zone), what.hosts.join(", ")];
     case "drain":
+    case "fill-disk":
       return [what.host, ""];
     case "told":
       return [what.text, ""];

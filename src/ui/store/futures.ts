@@ -267,7 +267,7 @@ useUi.subscribe(({ wondering }, before) => {
 
 /** The machine that it happens to, if that is one. */
 function hostIn(what: What | undefined): string | undefined {
-  if (what?.key === "drain") return what.host;
+  if (what !== undefined && "host" in what) return what.host;
   return what?.key === "lose" && what.hosts.length === 1 ? what.hosts[0] : undefined;
 }
 
