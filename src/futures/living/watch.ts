@@ -1,7 +1,7 @@
 import { actualPods } from "../../scene/actual";
 import { hostUid } from "../../scene/pod-timers";
 import { actualOf } from "../../scene/pod-view";
-import { hasQuorum, standingOf } from "../../scene/standing";
+import { hasQuorum, isEtcdFull, standingOf } from "../../scene/standing";
 import { isMachinePart } from "../../scene/machine-part";
 import { saysUnready } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
@@ -174,7 +174,7 @@ export class Watch {
       }
     }
     const standing = standingOf(this.#cluster);
-    const is = !hasQuorum(standing) || !standing.api;
+    const is = !hasQuorum(standing) || !standing.api || isEtcdFull(standing);
     if (this.#frozen.at(-1)?.is !== is) this.#frozen.push({ from, is });
   }
 
