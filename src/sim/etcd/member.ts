@@ -11,6 +11,7 @@ import { Raft } from "../raft/raft";
 import type { Ready } from "../raft/ready";
 import type { ConfChange, Entry, Message, MessageFields, Proposal, Snapshot } from "../raft/types";
 import { RaftPanic } from "../raft/types";
+import { noteSpace } from "./alarms";
 import { Backend } from "./backend";
 import { ERR_DEADLINE, ERR_NO_LEADER } from "./client/wire";
 import { ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED } from "./errors";
@@ -119,7 +120,7 @@ export class EtcdMember {
       this.state.restore(restored.snapshot.data as StateImage);
       this.#snapshotIndex = restored.snapshot.index;
     }
-    this.noteSpace();
+    noteSpace(this);
     const serve = (exchange: Exchange, cause: number, quiet: boolean): void =>
       this.#kernel.withCause(cause, quiet, () => serveRead(exchange));
     this.reads = new ReadBarrier(this.raft, process.pid, serve, refuse, this.log);
@@ -149,24 +150,6 @@ export class EtcdMember {
   /** Has a request replicated that nobody waits for. */
   propose(body: ReplicatedBody): void {
     this.#enqueue(body, 0, this.#kernel.context.id, true);
-  }
-
-  raiseAlarm(): void {
-    // Without a leader they would pile up. The next write tries again.
-    if (this.raft.lead !== 0 && !this.state.alarms.includes(this.id))
-      this.propose({ method: "alarm", action: "raise", member: this.id });
-  }
-
-  /** Tells those who look whether it is full, unless it only applies its old log again. */
-  noteSpace(index = this.raft.log.applied): void {
-    const { file, isFull } = this.backend;
-    if (index < file.told) return;
-    file.told = index;
-    this.#kernel.faults.note(
-      "etcd-full",
-      this.process.host.name,
-      isFull || this.state.alarms.includes(this.id),
-    );
   }
 
   /** Proposes a membership change; the exchange is answered when it is applied here. */
@@ -364,7 +347,7 @@ export class EtcdMember {
     const { reply, events } = this.state.apply(body, this.#kernel.now);
     if (body.method === "alarm") {
       if (entry.index > this.backend.file.told) this.log.alarms(alarms, this.state.alarms);
-      this.noteSpace(entry.index);
+      noteSpace(this, entry.index);
     }
     if (this.#kernel.rounds) entryRound(entry)?.applied(this.process, reply);
     if (body.method === "leaseRevoke") this.#revoking.delete(body.lease);
@@ -401,7 +384,7 @@ export class EtcdMember {
     this.#snapshotIndex = snapshot.index;
     this.#trimTo = this.#trimAfterSync = 0;
     this.raft.appliedTo(snapshot.index);
-    this.noteSpace();
+    noteSpace(this);
     this.watches.resync(before, this.state.store);
   }
 

@@ -16,6 +16,7 @@ import {
   ERR_TOO_MANY_REQUESTS,
 } from "./errors";
 import { RaftPanic } from "../raft/types";
+import { noteSpace, raiseAlarm } from "./alarms";
 import { EtcdMember } from "./member";
 import { panicked } from "./member-log";
 import type {
@@ -179,7 +180,7 @@ export class EtcdServer {
     if (this.member.proposals.pending >= MAX_PENDING) refuse(exchange, ERR_TOO_MANY_REQUESTS);
     else if (this.member.backend.fits(body)) this.member.replicate(exchange, body);
     else {
-      this.member.raiseAlarm();
+      raiseAlarm(this.member);
       refuse(exchange, ERR_NO_SPACE);
     }
   }
@@ -187,7 +188,7 @@ export class EtcdServer {
   *#defragment(exchange: Exchange): Task {
     yield* this.#process.host.disk.fsync();
     this.member.backend.defragment();
-    this.member.noteSpace();
+    noteSpace(this.member);
     this.#ok(exchange, {});
   }
 

@@ -1,4 +1,5 @@
 import { err, ok } from "../../../shared/result";
+import { noteSpace, raiseAlarm } from "../../etcd/alarms";
 import type { EtcdMember } from "../../etcd/member";
 import { runningMembers } from "../../etcd/server";
 import type { KernelEvent } from "../../kernel/event-queue";
@@ -26,7 +27,7 @@ function free(host: Host): void {
   const { revision, compactRevision } = member.state.store;
   if (compactRevision < revision) {
     // So that nobody writes meanwhile.
-    member.raiseAlarm();
+    raiseAlarm(member);
     member.propose({ method: "compact", revision });
   } else {
     member.backend.defragment();
@@ -54,7 +55,7 @@ export const planEtcdFull: MachineFaultPlanner = (host, { on }) => {
   return ok(() => {
     stopFreeing(host);
     member.backend.fill();
-    member.noteSpace();
-    member.raiseAlarm();
+    noteSpace(member);
+    raiseAlarm(member);
   });
 };

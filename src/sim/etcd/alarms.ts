@@ -1,0 +1,20 @@
+/** How a member makes known that it is full. */
+import type { EtcdMember } from "./member";
+
+export function raiseAlarm(member: EtcdMember): void {
+  // Without a leader they would pile up. The next write tries again.
+  if (member.raft.lead !== 0 && !member.state.alarms.includes(member.id))
+    member.propose({ method: "alarm", action: "raise", member: member.id });
+}
+
+/** Tells those who look whether it is full, unless it only applies its old log again. */
+export function noteSpace(member: EtcdMember, index = member.raft.log.applied): void {
+  const { file, isFull } = member.backend;
+  if (index < file.told) return;
+  file.told = index;
+  member.process.kernel.faults.note(
+    "etcd-full",
+    member.process.host.name,
+    isFull || member.state.alarms.includes(member.id),
+  );
+}
