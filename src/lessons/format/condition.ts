@@ -53,7 +53,9 @@ export type When =
   /** At any time; what is marked `then` counts only afterwards. */
   | { readonly kind: "first" | "then" }
   /** So many seconds after the learner began to act, at the latest. */
-  | { readonly kind: "within"; readonly seconds: number };
+  | { readonly kind: "within"; readonly seconds: number }
+  /** Now, and for so many seconds without a break. */
+  | { readonly kind: "for"; readonly seconds: number };
 
 export interface Condition {
   /** As it stands in the file. */
@@ -64,8 +66,8 @@ export interface Condition {
   readonly right: Value;
 }
 
-const WHEN = /^(?:(?<word>always|first|then)|within (?<span>[\d.]+ ?[a-z]+))[:,]? /;
-const TIMES = ["always", "first", "then", "within"];
+const WHEN = /^(?:(?<word>always|first|then)|(?<timed>within|for) (?<span>[\d.]+ ?[a-z]+))[:,]? /;
+const TIMES = ["always", "first", "then", "within", "for"];
 const COMPARISONS: readonly Comparison[] = [
   "is not",
   "is",
@@ -99,10 +101,13 @@ const LONGEST = 1000;
 
 export function readCondition(text: string, line: number, findings: Findings): Condition | undefined {
   const said = plainText(text).trim().slice(0, LONGEST);
-  const isLine = /^(?:(?:always|first|then|within [^:,]+)[:,]? )?kubectl /.test(said);
+  const isLine = /^(?:(?:always|first|then|(?:within|for) [^:,]+)[:,]? )?kubectl /.test(said);
   let rest = isLine ? said : SIGNS.reduce((all, [sign, words]) => all.replace(sign, words), said);
-  const { word, span = "" } = WHEN.exec(rest)?.groups ?? {};
-  const when = whenOf(word, readSpan(span));
+  const { word, timed, span = "" } = WHEN.exec(rest)?.groups ?? {};
+  const seconds = readSpan(span);
+  if (timed === "for" && seconds === undefined)
+    return findings.add(line, "wrong-condition", { text: said, at: span, near: "for 2 min" });
+  const when = whenOf(word, timed, seconds);
   rest = rest.replace(WHEN, "");
   const { left = "", comparison = "", right = "" } = COMPARED.exec(rest)?.groups ?? {};
   if (comparison === "")
@@ -142,9 +147,9 @@ function misfit(left: Value, comparison: Comparison, right: Value): Takes | "no 
   return takes.includes("text") || takes.includes(given) ? undefined : takes[0];
 }
 
-function whenOf(word: string | undefined, seconds: number | undefined): When {
+function whenOf(word: string | undefined, timed: string | undefined, seconds: number | undefined): When {
   if (word !== undefined) return { kind: word as "always" | "first" | "then" };
-  return seconds === undefined ? { kind: "now" } : { kind: "within", seconds };
+  return seconds === undefined ? { kind: "now" } : { kind: timed === "for" ? "for" : "within", seconds };
 }
 
 /** Of `web.ready atleast 3`: `at least`. */

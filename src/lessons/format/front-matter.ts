@@ -15,7 +15,7 @@ export type Head = Omit<Lesson, "steps">;
 /** More would be too many to look at while one learns. */
 const MOST_WORKERS = 20;
 
-const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject"];
+const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
 
 /** The longest that is read, in characters. */
 const LONGEST = 4000;
@@ -74,6 +74,7 @@ export function readHead(text: string | undefined, findings: Findings): Head {
   if (minutes !== undefined && typeof minutes !== "number")
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
   return {
+    ...readKind(fields["kind"], lineOf("kind"), findings),
     title: textOf(title),
     ...(subject !== undefined && { subject: textOf(subject) }),
     minutes: Number.isFinite(minutes) ? (minutes as number) : 0,
@@ -83,6 +84,13 @@ export function readHead(text: string | undefined, findings: Findings): Head {
       .filter(({ name }) => name !== ""),
     cluster: readCluster(cluster, lineOf, findings),
   };
+}
+
+function readKind(kind: unknown, line: number, findings: Findings): Pick<Head, "kind"> {
+  if (kind === "incident") return { kind };
+  if (kind !== undefined && kind !== "lesson")
+    findings.add(line, "wrong-field", { field: "kind", takes: "lesson, incident" });
+  return {};
 }
 
 /** `towards the CKA / storage`: the name, and a part where the course has some. */

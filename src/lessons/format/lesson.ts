@@ -33,6 +33,13 @@ export interface Check {
   readonly condition: Condition;
 }
 
+/** What people try in an incident, and what does not end it. */
+export interface WrongWay {
+  /** Markdown, for the debrief. */
+  readonly text: string;
+  readonly moves: readonly Move[];
+}
+
 /** The step lets time pass. */
 export interface Wait {
   readonly seconds: number;
@@ -68,6 +75,7 @@ export interface Step {
   readonly checks: readonly Check[];
   /** What learners may do instead, and what they are told then. */
   readonly mistakes: readonly Check[];
+  readonly wrongWays: readonly WrongWay[];
   readonly wait: Wait | undefined;
   readonly ask: Asked | undefined;
   readonly hint: string;
@@ -91,6 +99,7 @@ export const EMPTY_STEP: Step = {
   task: "",
   checks: [],
   mistakes: [],
+  wrongWays: [],
   wait: undefined,
   ask: undefined,
   hint: "",
@@ -106,6 +115,8 @@ export interface Course {
 }
 
 export interface Lesson {
+  /** An incident is one step: a complaint, checks and a debrief. */
+  readonly kind?: "incident";
   readonly title: string;
   /** What it teaches, in the terms that people search for. */
   readonly subject?: string;

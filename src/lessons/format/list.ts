@@ -16,6 +16,12 @@ function itemOf(rest: string, line: number): Item & { rows: string[] } {
   return { text: "", line, ticked, rows: [box?.["rest"] ?? rest] };
 }
 
+/** The hints of an incident, in the order in which they are given: each item of a list is one. */
+export function hintsIn(text: string): readonly string[] {
+  const { before, items } = readList(text, 0);
+  return [before, ...items.map((item) => item.text)].filter((hint) => hint !== "");
+}
+
 /** @returns the items with their lines, and what stands before them */
 export function readList(text: string, first: number): { before: string; items: readonly Item[] } {
   const before: string[] = [];

@@ -32,6 +32,8 @@ export interface Problems {
   };
   readonly "unknown-move": { readonly text: string; readonly near: string };
   readonly "wrong-wait": { readonly text: string };
+  /** An incident is one step, with checks. */
+  readonly "incident-shape": object;
   readonly "no-steps": object;
   /** In characters. */
   readonly "long-file": { readonly length: number; readonly most: number };

@@ -47,11 +47,17 @@ export const PROPERTIES = {
     members: "number",
     alive: "number",
     writes: "yes or no",
+    /** Has a member a slow disk? */
+    slow: "yes or no",
     leaders: "number",
     /** Whom a majority follows: the leader of the latest term. */
     leader: "text",
   },
-  scheduler: { leader: "text" },
+  scheduler: {
+    leader: "text",
+    /** Those that take any pod: ready, and without a taint. */
+    workers: "number",
+  },
   controllers: { leader: "text" },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, Takes>>>>;
 

@@ -298,3 +298,16 @@ it("refuses front matter that is nested too deeply", () => {
     "exceeded max depth",
   );
 });
+
+const INCIDENT = FILE.replace("format: 1", "format: 1\nkind: incident").replace(/```question.*?```/s, "");
+
+it.each([
+  ["another kind", INCIDENT.replace("incident", "quiz"), "wrong-field"],
+  ["a question", `${INCIDENT}\n~~~question\n- [x] a\n- [ ] b\n~~~`, "unknown-block"],
+  ["a second step", `${INCIDENT}\n## More\n\nText.`, "incident-shape"],
+  ["no check", INCIDENT.replace(/```check.*?```/s, ""), "incident-shape"],
+  ["a wrong way without moves", `${INCIDENT}\n~~~wrong\n- Hope\n~~~`, "wrong-field"],
+  ["a time that is none", INCIDENT.replace("`web.ready", "`for 2 days web.ready"), "wrong-condition"],
+])("refuses an incident with %s", (_, file, key) => {
+  expect(readLesson(file)).toMatchObject({ ok: false, problems: [{ key }] });
+});

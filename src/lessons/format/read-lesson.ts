@@ -14,6 +14,7 @@ import {
   type Question,
   type Step,
   type Wait,
+  type WrongWay,
 } from "./lesson";
 import { readList } from "./list";
 import { readMoves } from "./move";
@@ -48,6 +49,8 @@ const BLOCKS = {
     void (step.wait = readWait(text, line, findings)),
   ask: (step: Draft, { text, line }: Part, findings: Findings) =>
     void (step.ask = readAsked(text, line, findings)),
+  wrong: (step: Draft, { text, line }: Part, findings: Findings) =>
+    void (step.wrongWays = readWrongWays(text, line, findings)),
   hint: (step: Draft, { text }: Part) => void (step.hint = text),
   do: (step: Draft, { text, line }: Part, findings: Findings) =>
     void (step.moves = readMoves(text, line, findings)),
@@ -58,6 +61,8 @@ const BLOCKS = {
 const ASKS: ReadonlySet<string> = new Set(["question", "break"]);
 type Block = keyof typeof BLOCKS;
 const NAMES = Object.keys(BLOCKS) as readonly Block[];
+const LESSON_BLOCKS = NAMES.filter((name) => name !== "wrong");
+const INCIDENT_BLOCKS = NAMES.filter((name) => !ASKS.has(name) && name !== "ask");
 
 export function readLesson(file: string): Reading {
   const findings = new Findings();
@@ -67,8 +72,12 @@ export function readLesson(file: string): Reading {
   }
   const { head, first, rows } = plainFile(file);
   const about = readHead(head, findings);
-  const steps = readOutline(rows, first, NAMES, findings).map((section) => readStep(section, findings));
+  const isIncident = about.kind === "incident";
+  const sections = readOutline(rows, first, isIncident ? INCIDENT_BLOCKS : LESSON_BLOCKS, findings);
+  const steps = sections.map((section) => readStep(section, findings));
   if (steps.length === 0) findings.add(first, "no-steps", {});
+  else if (isIncident && (steps.length > 1 || !sections[0]?.parts.some(({ block }) => block === "check")))
+    findings.add(sections[1]?.line ?? first, "incident-shape", {});
   const problems = findings.problems.toSorted((a, b) => a.line - b.line);
   return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson: { ...about, steps } };
 }
@@ -143,6 +152,18 @@ function readBreak(text: string, line: number, findings: Findings): Question | u
   });
   if (answers.length < 2) return findings.add(line, "no-answers", {});
   return isTwice(answers, line, findings) ? undefined : { text: before, answers };
+}
+
+/** Under the sentence of each stand its moves. */
+function readWrongWays(text: string, line: number, findings: Findings): readonly WrongWay[] {
+  const { before, items } = readList(text, line);
+  const misfit = { field: "wrong", takes: "- TEXT, $ kubectl …" };
+  if (before !== "") findings.add(line, "wrong-field", misfit);
+  return items.map(({ text: item, line: at }) => {
+    const [said = "", ...rows] = item.split("\n");
+    if (rows.length === 0) findings.add(at, "wrong-field", misfit);
+    return { text: said, moves: readMoves(rows.join("\n"), at + 1, findings) };
+  });
 }
 
 function readWait(text: string, line: number, findings: Findings): Wait | undefined {

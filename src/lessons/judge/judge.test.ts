@@ -47,6 +47,10 @@ it.each<[string, readonly number[], boolean]>([
   ["web.ready more than before", [2, 2], false],
   ["always web.ready at least 3", [3, 4, 3], true],
   ["always web.ready at least 3", [3, 2, 3], false],
+  ["for 2 s web.ready is 3", [2, 3, 3, 3], true],
+  ["for 2 s web.ready is 3", [2, 3, 3], false],
+  ["for 2 s web.ready is 3", [3, 3, 2, 3, 3], false],
+  ["for 2 s: web.ready is 3", [3, 3, 3, 2], false],
   ["first web.ready is 2", [3, 2, 3], true],
   ["first web.ready is 2", [3, 3], false],
   ["within 2 s web.ready is 4", [3, 3, 4, 3], true],
@@ -94,4 +98,15 @@ it.each([
   const now = scene(0, 3);
   const sight = { begin: now, scene: now, names: {}, ask: () => printed };
   expect(holds(read("kubectl get deployments does not print web"), sight)).toBe(met);
+});
+
+it("forgets a break in what must go on holding, when time goes back before it", () => {
+  const judge = new Judge([read("for 5 s web.ready is 3")]);
+  const look = (at: number, ready: number) =>
+    judge.look({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
+  look(1, 3);
+  look(3, 2);
+  expect(look(6, 3)).toMatchObject({ met: false, heldSince: 6 * SECOND });
+  judge.forgetFrom(2 * SECOND);
+  expect(look(6, 3)).toMatchObject({ met: true, heldSince: SECOND });
 });

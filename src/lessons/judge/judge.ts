@@ -62,9 +62,11 @@ export function holds({ left, comparison, right }: Condition, sight: Sight): boo
   return COMPARE[comparison](valueOf(left, sight), valueOf(right, sight, left));
 }
 
-/** What a line prints is not known at once; only what must always be so cannot wait for it. */
+/** What a line prints is not known at once; that is no break in what must go on being so. */
 const isKnown = ({ when, left }: Condition, sight: Sight): boolean =>
-  when.kind !== "always" || left.kind !== "line" || valueOf(left, sight) !== undefined;
+  (when.kind !== "always" && when.kind !== "for") ||
+  left.kind !== "line" ||
+  valueOf(left, sight) !== undefined;
 
 /** Has as much time passed as the step wants, since the learner began to act? */
 export const hasWaited = (wait: Wait | undefined, since: number | undefined, time: number): boolean =>
@@ -76,6 +78,8 @@ export interface Verdict {
   readonly lost: boolean;
   /** What the left side is right now. */
   readonly now: Plain;
+  /** Of a `for` that is so right now: since when. */
+  readonly heldSince?: number | undefined;
 }
 
 /** Count only once all `first` and `then` above them have been so. */
@@ -85,7 +89,12 @@ const FOLLOWS: ReadonlySet<string> = new Set(["then", "within"]);
 interface Seen {
   so: number;
   not: number;
+  /** Of a `for`: when it began to be so, when that ended, when it began again, and so on. */
+  changes: number[];
 }
+
+const heldSinceOf = ({ changes }: Seen): number | undefined =>
+  changes.length % 2 === 1 ? changes.at(-1) : undefined;
 
 export class Judge {
   readonly #conditions: readonly Condition[];
@@ -93,7 +102,7 @@ export class Judge {
 
   constructor(conditions: readonly Condition[]) {
     this.#conditions = conditions;
-    this.#seen = conditions.map(() => ({ so: Infinity, not: Infinity }));
+    this.#seen = conditions.map(() => ({ so: Infinity, not: Infinity, changes: [] }));
   }
 
   /** `since`: when the learner began to act; undefined before that. */
@@ -101,7 +110,10 @@ export class Judge {
     const { time } = sight.scene;
     for (const [i, condition] of this.#conditions.entries()) {
       const seen = this.#seen[i] as Seen;
-      if (!holds(condition, sight)) {
+      const isSo = holds(condition, sight);
+      if (condition.when.kind === "for") {
+        if (isKnown(condition, sight) && isSo !== (heldSinceOf(seen) !== undefined)) seen.changes.push(time);
+      } else if (!isSo) {
         if (isKnown(condition, sight)) seen.not = Math.min(seen.not, time);
       } else if (!FOLLOWS.has(condition.when.kind) || this.#reached(i) <= time)
         seen.so = Math.min(seen.so, time);
@@ -114,6 +126,7 @@ export class Judge {
     for (const seen of this.#seen) {
       if (seen.so >= time) seen.so = Infinity;
       if (seen.not >= time) seen.not = Infinity;
+      seen.changes = seen.changes.filter((at) => at < time);
     }
   }
 
@@ -128,7 +141,8 @@ export class Judge {
   }
 
   #verdict(condition: Condition, i: number, sight: Sight, since: number | undefined): Verdict {
-    const { so, not } = this.#seen[i] as Seen;
+    const seen = this.#seen[i] as Seen;
+    const { so, not } = seen;
     const now = valueOf(condition.left, sight);
     const { when } = condition;
     switch (when.kind) {
@@ -143,6 +157,11 @@ export class Judge {
       case "first":
       case "then":
         return { met: so !== Infinity, lost: false, now };
+      case "for": {
+        const heldSince = heldSinceOf(seen);
+        const met = sight.scene.time - (heldSince ?? Infinity) >= when.seconds * SECOND;
+        return { met, lost: false, now, heldSince };
+      }
       case "within": {
         const end = (since ?? Infinity) + when.seconds * SECOND;
         return { met: since !== undefined && so <= end, lost: so > end && sight.scene.time > end, now };

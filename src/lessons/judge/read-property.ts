@@ -44,6 +44,9 @@ const leading = ({ hosts }: Scene, process: string): string | undefined =>
 const etcdLeaders = ({ hosts }: Scene): readonly HostView[] =>
   Object.values(hosts).filter(({ powered, etcd }) => powered && etcd?.role === "leader");
 
+const takesPods = ({ kind, powered, node }: HostView): boolean =>
+  kind === "worker" && powered && node?.word === "Ready" && node.taints.length === 0;
+
 /** There is one of it, and it has no name. */
 const one = (): object => ({});
 
@@ -119,6 +122,10 @@ const ETCD: Kind<"etcd", object> = {
     members: (_, { scene }) => scene.health.etcdTotal,
     alive: (_, { scene }) => scene.health.etcdUp,
     writes: (_, { scene }) => scene.health.writes === "ok",
+    slow: (_, { scene }) =>
+      Object.values(scene.hosts).some(
+        ({ kind, diskSlowdown }) => kind === "master" && diskSlowdown !== undefined,
+      ),
     leaders: (_, { scene }) => etcdLeaders(scene).length,
     leader: (_, { scene }) =>
       etcdLeaders(scene).toSorted((a, b) => (b.etcd?.term ?? 0) - (a.etcd?.term ?? 0))[0]?.id,
@@ -135,7 +142,10 @@ const USERS: Kind<"users", object> = {
 
 const SCHEDULER: Kind<"scheduler", object> = {
   find: one,
-  read: { leader: (_, { scene }) => leading(scene, "kube-scheduler") },
+  read: {
+    leader: (_, { scene }) => leading(scene, "kube-scheduler"),
+    workers: (_, { scene }) => Object.values(scene.hosts).filter(takesPods).length,
+  },
 };
 
 const CONTROLLERS: Kind<"controllers", object> = {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { Lesson, Step } from "../format/lesson";
+import { hintsIn } from "../format/list";
 import { readLesson } from "../format/read-lesson";
 
 const FOLDER = `${import.meta.dirname}/..`;
@@ -23,10 +24,13 @@ const wordless = ({
   question,
   checks,
   mistakes,
+  wrongWays,
   ...rest
 }: Step): object => ({
   ...rest,
   has: [title, see, task, hint, why, say].map((text) => text !== ""),
+  hints: hintsIn(hint).length,
+  wrongWays: wrongWays.map(({ moves }) => moves),
   answers: question?.answers.map(({ right, moves }) => ({ right, moves })),
   conditions: [checks, mistakes].map((all) => all.map(({ condition }) => condition)),
 });
@@ -36,8 +40,8 @@ for (const language of LANGUAGES)
     `${language}/%s differs from the original in words alone`,
     (file) => {
       const [original, translated] = [FOLDER, `${FOLDER}/${language}`].map((folder) => {
-        const { minutes, courses, cluster, steps } = lessonIn(`${folder}/${file}`);
-        return { minutes, courses, cluster, steps: steps.map(wordless) };
+        const { kind, minutes, courses, cluster, steps } = lessonIn(`${folder}/${file}`);
+        return { kind, minutes, courses, cluster, steps: steps.map(wordless) };
       });
       expect(translated).toEqual(original);
     },

@@ -63,7 +63,7 @@ export const undoAction: Action = {
   id: "undo",
   group: "time",
   keys: ["Z", "←"],
-  label: () => undoLabel(useCluster.getState()),
+  label: () => (useUi.getState().stageHidden ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
     const { clock, rewinding } = useCluster.getState();
     return clock.marks.length > rewinding;

@@ -215,12 +215,19 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
   const present = useUi((state) => state.present);
   const learning = useUi((state) => state.learning);
   const browsing = useUi((state) => state.browser !== null);
+  const stageHidden = useUi((state) => state.stageHidden);
+  const hasStage = !list && !stageHidden;
   const taught = learning || Boolean(beside);
   // Where there is no room beside the stage, the browser covers it, and the terminal stays.
   const isTight = useMedia(`(width < ${taught ? 1500 : 900}px)`);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
-    <div className="flex h-full flex-col" data-present={present || undefined} data-small={small || undefined}>
+    <div
+      className="flex h-full flex-col"
+      data-present={present || undefined}
+      data-small={small || undefined}
+      data-stage-hidden={stageHidden || undefined}
+    >
       <button
         type="button"
         className="btn skip"
@@ -235,9 +242,9 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       <div className="work">
         <div className="relative flex min-w-0 flex-1 flex-col">
-          {!list && !isInside && <ViewBar />}
+          {hasStage && !isInside && <ViewBar />}
           <main className="relative min-h-0 flex-1">
-            {list ? (
+            {list && !stageHidden && (
               <div className="listed">
                 <While status="running">
                   <Caption />
@@ -247,12 +254,13 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
                   <Outline />
                 </Part>
               </div>
-            ) : (
+            )}
+            {hasStage && (
               <Part failed={partMissing}>
                 <Cluster small={small} taught={taught} />
               </Part>
             )}
-            <Floating />
+            {!stageHidden && <Floating />}
             <Starting />
             <While status="broken">
               <CrashScreen />
@@ -265,7 +273,7 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <SilenceNote />
             {browsing && isTight && part(<BrowserPanel />)}
           </main>
-          <Dock captioned={!list && !small && !present && !isInside} />
+          <Dock captioned={hasStage && !small && !present && !isInside} />
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && part(<BrowserPanel />)}
@@ -275,10 +283,10 @@ export function App({ top, beside, aside }: AppProps): ReactNode {
             <Toasts />
             {beside}
             {learning && part(<LessonPanel />)}
-            {!small && !list && <SideBelow />}
+            {!small && hasStage && <SideBelow />}
           </div>
         )}
-        {!small && !list && !isInside && <Doings />}
+        {!small && hasStage && !isInside && <Doings />}
       </div>
       {!taught && <Toasts />}
       <TransportBar>

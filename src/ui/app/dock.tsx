@@ -32,7 +32,7 @@ function onTabKey(event: KeyboardEvent, dock: DockTab): void {
     event.preventDefault();
     useUi.setState({ dock: null });
   }
-  if (step === 0) return;
+  if (step === 0 || useUi.getState().stageHidden) return;
   event.preventDefault();
   const at = TABS.indexOf(dock);
   const next = TABS[(at + step + TABS.length) % TABS.length];
@@ -115,10 +115,29 @@ function useHeight(): CSSProperties | undefined {
   return height === null ? undefined : { height: `min(${height}px, 100vh - ${KEPT}px)` };
 }
 
-export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
-  const dock = useUi((state) => state.dock);
-  const around = useRef<HTMLElement>(null);
+function SizeButtons(): ReactNode {
   const height = useUi((state) => state.dockHeight);
+  return (
+    <>
+      <Button
+        tone="plain"
+        icon
+        label={height === null ? text.dock.taller : text.dock.shorter}
+        onClick={() => setDockHeight(height === null ? window.innerHeight * TALL : null)}
+      >
+        {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
+      </Button>
+      <Button tone="plain" icon label={text.dock.close} onClick={() => useUi.setState({ dock: null })}>
+        <X size={15} />
+      </Button>
+    </>
+  );
+}
+
+export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
+  const isAlone = useUi((state) => state.stageHidden);
+  const dock = useUi((state) => (state.stageHidden ? "kubectl" : state.dock));
+  const around = useRef<HTMLElement>(null);
   const editing = useUi((state) => state.editing);
   const style = useHeight();
   const [reader, setReader] = useState(false);
@@ -135,7 +154,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
       hidden={dock === null}
       aria-label={text.dock.label}
     >
-      <DockHandle dock={around} />
+      {!isAlone && <DockHandle dock={around} />}
       <header className="dock-head">
         <Tabs dock={dock ?? "kubectl"} />
         {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
@@ -156,17 +175,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
             <Ear size={14} />
           </Button>
         )}
-        <Button
-          tone="plain"
-          icon
-          label={height === null ? text.dock.taller : text.dock.shorter}
-          onClick={() => setDockHeight(height === null ? window.innerHeight * TALL : null)}
-        >
-          {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
-        </Button>
-        <Button tone="plain" icon label={text.dock.close} onClick={() => useUi.setState({ dock: null })}>
-          <X size={15} />
-        </Button>
+        {!isAlone && <SizeButtons />}
       </header>
       {dock !== null && dock !== "kubectl" && (
         <div

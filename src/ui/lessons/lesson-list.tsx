@@ -44,9 +44,11 @@ function Entry({ shelved }: { readonly shelved: Shelved }): ReactNode {
             .filter(Boolean)
             .join(" · ")}
         </small>
-        <span className="lesson-cures">
-          {cures} <q lang={lang}>{lesson.cures}</q>
-        </span>
+        {lesson.cures !== "" && (
+          <span className="lesson-cures">
+            {cures} <q lang={lang}>{lesson.cures}</q>
+          </span>
+        )}
         {isDone && (
           <span className="lesson-done">
             <Check size={13} aria-hidden /> {done}

@@ -8,6 +8,7 @@ import { toTop } from "../hooks/into-view";
 import { useUi } from "../store/ui-store";
 import { takeArrivals } from "./arrivals";
 import { Author, Faults } from "./author";
+import { Incident } from "./incident";
 import { LessonList } from "./lesson-list";
 import { Played, Steps } from "./played";
 import { chooseLessons, closeLessons } from "./player";
@@ -54,6 +55,8 @@ export function LessonPanel(): ReactNode {
   const beginning = useBeginning();
   const { playing } = state;
   const present = useUi((ui) => ui.present);
+  // What the author sees would give an incident away.
+  const stageHidden = useUi((ui) => ui.stageHidden);
   const { title, close, back, minutes, untranslated } = words();
   return (
     <aside
@@ -86,8 +89,12 @@ export function LessonPanel(): ReactNode {
         <>
           {playing.lesson.steps.length > 1 && <Steps state={state} />}
           {state.faulty && <Faults faulty={state.faulty} />}
-          <Played state={state} />
-          {playing.source !== undefined && <Author state={state} shelved={playing} />}
+          {playing.lesson.kind === "incident" ? (
+            <Incident key={state.asked} state={state} />
+          ) : (
+            <Played state={state} />
+          )}
+          {playing.source !== undefined && !stageHidden && <Author state={state} shelved={playing} />}
         </>
       ) : (
         <>

@@ -66,9 +66,11 @@ const Planned = ({ shelved: { lesson, lang }, begins }: PlannedProps): ReactNode
   <section lang={lang}>
     <h2>
       <time>{clockOf(begins)}</time> {lesson.title} <small>{words().minutes(lesson.minutes)}</small>{" "}
-      <em>
-        {words().cures} {lesson.cures}
-      </em>
+      {lesson.cures !== "" && (
+        <em>
+          {words().cures} {lesson.cures}
+        </em>
+      )}
     </h2>
     {lesson.steps.map((step, i) => (
       <PlannedStep key={i} step={step} lesson={lesson} />

@@ -45,7 +45,7 @@ export function Steps({ state }: Props): ReactNode {
 
 const open = (shelved: Shelved): void => attempt(shelved.lesson.title, openLesson(shelved));
 
-function Onwards({ state }: Props): ReactNode {
+export function Onwards({ state }: Props): ReactNode {
   const { next, nextLesson, finished, back } = words();
   const { step } = state;
   if (step + 1 < stepsOf(state).length)
@@ -75,7 +75,7 @@ function Onwards({ state }: Props): ReactNode {
 }
 
 /** Nothing is locked: a step back, the same again, a step on. */
-function Ways({ state }: Props): ReactNode {
+export function Ways({ state }: Props): ReactNode {
   const { before, again, skip, skipLesson } = words();
   const { step, phase } = state;
   const isLast = step + 1 >= stepsOf(state).length;
@@ -102,9 +102,20 @@ function Ways({ state }: Props): ReactNode {
   );
 }
 
+export function Astray({ state }: Props): ReactNode {
+  const { elsewhere, again } = words();
+  if (!state.astray) return null;
+  return (
+    <div className="lesson-hint" role="status">
+      <p>{elsewhere}</p>
+      <Button onClick={() => attempt(again, toStep(state.step))}>{again}</Button>
+    </div>
+  );
+}
+
 export function Played({ state }: Props): ReactNode {
   const step = stepNow(state);
-  const { phase, astray } = state;
+  const { phase } = state;
   const present = useUi((ui) => ui.present);
   const end = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLDivElement>(null);
@@ -115,7 +126,7 @@ export function Played({ state }: Props): ReactNode {
     verdict.current?.scrollIntoView({ block: "nearest" });
   }, [phase]);
   if (step === undefined) return null;
-  const { why, elsewhere, again } = words();
+  const { why } = words();
   // In large type there is room for what is to be done, or for what was read before the question.
   const folded = present && phase !== "predict" && step.question !== undefined;
   const guess = step.question && (
@@ -124,12 +135,7 @@ export function Played({ state }: Props): ReactNode {
   return (
     <>
       {step.title !== "" && stepsOf(state).length > 1 && <h3 lang={state.playing?.lang}>{step.title}</h3>}
-      {astray && (
-        <div className="lesson-hint" role="status">
-          <p>{elsewhere}</p>
-          <Button onClick={() => attempt(again, toStep(state.step))}>{again}</Button>
-        </div>
-      )}
+      <Astray state={state} />
       {!folded && <Told text={step.see} typed={step.question === undefined} />}
       {step.question && phase === "predict" && <Ask key={state.asked} question={step.question} />}
       {phase === "work" && guess}

@@ -2,7 +2,10 @@
  * Plays a lesson on the stage: sets the cluster up, waits for the answer, watches what the learner does, and says what
  * is still missing. All that it does to the cluster, a user could do.
  */
+import { shallow } from "zustand/shallow";
 import { withNames, type Sight, type Verdict } from "../../lessons/judge/judge";
+import type { Slip } from "../../lessons/judge/slips";
+import type { MarkView } from "../../worker/protocol/protocol";
 import { attempt } from "../actions/requests";
 import { takeLessonDeeds } from "../store/board";
 import { useCluster } from "../store/cluster-store";
@@ -17,7 +20,7 @@ import { forgetAnswers } from "./answers";
 import { showBroken } from "./breaking";
 import { leftAt, noteLeaving } from "./left";
 import { closeLentTerminal, openTerminalFor } from "./lent-terminal";
-import { sceneNow, SECOND } from "./moves";
+import { passTime, PATIENCE, sceneNow, SECOND } from "./moves";
 import { BEGINNING, stepNow, usePlayer } from "./player-state";
 import { noteDone, notePlace } from "./progress";
 import { Road } from "./road";
@@ -223,6 +226,25 @@ export async function showMe(): Promise<void> {
   }
 }
 
+/** Shows how an incident is ended, and lets the time pass in which its checks must hold. */
+export async function giveUp(): Promise<void> {
+  const mine = turn;
+  const wanted = (): boolean => turn === mine;
+  stopHurry();
+  await showMe();
+  if (!wanted()) return;
+  set({ showing: true });
+  try {
+    await passTime(PATIENCE, () => road?.watch?.isSolved ?? true, wanted);
+    if (wanted()) await send({ t: "play" });
+  } finally {
+    if (wanted()) set({ showing: false });
+  }
+}
+
+/** What was done since the step began, without its setup. */
+export const deedsNow = (): readonly MarkView[] => road?.watch?.deeds ?? [];
+
 /** Back to what the learner did before it was shown. */
 export async function takeUp(): Promise<void> {
   const { aside } = get();
@@ -316,8 +338,11 @@ takeLessonDeeds({
 });
 
 const isSame = (a: readonly Verdict[], b: readonly Verdict[]): boolean =>
-  a.length === b.length &&
-  a.every((one, i) => one.met === b[i]?.met && one.lost === b[i]?.lost && one.now === b[i]?.now);
+  a.length === b.length && a.every((one, i) => shallow(one, b[i]));
+
+/** The page's own answers to mistakes name the solution. An incident has only those of its author. */
+const tellable = (slip: Slip | undefined, { lesson }: Shelved): Slip | null =>
+  slip && (lesson.kind !== "incident" || slip.key === "foreseen") ? slip : null;
 
 function look(scene: LiveScene): void {
   if (road === undefined) return;
@@ -336,7 +361,7 @@ function look(scene: LiveScene): void {
   // What comes after it is solved takes nothing from that.
   if (astray || untilTold !== undefined) return;
   if (acted !== before.acted || !isSame(verdicts, before.verdicts)) set({ verdicts, acted });
-  const slip = (!watch.isSolved && !before.showing && watch.slip(scene)) || null;
+  const slip = watch.isSolved || before.showing ? null : tellable(watch.slip(scene), playing);
   if (JSON.stringify(slip) !== JSON.stringify(before.slip)) set({ slip });
   if (!watch.isSolved) return;
   stopHurry();

@@ -1,6 +1,7 @@
 /** A text of the lesson with the names that its cluster has. What is read can be asked for, word by word. */
 import { useMemo } from "react";
 import type { ReactNode } from "react";
+import { hintsIn } from "../../lessons/format/list";
 import { withNames } from "../../lessons/judge/judge";
 import { withShapes } from "../../lessons/judge/shapes";
 import { Markdown, type Pen } from "../components/markdown";
@@ -15,6 +16,8 @@ function readAbove(text: string, state: PlayerState): string | undefined {
   if (step === undefined) return undefined;
   const read = [step.see, step.question?.text ?? "", step.task, state.hint ? step.hint : "", step.why];
   const at = read.indexOf(text);
+  if (at < 0 && state.playing?.lesson.kind === "incident" && hintsIn(step.hint).includes(text))
+    return step.see;
   return at < 0 ? undefined : read.slice(0, at).join("\n\n");
 }
 

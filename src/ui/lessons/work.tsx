@@ -11,6 +11,7 @@ import { isHeld, useCluster } from "../store/cluster-store";
 import { onSlowPaint } from "../store/ticker";
 import { useUi } from "../store/ui-store";
 import { showBroken } from "./breaking";
+import { SECOND } from "./moves";
 import { holdHurry, letPass, resumeWork, showMe, sightNow } from "./player";
 import { usePlayer, type PlayerState } from "./player-state";
 import { Told } from "./told";
@@ -25,16 +26,23 @@ function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
   return held ? seen : verdicts;
 }
 
-function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
+/** How long a check has held, of the seconds that it must. */
+function Held({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
+  const held = useCluster(({ clock }) => Math.floor((clock.time - since) / SECOND));
+  return <small>{words().held(Math.max(0, Math.min(held, seconds)), seconds)}</small>;
+}
+
+export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
   const { met, missing, lost, now, lostHint, checks } = words();
   const verdicts = useVerdicts(state);
   const isLost = verdicts.some((verdict) => verdict.lost);
+  const isIncident = state.playing?.lesson.kind === "incident";
   // What is so before anything was done is no achievement yet.
-  const counts = state.acted || state.phase === "why";
+  const counts = isIncident || state.acted || state.phase === "why";
   const sight = sightNow();
   return (
     <>
-      <h3>{checks}</h3>
+      <h3>{isIncident ? words().incident.overWhen : checks}</h3>
       <ul className="lesson-checks">
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];
@@ -47,6 +55,9 @@ function Checks({ step, state }: { readonly step: Step; readonly state: PlayerSt
               <span>
                 <Told text={text} />
                 {value !== "" && <small>{now(value)}</small>}
+                {condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
+                  <Held since={verdict.heldSince} seconds={condition.when.seconds} />
+                )}
               </span>
             </li>
           );
@@ -58,7 +69,7 @@ function Checks({ step, state }: { readonly step: Step; readonly state: PlayerSt
 }
 
 /** How far the time that hurries has come. */
-function Hurry({ from, until }: { readonly from: number; readonly until: number }): ReactNode {
+export function Hurry({ from, until }: { readonly from: number; readonly until: number }): ReactNode {
   const bar = useRef<HTMLProgressElement>(null);
   useEffect(
     () =>

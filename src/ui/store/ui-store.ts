@@ -106,6 +106,8 @@ export interface UiState {
   readonly reading: boolean;
   /** Lessons stand beside the stage. */
   readonly learning: boolean;
+  /** In an incident: the terminal has the place of the stage, and nothing tells what was done to the cluster. */
+  readonly stageHidden: boolean;
   /** The file of a lesson that somebody brought, until it is opened. */
   readonly lesson: { readonly name: string; readonly content: string } | null;
 }
@@ -151,6 +153,7 @@ export const useUi = create<UiState>()(() => ({
   sharing: false,
   reading: false,
   learning: asked.has("lesson") || (typeof location !== "undefined" && hasLesson(location.hash)),
+  stageHidden: false,
   lesson: null,
 }));
 

@@ -5,7 +5,7 @@ import template from "../../lessons/template.md?raw";
 import { keepRun } from "../../lessons/testing/kept-runs";
 import { ToldRun } from "../../sim/testing/told-run";
 import { carryOut } from "../lessons/moves";
-import { openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
+import { giveUp, openLesson, predict, showMe, takeUp, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
 import { allLessons, readOwn, type Shelved } from "../lessons/shelf";
 import { currentScene, useCluster } from "../store/cluster-store";
@@ -79,6 +79,17 @@ it("solves what authors begin with", async () => {
   const own = readOwn("template.md", template);
   expect(own).toMatchObject({ id: "template" });
   if ("lesson" in own) await play(own);
+});
+
+it("names no solution after a mistake in an incident, and ends it for those who give up", async () => {
+  const shelved = allLessons().find(({ id }) => id === "51-the-repair-cannot-begin")!;
+  await startSession(shelved.lesson.cluster);
+  await openLesson(shelved);
+  await type("kubectl drain worker-1 --ignore-daemonsets --timeout=5s");
+  expect(await solved(10)).toBe(false);
+  expect(usePlayer.getState().slip).toBeNull();
+  await giveUp();
+  expect(usePlayer.getState()).toMatchObject({ phase: "why", showing: false, mishaps: [] });
 });
 
 it("keeps what the learner did before", async () => {

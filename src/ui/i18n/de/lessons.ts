@@ -18,6 +18,7 @@ export const lessons: LessonWords = {
     "a day": "Ein Tag",
     "distributed systems": "Verteilte Systeme",
     "towards the CKA": "Auf dem Weg zum CKA",
+    Incidents: "Störfälle",
   },
   parts: {
     troubleshooting: "Fehlersuche · 30 % der Prüfung",
@@ -49,6 +50,22 @@ export const lessons: LessonWords = {
   answered: "So kam es:",
   checks: "Das muss erreicht sein",
   now: (value) => `jetzt ${value}`,
+  held: (seconds, of) => `hält seit ${seconds} von ${of} s`,
+  incident: {
+    clock: "Zeit seit dem Anruf",
+    overWhen: "Es ist vorbei, wenn gilt",
+    showStage: "Bühne zeigen",
+    hideStage: "Bühne ausblenden",
+    hint: (at, all) => `Tipp ${at} von ${all}`,
+    giveUp: "Aufgeben und den Grund sehen",
+    tools:
+      "Nutze kubectl, und ssh für die Maschinen. Danach siehst du, was wirklich geschah und was du getan hast.",
+    over: "Es ist vorbei. Das war die Ursache",
+    wrongWays: "Was nicht hilft",
+    story: "Was geschah",
+    call: "Der Anruf kommt.",
+    action: "Bereitschaft:",
+  },
   met: "erreicht",
   missing: "noch nicht",
   lost: "verpasst",
@@ -145,6 +162,7 @@ export const lessons: LessonWords = {
     "unknown-move": ({ text, near }) =>
       `„${text}“ ist kein Zug; ${meant(near) || "was am Terminal getippt wird, beginnt mit $"}`,
     "wrong-wait": ({ text }) => `„${text}“ ist keine Zeit; schreib 10 min oder up to 10 min`,
+    "incident-shape": () => "ein Störfall hat genau einen Schritt, und darin einen Block „check“",
     "no-steps": () => "nach dem zweiten --- steht kein Text",
     "long-file": ({ length, most }) =>
       `die Datei hat ${length} Zeichen, eine Lektion höchstens ${most}: ist es die richtige Datei?`,

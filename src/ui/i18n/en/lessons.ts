@@ -58,6 +58,22 @@ export const lessons = {
   answered: "What happened:",
   checks: "Your goals",
   now: (value: string) => `now ${value}`,
+  held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
+  incident: {
+    clock: "Time since the call",
+    overWhen: "It is over when",
+    showStage: "Show the stage",
+    hideStage: "Hide the stage",
+    hint: (at: number, all: number) => `Hint ${at} of ${all}`,
+    giveUp: "Give up, and see why",
+    tools:
+      "Use kubectl, and ssh to reach a machine. Afterwards you see what really happened, and what you did.",
+    over: "It is over. This was the cause",
+    wrongWays: "What does not help",
+    story: "What happened",
+    call: "The call comes in.",
+    action: "On call:",
+  },
   met: "reached",
   missing: "not yet",
   lost: "missed",
@@ -154,6 +170,7 @@ export const lessons = {
     "unknown-move": ({ text, near }) =>
       `"${text}" is no move; ${meant(near) || "what is typed at the terminal begins with $"}`,
     "wrong-wait": ({ text }) => `"${text}" is no time; write 10 min, or up to 10 min`,
+    "incident-shape": () => 'an incident has exactly one step, and a block "check" in it',
     "no-steps": () => "there is no text after the second ---",
     "long-file": ({ length, most }) =>
       `the file has ${length} characters, and a lesson at most ${most}: is it the right file?`,

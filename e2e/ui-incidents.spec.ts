@@ -1,0 +1,26 @@
+import { expect } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { test } from "./fixtures/tab";
+
+test("an incident hides its cause, is ended at the terminal, and has a debrief", async ({ page }) => {
+  await page.goto("/?lesson=51-the-repair-cannot-begin");
+  const panel = page.locator(".lesson");
+  const press = (name: string) => panel.getByRole("button", { name }).click();
+  await press("Hint 1 of 3");
+  await expect(panel.locator(".lesson-hint")).toHaveCount(1);
+  await expect(page.locator("[data-pod]")).toHaveCount(0);
+  expect(await page.locator("body").ariaSnapshot()).not.toMatch(/budget|pdb/i);
+  expect(await faults(page, ".lesson")).toEqual([]);
+  await press("Show the stage");
+  await expect(page.locator('[data-pod^="default/web-"]').first()).toBeVisible();
+  await press("Hide the stage");
+
+  await page.locator(".xterm").click();
+  await page.keyboard.type("kubectl delete pdb web; kubectl drain worker-2 --ignore-daemonsets\n");
+  await expect(panel.locator("[data-check]").last()).toContainText("has held");
+  await press("Let 5 minutes pass");
+  await expect(panel).toContainText("PodDisruptionBudget", { timeout: 30_000 });
+  await expect(panel.getByRole("list", { name: "What happened" })).toContainText(/On call:.*delete pdb/);
+  await expect(page.locator("[data-gap]")).toHaveAttribute("data-gap", "Deployment/default/web");
+  expect(await faults(page, ".lesson")).toEqual([]);
+});

@@ -1,0 +1,54 @@
+/** What ends an incident, and what does not. Its own `do` is played with the page. */
+import { readdirSync, readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { readMoves, type Move } from "../format/move";
+import { Findings } from "../format/problem";
+import { readLesson } from "../format/read-lesson";
+import { Student } from "./student";
+
+const FOLDER = `${import.meta.dirname}/..`;
+
+const incidents = readdirSync(FOLDER)
+  .filter((file) => /^\d+-.*\.md$/.test(file))
+  .flatMap((file) => {
+    const reading = readLesson(readFileSync(`${FOLDER}/${file}`, "utf8"));
+    return reading.ok && reading.lesson.kind === "incident" ? [{ file, lesson: reading.lesson }] : [];
+  });
+
+const SCALE = "wait 2 min\n$ kubectl scale deployment web --replicas=5";
+
+/** A sound way that the file does not know, by the incident's number. */
+const OTHER_WAYS: Readonly<Record<string, string>> = {
+  51: `$ kubectl delete pdb web && kubectl create pdb shop --selector=app=web --min-available=2
+    $ kubectl drain worker-2 --ignore-daemonsets`,
+  52: "$ ssh worker-3 sudo truncate -s 0 /var/log/export-debug.log",
+  53: "$ ssh worker-1 sudo pkill -CONT containerd",
+  54: `$ ssh master-1 'sudo kubeadm certs renew all; sudo reboot' || true\n${SCALE}`,
+  55: `$ kubectl get validatingwebhookconfiguration gate -o yaml > gate.yaml && kubectl delete -f gate.yaml
+    wait until policy/gate.believed is 1
+    $ kubectl create -f gate.yaml`,
+  56: `$ ssh master-1 'sudo kill $(pidof dd)'\n${SCALE}`,
+};
+
+it("knows another way for each incident", () => {
+  expect(incidents.map(({ file }) => file.slice(0, 2))).toEqual(Object.keys(OTHER_WAYS));
+});
+
+describe.each(incidents)("$file", ({ file, lesson }) => {
+  const step = lesson.steps[0]!;
+  const isEndedBy = (moves: readonly Move[]): boolean => new Student(lesson).do({ ...step, moves });
+
+  it("does not name its cause at the start", () => {
+    const { title, subject, cures } = lesson;
+    const shown = [file, title, subject, cures, step.see, step.task, ...step.checks.map(({ text }) => text)];
+    expect(shown.join(" ")).not.toMatch(/budget|disk|runtime|containerd|certificate|webhook|etcd/i);
+  });
+
+  it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])("is not ended by $text", ({ moves }) => {
+    expect(isEndedBy(moves)).toBe(false);
+  });
+
+  it("is ended in another way, after a long search", () => {
+    expect(isEndedBy(readMoves(`wait 8 min\n${OTHER_WAYS[file.slice(0, 2)]}`, 1, new Findings()))).toBe(true);
+  });
+});

@@ -1,0 +1,94 @@
+/** After an incident: its cause, and the story from the fault on, with the learner's actions in it. */
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { Step } from "../../lessons/format/lesson";
+import { toTop } from "../hooks/into-view";
+import { clockText } from "../i18n/text";
+import { deedText } from "../i18n/views";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import { lookAtCaption, lookAtTime } from "../store/time-travel";
+import { Sentence } from "../story/caption";
+import { Onwards } from "./played";
+import { deedsNow, sightNow } from "./player";
+import type { PlayerState } from "./player-state";
+import { Told } from "./told";
+import { useGapFrom } from "./use-incident-view";
+import { words } from "./words";
+import type { CaptionView } from "../../worker/protocol/protocol";
+
+/** Each sentence once: a fault that lasts says the same again and again. */
+function mainSentences(story: readonly CaptionView[], from: number): readonly CaptionView[] {
+  const told = new Map<string, CaptionView>();
+  for (const caption of story) {
+    const key = JSON.stringify([caption.key, caption.values]);
+    if (caption.at >= from && caption.weight > 1 && !told.has(key)) told.set(key, caption);
+  }
+  return [...told.values()];
+}
+
+interface Row {
+  readonly at: number;
+  readonly said: string | CaptionView;
+}
+
+function Timeline({ from }: { readonly from: number }): ReactNode {
+  const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
+  // As it was when the incident ended.
+  const [{ sentences, deeds, calledAt }] = useState(() => ({
+    sentences: mainSentences(useCluster.getState().story, from),
+    deeds: deedsNow(),
+    calledAt: sightNow()?.begin.time ?? from,
+  }));
+  const { call, action, story } = words().incident;
+  const rows: readonly Row[] = [
+    { at: calledAt, said: call },
+    ...deeds.map(({ at, deed }) => ({ at, said: `${action} ${deedText(deed)}` })),
+    ...sentences.map((said) => ({ at: said.at, said })),
+  ].toSorted((a, b) => a.at - b.at);
+  return (
+    <ol className="incident-story" aria-label={story}>
+      {rows.map(({ at, said }, i) => (
+        <li key={i}>
+          <button
+            type="button"
+            onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
+          >
+            <span className="mono text-mut">{clockText(at - opened)}</span>
+            <span>{typeof said === "string" ? <strong>{said}</strong> : <Sentence caption={said} />}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+export function Debrief({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
+  // The cluster was untouched before the setup.
+  const from = useCluster(({ clock }) => clock.marks[0]?.at ?? 0);
+  useGapFrom(from);
+  const cause = useRef<HTMLDivElement>(null);
+  useEffect(() => toTop(cause.current), []);
+  const { over, wrongWays, story } = words().incident;
+  return (
+    <>
+      <div className="lesson-why" role="status" ref={cause}>
+        <h3>{over}</h3>
+        <Told text={step.why} />
+      </div>
+      <h3>{story}</h3>
+      <Timeline from={from} />
+      {step.wrongWays.length > 0 && (
+        <>
+          <h3>{wrongWays}</h3>
+          <ul>
+            {step.wrongWays.map(({ text }) => (
+              <li key={text}>
+                <Told text={text} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <Onwards state={state} />
+    </>
+  );
+}

@@ -1,0 +1,126 @@
+/** An incident: a complaint, what must hold in the end, and help for those who ask. Then its debrief. */
+import { FastForward } from "lucide-react";
+import { useState, type ReactNode } from "react";
+import type { Step } from "../../lessons/format/lesson";
+import { hintsIn } from "../../lessons/format/list";
+import { attempt } from "../actions/requests";
+import { Button } from "../components/button";
+import { comeIntoView } from "../hooks/into-view";
+import { clockText } from "../i18n/text";
+import { useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
+import { Debrief } from "./debrief";
+import { Notes } from "./notes";
+import { Astray, Ways } from "./played";
+import { giveUp, letPass, resumeWork, sightNow } from "./player";
+import { stepNow, type PlayerState } from "./player-state";
+import { Told } from "./told";
+import { hideStage, useHiddenStage, useRealTime } from "./use-incident-view";
+import { words } from "./words";
+import { Checks, Hurry } from "./work";
+import "./incident.css";
+
+interface Props {
+  readonly step: Step;
+  readonly state: PlayerState;
+}
+
+function Clock({ since }: { readonly since: number }): ReactNode {
+  const time = useCluster(({ clock }) => clockText(Math.max(0, clock.time - since)).replace(/[.,]\d+$/, ""));
+  return (
+    <span className="incident-clock" role="timer" aria-label={words().incident.clock}>
+      {time}
+    </span>
+  );
+}
+
+/** Without the stage there is no bar of time. */
+function Time({ step: { wait }, state: { hurry, showing } }: Props): ReactNode {
+  const isPlaying = useCluster(({ clock }) => clock.playing);
+  const { letPass: label, resume } = words();
+  return (
+    <div className="lesson-hurry">
+      <Clock since={sightNow()?.begin.time ?? 0} />
+      {hurry && <Hurry {...hurry} />}
+      {!hurry && wait && (
+        <Button disabled={showing} onClick={() => attempt(label(wait.seconds), letPass())}>
+          <FastForward size={14} aria-hidden /> {label(wait.seconds)}
+        </Button>
+      )}
+      {!isPlaying && !showing && (
+        <Button tone="primary" onClick={() => attempt(resume, resumeWork())}>
+          {resume}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function Help({ step, state }: Props): ReactNode {
+  const stageHidden = useUi((ui) => ui.stageHidden);
+  const [given, setGiven] = useState(0);
+  const hints = hintsIn(step.hint);
+  const { incident, showing } = words();
+  return (
+    <>
+      <div className="incident-hints" aria-live="polite">
+        {given === 0 && <small>{incident.tools}</small>}
+        {hints.slice(0, given).map((hint) => (
+          <div key={hint} className="lesson-hint" ref={comeIntoView}>
+            <Told text={hint} typed />
+          </div>
+        ))}
+      </div>
+      <div className="lesson-doings">
+        <Button onClick={() => hideStage(!stageHidden)}>
+          {stageHidden ? incident.showStage : incident.hideStage}
+        </Button>
+        {hints.length > 0 && (
+          <Button disabled={given >= hints.length} onClick={() => setGiven(given + 1)}>
+            {incident.hint(Math.min(given + 1, hints.length), hints.length)}
+          </Button>
+        )}
+        {step.moves.length > 0 && (
+          <Button disabled={state.showing} onClick={() => attempt(incident.giveUp, giveUp())}>
+            {state.showing ? showing : incident.giveUp}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function OnCall(props: Props): ReactNode {
+  const { step, state } = props;
+  useHiddenStage();
+  useRealTime(state.ready);
+  return (
+    <>
+      <Told text={step.see} />
+      {state.ready ? (
+        <>
+          <Told text={step.task} />
+          <Time {...props} />
+          <Checks {...props} />
+          <Help {...props} />
+        </>
+      ) : (
+        <p role="status">{words().preparing}</p>
+      )}
+    </>
+  );
+}
+
+export function Incident({ state }: Pick<Props, "state">): ReactNode {
+  const step = stepNow(state);
+  if (step === undefined) return null;
+  const Phase = state.phase === "why" && state.ready ? Debrief : OnCall;
+  return (
+    <>
+      <Astray state={state} />
+      <Phase step={step} state={state} />
+      <Notes state={state} />
+      <Ways state={state} />
+    </>
+  );
+}
