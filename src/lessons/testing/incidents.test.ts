@@ -26,7 +26,7 @@ const OTHER_WAYS: Readonly<Record<string, string>> = {
   54: `$ ssh master-1 'sudo kubeadm certs renew all; sudo reboot' || true\n${SCALE}`,
   55: `$ kubectl get validatingwebhookconfiguration gate -o yaml > gate.yaml && kubectl delete -f gate.yaml
     wait until policy/gate.believed is 1
-    $ kubectl create -f gate.yaml`,
+    $ kubectl create -f gate.yaml && kubectl rollout restart deployment web`,
   56: `$ ssh master-1 'sudo kill $(pidof dd)'\n${SCALE}`,
 };
 

@@ -9,8 +9,8 @@ import { commandOf, type Move } from "../format/move";
 import { slipIn, type Doing, type Slip } from "../judge/slips";
 import { addName, hasWaited, holds, Judge, valueOf, withNames, type Names, type Sight } from "../judge/judge";
 
-/** How often a student looks. */
-const LOOK_EVERY = SECOND / 2;
+/** How often a student looks. The checks of an incident hold for minutes. */
+const LOOK_EVERY = { lesson: SECOND / 2, incident: 10 * SECOND };
 
 /** How old an answer of kubectl may be: as in the page. */
 const ASK_EVERY = 3 * SECOND;
@@ -23,14 +23,16 @@ export class Student {
   readonly #builder: SceneBuilder;
   readonly #terminal: PageTerminal;
   readonly #looked: (cluster: Cluster) => void;
+  readonly #lookEvery: number;
   #names: Names = {};
   #begin: Scene;
   /** What lines printed when they were asked last. */
   readonly #answers = new Map<string, { readonly text: string; readonly at: number }>();
 
   /** `looked` sees the cluster whenever the student does. */
-  constructor({ cluster }: Lesson, looked: (cluster: Cluster) => void = () => undefined) {
+  constructor({ cluster, kind }: Lesson, looked: (cluster: Cluster) => void = () => undefined) {
     this.#looked = looked;
+    this.#lookEvery = LOOK_EVERY[kind ?? "lesson"];
     this.#cluster = new Cluster(cluster);
     this.#cluster.boot();
     this.#builder = new SceneBuilder(this.#cluster);
@@ -59,7 +61,7 @@ export class Student {
     const end = kernel.now + patience;
     while (!reached(this.#sight)) {
       if (kernel.now >= end) return false;
-      kernel.runUntil(kernel.now + LOOK_EVERY);
+      kernel.runUntil(kernel.now + this.#lookEvery);
       this.#looked(this.#cluster);
     }
     return true;
