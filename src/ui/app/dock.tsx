@@ -136,7 +136,7 @@ function SizeButtons(): ReactNode {
 
 export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
   const isAlone = useUi((state) => state.stageHidden);
-  const dock = useUi((state) => (state.stageHidden ? "kubectl" : state.dock));
+  const dock = useUi((state) => state.dock);
   const around = useRef<HTMLElement>(null);
   const editing = useUi((state) => state.editing);
   const style = useHeight();

@@ -2,6 +2,8 @@
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { Step } from "../../lessons/format/lesson";
 import { toTop } from "../hooks/into-view";
+import { story as english } from "../i18n/en/story";
+import { tell } from "../i18n/tell";
 import { clockText } from "../i18n/text";
 import { deedText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
@@ -15,6 +17,9 @@ import { useGapFrom } from "./use-incident-view";
 import { words } from "./words";
 import type { CaptionView } from "../../worker/protocol/protocol";
 
+/** Actions have rows of their own, and those of the setup were not the learner's. */
+const isAboutYou = (caption: CaptionView): boolean => tell(caption, english).sentence.startsWith("You ");
+
 /** Each sentence once: a fault that lasts says the same again and again. */
 function mainSentences(story: readonly CaptionView[], from: number): readonly CaptionView[] {
   const told = new Map<string, CaptionView>();
@@ -22,7 +27,7 @@ function mainSentences(story: readonly CaptionView[], from: number): readonly Ca
     const key = JSON.stringify([caption.key, caption.values]);
     if (caption.at >= from && caption.weight > 1 && !told.has(key)) told.set(key, caption);
   }
-  return [...told.values()];
+  return [...told.values()].filter((caption) => !isAboutYou(caption));
 }
 
 interface Row {
@@ -33,13 +38,17 @@ interface Row {
 function Timeline({ from }: { readonly from: number }): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   // As it was when the incident ended.
-  const [{ sentences, deeds, calledAt }] = useState(() => ({
+  const [{ sentences, marks, deeds, calledAt }] = useState(() => ({
     sentences: mainSentences(useCluster.getState().story, from),
+    marks: useCluster.getState().clock.marks,
     deeds: deedsNow(),
     calledAt: sightNow()?.begin.time ?? from,
   }));
-  const { call, action, story } = words().incident;
+  const { call, earlier, action, story } = words().incident;
   const rows: readonly Row[] = [
+    ...marks
+      .slice(0, marks.length - deeds.length)
+      .map(({ at, deed }) => ({ at, said: `${earlier} ${deedText(deed)}` })),
     { at: calledAt, said: call },
     ...deeds.map(({ at, deed }) => ({ at, said: `${action} ${deedText(deed)}` })),
     ...sentences.map((said) => ({ at: said.at, said })),

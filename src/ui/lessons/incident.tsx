@@ -92,7 +92,7 @@ function Help({ step, state }: Props): ReactNode {
 
 function OnCall(props: Props): ReactNode {
   const { step, state } = props;
-  useHiddenStage();
+  useHiddenStage(state.ready);
   useRealTime(state.ready);
   return (
     <>

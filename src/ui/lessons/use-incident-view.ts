@@ -11,10 +11,14 @@ export const hideStage = (stageHidden: boolean): void => useUi.setState({ stageH
 /** These open in the place of the stage: who asks for one of them gets the stage back. */
 const ON_STAGE = ["wondering", "list", "legend", "inspecting", "cutting"] as const;
 
-/** The stage is hidden before the setup can be seen on it. */
-export function useHiddenStage(): void {
+/** The stage is hidden before the setup can be seen on it. The terminal opens once the cluster is there. */
+export function useHiddenStage(isReady: boolean): void {
+  const lacksTerminal = useUi((ui) => isReady && ui.stageHidden && ui.dock === null);
   useLayoutEffect(() => {
-    hideStage(true);
+    if (lacksTerminal) hideStage(true);
+  }, [lacksTerminal]);
+  useLayoutEffect(() => {
+    useUi.setState({ stageHidden: true, dock: null });
     const unsubscribe = useUi.subscribe((ui, before) => {
       const isAsked =
         ON_STAGE.some((key) => ui[key] && !before[key]) || ui.dock === "story" || ui.dock === "gap";

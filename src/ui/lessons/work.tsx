@@ -26,6 +26,10 @@ function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
   return held ? seen : verdicts;
 }
 
+/** Seconds for which all checks must hold. */
+const holdTimeOf = ({ checks }: Step): number =>
+  Math.min(...checks.map(({ condition: { when } }) => (when.kind === "for" ? when.seconds : 0)));
+
 /** How long a check has held, of the seconds that it must. */
 function Held({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
   const held = useCluster(({ clock }) => Math.floor((clock.time - since) / SECOND));
@@ -42,7 +46,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   const sight = sightNow();
   return (
     <>
-      <h3>{isIncident ? words().incident.overWhen : checks}</h3>
+      <h3>{isIncident ? words().incident.overWhen(holdTimeOf(step)) : checks}</h3>
       <ul className="lesson-checks">
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];

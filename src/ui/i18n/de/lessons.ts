@@ -53,7 +53,7 @@ export const lessons: LessonWords = {
   held: (seconds, of) => `hält seit ${seconds} von ${of} s`,
   incident: {
     clock: "Zeit seit dem Anruf",
-    overWhen: "Es ist vorbei, wenn gilt",
+    overWhen: (seconds) => `Vorbei, wenn das ${seconds > 0 ? `${seconds} s lang ` : ""}gilt`,
     showStage: "Bühne zeigen",
     hideStage: "Bühne ausblenden",
     hint: (at, all) => `Tipp ${at} von ${all}`,
@@ -64,6 +64,7 @@ export const lessons: LessonWords = {
     wrongWays: "Was nicht hilft",
     story: "Was geschah",
     call: "Der Anruf kommt.",
+    earlier: "Jemand:",
     action: "Bereitschaft:",
   },
   met: "erreicht",

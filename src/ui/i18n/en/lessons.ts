@@ -61,7 +61,7 @@ export const lessons = {
   held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
   incident: {
     clock: "Time since the call",
-    overWhen: "It is over when",
+    overWhen: (seconds: number) => `It is over when this holds${seconds > 0 ? ` for ${seconds} s` : ""}`,
     showStage: "Show the stage",
     hideStage: "Hide the stage",
     hint: (at: number, all: number) => `Hint ${at} of ${all}`,
@@ -72,6 +72,7 @@ export const lessons = {
     wrongWays: "What does not help",
     story: "What happened",
     call: "The call comes in.",
+    earlier: "Somebody:",
     action: "On call:",
   },
   met: "reached",
