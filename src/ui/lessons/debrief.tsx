@@ -8,7 +8,6 @@ import { clockText } from "../i18n/text";
 import { deedText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../store/time-travel";
-import { Sentence } from "../story/caption";
 import { Onwards } from "./played";
 import { deedsNow, sightNow } from "./player";
 import type { PlayerState } from "./player-state";
@@ -24,7 +23,7 @@ const isAboutYou = (caption: CaptionView): boolean => tell(caption, english).sen
 function mainSentences(story: readonly CaptionView[], from: number): readonly CaptionView[] {
   const told = new Map<string, CaptionView>();
   for (const caption of story) {
-    const key = JSON.stringify([caption.key, caption.values]);
+    const key = tell(caption).sentence;
     if (caption.at >= from && caption.weight > 1 && !told.has(key)) told.set(key, caption);
   }
   return [...told.values()].filter((caption) => !isAboutYou(caption));
@@ -62,7 +61,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
             onClick={() => (typeof said === "string" ? lookAtTime(at) : lookAtCaption(said))}
           >
             <span className="mono text-mut">{clockText(at - opened)}</span>
-            <span>{typeof said === "string" ? <strong>{said}</strong> : <Sentence caption={said} />}</span>
+            <span>{typeof said === "string" ? <strong>{said}</strong> : tell(said).sentence}</span>
           </button>
         </li>
       ))}
