@@ -19,7 +19,7 @@ test("an incident hides its cause, is ended at the terminal, and has a debrief",
   await page.keyboard.type("kubectl delete pdb web; kubectl drain worker-2 --ignore-daemonsets\n");
   await expect(panel.locator("[data-check]").last()).toContainText("has held");
   await press("Let 5 minutes pass");
-  await expect(panel).toContainText("PodDisruptionBudget", { timeout: 30_000 });
+  await expect(panel).toContainText("PodDisruptionBudget");
   await expect(panel.getByRole("list", { name: "What happened" })).toContainText(/On call:.*delete pdb/);
   await expect(page.locator("[data-gap]")).toHaveAttribute("data-gap", "Deployment/default/web");
   expect(await faults(page, ".lesson")).toEqual([]);
