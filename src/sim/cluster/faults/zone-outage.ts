@@ -9,10 +9,7 @@ import type { FaultPlanner } from "./planner";
 const struck = new WeakMap<ActiveFault, readonly Host[]>();
 
 /** By the label of its node, or else by where it was set up. */
-export function machinesByZone({
-  kernel: { network },
-  machines,
-}: Cluster): ReadonlyMap<string, readonly Host[]> {
+function machinesByZone({ kernel: { network }, machines }: Cluster): ReadonlyMap<string, readonly Host[]> {
   // Read anew: what the cluster's own record knows of dead members depends on who has looked when.
   const recorded = new Recorded(network);
   recorded.refresh();

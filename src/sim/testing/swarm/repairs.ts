@@ -42,7 +42,12 @@ export function endFaults(cluster: Cluster): void {
     cluster.apply({ type: "slow-disk", host, factor: 1 });
     if (!powered) cluster.apply({ type: "power-on", host });
   }
-  for (const command of waysBack(cluster)) cluster.apply(command);
+  const back = waysBack(cluster);
+  for (const command of back) cluster.apply(command);
+  // Tokens from a clock that was ahead are not valid yet, and a kubelet keeps them until it starts anew.
+  if (back.some(({ fault }) => fault === "clock-skew"))
+    for (const { name: host } of machinesOf(cluster))
+      cluster.apply({ type: "crash-process", host, process: "kubelet" });
   while (machinesOf(cluster).length < cluster.config.masters + WORKERS) cluster.apply({ type: "add-worker" });
 }
 
