@@ -11,18 +11,18 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 281;
+const FIRST_LOAD_KIB = 284;
 /** A phone goes without this chunk; all other pages fetch it at once. */
 const LARGE_STAGE = "stage";
 /**
  * All that a cluster needs to live on the stage. The room that is left is for what it will do by itself: what takes a
  * request or a line of a shell goes into `src/late/parts`.
  */
-const WORKER_KIB = 366;
+const WORKER_KIB = 370;
 /** What the worker fetches once the stage is open, by the module that it comes from. */
 const LATER_KIB = new Map([
-  ["programs", 327],
-  ["machines", 52],
+  ["programs", 330],
+  ["machines", 57],
   ["guards", 22],
   ["expressions", 48],
   ["kinds", 121],
@@ -37,7 +37,7 @@ const LATER_KIB = new Map([
   ["twin", 8],
   ["inside", 13],
   ["diagrams", 14],
-  ["faults", 8],
+  ["faults", 4],
 ]);
 
 /** Texts that survive minification and that only one side may hold. */
@@ -139,7 +139,7 @@ function check(dist) {
   const worker = workers.flatMap((file) => closure(file));
   if (worker.length === 0) problems.push("the page starts no worker");
   const sizes = [
-    { name: "first load on a phone", kib: gzipKib(first), limit: FIRST_LOAD_KIB - 60 },
+    { name: "first load on a phone", kib: gzipKib(first), limit: FIRST_LOAD_KIB - 64 },
     { name: "first load", kib: gzipKib(page), limit: FIRST_LOAD_KIB },
     { name: "worker", kib: gzipKib(worker), limit: WORKER_KIB },
     ...laterSizes(worker),

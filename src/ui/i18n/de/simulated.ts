@@ -33,7 +33,6 @@ export const simulated: Words["simulated"] = {
       "Die Control Plane wurde mit einer echten (1.34) verglichen; Kubelet, kube-proxy, Cloud und Netzwerk nicht.",
       "Ein Netz für Pods, NetworkPolicies, eine StorageClass und metrics-server funktionieren von Anfang an.",
       "Schlüssel und Zertifikate sehen echt aus, aber nichts ist verschlüsselt.",
-      "Platten werden nie voll, also gibt es keinen DiskPressure. Alle Uhren gehen gleich, was date -s auch sagt.",
     ],
   },
   topics: {
@@ -91,11 +90,10 @@ export const simulated: Words["simulated"] = {
       `CronJobs kennen die meistbenutzten Zeitzonen, mit der Sommerzeit Europas und Nordamerikas; andere werden als
         unbekannt abgelehnt.`,
       `Mitglieder von etcd haben kleine Zahlen als IDs. etcd macht alle 2000 Einträge einen Snapshot statt alle 10
-        000, um den Speicher der Seite zu schonen; keine Quota, keine Alarme.`,
+        000, um den Speicher der Seite zu schonen.`,
       `Ein Mitglied von etcd, das mit leerem Ordner startet, fragt die anderen nicht, ob es schon eines von ihnen war;
         eines, das mit anderem Namen oder anderer Adresse wiederhergestellt wurde, zeigt diese weiter.`,
-      `etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5. etcdctl zeigt Werte als JSON und kennt keine
-        Größen.`,
+      `etcdctl stellt Snapshots noch wieder her, wie bis Version 3.5. etcdctl zeigt Werte als JSON.`,
     ],
     "Images und ihr Ersatz": [
       `Maschinen starten in 5 s; Größen von Images, Geschwindigkeit der Registry und der Festplatten und was Programme
@@ -218,6 +216,19 @@ export const simulated: Words["simulated"] = {
       "Es gibt höchstens 200 Karten. Von den meisten eigenen Arten sind nur die Besitzer bekannt, keine Verweise.",
       "Ein Ablauf hat höchstens 2000 Zeilen. Was Timer bis 15 Minuten nach einem Ausfall tun, gilt als seine Folge.",
       "Die Lücke zeigt die Nutzer des Service web, gleich welcher Workload gewählt ist.",
+    ],
+    "Platten, Uhren und andere Störungen": [
+      `Inodes und die Logs von Containern belegen keinen Platz auf der Platte. etcd und das Kubelet können auch auf
+        eine volle noch schreiben.`,
+      "Nur dd mit oflag=sync oder dsync bremst eine Platte, um einen erfundenen Faktor.",
+      "etcd zählt die Größe seiner Werte als JSON und kennt nur den Alarm NOSPACE.",
+      "Ohne shutdownGracePeriod nimmt der Knopf zum Herunterfahren 30 s an. shutdown in einer Shell tut das nicht.",
+      `Kein Zeitdienst stellt eine falsche Uhr richtig. Ein Node, dessen Uhr zurückgestellt wurde, bleibt Ready; ein
+        echter kann als stumm gelten.`,
+      `Ein API-Server liest sein Zertifikat nur beim Start; ein echter bemerkt auch eine neue Datei. Niemand prüft die
+        Laufzeit der Server-Zertifikate von etcd, Kubelets und Admission-Webhooks.`,
+      `Ein Scheduler, der nach dem Einfrieren aufwacht, lässt einen Pod in Ruhe, den inzwischen ein anderer platziert
+        hat. Ein echter versucht es womöglich noch einmal und meldet am Pod einen Fehler.`,
     ],
   },
 };

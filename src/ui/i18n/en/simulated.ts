@@ -17,7 +17,6 @@ const overview: Sections = {
     "The control plane was compared with a real one (1.34). Kubelet, kube-proxy, cloud and network were not.",
     "A network for pods, NetworkPolicies, a StorageClass and metrics-server work from the start.",
     "Keys and certificates look real, but nothing is encrypted.",
-    "Disks never fill up, so nodes know no DiskPressure. All clocks agree, whatever date -s says.",
   ],
 };
 
@@ -73,10 +72,10 @@ const topics: Sections = {
     `CronJobs know the time zones that are used most, with the summer time of Europe and North America; others are
       refused as unknown.`,
     `Members of etcd have small numbers as ids. etcd takes a snapshot every 2000 entries instead of 10 000, to spare
-      the memory of the page; no quota, no alarms.`,
+      the memory of the page.`,
     `A member of etcd that starts with an empty folder does not ask the others whether it has been one of them; one
       restored with another name or address keeps showing that.`,
-    "etcdctl still restores snapshots, as it did until 3.5. etcdctl shows values as JSON and knows no sizes.",
+    "etcdctl still restores snapshots, as it did until 3.5. etcdctl shows values as JSON.",
   ],
   "Images and stand-ins": [
     `Machines boot in 5 s; sizes of images, speed of the registry and of disks, and what programs in containers do
@@ -191,6 +190,18 @@ const topics: Sections = {
     "Objects draws at most 200 cards. Of most custom kinds it knows the owners, but not what their fields name.",
     "Sequence shows at most 2000 rows. For up to 15 minutes after a fault, what timers do counts as its result.",
     "Gap shows the users of the Service web, whichever workload is chosen.",
+  ],
+  "Disks, clocks and other faults": [
+    "Inodes and the logs of containers take no room on a disk. etcd and the kubelet can still write to a full one.",
+    "Only dd with oflag=sync or dsync slows a disk, by a made-up factor.",
+    "etcd counts the size of its values as JSON, and knows only the alarm NOSPACE.",
+    "Where no shutdownGracePeriod is set, the button for a shutdown assumes 30 s. shutdown in a shell does not.",
+    `No time service puts a wrong clock right. A node whose clock was put back stays Ready; a real one can count as
+      silent.`,
+    `An API server reads its certificate only when it starts; a real one also notices a new file. Nobody checks the
+      dates in the server certificates of etcd, kubelets and admission webhooks.`,
+    `A scheduler that wakes from a freeze leaves alone a pod that another has placed meanwhile. A real one may try
+      to place such a pod again, and report an error on it.`,
   ],
 };
 
