@@ -1,6 +1,7 @@
 /** What has to be put right so that a cluster can be well again. All of it follows from the state of the cluster. */
 import { cronJobs } from "../../api/kinds/cron-job";
 import { resourceQuotas } from "../../api/kinds/resource-quota";
+import { formatTime } from "../../api/notation/time";
 import {
   conditionStatus,
   controllerOf,
@@ -177,6 +178,12 @@ const isLeftBehind = (pod: Pod): boolean =>
     ({ containerID }) => containerID !== undefined,
   );
 
+/** By a clock that was ahead: `minReadySeconds` count from that date. */
+const isReadyInFuture = (pod: Pod, { kernel }: Cluster): boolean =>
+  pod.metadata.namespace !== "kube-system" &&
+  isPodReady(pod) &&
+  (podCondition(pod, "Ready")?.lastTransitionTime ?? "") > formatTime(kernel.now);
+
 const NO_SETTINGS = "CreateContainerConfigError";
 
 /** Pods that cannot get well by themselves, and that nobody replaces while they are there. */
@@ -188,6 +195,7 @@ function podRepairs(cluster: Cluster): string[] {
     if (deletionTimestamp !== undefined) return [];
     // Its name may be that which a StatefulSet's next pod must have.
     if (labels?.["app"] === ASTRAY || isLeftBehind(pod)) return [away];
+    if (isReadyInFuture(pod, cluster)) return [away];
     if (isPodReady(pod) || isPodTerminal(pod)) return [];
     if (pod.status.containerStatuses?.some(({ state }) => state?.waiting?.reason === NO_SETTINGS) === true)
       return [`kubectl create configmap -n ${namespace} ${SETTINGS}`];
