@@ -220,6 +220,8 @@ export const simulated: Words["simulated"] = {
     "Platten, Uhren und andere Störungen": [
       `Inodes und die Logs von Containern belegen keinen Platz auf der Platte. etcd und das Kubelet können auch auf
         eine volle noch schreiben.`,
+      `Ein eingefrorener Server schließt den TLS-Handshake noch ab. Mit dem Hauptprozess eines Containers friert alles
+        darin ein.`,
       "Nur dd mit oflag=sync oder dsync bremst eine Platte, um einen erfundenen Faktor.",
       "etcd zählt die Größe seiner Werte als JSON und kennt nur den Alarm NOSPACE.",
       "Ohne shutdownGracePeriod nimmt der Knopf zum Herunterfahren 30 s an. shutdown in einer Shell tut das nicht.",

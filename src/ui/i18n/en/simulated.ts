@@ -193,6 +193,7 @@ const topics: Sections = {
   ],
   "Disks, clocks and other faults": [
     "Inodes and the logs of containers take no room on a disk. etcd and the kubelet can still write to a full one.",
+    "A frozen server still completes the TLS handshake. With a container’s main process, all in it freezes.",
     "Only dd with oflag=sync or dsync slows a disk, by a made-up factor.",
     "etcd counts the size of its values as JSON, and knows only the alarm NOSPACE.",
     "Where no shutdownGracePeriod is set, the button for a shutdown assumes 30 s. shutdown in a shell does not.",
