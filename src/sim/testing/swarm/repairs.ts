@@ -155,6 +155,10 @@ function workloadRepairs(cluster: Cluster): string[] {
     ...[...jobs.values()]
       .filter(({ spec }) => spec.suspend === true)
       .map((job) => suspended("job", job, false)),
+    // Begun by a clock that was ahead: the API server refuses a completionTime before the startTime.
+    ...[...jobs.values()]
+      .filter(({ status }) => (status.startTime ?? "") > formatTime(cluster.kernel.now))
+      .map((job) => `kubectl delete ${named("job", job)} --wait=false`),
     ...listOf<CronJob>(cluster, cronJobs)
       .filter(({ spec }) => spec.suspend !== true)
       .map((cronJob) => suspended("cronjob", cronJob, true)),

@@ -7,4 +7,4 @@ export const PLAIN_SEEDS: readonly number[] = [
 ];
 
 /** Seeds that are lived in every run of the tests. Whoever mends what a new one has found adds it here. */
-export const KNOWN_SEEDS: readonly number[] = [...PLAIN_SEEDS, 1018, 1026, 1044, 2031, 3068];
+export const KNOWN_SEEDS: readonly number[] = [...PLAIN_SEEDS, 1018, 1026, 1044, 2031, 3068, 3887871075];
