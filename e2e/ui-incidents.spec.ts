@@ -16,11 +16,17 @@ test("an incident hides its cause, is ended at the terminal, and has a debrief",
   await press("Hide the stage");
 
   await page.locator(".xterm").click();
+  await page.keyboard.type("ssh worker-2\n");
+  await expect(page.locator(".xterm")).toContainText("@worker-2");
+  await page.keyboard.type("df -h; exit\n");
+  await expect(page.locator(".xterm")).toContainText(/Filesystem.*~ \$/);
   await page.keyboard.type("kubectl delete pdb web; kubectl drain worker-2 --ignore-daemonsets\n");
   await expect(panel.locator("[data-check]").last()).toContainText("has held");
   await press("Let 5 minutes pass");
   await expect(panel).toContainText("PodDisruptionBudget");
-  await expect(panel.getByRole("list", { name: "What happened" })).toContainText(/On call:.*delete pdb/);
+  await expect(panel.getByRole("list", { name: "What happened" })).toContainText(
+    /On call: df -h.*On call:.*--ignore-daemonsets/,
+  );
   await expect(page.locator("[data-gap]")).toHaveAttribute("data-gap", "Deployment/default/web");
   expect(await faults(page, ".lesson")).toEqual([]);
 });

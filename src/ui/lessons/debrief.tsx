@@ -5,16 +5,17 @@ import { toTop } from "../hooks/into-view";
 import { story as english } from "../i18n/en/story";
 import { tell } from "../i18n/tell";
 import { clockText } from "../i18n/text";
-import { deedText } from "../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../store/time-travel";
+import { tell as ask } from "../store/wire";
 import { Onwards } from "./played";
 import { deedsNow, sightNow } from "./player";
 import type { PlayerState } from "./player-state";
 import { Told } from "./told";
+import { linesOf } from "./typed-lines";
 import { useGapFrom } from "./use-incident-view";
 import { words } from "./words";
-import type { CaptionView } from "../../worker/protocol/protocol";
+import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
 
 /** Actions have rows of their own, and those of the setup were not the learner's. */
 const isAboutYou = (caption: CaptionView): boolean => tell(caption, english).sentence.startsWith("You ");
@@ -44,12 +45,19 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
     calledAt: sightNow()?.begin.time ?? from,
   }));
   const { call, earlier, action, story } = words().incident;
+  const [entries, setEntries] = useState<readonly HistoryEntry[]>([]);
+  useEffect(() => {
+    ask({ t: "history" }).then(
+      ({ history }) => setEntries(history.entries),
+      () => undefined,
+    );
+  }, []);
+  const rowsOf = (who: string, some: readonly MarkView[]): readonly Row[] =>
+    some.flatMap((mark) => linesOf(mark, entries)).map(({ at, text }) => ({ at, said: `${who} ${text}` }));
   const rows: readonly Row[] = [
-    ...marks
-      .slice(0, marks.length - deeds.length)
-      .map(({ at, deed }) => ({ at, said: `${earlier} ${deedText(deed)}` })),
+    ...rowsOf(earlier, marks.slice(0, marks.length - deeds.length)),
     { at: calledAt, said: call },
-    ...deeds.map(({ at, deed }) => ({ at, said: `${action} ${deedText(deed)}` })),
+    ...rowsOf(action, deeds),
     ...sentences.map((said) => ({ at: said.at, said })),
   ].toSorted((a, b) => a.at - b.at);
   return (

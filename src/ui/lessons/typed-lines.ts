@@ -1,0 +1,27 @@
+/** What the marks of the timeline leave out of typed lines. */
+import type { HistoryEntry, MarkView } from "../../worker/protocol/protocol";
+import { deedText } from "../i18n/views";
+
+const MAX_LENGTH = 200;
+
+export interface TypedLine {
+  readonly at: number;
+  readonly text: string;
+}
+
+/** An action in full, and after `ssh` the lines that were typed on that machine. */
+export function linesOf(
+  { at, deed, done }: MarkView,
+  entries: readonly HistoryEntry[],
+): readonly TypedLine[] {
+  const own = entries[done]?.command;
+  if (own?.type !== "shell") return [{ at, text: deedText(deed) }];
+  const lines = [{ at, text: own.line.length > MAX_LENGTH ? `${own.line.slice(0, MAX_LENGTH)}…` : own.line }];
+  if (!own.line.startsWith("ssh ")) return lines;
+  for (const { at: when, command } of entries) {
+    const input = command.type === "shell-input" && command.id === own.id ? command.input : undefined;
+    // A single word may be a password.
+    if (input?.kind === "text" && input.text.trim().includes(" ")) lines.push({ at: when, text: input.text });
+  }
+  return lines;
+}
