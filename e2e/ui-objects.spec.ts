@@ -24,9 +24,11 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/?present=1&lesson=01-want-three-have-three");
+  await page.goto("/?present=1&lesson=01-want-three-have-three&view=objects");
   await page.evaluate(() => window.kubarium.ready);
-  await page.getByRole("button", { name: "Objects", exact: true }).click();
+  await page.getByRole("radio", { name: "Two pods" }).check();
+  await page.getByRole("button", { name: "That is my guess" }).click();
+  await expect(page.locator("[data-check]").first()).toBeVisible();
   await expect(page.locator(".objects [data-pod]")).toHaveCount(3);
   await page.evaluate(async () => {
     await window.kubarium.request({
