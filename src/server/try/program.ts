@@ -19,7 +19,8 @@ import { parseTryOptions, usage, type TryOptions } from "./options";
 import { configOf, emptyCluster } from "./place";
 import { aboutFiles, junitOf, tableOf, type Report } from "./report";
 import { arriveSafely } from "./secrets/choose";
-import { arrive, variationsOf, type Arrived } from "./trial";
+import { arrive, type Arrived } from "./trial";
+import { variationsOf } from "./variations";
 
 /** @param command the words that run it */
 export async function tryProgram(args: readonly string[], command: string): Promise<void> {

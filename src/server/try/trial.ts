@@ -1,9 +1,7 @@
 /** Manifests on a cluster, and what comes of both. */
 import { Cluster } from "../../late/whole";
-import type { Variation } from "../../futures/experiment";
 import type { Past } from "../../futures/living/live";
 import { isHelper, Watch } from "../../futures/living/watch";
-import { draining, losing, variationsFor, type Question } from "../../futures/questions";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
@@ -18,7 +16,6 @@ import { arrival, type Trouble } from "./arrival";
 import { idleOf, vainBudgets } from "./idle";
 import { containerKey, lackingIn } from "./lacking";
 import { idOf, objectsIn, type Manifest } from "./manifests";
-import type { TryOptions } from "./options";
 import { faultLines } from "./twin-check";
 import { typed } from "./typed";
 
@@ -147,58 +144,4 @@ function applied(cluster: Cluster, id: string, manifests: readonly Manifest[]): 
   if (code === 0) return ok(undefined);
   // People know their files by their own names.
   return err([...places].reduce((text, [path, place]) => text.replaceAll(path, place), said.trim()));
-}
-
-const LOSSES: Readonly<Record<string, Question>> = {
-  each: "lose worker",
-  "each-master": "lose master",
-  "each-zone": "lose zone",
-  "each-pod": "lose-pod workload",
-};
-
-/** The futures that flags ask for. @returns in `Err` what there is not */
-export function variationsOf(
-  { scene, copies, isTried, unjudged }: Arrived,
-  { lose, drain, restart }: Pick<TryOptions, "lose" | "drain" | "restart">,
-): Result<readonly Variation[], string> {
-  const hosts = Object.values(scene.hosts).filter(({ kind }) => kind === "master" || kind === "worker");
-  const found: Variation[] = [];
-  for (const name of lose) {
-    const question = Object.hasOwn(LOSSES, name) ? LOSSES[name] : undefined;
-    const inZone = hosts.filter(({ zone }) => zone === name).map(({ id }) => id);
-    if (question !== undefined) {
-      const all = variationsFor(question, scene).filter(
-        ({ what }) => what.key !== "lose-pod" || copies.has(what.workload),
-      );
-      if (all.length === 0) return err(`--lose ${name}: there is nothing of that kind in the cluster`);
-      found.push(...all);
-    } else if (hosts.some(({ id }) => id === name)) found.push(losing([name]));
-    else if (inZone.length > 0) found.push(losing(inZone, name));
-    else
-      return err(
-        `--lose ${name}: there is no such machine or zone, only ${hosts.map(({ id }) => id).join(", ")}`,
-      );
-  }
-  for (const name of drain) {
-    if (name === "each") {
-      const all = variationsFor("drain worker", scene);
-      if (all.length === 0) return err("--drain each: there is no worker in the cluster");
-      found.push(...all);
-    } else if (hosts.some(({ id }) => id === name)) found.push(draining(name));
-    else
-      return err(`--drain ${name}: there is no such machine, only ${hosts.map(({ id }) => id).join(", ")}`);
-  }
-  for (const name of restart) {
-    const all = variationsFor("restart workload", scene).filter(
-      ({ what }) =>
-        what.key === "restart" &&
-        isTried(what.workload) &&
-        (name === "each" || what.workload.endsWith(`/${name}`)),
-    );
-    // Where nothing else is asked for, some manifests have pods alone.
-    if (all.length === 0 && name !== "each") return err(`--restart ${name}: there is no such workload`);
-    found.push(...all);
-  }
-  if (found.length === 0) return err("--restart each: there is no workload that can be rolled out");
-  return ok(found.map((variation) => ({ ...variation, only: [...copies.keys(), ...unjudged] })));
 }
