@@ -16,6 +16,9 @@ import { filesAt } from "../twin/files";
 /** Stands for what another program writes. */
 const STANDARD_INPUT: ReadonlySet<string> = new Set(["-", "/dev/stdin", "/dev/fd/0"]);
 
+/** The place of what came that way. */
+export const PIPED = "standard-input.yaml";
+
 export interface Manifest {
   /** Where it was read. */
   readonly place: string;
@@ -39,7 +42,7 @@ export async function readManifests(
   const found: Manifest[] = [];
   for (const place of places) {
     if (STANDARD_INPUT.has(place)) {
-      found.push(manifestIn("standard-input.yaml", await buffer(process.stdin)));
+      found.push(manifestIn(PIPED, await buffer(process.stdin)));
       continue;
     }
     const kind = statSync(place, { throwIfNoEntry: false });
