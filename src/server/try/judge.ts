@@ -1,8 +1,21 @@
 /** Does it hold? */
-import type { Future, Variation, What } from "../../futures/experiment";
+import type { Finding, Future, Ground, Variation, What } from "../../futures/experiment";
 import { isRefused } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
+import { groupBy } from "../../shared/group-by";
 import { findingText, groundText } from "../../ui/i18n/futures";
+import type { Trouble } from "./arrival";
+import type { Minimum } from "./at-least";
+import { statusIn } from "./baseline";
+import { fails, type FutureKind, type Harm, type WorkloadFinding } from "./findings";
+import { fixFor } from "./fixes";
+
+/** What a repository asks for. */
+export interface Policy {
+  readonly minimumOf: (id: string) => Minimum;
+  /** "all" while one is written. */
+  readonly baseline: readonly Harm[] | "all";
+}
 
 export interface Judged {
   readonly what: string;
@@ -10,34 +23,100 @@ export interface Judged {
   readonly holds: boolean;
   /** What follows, and why. */
   readonly sentences: readonly string[];
+  readonly findings: readonly WorkloadFinding[];
+}
+
+const statusOf = (harm: Harm, { baseline }: Policy): WorkloadFinding["status"] =>
+  baseline === "all" ? "known" : statusIn(baseline, harm);
+
+export function judgedTrouble({ id, reasons }: Trouble, policy: Policy): WorkloadFinding {
+  const harm: Harm = { workload: id, future: "apply", kind: "never-works", endless: true };
+  return {
+    ...harm,
+    status: statusOf(harm, policy),
+    futures: [],
+    sentences: reasons,
+    fix: fixFor(harm, [], false),
+  };
+}
+
+function kindOf(what: What): FutureKind {
+  if (what.key === "drain" || what.key === "restart" || what.key === "lose-pod") return what.key;
+  return what.key === "lose" && what.zone !== undefined ? "lose-zone" : "lose";
+}
+
+/** A harm, with what there is to say of it. */
+interface Told extends Omit<Harm, "future"> {
+  readonly finding: Finding;
+  readonly grounds: readonly Ground[];
+}
+
+function* harmsIn(
+  what: What,
+  future: Future,
+  copies: ReadonlyMap<string, number>,
+  policy: Policy,
+): Generator<Told> {
+  const { finding, grounds } = future;
+  const names = "names" in finding.values ? finding.values.names : [];
+  if (future.undone && what.key === "restart")
+    yield { workload: what.workload, kind: "rollout-hangs", endless: true, finding, grounds };
+  if (future.undone && what.key === "drain")
+    yield { workload: "Cluster//nodes", kind: "blocks-drain", endless: true, finding, grounds };
+  for (const [workload, ready] of copies) {
+    const least = Math.min(ready, future.least[workload] ?? ready);
+    const { copies: needed, isExcused } = policy.minimumOf(workload);
+    const endless = finding.key.endsWith("for-good") && names.includes(workload);
+    if (least < (isExcused ? 1 : needed))
+      yield { workload, kind: "too-few-replicas", least, endless, finding, grounds };
+    else if (endless && lacksRoom(future))
+      yield { workload, kind: "not-replaced", least, endless, finding, grounds };
+  }
 }
 
 export function judgedFuture(
   { what }: Variation,
   future: Future,
   copies: ReadonlyMap<string, number>,
-  atLeast: number,
+  policy: Policy,
 ): Judged {
-  const { finding } = future;
-  const below = [...copies].flatMap(([id, ready]) => {
-    const least = Math.min(ready, future.least[id] ?? ready);
-    return least < atLeast ? [`${id.split("/").at(-1)} (${least})`] : [];
-  });
-  // Who tries manifests asks for them alone.
-  const grounds = future.grounds.filter(({ key }) => key !== "helpers");
+  const findings = [...harmsIn(what, future, copies, policy)].map(
+    ({ finding, grounds, ...rest }): WorkloadFinding => {
+      const harm = { ...rest, future: kindOf(what) };
+      const { copies: needed, isExcused } = policy.minimumOf(harm.workload);
+      const ready = copies.get(harm.workload) ?? 0;
+      const isBelow = harm.kind === "too-few-replicas" && needed > 1;
+      return {
+        ...harm,
+        status: isExcused && harm.least !== undefined ? "excused" : statusOf(harm, policy),
+        futures: [whatText(what)],
+        sentences: [
+          ...sentencesOf(finding, grounds),
+          ...(isBelow ? [`It needs ${needed} working replicas, and has ${harm.least} at worst.`] : []),
+        ],
+        fix: fixFor(harm, grounds, ready > Math.max(1, needed)),
+      };
+    },
+  );
+  const below = findings.filter(({ kind }) => kind === "too-few-replicas");
+  const fewer = [...groupBy(below, ({ workload }) => policy.minimumOf(workload).copies)].flatMap(
+    ([needed, some]) => {
+      const names = some.map(({ workload, least }) => `${workload.split("/").at(-1)} (${least})`);
+      return needed > 1 ? `Fewer than ${needed} copies work of ${names.join(", ")}.` : [];
+    },
+  );
   return {
     what: whatText(what),
     future,
-    holds: finding.key !== "no-verdict" && below.length === 0 && future.undone !== true && !lacksRoom(future),
-    sentences: [
-      findingText(finding),
-      ...grounds.map(groundText),
-      ...(atLeast > 1 && below.length > 0
-        ? [`Fewer than ${atLeast} copies work of ${below.join(", ")}`]
-        : []),
-    ].map(asSentence),
+    holds: future.finding.key !== "no-verdict" && !findings.some(fails),
+    sentences: [...sentencesOf(future.finding, future.grounds), ...fewer],
+    findings,
   };
 }
+
+/** Who tries manifests asks for them alone, not for the cluster's helpers. */
+const sentencesOf = (finding: Finding, grounds: readonly Ground[]): readonly string[] =>
+  [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(groundText)].map(asSentence);
 
 function whatText(what: What): string {
   switch (what.key) {

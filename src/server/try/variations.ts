@@ -14,9 +14,10 @@ const LOSSES: Readonly<Record<string, Question>> = {
 
 /** The futures that flags ask for. @returns in `Err` what there is not */
 export function variationsOf(
-  { scene, copies, isTried, unjudged }: Arrived,
+  { scene, copies, isTried, unjudged, troubles, isEmpty }: Arrived,
   { lose, drain, restart }: Pick<TryOptions, "lose" | "drain" | "restart">,
 ): Result<readonly Variation[], string> {
+  if (isEmpty || (copies.size === 0 && troubles.length > 0)) return ok([]);
   const hosts = Object.values(scene.hosts).filter(({ kind }) => kind === "master" || kind === "worker");
   const found: Variation[] = [];
   for (const name of lose) {
@@ -53,8 +54,11 @@ export function variationsOf(
     );
     // Where nothing else is asked for, some manifests have pods alone.
     if (all.length === 0 && name !== "each") return err(`--restart ${name}: there is no such workload`);
-    found.push(...all);
+    found.push(
+      ...all.filter(({ what }) => !troubles.some(({ id }) => "workload" in what && id === what.workload)),
+    );
   }
-  if (found.length === 0) return err("--restart each: there is no workload that can be rolled out");
+  if (found.length === 0 && troubles.length === 0)
+    return err("--restart each: there is no workload that can be rolled out");
   return ok(found.map((variation) => ({ ...variation, only: [...copies.keys(), ...unjudged] })));
 }
