@@ -13,6 +13,9 @@ export function isHeard(cluster: Cluster, service: Service, unknown: (pod: Pod) 
   if (isMeantForNobody(cluster, service)) return true;
   const all = ends(cluster, service);
   const isAnswered = all.some(({ pod, ports }) => {
+    // A headless Service sends no requests: it gives names, whatever ports it lists.
+    const isUsed = ports.some(({ port }) => port !== undefined && listens(cluster, pod, port));
+    if (service.spec.clusterIP === "None" && !isUsed) return true;
     // Without ports it sends to any; a name that no port of the pods has leads to none.
     if (ports.length === 0) return (service.spec.ports ?? []).length === 0;
     return ports.some(({ port, protocol = "TCP" }) =>

@@ -3,7 +3,7 @@ import { isRecord } from "../../shared/record";
 import { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
 import { statefulSets } from "../../sim/api/kinds/stateful-set";
-import { DISK_DRIVER, storageClasses } from "../../sim/api/kinds/storage-class";
+import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, storageClasses } from "../../sim/api/kinds/storage-class";
 import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolumeClaim } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
@@ -30,8 +30,8 @@ export function disksFor(cluster: Cluster): readonly Fields[] {
   const classes = new Map<string, Fields>();
   const volumes: Fields[] = [];
   const own = new Set(cluster.of(persistentVolumes).map(({ spec }) => spec.storageClassName));
-  for (const { storageClassName: name = "", accessModes = [], resources } of claimsIn(cluster)) {
-    if (name === "" || own.has(name)) continue;
+  for (const { storageClassName: name = "", accessModes = [], resources, volumeName } of claimsIn(cluster)) {
+    if (volumeName || name === "" || own.has(name)) continue;
     const known = cluster.find(storageClasses, undefined, name);
     const isShared = accessModes.some((mode) => mode.endsWith("Many"));
     if (known === undefined)
@@ -58,5 +58,28 @@ export function disksFor(cluster: Cluster): readonly Fields[] {
       },
     });
   }
-  return [...classes.values(), ...volumes];
+  return [...classes.values(), ...volumes, ...namedVolumes(cluster)];
+}
+
+/** Volumes that claims ask for by name. */
+function namedVolumes(cluster: Cluster): readonly Fields[] {
+  const usual = cluster
+    .of(storageClasses)
+    .findLast(({ metadata }) => metadata.annotations?.[DEFAULT_STORAGE_CLASS] === "true");
+  return claimsIn(cluster).flatMap(({ volumeName: name, accessModes = [], ...claim }) => {
+    if (!name) return [];
+    const isDisk = usual?.provisioner === DISK_DRIVER && !accessModes.some((mode) => mode.endsWith("Many"));
+    const spec = {
+      storageClassName: claim.storageClassName ?? usual?.metadata.name,
+      accessModes,
+      volumeMode: claim.volumeMode,
+      capacity: { storage: claim.resources?.requests?.["storage"] ?? "1Gi" },
+      ...(isDisk
+        ? { csi: { driver: DISK_DRIVER, volumeHandle: name } }
+        : { hostPath: { path: `/mnt/${name}` } }),
+    };
+    return [
+      { apiVersion: persistentVolumes.apiVersion, kind: persistentVolumes.kind, metadata: { name }, spec },
+    ];
+  });
 }

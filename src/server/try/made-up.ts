@@ -1,9 +1,10 @@
 /** What manifests name and do not bring, as it lives elsewhere: it is made up, so that they can run. */
-import { isRecord, textIn } from "../../shared/record";
+import { at, isRecord, textIn } from "../../shared/record";
 import type { Twin, TwinDeed } from "../../shared/twin";
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { secrets } from "../../sim/api/kinds/secret";
 import { serviceAccounts } from "../../sim/api/kinds/service-account";
+import { formatTime } from "../../sim/api/notation/time";
 import { editDistance } from "../../shared/edit-distance";
 import type { Container, PodSpec, StoredObject } from "../../sim/api/types";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
@@ -39,12 +40,8 @@ const EARLY: ReadonlySet<unknown> = new Set(["Namespace", "CustomResourceDefinit
 
 export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
   const brought = new Set([...manifests, ...twin.objects].map(idOf));
-  const found = new ObjectsFound();
-  found.add(manifests, "", undefined);
-  const own = found.all.flatMap((one) => served(one) ?? []);
-  const there = new ObjectsFound();
-  there.add([...twin.objects], "", undefined);
-  const cluster = new Cluster([...there.all.flatMap((one) => served(one) ?? []), ...own]);
+  const own = storedOf(manifests);
+  const cluster = new Cluster([...storedOf(twin.objects), ...own]);
   const idle = idleIn(manifests, own);
   const named = [
     ...(makeNamed(cluster).put ?? []).map(asWritten),
@@ -69,6 +66,22 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
   };
 }
 
+/** Those of kinds that twins know, with their defaults. */
+export function storedOf(objects: readonly Fields[]): readonly StoredObject[] {
+  const found = new ObjectsFound();
+  found.add(objects, "", undefined);
+  return found.all.flatMap((one) => served(one) ?? []);
+}
+
+/** The cloud has the disks of those volumes that a twin begins with. */
+export function withDisks(twin: Twin, made: readonly Fields[]): Twin {
+  const disks = storedOf(made.filter((one) => at(one, "spec.csi") !== undefined)).map((one) => ({
+    ...one,
+    metadata: { ...one.metadata, creationTimestamp: formatTime(0) },
+  }));
+  return { ...twin, objects: [...twin.objects, ...disks] };
+}
+
 /** The namespaces of all objects, also of kinds that no twin takes. */
 const placesOf = (manifests: readonly Fields[]): readonly Fields[] =>
   manifests
@@ -77,7 +90,7 @@ const placesOf = (manifests: readonly Fields[]): readonly Fields[] =>
     .map((name) => ({ apiVersion: "v1", kind: "Namespace", metadata: { name } }));
 
 /** As a twin names what was made for it: `Secret shop/db`. */
-function titleOf(one: Fields): string {
+export function titleOf(one: Fields): string {
   const [kind, namespace, name] = idOf(one).split("/");
   const isPlaced = isRecord(one["metadata"]) && one["metadata"]["namespace"] !== undefined;
   return `${kind} ${isPlaced ? `${namespace}/` : ""}${name}`;

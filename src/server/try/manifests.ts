@@ -1,11 +1,11 @@
 /** The files that are tried, as they were written. */
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import { compareText } from "../../shared/compare";
 import { firstPart } from "../../shared/path";
-import { at, isRecord } from "../../shared/record";
+import { isRecord } from "../../shared/record";
 import { shellWord } from "../../shared/shell-word";
 import { findByName, findKind } from "../../sim/api/registry";
 import { itemsOf, valuesIn } from "../../sim/api/text/manifest";
@@ -28,10 +28,21 @@ export interface Manifest {
 /** With it, a folder is for kustomize, and the manifests in it are parts. */
 const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
+const CHART = "Chart.yaml";
+
+/** The folder of the topmost chart among these files, or of the one whose templates they are. */
+function chartAt(place: string, files: readonly string[]): string | undefined {
+  const above = path.join(place, "..");
+  if (["templates", CHART].includes(path.basename(place)) && existsSync(path.join(above, CHART)))
+    return above;
+  const [top] = files.filter((file) => path.basename(file) === CHART).toSorted((a, b) => a.length - b.length);
+  return top === undefined ? undefined : path.join(place, path.dirname(top));
+}
+
 function manifestIn(place: string, bytes: Uint8Array): Manifest {
   const text = textOf(bytes);
   if (text === undefined) throw new Error(`${place} is no text`);
-  return { place, text };
+  return { place, text: text.includes("\n") ? text : text.replaceAll("\r", "\n") };
 }
 
 /** All files at these places; of folders those that kubectl would take. @throws when one cannot be read */
@@ -52,6 +63,11 @@ export async function readManifests(
     if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
       throw new Error(
         `${place} is for kustomize. Try what it makes: kubectl kustomize ${shellWord(place)} | ${command} -`,
+      );
+    const chart = chartAt(place, isFolder ? all.map((file) => file.path) : []);
+    if (chart !== undefined)
+      throw new Error(
+        `${chart} is a Helm chart. Try what it makes: helm template ${shellWord(chart)} | ${command} -`,
       );
     const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
     if (files.length === 0) throw new Error(`there are no manifests in ${place}`);
@@ -76,16 +92,11 @@ export function idOf({ apiVersion, kind, metadata }: Fields): string {
   return `${String(kind)}${group}/${place}/${String(name)}`;
 }
 
-/** Nobody runs operators, so nobody is asked to convert their kinds. */
-export function unconverted(manifest: Manifest): Manifest {
-  const converts = (one: Fields): boolean =>
-    one["kind"] === "CustomResourceDefinition" && at(one, "spec.conversion.strategy") === "Webhook";
-  const objects = objectsIn([manifest]);
-  if (!objects.some(converts) || valuesIn(manifest.text).some((read) => !read.ok)) return manifest;
-  const items = objects.map((one) =>
-    converts(one) && isRecord(one["spec"])
-      ? { ...one, spec: { ...one["spec"], conversion: undefined } }
-      : one,
-  );
-  return { ...manifest, text: JSON.stringify({ apiVersion: "v1", kind: "List", items }, null, 2) };
-}
+/** Is nothing lost when its objects are written anew? */
+export const isReadable = ({ text }: Manifest): boolean =>
+  valuesIn(text).every((read) => read.ok && isRecord(read.value ?? {}));
+
+export const listOf = (place: string, items: readonly Fields[]): Manifest => ({
+  place,
+  text: JSON.stringify({ apiVersion: "v1", kind: "List", items }, null, 2),
+});

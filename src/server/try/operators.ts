@@ -49,7 +49,7 @@ const isLabelled = (selector: Labels, order: Order): boolean =>
       (label.includes("/") && `.${order.group}`.endsWith(`.${label.replace(/\/.*/, "")}`)),
   );
 
-const backendsOf = ({ spec }: Ingress): readonly string[] =>
+export const backendsOf = ({ spec }: Ingress): readonly string[] =>
   [spec.defaultBackend, ...(spec.rules ?? []).flatMap(({ http }) => http?.paths.map((path) => path.backend))]
     .map((backend) => backend?.service?.name)
     .filter((name) => name !== undefined);

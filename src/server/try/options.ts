@@ -11,6 +11,8 @@ export interface TryOptions {
   readonly config: ClusterConfig;
   /** Its masters have no Nodes, as clouds manage them. */
   readonly managed: boolean;
+  /** Nobody has said how many workers there are. */
+  readonly mayGrow: boolean;
   /** File or folder of a dump: that cluster, instead of `config`. */
   readonly twin?: string;
   /** `each`, `each-master`, `each-zone`, `each-pod`, or names of machines and zones. */
@@ -126,6 +128,7 @@ function optionsOf(flags: Given, file: Given, settings: string): Result<TryOptio
     files,
     config: { ...config.value, ...(isOneEnough && { masters: 1 }) },
     managed: isOneEnough && config.value.cloud,
+    mayGrow: values.workers === undefined && values.config === undefined,
     ...(twin !== undefined && { twin }),
     lose: isNothingAsked ? ["each"] : lose,
     drain: isNothingAsked ? ["each"] : drain,

@@ -1,31 +1,25 @@
 /** `kubarium try`: do manifests hold when machines fail? */
 import { availableParallelism } from "node:os";
 import process from "node:process";
-import { ok, type Result } from "../../shared/result";
-import type { Twin } from "../../shared/twin";
 import type { History } from "../../sim/cluster/commands";
 import { sessionOf, writeSession } from "../../sim/cluster/saved";
 import { SECOND } from "../../sim/kernel/time";
 import { faultText } from "../../ui/i18n/twin-faults";
 import { printableJson, printableLines } from "../printable";
-import { fromFiles } from "../twin/sources";
 import { annotatedMinimums, minimumOf, unknownNames, usualMinimum } from "./at-least";
 import { baselineOf, readBaseline, unmatchedIn } from "./baseline";
 import { chartPaths } from "./chart-paths";
 import { fails, merged, type WorkloadFinding } from "./findings";
+import { install } from "./install";
 import { byVerdict, judgedFuture, judgedTrouble, type Judged, type Policy } from "./judge";
-import { containerKey } from "./lacking";
 import { liveAll } from "./lives";
 import { locationsOf } from "./locations";
-import { madeUpFor } from "./made-up";
-import { idOf, objectsIn, readManifests, unconverted, type Manifest } from "./manifests";
+import { idOf, objectsIn, readManifests, type Manifest } from "./manifests";
 import { parseTryOptions, usage, type TryOptions } from "./options";
 import { isOwnFile, writeOutput, writeReports } from "./outputs";
-import { configOf, emptyCluster } from "./place";
 import { progressLine } from "./progress";
 import { aboutFiles, tableOf, type Report } from "./report";
-import { arriveSafely } from "./secrets/choose";
-import { arrive, type Arrived } from "./trial";
+import type { Arrived } from "./trial";
 import { variationsOf } from "./variations";
 
 /** @param command the words that run it */
@@ -59,7 +53,7 @@ function refuse(text: string): void {
 
 /** @throws in a sentence, when a file cannot be read or the API server refuses it */
 export async function tried(
-  { files, config, managed, twin: dump, lose, drain, restart, atLeast, baseline, writeBaseline }: TryOptions,
+  { files, lose, drain, restart, atLeast, baseline, writeBaseline, ...cluster }: TryOptions,
   threads: number,
   keep: (file: string, text: string) => void,
   command?: string,
@@ -74,13 +68,11 @@ export async function tried(
     baseline: writeBaseline === undefined ? known : "all",
   };
   show("Applying the manifests, and waiting until they work…");
-  const manifests = written.map(unconverted);
-  const twin = dump === undefined ? await emptyCluster(config, managed) : await fromFiles([dump]);
-  const chosen = arriveSafely(manifests, (some) => arriveOn(twin, some, config.seed));
+  const chosen = await install(written, cluster);
   if (!chosen.ok) throw new Error(chosen.error);
   const { arrived, secrets, censor } = chosen.value;
   const save: Save = secrets === "real" ? () => ({}) : saving(keep);
-  const { past, copies, idle, isEmpty, madeUp, untried, unjudged, down } = arrived;
+  const { past, copies, idle, isEmpty, madeUp, remarks, untried, unlabelled, unjudged, down } = arrived;
   const twinFaults = arrived.faults.map(faultText).map(censor);
   const troubles = arrived.troubles.map((one) => ({ ...one, reasons: one.reasons.map(censor) }));
   const ids = [...objects.map(idOf), ...copies.keys(), ...down, ...unjudged];
@@ -105,7 +97,9 @@ export async function tried(
   return {
     holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
     madeUp,
+    remarks,
     untried,
+    unlabelled,
     idle,
     isEmpty,
     atLeast: usual,
@@ -171,25 +165,6 @@ function located(
     const location = locations.get(finding.workload);
     return { ...finding, ...(location && { ...location, file: inChart(location.file) }) };
   });
-}
-
-/** Applies manifests, with all that has to be made up for them. */
-function arriveOn(
-  twin: Twin,
-  manifests: readonly Manifest[],
-  seed: number,
-): Result<Arrived & Pick<Report, "madeUp" | "untried">, string> {
-  const { first, told: madeUp, deeds, modelled, operated, excused } = madeUpFor(objectsIn(manifests), twin);
-  const arriveWith = (known: typeof deeds): ReturnType<typeof arrive> =>
-    arrive(configOf(twin, known, seed), manifests, first, known, excused);
-  let arrived = arriveWith(deeds);
-  const lacking = arrived.ok ? arrived.value.lacking : new Set();
-  const strange = modelled.filter(({ namespace, container, image }) =>
-    lacking.has(containerKey(namespace, container, image)),
-  );
-  if (strange.length > 0) arrived = arriveWith([...deeds, ...strange]);
-  const untried = [...operated].map(([id, order]) => ({ id, order }));
-  return arrived.ok ? ok({ ...arrived.value, madeUp, untried }) : arrived;
 }
 
 /** `kubarium twin` checks a twin as `try --twin` does. */

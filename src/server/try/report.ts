@@ -29,6 +29,10 @@ export interface Report {
   readonly madeUp: readonly string[];
   /** What has or leads to pods that an operator makes for a custom object: nobody runs it here. */
   readonly untried: readonly { readonly id: string; readonly order: string }[];
+  /** What leads to pods by a label that their program would set: it is not tried. */
+  readonly unlabelled: readonly string[];
+  /** How else the trial was fitted to the manifests, in sentences. */
+  readonly remarks: readonly string[];
   /** Workloads that keep no pod here. */
   readonly idle: readonly string[];
   /** What failed the twin's self-check, and why. */
@@ -62,20 +66,23 @@ const titleOf = (id: string): string => {
 
 /** What was made up, and what was not tried. */
 export function setupLines(report: Report): readonly string[] {
-  const { madeUp, untried, idle, twinFaults, down } = report;
+  const { madeUp, remarks, untried, unlabelled, idle, twinFaults, down } = report;
   const lines: string[] = [];
   if (report.isEmpty) lines.push("Nothing can be tried: nothing in these files has a pod here.", "");
   if (twinFaults.length > 0)
     lines.push(`${twinWords().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
   if (madeUp.length > 0)
     lines.push(`Made up, as the files name it and do not bring it: ${madeUp.join(", ")}`, "");
+  if (remarks.length > 0) lines.push(...remarks, "");
+  for (const id of unlabelled)
+    lines.push(`Not tried: ${titleOf(id)}. It needs a label that the program may put on its own pods.`);
   for (const { id, order } of untried)
     lines.push(
       `Not tried: ${titleOf(id)}. The operator of ${order} would make its pods, and does not run here.`,
     );
   for (const id of idle) lines.push(`Not tried: ${titleOf(id)}. It has no pod here.`);
   for (const id of down) lines.push(`Not tried: ${titleOf(id)}. It had no working copy to begin with.`);
-  if (untried.length + idle.length + down.length > 0) lines.push("");
+  if (unlabelled.length + untried.length + idle.length + down.length > 0) lines.push("");
   if (report.unknownNames.length > 0)
     lines.push(`${SETTINGS_FILE} names what is no workload here: ${report.unknownNames.join(", ")}`, "");
   return lines;

@@ -12,10 +12,12 @@ import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { reportFault } from "../../worker/report-fault";
 import type { Fields } from "../../twin/reading/objects";
+import { applied } from "./apply";
 import { arrival, type Trouble } from "./arrival";
 import { idleOf, vainBudgets } from "./idle";
 import { containerKey, lackingIn } from "./lacking";
-import { idOf, objectsIn, type Manifest } from "./manifests";
+import { idOf, listOf, objectsIn, type Manifest } from "./manifests";
+import { selfLabelled } from "./self-labelled";
 import { faultLines } from "./twin-check";
 import { typed } from "./typed";
 
@@ -30,6 +32,8 @@ export interface Arrived {
   readonly isTried: (id: string) => boolean;
   /** Workloads that keep no pod here. */
   readonly idle: readonly string[];
+  /** What leads to pods by a label that their program would set. */
+  readonly unlabelled: readonly string[];
   /** There are manifests, and none of them has a pod here. */
   readonly isEmpty: boolean;
   /** What failed the twin's self-check. */
@@ -59,19 +63,15 @@ export function arrive(
   const atBoot = twinFaultsOf(cluster);
   if (atBoot.some(({ key }) => key === "no-leader"))
     return err([...faultLines(atBoot), "No verdict: the control plane does not work."].join("\n"));
-  if (first.length > 0) {
-    const list = { apiVersion: "v1", kind: "List", items: first };
-    const made = applied(cluster, "made-up", [
-      { place: "made-up.json", text: JSON.stringify(list, null, 2) },
-    ]);
-    if (!made.ok) return made;
-    cluster.kernel.runUntil(cluster.kernel.now + 2_000_000);
-  }
-  if (manifests.length > 0) {
-    const done = applied(cluster, "apply", manifests);
-    if (!done.ok) return done;
-  }
-  const ids = [...new Set(objectsIn(manifests).filter(isJudged).map(idOf))].filter((id) => !excused.has(id));
+  const made = applied(cluster, "made-up", first.length > 0 ? [listOf("made-up.json", first)] : []);
+  if (first.length > 0) cluster.kernel.runUntil(cluster.kernel.now + 2_000_000);
+  const done = applied(cluster, "apply", manifests);
+  // What is wrong with the first comes from the manifests: it is best told of them.
+  if (!done.ok) return done;
+  if (!made.ok) return made;
+  const all = [...new Set(objectsIn(manifests).filter(isJudged).map(idOf))].filter((id) => !excused.has(id));
+  const unlabelled = selfLabelled(cluster, all);
+  const ids = all.filter((id) => !unlabelled.includes(id));
   const unknown = new Set(
     deeds.map(({ namespace, container, image }) => containerKey(namespace, container, image)),
   );
@@ -92,9 +92,10 @@ export function arrive(
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
+  const works = (id: string): boolean => isTried(id) && !troubles.some((trouble) => trouble.id === id);
   const watch = new Watch(cluster);
   const copies = [...watch.workloads].flatMap(([id, [look]]) =>
-    look !== undefined && look.ready > 0 && isTried(id) ? [[id, look.ready] as const] : [],
+    look !== undefined && look.ready > 0 && works(id) ? [[id, look.ready] as const] : [],
   );
   const { idle, isEmpty } = idleOf(cluster.recorded, ids);
   return ok({
@@ -102,6 +103,7 @@ export function arrive(
     troubles,
     copies: new Map(copies),
     isTried,
+    unlabelled,
     faults,
     unjudged,
     down: watch.down.filter((id) => manifests.length === 0 && isTried(id) && !unjudged.includes(id)),
@@ -129,19 +131,3 @@ function onceEach(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string,
 /** Helm runs its tests when somebody asks for them. */
 const isJudged = ({ metadata }: Fields): boolean =>
   !JSON.stringify(metadata ?? {}).includes('"helm.sh/hook":"test');
-
-function applied(cluster: Cluster, id: string, manifests: readonly Manifest[]): Result<void, string> {
-  const places = new Map<string, string>();
-  for (const { place, text } of manifests) {
-    const name = place.replaceAll(/[^\w.-]+/g, "_").replace(/^[_.-]+/, "");
-    const path = places.has(`/root/${name}`) ? `/root/${places.size}-${name}` : `/root/${name}`;
-    const written = cluster.apply({ type: "write-file", path, text });
-    if (!written.ok) return err(`${place}: ${written.error}`);
-    places.set(path, place);
-  }
-  const files = [...places.keys()].map((path) => `-f ${path}`);
-  const { code, err: said } = typed(cluster, id, `kubectl apply ${files.join(" ")}`);
-  if (code === 0) return ok(undefined);
-  // People know their files by their own names.
-  return err([...places].reduce((text, [path, place]) => text.replaceAll(path, place), said.trim()));
-}

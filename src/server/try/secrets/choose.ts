@@ -8,7 +8,7 @@ import { redacted } from "./redact";
 /** `none`: none were found. `real`: they are in the run, which is therefore not saved. */
 export type SecretsUsed = "none" | "replaced" | "real";
 
-interface Chosen<T> {
+export interface Chosen<T> {
   readonly arrived: T;
   readonly secrets: SecretsUsed;
   /** A sentence about that run, as it may be printed. */
