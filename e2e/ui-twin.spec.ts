@@ -1,4 +1,5 @@
 /** Somebody's own cluster, from the file in which kubectl wrote it. */
+import { readFileSync } from "node:fs";
 import { expect, test as cold, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -186,5 +187,9 @@ test("a twin says which pods did not start, and gives no verdict on them", async
     /^kubarium try /,
     /^npm run -s try -- /,
   ]);
+  // It is the README's command, and then this question.
+  const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8").replaceAll(/\s+/g, " ");
+  const command = /run: >- (npx .*?) - uses:/.exec(readme)?.[1] ?? "";
+  await expect(page.locator(".ci-line code").first()).toHaveText(`${command} --lose each-master`);
   expect(await faults(page)).toEqual([]);
 });

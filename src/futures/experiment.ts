@@ -90,6 +90,12 @@ export interface Stretch {
   readonly fare: Fare;
 }
 
+/** A future that is still being lived: for how long it has been (µs), and its strip until then. */
+export interface Progress {
+  readonly lived: number;
+  readonly strip: readonly Stretch[];
+}
+
 /** Some workloads by their ids, as `Deployment/default/web`; those that fare worst first. */
 export interface Named {
   readonly names: readonly string[];

@@ -32,12 +32,17 @@ export interface TypedLine {
   code: number | undefined;
 }
 
+interface LifeOptions extends ClusterOptions {
+  /** Called at each look. The strip until then is made only for those who ask. */
+  readonly onProgress?: (lived: Micros, strip: () => Future["strip"]) => void;
+}
+
 /** Lives one future from its very beginning, a stretch at a time: whoever runs it can do other things between. */
 export function* liveFuture(
   { history, time }: Past,
   variation: Variation,
   length: Micros = variation.length ?? LENGTH,
-  options?: ClusterOptions,
+  options?: LifeOptions,
 ): Generator<Cluster, Future, undefined> {
   const cluster = yield* Cluster.relive(history, time, options);
   const { kernel } = cluster;
@@ -60,6 +65,7 @@ export function* liveFuture(
     now = Math.min(now + next, length, steps[0]?.after ?? length);
     kernel.runUntil(begun + now);
     watch.look();
+    options?.onProgress?.(now, () => watch.strip());
     yield cluster;
   }
   const verdict = { strip: watch.strip(), ...verdictOf({ cluster, what, watch, lines, length }) };

@@ -19,12 +19,19 @@ export const TRY_FLAGS: Readonly<Record<Question, string | undefined>> = {
   "restart workload": "--restart each",
 };
 
+const BASELINE = "kubarium-baseline.json";
+
+/** The README's command for GitHub Actions. */
+const CI_COMMAND =
+  "npx --yes --allow-git=root git+https://…/kubarium.git try k8s/ " +
+  `--baseline ${BASELINE} --sarif kubarium.sarif --markdown "$GITHUB_STEP_SUMMARY"`;
+
 export function CiLine({ flags }: { readonly flags: string }): ReactNode {
   const words = futureWords();
-  const args = `k8s/*.yaml ${flags}`;
+  const args = `k8s/ ${flags} --write-baseline ${BASELINE}`;
   return (
     <>
-      <Line hint={words.ciHint} line={`npx --yes --allow-git=root git+https://…/kubarium.git try ${args}`} />
+      <Line hint={words.ciHint} line={`${CI_COMMAND} ${flags}`} />
       <Line hint={words.installedHint} line={`kubarium try ${args}`} />
       <Line hint={words.checkoutHint} line={`npm run -s try -- ${args}`} />
     </>

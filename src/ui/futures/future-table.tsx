@@ -1,13 +1,11 @@
 /** The same as the strips, in words alone: to read aloud, and to copy. */
 import type { ReactNode } from "react";
-import type { Future } from "../../futures/experiment";
 import { findingText, futureWords, groundText, lostText } from "../i18n/futures";
-import { useFutures } from "../store/futures";
 import { nameOf } from "./asked";
+import type { FutureRow } from "./row-order";
 
-export function FutureTable({ futures }: { readonly futures: readonly Future[] }): ReactNode {
-  const { variations } = useFutures();
-  const { columns } = futureWords();
+export function FutureTable({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
+  const { columns, waiting } = futureWords();
   return (
     <table className="future-table">
       <thead>
@@ -18,20 +16,21 @@ export function FutureTable({ futures }: { readonly futures: readonly Future[] }
         </tr>
       </thead>
       <tbody>
-        {futures.map(({ id, finding, grounds, least }) => {
-          const what = variations.find((one) => one.id === id)?.what;
-          return (
-            <tr key={id}>
-              <th scope="row">{what ? lostText(what).filter(Boolean).join(" · ") : id}</th>
-              <td>{[`${findingText(finding)}.`, ...grounds.map(groundText)].join(" ")}</td>
-              <td>
-                {Object.entries(least)
-                  .map(([workload, count]) => `${nameOf(workload)}: ${count}`)
-                  .join(", ")}
-              </td>
-            </tr>
-          );
-        })}
+        {rows.map(({ variation: { id, what }, future }) => (
+          <tr key={id}>
+            <th scope="row">{lostText(what).filter(Boolean).join(" · ")}</th>
+            <td>
+              {future
+                ? [`${findingText(future.finding)}.`, ...future.grounds.map(groundText)].join(" ")
+                : waiting}
+            </td>
+            <td>
+              {Object.entries(future?.least ?? {})
+                .map(([workload, count]) => `${nameOf(workload)}: ${count}`)
+                .join(", ")}
+            </td>
+          </tr>
+        ))}
       </tbody>
     </table>
   );

@@ -47,12 +47,12 @@ export function Guess(): ReactNode {
   );
 }
 
-/** What came of the guess, as soon as that is known. */
+/** What came of the guess, once the strips have stopped growing. */
 export function Guessed(): ReactNode {
-  const { subject, guess, futures, variations } = useFutures();
+  const { subject, guess, futures, variations, batch } = useFutures();
   const words = futureWords();
   const now = variations.find(({ isNow }) => isNow);
-  const strip = futures.find(({ id }) => id === now?.id)?.strip;
+  const strip = futures.find(({ id }) => id === now?.id && !batch.has(id))?.strip;
   if (guess === null || guess === undefined || strip === undefined || strip.length === 0) return null;
   const end = endOf(strip, subject);
   const real = end === undefined ? words.never(exactSpanText(now?.length ?? LENGTH)) : exactSpanText(end);

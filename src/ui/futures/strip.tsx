@@ -1,9 +1,35 @@
 /** A future as a strip of time: each stretch shows the worst that holds, by colour and by pattern. */
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
-import type { Future } from "../../futures/experiment";
+import { LENGTH, type Future, type Variation } from "../../futures/experiment";
 import { futureWords } from "../i18n/futures";
+import { useProgress } from "../store/futures";
 import { momentOf, TimeLine } from "./time-line";
+
+function Stretches({ strip, length }: Pick<Future, "strip" | "length">): ReactNode {
+  if (strip.length === 0) return <i data-fare="none" style={{ flexGrow: 1 }} />;
+  return strip.map(({ from, fare }, i) => (
+    <i
+      key={from}
+      data-fare={fare}
+      style={{ flexGrow: ((strip[i + 1]?.from ?? length) - from) / length, flexBasis: 0 }}
+    />
+  ));
+}
+
+/** A future that is still being lived, as far as it has come. It cannot be entered yet. */
+export function GrowingStrip({ variation }: { readonly variation: Variation }): ReactNode {
+  const { id, length = LENGTH } = variation;
+  const progress = useProgress((all) => all[id]);
+  const left = 1 - (progress?.lived ?? 0) / length;
+  return (
+    <div className="coming" data-fare="none" aria-hidden>
+      <div style={{ clipPath: `inset(0 ${100 * left}% 0 0)` }}>
+        {progress && <Stretches strip={progress.strip} length={length} />}
+      </div>
+    </div>
+  );
+}
 
 interface StripProps {
   readonly future: Future;
@@ -24,14 +50,7 @@ export function Strip({ future, label, guess, enter }: StripProps): ReactNode {
       tell={(time) => words.goThere(momentOf(time))}
       choose={enter}
     >
-      {strip.length === 0 && <i data-fare="none" style={{ flexGrow: 1 }} />}
-      {strip.map(({ from, fare }, i) => (
-        <i
-          key={from}
-          data-fare={fare}
-          style={{ flexGrow: ((strip[i + 1]?.from ?? length) - from) / length, flexBasis: 0 }}
-        />
-      ))}
+      <Stretches strip={strip} length={length} />
       {guess !== undefined && (
         <span className="guess" style={{ left: `${(100 * guess) / length}%` }}>
           <Flag size={18} aria-hidden />

@@ -8,7 +8,8 @@ import { findingText, futureWords, lostText } from "../i18n/futures";
 import { useBoard } from "../store/board";
 import { chosenOf, endWondering, enter, liveAll, useFutures } from "../store/futures";
 import { Legend } from "./legend";
-import { Strip } from "./strip";
+import { Status } from "./status";
+import { GrowingStrip, Strip } from "./strip";
 import "./futures.css";
 import "./survived.css";
 
@@ -19,7 +20,7 @@ interface RowProps {
 }
 
 function Row({ variation, count }: RowProps): ReactNode {
-  const { futures, breaking } = useFutures();
+  const { futures, breaking, busy } = useFutures();
   const words = futureWords();
   const { id, what, steps } = variation;
   const future = futures.find((one) => one.id === id);
@@ -32,7 +33,9 @@ function Row({ variation, count }: RowProps): ReactNode {
       <p>
         <b>{name}</b>
         <small>
-          {[isOwn ? words.yours : "", future ? findingText(future.finding) : ""].filter(Boolean).join(" · ")}
+          {[isOwn ? words.yours : "", future ? findingText(future.finding) : busy && words.waiting]
+            .filter(Boolean)
+            .join(" · ")}
         </small>
       </p>
       {future ? (
@@ -43,14 +46,14 @@ function Row({ variation, count }: RowProps): ReactNode {
           enter={(after) => attempt(words.open, enter(future, Math.max(after, begins)))}
         />
       ) : (
-        <i className="coming" data-fare="none" />
+        <GrowingStrip variation={variation} />
       )}
     </li>
   );
 }
 
 export function Survived(): ReactNode {
-  const { variations, futures, busy, done, wanted, error } = useFutures();
+  const { variations, futures, busy, error } = useFutures();
   const { tally, devices } = useBoard();
   const words = futureWords();
   const answered = tally?.reduce((sum, count) => sum + count, 0) ?? 0;
@@ -65,10 +68,8 @@ export function Survived(): ReactNode {
     <section className="futures survived" aria-label={words.title} data-busy={busy || undefined}>
       <header>
         <h2>{isClass ? words.survived : words.survives}</h2>
-        <p className="progress" role="status">
-          {busy
-            ? wanted > 0 && words.living(done, wanted)
-            : isClass && words.chosen(answered, Math.max(answered, devices))}
+        <p className="progress">
+          <Status result={isClass ? words.chosen(answered, Math.max(answered, devices)) : ""} />
         </p>
         {rest > 0 && !busy && (
           <Button onClick={() => attempt(words.title, liveAll())}>{words.rest(rest)}</Button>

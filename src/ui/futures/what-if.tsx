@@ -2,8 +2,7 @@
 import { X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
-import { LENGTH, type Future } from "../../futures/experiment";
-import { byHarm } from "../../futures/rank";
+import { LENGTH } from "../../futures/experiment";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { TwinFaultList } from "../components/twin-fault-list";
@@ -19,21 +18,24 @@ import { FutureTable } from "./future-table";
 import { Guess, Guessed } from "./guess";
 import { Hours } from "./hours";
 import { Legend } from "./legend";
-import { Strip } from "./strip";
+import { rowsOf, type FutureRow } from "./row-order";
+import { Status } from "./status";
+import { GrowingStrip, Strip } from "./strip";
 import { Survived } from "./survived";
+import { useReorderAnimation } from "./use-reorder-animation";
 import "./futures.css";
 
 /** How far it is, and what can be done about that. */
 function Progress(): ReactNode {
-  const { busy, futures, others, wanted, done, variations, took, subject } = useFutures();
+  const { busy, futures, others, variations, took, subject } = useFutures();
   const words = futureWords();
   const left = variations.length - futures.length;
   const lived = futures.length + others.length;
   const each = lived > 0 ? took / lived : 0;
   const isChancy = subject !== "lose-pod workload" && futures.length > 0;
   return (
-    <p className="progress" role="status">
-      {busy ? words.living(done, wanted) : words.lived(lived, (took / 1000).toFixed(1))}
+    <p className="progress">
+      <Status result={words.lived(lived, (took / 1000).toFixed(1))} />
       {busy && <Button onClick={stopLiving}>{words.stop}</Button>}
       {!busy && isChancy && others.length === 0 && (
         <Button onClick={() => attempt(words.chance, tryChance())}>{words.chance}</Button>
@@ -47,35 +49,45 @@ function Progress(): ReactNode {
   );
 }
 
-function Row({ future }: { readonly future: Future }): ReactNode {
-  const { variations, others, guess } = useFutures();
+function Row({ variation, future }: FutureRow): ReactNode {
+  const { others, guess, batch } = useFutures();
   const words = futureWords();
-  const variation = variations.find(({ id }) => id === future.id);
-  const isNow = variation?.isNow === true;
-  const [name, about] = variation ? lostText(variation.what) : [future.id, ""];
+  const isNow = variation.isNow === true;
+  const [name, about] = lostText(variation.what);
   const more = isNow && name !== words.asNow ? words.asNow : about;
   return (
-    <li data-future={future.id} data-finding={future.finding.key}>
+    <li
+      className={batch.has(variation.id) ? "in-batch" : undefined}
+      data-future={future?.id}
+      data-finding={future?.finding.key}
+    >
       <p className="lost">
         <b>{name}</b>
         {more !== "" && <small>{more}</small>}
       </p>
-      <Strip
-        future={future}
-        label={name}
-        guess={isNow ? (guess ?? undefined) : undefined}
-        enter={(after) => attempt(words.open, enter(future, after))}
-      />
+      {future ? (
+        <Strip
+          future={future}
+          label={name}
+          guess={isNow ? (guess ?? undefined) : undefined}
+          enter={(after) => attempt(words.open, enter(future, after))}
+        />
+      ) : (
+        <GrowingStrip variation={variation} />
+      )}
       <p className="follows">
-        <b>{findingText(future.finding)}</b>
-        <small>{[...future.grounds.map(groundText), chanceText(future, others)].join(" ")}</small>
+        {future && <b>{findingText(future.finding)}</b>}
+        <small>
+          {future ? [...future.grounds.map(groundText), chanceText(future, others)].join(" ") : words.waiting}
+        </small>
       </p>
     </li>
   );
 }
 
-function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
-  const { subject, variations, wanted } = useFutures();
+function Rows({ rows }: { readonly rows: readonly FutureRow[] }): ReactNode {
+  const { subject, variations, batch } = useFutures();
+  const list = useReorderAnimation(batch);
   const length = variations[0]?.length ?? LENGTH;
   const words = futureWords();
   return (
@@ -83,21 +95,12 @@ function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
       <div className="future-heads" aria-hidden>
         <span>{isKnob(subject) ? words.knobHeads[subject] : words.without[subject]}</span>
         <Hours length={length} />
-        <span>{isKnob(subject) ? words.byValue : words.worstFirst}</span>
+        <span>{isKnob(subject) || batch.size > 0 ? words.byValue : words.worstFirst}</span>
       </div>
-      <ol>
-        {futures.map((future) => (
-          <Row key={future.id} future={future} />
+      <ol ref={list}>
+        {rows.map((row) => (
+          <Row key={row.variation.id} {...row} />
         ))}
-        {futures.length === 0 &&
-          variations.slice(0, wanted).map(({ id, what }) => (
-            <li key={id}>
-              <p className="lost">
-                <b>{lostText(what)[0]}</b>
-              </p>
-              <p className="text-mut">{words.waiting}</p>
-            </li>
-          ))}
       </ol>
       <Legend />
     </>
@@ -105,21 +108,21 @@ function Rows({ futures }: { readonly futures: readonly Future[] }): ReactNode {
 }
 
 export function WhatIf(): ReactNode {
-  const { breaking, subject, workload, guess, futures, variations, past, busy, error } = useFutures();
+  const { breaking, subject, workload, guess, futures, variations, batch, past, busy, error } = useFutures();
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
   const section = useRef<HTMLElement>(null);
   useFocusBack();
   // It has taken the place of the stage: the keyboard goes on here, not at the top of the page.
   useEffect(() => section.current?.focus({ preventScroll: true }), []);
   const words = futureWords();
-  const places = new Map(variations.map(({ id }, at) => [id, at]));
-  const byPlace = (a: Future, b: Future): number => (places.get(a.id) ?? 0) - (places.get(b.id) ?? 0);
-  const inOrder = futures.toSorted(byPlace);
-  const sorted = isKnob(subject) ? inOrder : inOrder.toSorted(byHarm);
+  const rows = rowsOf({ subject, variations, futures, batch });
+  // What stands above the rows waits for the end of their batch: it would push them down.
+  const faults = futures.find(({ id }) => !batch.has(id))?.faults;
   const isAsked = guess === null;
   const what = variations[0]?.what;
   const flags = isKnob(subject) ? undefined : TRY_FLAGS[subject];
   const opened = currentScene()?.openedAt ?? 0;
+  const time = past?.time ?? currentScene()?.time ?? 0;
   const show = (what: "table" | "ci"): void => setShown(shown === what ? "strips" : what);
   if (breaking !== null) return <Survived />;
   return (
@@ -146,24 +149,18 @@ export function WhatIf(): ReactNode {
             <X size={18} />
           </Button>
         </span>
-        {past && (
-          <p className="from">
-            {what?.key === "set" && `${words.fates[what.fate](nameOf(workload))} `}
-            {words.from(clockText(past.time - opened), spanText(variations[0]?.length ?? LENGTH))}
-          </p>
-        )}
+        <p className="from">
+          {what?.key === "set" && `${words.fates[what.fate](nameOf(workload))} `}
+          {words.from(clockText(time - opened), spanText(variations[0]?.length ?? LENGTH))}
+        </p>
         <Guessed />
       </header>
-      <TwinFaultList faults={futures[0]?.faults?.map(faultText) ?? []} />
+      <TwinFaultList faults={faults?.map(faultText) ?? []} />
       {isAsked && <Guess />}
       {error !== "" && <p role="alert">{error}</p>}
       {variations.length === 0 && <p>{words.none}</p>}
       {shown === "ci" && flags !== undefined && <CiLine flags={flags} />}
-      {shown === "table" ? (
-        <FutureTable futures={sorted} />
-      ) : (
-        (futures.length > 0 || (busy && !isAsked)) && <Rows futures={sorted} />
-      )}
+      {shown === "table" ? <FutureTable rows={rows} /> : rows.length > 0 && <Rows rows={rows} />}
     </section>
   );
 }

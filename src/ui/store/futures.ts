@@ -1,6 +1,13 @@
 /** What may happen next: asked of the cluster as it stands, and lived beside it. */
 import { create } from "zustand";
-import { KNOBS, type Future, type Knob, type Variation, type What } from "../../futures/experiment";
+import {
+  KNOBS,
+  type Future,
+  type Knob,
+  type Progress,
+  type Variation,
+  type What,
+} from "../../futures/experiment";
 import { turning, workloadsWith } from "../../futures/knobs";
 import { applicable, variationsFor, type Question } from "../../futures/questions";
 import { liveFutures, type Life, type Living } from "../../worker/client/futures";
@@ -47,6 +54,8 @@ export interface Wondering {
   readonly past: Past | null;
   readonly variations: readonly Variation[];
   readonly futures: readonly Future[];
+  /** The ids of the variations that are being lived in one go, done or not. */
+  readonly batch: ReadonlySet<string>;
   /** The same with other seeds. */
   readonly others: readonly Future[];
   /** So many are being lived, and so many of them have been. */
@@ -58,7 +67,10 @@ export interface Wondering {
   readonly error: string;
 }
 
+const IDLE = { busy: false, batch: new Set<string>() };
+
 const NOTHING: Wondering = {
+  ...IDLE,
   breaking: null,
   subject: "lose worker",
   workload: "",
@@ -69,12 +81,17 @@ const NOTHING: Wondering = {
   others: [],
   wanted: 0,
   done: 0,
-  busy: false,
   took: 0,
   error: "",
 };
 
 export const useFutures = create<Wondering>()(() => NOTHING);
+
+/** How far each future of the batch has come, by its id. It changes often, and only a strip listens. */
+export const useProgress = create<Readonly<Record<string, Progress>>>()(() => ({}));
+
+const batchOf = (variations: readonly Variation[]): ReadonlySet<string> =>
+  new Set(variations.map(({ id }) => id));
 
 let living: Living | undefined;
 /** The cluster played when it was asked: it will go on. */
@@ -113,7 +130,10 @@ async function consider(what: Partial<Wondering>): Promise<void> {
   const mine = ++asked;
   const { clock, looking } = useCluster.getState();
   plays ||= looking === null && clock.playing;
-  useFutures.setState({ ...NOTHING, busy: true, ...what });
+  // Their rows do not wait for the past to be saved.
+  const first = what.guess === null || what.breaking ? [] : (what.variations ?? []).slice(0, FIRST);
+  useProgress.setState({}, true);
+  useFutures.setState({ ...NOTHING, busy: true, batch: batchOf(first), wanted: first.length, ...what });
   useUi.setState({ wondering: true });
   try {
     await send({ t: "pause" });
@@ -123,13 +143,13 @@ async function consider(what: Partial<Wondering>): Promise<void> {
     // What the stage shows is meant, also where that is the past.
     const { done, time } = looking ?? now;
     useFutures.setState({ past: { done, time: Math.floor(time), text } });
-    const { guess, breaking, variations } = useFutures.getState();
-    if (guess === null) useFutures.setState({ busy: false });
+    const { guess, breaking } = useFutures.getState();
+    if (guess === null) useFutures.setState(IDLE);
     else if (breaking !== null) await liveChosen();
-    else await live(variations.slice(0, FIRST));
+    else await live(first);
   } catch (error) {
     if (mine === asked)
-      useFutures.setState({ busy: false, error: error instanceof Error ? error.message : String(error) });
+      useFutures.setState({ ...IDLE, error: error instanceof Error ? error.message : String(error) });
   }
 }
 
@@ -193,7 +213,10 @@ async function liveThose(lives: readonly Life[], list: "futures" | "others"): Pr
   if (past === null) return;
   const begun = performance.now();
   const mine = asked;
-  useFutures.setState({ busy: true, wanted: lives.length, done: 0 });
+  // Other seeds have no strips.
+  const batch = batchOf(list === "futures" ? lives.map(({ variation }) => variation) : []);
+  useProgress.setState({}, true);
+  useFutures.setState({ busy: true, batch, wanted: lives.length, done: 0 });
   const hear = (future: Future): void => {
     if (mine !== asked) return;
     useFutures.setState((known) => ({
@@ -208,11 +231,12 @@ async function liveThose(lives: readonly Life[], list: "futures" | "others"): Pr
     lives.map((life) => ({ ...life, from: { done, time } })),
     hear,
     workers(),
+    (id, progress) => useProgress.setState({ [id]: progress }),
   );
   try {
     await living.done;
   } finally {
-    if (mine === asked) useFutures.setState({ busy: false });
+    if (mine === asked) useFutures.setState(IDLE);
   }
 }
 
@@ -234,7 +258,7 @@ export const liveAll = (): Promise<void> => live(useFutures.getState().variation
 
 export function stopLiving(): void {
   living?.stop();
-  useFutures.setState({ busy: false });
+  useFutures.setState(IDLE);
 }
 
 /** The stage comes back as it was. */
@@ -261,7 +285,7 @@ useUi.subscribe(({ wondering }, before) => {
   living = undefined;
   const found = useFutures.getState();
   if (found.breaking !== null && found.past !== null)
-    broken = { session: useCluster.getState().session, found: { ...found, busy: false } };
+    broken = { session: useCluster.getState().session, found: { ...found, ...IDLE } };
   useFutures.setState(NOTHING);
 });
 

@@ -141,6 +141,9 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "bridge":
       handlers.bridge(message.state);
       return;
+    // Only workers that live futures tell it.
+    case "progress":
+      return;
     case "alive":
       if (message.at !== undefined) handlers.reached(message.at);
   }

@@ -1,5 +1,5 @@
 /** Lives futures in workers of their own, some at a time: the cluster on the stage is not held up. */
-import type { Future, FromWorker, PageRequest, ToWorker } from "../protocol/protocol";
+import type { Future, FromWorker, PageRequest, Progress, ToWorker } from "../protocol/protocol";
 import { startWorker } from "./start-worker";
 
 /** What is to be lived of a session. */
@@ -28,12 +28,14 @@ function rest(worker: Worker): void {
  * @param text the session to whose current moment they belong
  * @param hear told of each as it is done, in no order
  * @param most workers at a time
+ * @param onProgress told now and then how far the variation with this id has come
  */
 export function liveFutures(
   text: string,
   lives: readonly Life[],
   hear: (future: Future) => void,
   most: number,
+  onProgress?: (id: string, progress: Progress) => void,
 ): Living {
   const left = [...lives];
   const workers = new Set<Worker>();
@@ -66,6 +68,9 @@ export function liveFutures(
       workers.add(worker);
       worker.onerror = ({ message }) => fail(message || "the worker could not start");
       worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+        // It was under way when they were stopped.
+        if (!workers.has(worker)) return;
+        if (data.t === "progress") onProgress?.(data.id, data.progress);
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
         // This is what a request for a future is answered with.

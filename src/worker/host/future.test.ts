@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../sim/cluster/config";
 import { SECOND } from "../../sim/kernel/time";
-import type { Future, HistoryAnswer, PageRequest, Variation } from "../protocol/protocol";
+import type { Future, HistoryAnswer, PageRequest, Progress, Variation } from "../protocol/protocol";
 import { Session } from "./session";
 
 const LENGTH = 60 * SECOND;
@@ -13,7 +13,12 @@ const variation: Variation = {
 };
 
 it("lives a future of a kept session, to any moment of which the cluster can go, and come back", () => {
-  const session = new Session(() => 0);
+  let wall = 0;
+  const told: Progress[] = [];
+  const session = new Session(
+    () => (wall += 10),
+    (news) => news.t === "progress" && told.push(news.progress),
+  );
   const ask = (request: Parameters<Session["handle"]>[0]): any => {
     let answer: unknown;
     session.handle(request, (value) => (answer = value));
@@ -25,6 +30,11 @@ it("lives a future of a kept session, to any moment of which the cluster can go,
   const text: string = ask({ t: "save", brief: true });
   const future: Future = ask({ t: "future", text, variation, length: LENGTH });
   expect(future.strip.length).toBeGreaterThan(1);
+  // Now and then, not at each look, it has told the beginning of that strip.
+  expect(told.length).toBeGreaterThan(2);
+  expect(told.length).toBeLessThan(20);
+  for (const { lived, strip } of told)
+    expect(strip).toEqual(future.strip.filter(({ from }) => from <= lived));
 
   const branch = session.frame(1);
   if (branch?.t !== "snapshot") throw new Error("there is no cluster");

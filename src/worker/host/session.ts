@@ -15,7 +15,7 @@ import { Chronicle } from "./chronicle";
 import { Clients } from "./clients";
 import { Company } from "./company";
 import type { Film } from "./film";
-import { liveWhole } from "./future";
+import { liveWhole, type FutureRequest } from "./future";
 import { Goal, SLICE_MS } from "./goal";
 import type {
   ApiAnswer,
@@ -51,7 +51,7 @@ type Answers = {
   readonly [T in SessionRequest["t"]]: (request: Extract<SessionRequest, { t: T }>, reply: Reply) => unknown;
 };
 /** What the page must know though it did not ask, and before what comes next. */
-type News = Extract<FromWorker, { t: "alive" | "history" | "branches" | "film" | "foreseen" }>;
+type News = Extract<FromWorker, { t: "alive" | "history" | "branches" | "film" | "foreseen" | "progress" }>;
 
 /** The highest number in the names of requests and lines, as in `request-12`. */
 function highestNumber(entries: readonly HistoryEntry[]): number {
@@ -79,6 +79,7 @@ export class Session {
   readonly #chronicle: Chronicle;
   readonly #travel: Travel;
   readonly #company: Company;
+  readonly #live: (request: FutureRequest) => unknown;
 
   constructor(clock: () => number, post: (news: News) => void = () => {}) {
     this.#desk = new TerminalDesk({
@@ -94,6 +95,7 @@ export class Session {
     this.#goal = new Goal(clock, this.pacer);
     const acted = (): void => this.acted();
     this.#company = new Company(this.#travel, { pacer: this.pacer, clock, post, acted });
+    this.#live = (request) => liveWhole(request, clock, post);
   }
 
   /** Virtual time of the cluster; undefined while there is none. */
@@ -243,7 +245,7 @@ export class Session {
     alone: () => undefined,
 
     // Of another worker.
-    future: (request) => liveWhole(request),
+    future: (request) => this.#live(request),
   };
 
   /** Lets `wallMs` of wall time pass. @returns whether the cluster's time passed, too */

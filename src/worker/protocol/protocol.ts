@@ -12,7 +12,7 @@ import type { Part } from "./pieces";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Twin } from "../../shared/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../sim/cluster/commands";
-import type { Future, Variation } from "../../futures/experiment";
+import type { Future, Progress, Variation } from "../../futures/experiment";
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { Deed } from "../../scene/deeds";
 import type { InsideQuery } from "../../scene/inside/types";
@@ -35,7 +35,7 @@ export type { InsideView } from "../../scene/inside/types";
 export type * from "../../scene/inspect-types";
 export type * from "../../scene/why/reasons";
 export type { BridgeState } from "./bridge";
-export type { Future, Variation };
+export type { Future, Progress, Variation };
 
 /**
  * How virtual time follows wall time.
@@ -421,5 +421,7 @@ export type FromWorker =
     }
   /** The beats to come if nobody does anything, the next one first; looked for until a time. */
   | { readonly t: "foreseen"; readonly beats: readonly CaptionView[]; readonly until: number }
+  /** How far the future of the variation with this id has been lived. */
+  | { readonly t: "progress"; readonly id: string; readonly progress: Progress }
   /** The simulation broke (a bug): what happened. */
   | { readonly t: "fatal"; readonly error: string };

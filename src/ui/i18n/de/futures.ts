@@ -103,9 +103,12 @@ export const futures: FutureWords = {
   asStrips: "Als Streifen",
   forCi: "Für CI",
   ciHint:
-    "Dieselbe Frage für Manifeste, bevor sie übernommen werden. In der CI, mit der Adresse von Kubariums Repository:",
-  installedHint: "Wenn Kubarium installiert ist:",
-  checkoutHint: "In einem Checkout von Kubarium:",
+    "Dieselbe Frage für Manifeste, bevor sie übernommen werden. " +
+    "In GitHub Actions, mit der Adresse von Kubariums Repository:",
+  installedHint:
+    "Vorher die Baseline schreiben und committen: Dann schlägt nur fehl, was neu oder schlimmer ist. " +
+    "Wenn Kubarium installiert ist:",
+  checkoutHint: "Oder in einem Checkout von Kubarium:",
   copy: "Kopieren",
   copied: "Kopiert",
   goThere: (time) => `${time} · klicken, um dorthin zu springen`,

@@ -113,9 +113,11 @@ export const futures = {
   asStrips: "As strips",
   forCi: "For CI",
   ciHint:
-    "The same question for manifests, before they are merged. In CI, with the address of Kubarium's repository:",
-  installedHint: "With Kubarium installed:",
-  checkoutHint: "In a checkout of Kubarium:",
+    "The same question for manifests, before they are merged. " +
+    "In GitHub Actions, with the address of Kubarium's repository:",
+  installedHint:
+    "First write the baseline and commit it: then only what is new or worse fails. With Kubarium installed:",
+  checkoutHint: "Or in a checkout of Kubarium:",
   copy: "Copy",
   copied: "Copied",
   goThere: (time: string) => `${time} · click to go there`,

@@ -1,0 +1,23 @@
+import { useLayoutEffect, useRef, type RefObject } from "react";
+import { STILL } from "../../shared/stillness";
+
+const TIMING = { duration: 450, easing: "ease-in-out" };
+
+/** When a batch has ended, the items of a list glide from where they stood during it, so that the eye can follow. */
+export function useReorderAnimation(batch: ReadonlySet<string>): RefObject<HTMLOListElement | null> {
+  const list = useRef<HTMLOListElement>(null);
+  const tops = useRef(new WeakMap<Element, number>());
+  useLayoutEffect(() => {
+    const glides = batch.size === 0 && !matchMedia(STILL).matches;
+    const items = Array.from(list.current?.querySelectorAll("li") ?? [], (item) => ({
+      item,
+      top: item.offsetTop,
+    }));
+    for (const { item, top } of items) {
+      const way = (tops.current.get(item) ?? top) - top;
+      tops.current.set(item, top);
+      if (glides && way !== 0) item.animate({ translate: [`0 ${way}px`, "0 0"] }, TIMING);
+    }
+  }, [batch]);
+  return list;
+}

@@ -1,0 +1,70 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { liveFutures } from "../../worker/client/futures";
+import type { Future } from "../../worker/protocol/protocol";
+import { DEFAULT_CONFIG } from "../store/cluster-store";
+import { guessEnd, liveAll, stopLiving, tryChance, useFutures, wonder } from "../store/futures";
+import { startSession } from "../store/session";
+import { rowsOf } from "../futures/row-order";
+
+vi.mock("../store/wire", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../../worker/client/futures");
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+type Finding = Future["finding"];
+const FINE: Finding = { key: "nothing", values: {} };
+const BAD: Finding = { key: "stuck", values: {} };
+const REST = { begins: 0, length: 1, strip: [], grounds: [], least: {}, worstAt: 0, entries: [], hash: "" };
+
+let end = (): void => undefined;
+const workers = vi.mocked(liveFutures);
+const hear = (id: string, finding: Finding): void => workers.mock.lastCall?.[2]({ ...REST, id, finding });
+/** The last character of each id, and "?" while it has no verdict. */
+const rows = (): string =>
+  rowsOf(useFutures.getState())
+    .map(({ variation, future }) => `${variation.id.at(-1)}${future ? "" : "?"}`)
+    .join(" ");
+
+beforeEach(async () => {
+  workers.mockReset().mockImplementation(() => ({
+    done: new Promise((resolve) => (end = resolve)),
+    stop: () => end(),
+  }));
+  await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 3 });
+});
+
+it("shows all rows at once, and ranks them only when their batch has ended or is stopped", async () => {
+  const first = wonder("drain worker");
+  expect(rows()).toBe("1? 2? 3?");
+  await vi.waitFor(() => expect(workers).toHaveBeenCalled());
+  hear("drain worker-3", BAD);
+  hear("drain worker-1", FINE);
+  expect(rows()).toBe("1 2? 3");
+  stopLiving();
+  await first;
+  expect(rows()).toBe("3 1");
+
+  const rest = liveAll();
+  hear("drain worker-2", BAD);
+  expect(rows()).toBe("3 1 2");
+  end();
+  await rest;
+  expect(rows()).toBe("2 3 1");
+
+  void tryChance();
+  expect(rows()).toBe("2 3 1");
+});
+
+it("shows the values of a number after the guess, and keeps their order", async () => {
+  await wonder("replicas");
+  expect(rows()).toBe("");
+  const all = guessEnd(undefined);
+  const { variations } = useFutures.getState();
+  const shown = (): unknown => rowsOf(useFutures.getState()).map(({ variation }) => variation);
+  expect(shown()).toEqual(variations);
+  for (const [at, { id }] of variations.entries()) hear(id, at === 2 ? BAD : FINE);
+  end();
+  await all;
+  expect(shown()).toEqual(variations);
+});
