@@ -186,6 +186,10 @@ export interface Future {
   readonly undone?: true;
   /** The fewest copies of a workload that answered, for those that had fewer than declared. */
   readonly least: Readonly<Record<string, number>>;
+  /** What there is to say of each of those alone. */
+  readonly byWorkload?: Readonly<Record<string, Pick<Future, "finding" | "grounds">>>;
+  /** Where it is `undone`: the workloads that are in the way, and why. */
+  readonly blockers?: Readonly<Record<string, readonly Ground[]>>;
   /** When it was worst (µs since it began). */
   readonly worstAt: number;
   /** All that was done in the run, the past included: who lives it again comes to the same. */

@@ -16,6 +16,7 @@ import {
   type Grounds,
   type What,
 } from "../experiment";
+import { drainBlockers } from "./drain-blockers";
 import type { TypedLine } from "./live";
 import { hasNumber, worse, type Since, type Watch } from "./watch";
 
@@ -69,7 +70,7 @@ export interface Lived {
 
 export function verdictOf(
   lived: Lived,
-): Pick<Future, "finding" | "grounds" | "undone" | "least" | "worstAt"> {
+): Pick<Future, "finding" | "grounds" | "undone" | "least" | "worstAt" | "byWorkload" | "blockers"> {
   const all = [...lived.watch.workloads]
     .map(([id, looks]) => courseOf(id, looks, lived.length))
     .filter(({ worst }) => worst !== "declared")
@@ -83,7 +84,10 @@ export function verdictOf(
       ...groundsOf(lived, finding, troubled),
       ...helpersIn(all.filter(({ id }) => !lived.watch.isAsked(id))),
     ],
-    ...(isUndone(lived) && { undone: true }),
+    ...(isUndone(lived) && { undone: true, blockers: blockersOf(lived) }),
+    byWorkload: Object.fromEntries(
+      troubled.map((course) => [course.id, alone({ ...lived, lines: [] }, course)]),
+    ),
     least: Object.fromEntries(
       troubled.map(({ id, looks }) => [
         id,
@@ -102,6 +106,18 @@ function isUndone({ cluster, what, lines, length }: Lived): boolean {
   const isHalted = ({ said, news, code }: TypedLine): boolean =>
     code === undefined ? cluster.kernel.now - news >= length / 2 : said.includes("progress deadline");
   return what.key === "restart" && lines.some(isHalted);
+}
+
+function alone(lived: Lived, course: Course): Pick<Future, "finding" | "grounds"> {
+  const finding = findingOf(lived, [course]);
+  return { finding, grounds: groundsOf(lived, finding, [course]) };
+}
+
+function blockersOf({ cluster, what, lines }: Lived): NonNullable<Future["blockers"]> {
+  if (what.key === "restart") return { [what.workload]: why(reasonFor(cluster, what.workload)) };
+  return what.key === "drain"
+    ? drainBlockers(cluster, what.host, lines.map(({ said }) => said).join("\n"))
+    : {};
 }
 
 /** Until then one sees what stands in the way. */

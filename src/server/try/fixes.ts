@@ -37,6 +37,7 @@ export function fixFor(
   const [reason] = grounds.flatMap((ground) => (ground.key === "why" ? ground.values.reason.key : []));
   if (kind === "never-works")
     return OF_KIND.get(type) ?? "Correct what the reason names: often a probe, a name or a request.";
+  if (type === "Cluster") return "Keep the control plane working while a machine is drained.";
   if (type === "Pod") return "Let a Deployment or a StatefulSet keep this pod.";
   if (kind === "blocks-drain")
     return reason === undefined

@@ -47,7 +47,8 @@ function kindOf(what: What): FutureKind {
 
 /** A harm, with what there is to say of it. */
 interface Told extends Omit<Harm, "future"> {
-  readonly finding: Finding;
+  /** None where nothing happened to it: it had too few copies before. */
+  readonly finding?: Finding;
   readonly grounds: readonly Ground[];
 }
 
@@ -57,21 +58,45 @@ function* harmsIn(
   copies: ReadonlyMap<string, number>,
   policy: Policy,
 ): Generator<Told> {
-  const { finding, grounds } = future;
-  const names = "names" in finding.values ? finding.values.names : [];
-  if (future.undone && what.key === "restart")
-    yield { workload: what.workload, kind: "rollout-hangs", endless: true, finding, grounds };
-  if (future.undone && what.key === "drain")
-    yield { workload: "Cluster//nodes", kind: "blocks-drain", endless: true, finding, grounds };
+  if (future.undone) yield* blocking(what, future);
   for (const [workload, ready] of copies) {
     const least = Math.min(ready, future.least[workload] ?? ready);
     const { copies: needed, isExcused } = policy.minimumOf(workload);
-    const endless = finding.key.endsWith("for-good") && names.includes(workload);
+    const own = future.byWorkload?.[workload];
+    const told = { workload, least, grounds: [], ...own };
     if (least < (isExcused ? 1 : needed))
-      yield { workload, kind: "too-few-replicas", least, endless, finding, grounds };
-    else if (endless && lacksRoom(future))
-      yield { workload, kind: "not-replaced", least, endless, finding, grounds };
+      yield {
+        ...told,
+        kind: "too-few-replicas",
+        endless: copiesAtEnd(ready, own?.finding) < Math.max(1, needed),
+      };
+    // One that has too few to the end is told once.
+    if (own !== undefined && lacksRoom(own) && copiesAtEnd(ready, own.finding) >= needed)
+      yield { ...told, kind: "not-replaced", endless: true };
   }
+}
+
+function copiesAtEnd(ready: number, finding: Finding | undefined): number {
+  if (finding?.key === "gone-for-good") return 0;
+  return finding?.key === "short-for-good" ? ready - finding.values.missing : ready;
+}
+
+/** Stands for a workload where no pod is to blame, as when the API is gone. */
+const CLUSTER = "Cluster/kube-system/control-plane";
+
+function* blocking(what: What, future: Future): Generator<Told> {
+  const isRollout = what.key === "restart";
+  const key = isRollout ? "halted" : future.finding.key === "refused" ? "refused" : "stuck";
+  const blockers = Object.entries(future.blockers ?? {});
+  if (blockers.length === 0) blockers.push([CLUSTER, future.grounds]);
+  for (const [workload, grounds] of blockers)
+    yield {
+      workload,
+      kind: isRollout ? "rollout-hangs" : "blocks-drain",
+      endless: true,
+      finding: { key, values: {} },
+      grounds,
+    };
 }
 
 export function judgedFuture(
@@ -91,7 +116,7 @@ export function judgedFuture(
         status: isExcused && harm.least !== undefined ? "excused" : statusOf(harm, policy),
         futures: [whatText(what)],
         sentences: [
-          ...sentencesOf(finding, grounds),
+          ...(finding === undefined ? [] : sentencesOf(finding, grounds)),
           ...(isBelow ? [`It needs ${needed} working replicas, and has ${harm.least} at worst.`] : []),
         ],
         fix: fixFor(harm, grounds, ready > Math.max(1, needed)),
@@ -105,11 +130,16 @@ export function judgedFuture(
       return needed > 1 ? `Fewer than ${needed} copies work of ${names.join(", ")}.` : [];
     },
   );
+  const affected = Object.keys(future.least).map((id) => id.slice(id.indexOf("/") + 1));
   return {
     what: whatText(what),
     future,
     holds: future.finding.key !== "no-verdict" && !findings.some(fails),
-    sentences: [...sentencesOf(future.finding, future.grounds), ...fewer],
+    sentences: [
+      ...sentencesOf(future.finding, future.grounds),
+      ...fewer,
+      ...(affected.length > 1 ? [`Affected: ${affected.join(", ")}.`] : []),
+    ],
     findings,
   };
 }
@@ -139,7 +169,7 @@ function whatText(what: What): string {
 
 export const asSentence = (text: string): string => (/[.!?”]$/.test(text) ? text : `${text}.`);
 
-const lacksRoom = ({ finding, grounds }: Future): boolean =>
+const lacksRoom = ({ finding, grounds }: Pick<Future, "finding" | "grounds">): boolean =>
   finding.key === "short-for-good" &&
   grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason));
 

@@ -61,6 +61,7 @@ export async function liveAll(
   past: Past,
   variations: readonly Variation[],
   threads: number,
+  onProgress?: (begun: number) => void,
 ): Promise<readonly Future[]> {
   const futures: Future[] = [];
   const hear = ({ i, future }: Told): void => void (futures[i] = future);
@@ -72,7 +73,13 @@ export async function liveAll(
     worker.on("message", hear);
     return new Promise<void>((resolve, reject) => worker.on("error", reject).on("exit", () => resolve()));
   });
-  liveSome(task, hear);
+  // Other threads are not heard while this one works: only what they have taken is seen.
+  const report = (): void => onProgress?.(Math.min(Atomics.load(taken, 0) + 1, variations.length));
+  report();
+  liveSome(task, (told) => {
+    hear(told);
+    report();
+  });
   await Promise.all(helped);
   return futures;
 }

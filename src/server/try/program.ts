@@ -83,7 +83,9 @@ export async function tried(
 
   const variations = variationsOf(arrived, { lose, drain, restart });
   if (!variations.ok) throw new Error(variations.error);
-  const lives = await liveAll(past, variations.value, threads);
+  const lives = await liveAll(past, variations.value, threads, (n) =>
+    show(`Future ${n} of ${variations.value.length}…`),
+  );
   const judged = variations.value.flatMap((variation, i) => {
     const future = lives[i];
     return future === undefined ? [] : [judgedFuture(variation, future, copies, policy)];
