@@ -25,7 +25,7 @@ const OF_KIND: ReadonlyMap<string, string> = new Map([
 ]);
 
 const BUDGET =
-  "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. No pod may have two budgets.";
+  "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. Keep one budget per pod.";
 
 /** @param hasSpare it has more copies than have to work */
 export function fixFor(
