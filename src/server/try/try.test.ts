@@ -173,7 +173,7 @@ describe("what never works", () => {
     const udp = (port: number, protocol = "UDP"): Parts => ({ service: { ports: [{ port, protocol }] } });
     const stream = "echo 'events {} stream { server { listen 53 udp; return a; } }' > /etc/nginx/nginx.conf";
     const { report } = await tryThem(
-      "",
+      "--restart own",
       ...site("web", 1, nginx, udp(80)),
       ...site("store", 1, { image: "redis:7" }, udp(6379, "SCTP")),
       ...site("own", 1, { image: "registry.example/shop/game:7", ports: [{ containerPort: 80 }] }, udp(80)),
@@ -195,7 +195,7 @@ describe("what never works", () => {
 
   it("is found, each with its reason, and all that is named and not there is made up", async () => {
     const { report, kept } = await tryThem(
-      "",
+      "--restart deaf",
       ...site("fine", 1, {
         image: "registry.example/shop/fine:7",
         envFrom: [{ secretRef: { name: "key" } }],
@@ -292,7 +292,7 @@ describe("what never works", () => {
       "write-file",
       "shell",
     ]);
-    expect(junitOf(report)).toContain('tests="1" failures="1"');
+    expect(junitOf(report)).toContain('tests="2" failures="1"');
   });
 
   it("is found where a probe begins late, and then ends a program again and again", async () => {
