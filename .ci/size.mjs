@@ -29,7 +29,7 @@ const LATER_KIB = new Map([
   ["requests", 38],
   ["images", 281],
   ["sessions", 5],
-  ["futures", 7],
+  ["futures", 9],
   ["descriptions", 142],
   ["workshop", 26],
   ["tools", 113],

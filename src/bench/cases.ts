@@ -2,6 +2,7 @@ import { Cluster } from "../late/whole";
 import { SECOND } from "../sim/kernel/time";
 import { booted, config, createDeployment, scaleDeployment, untilReady } from "./drive";
 import { futuresCase } from "./futures";
+import { tryCase } from "./try";
 import { twinCase } from "./twin";
 import { gapCase } from "./gap";
 import { hourCase } from "./hour";
@@ -127,6 +128,7 @@ export const CASES: readonly Case[] = [
   { name: "replay", run: replayCase },
   { name: "replay.hour", run: hourCase },
   { name: "futures", run: futuresCase },
+  { name: "try", run: tryCase },
   // Six machines with 183 pods, and 500 with 5,000: each worker has two more of DaemonSets.
   twinCase("twin.183", { masters: 3, workers: 3, pods: 172 }),
   twinCase("twin.5000", { masters: 3, workers: 497, pods: 4000 }),

@@ -133,6 +133,8 @@ export interface Grounds {
   readonly "ended-first": { readonly copies: number };
   /** A rollout has not ended after so long, and goes on. */
   readonly "rolls-on": { readonly length: number };
+  /** The same of a drain: pods take long to end. */
+  readonly "drains-on": { readonly length: number };
   /** It is a pod of its own: nobody replaces it. */
   readonly unkept: object;
   /** Something led its pods that is not here: nobody replaces them. */
@@ -174,8 +176,10 @@ export interface Future {
   readonly id: string;
   /** When it began, after the past had ended (µs): something may have been set before. */
   readonly begins: number;
-  /** How long it was lived (µs). */
+  /** How long it is (µs). */
   readonly length: number;
+  /** From then on all was at rest, so the remainder was not lived. */
+  readonly restsFrom?: number;
   /** From 0 on, the worst that holds for any workload but the cluster's own. Empty without a verdict. */
   readonly strip: readonly Stretch[];
   readonly finding: Finding;

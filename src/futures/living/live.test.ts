@@ -9,6 +9,8 @@ import { LENGTH, type Future, type Variation } from "../experiment";
 import { turning } from "../knobs";
 import { variationsFor, type Question } from "../questions";
 import { liveFuture, type Past } from "./live";
+import { liveRollouts } from "./rollouts";
+import { isRefused } from "./verdict";
 
 /** A small cluster in which these lines were typed, and all that follows from them has happened. */
 function after(...lines: readonly string[]): {
@@ -102,8 +104,8 @@ it("says who is missed when a machine dies, for how long and why", () => {
   expect((ends[1]?.from ?? 0) - (ends[0]?.from ?? 0)).toBeGreaterThan(20 * SECOND);
 
   // Whoever lives it again comes to the same.
-  const { entries = [], hash } = hasOne ?? {};
-  const again = Cluster.replay({ ...past.history, entries, checkpoints: [] }, past.time + LENGTH);
+  const { entries = [], hash, restsFrom = LENGTH } = hasOne ?? {};
+  const again = Cluster.replay({ ...past.history, entries, checkpoints: [] }, past.time + restsFrom);
   expect(again.hash()).toBe(hash);
 });
 
@@ -173,8 +175,11 @@ it("blames no machine for copies that fail by themselves, and names the pod that
   });
   const [drain] = ask("drain worker").map((one) => ({ ...one, only: ["Deployment/default/slow"] }));
   expect(live(past, drain, 60 * SECOND)).toMatchObject({
-    finding: { key: "stuck" },
-    grounds: [{ values: { reason: { key: "ending", pod: expect.stringMatching(/^slow-/) } } }],
+    finding: { key: "nothing" },
+    grounds: [
+      { key: "drains-on" },
+      { values: { reason: { key: "ending", pod: expect.stringMatching(/^slow-/) } } },
+    ],
   });
 });
 
@@ -244,4 +249,61 @@ it("says which rollout does not end, and which leaves nobody to answer", () => {
   expect(halted.map(({ id }) => id)).toEqual([found[0]?.[0]]);
   // By then one sees the pod that waits.
   expect(halted[0]?.worstAt).toBeGreaterThan(5 * SECOND);
+});
+
+const workload = (
+  kind: string,
+  name: string,
+  spec: object,
+  pod: object = {},
+  container: object = {},
+): string => {
+  const labels = { app: name };
+  const containers = [
+    { name: "main", image: "nginx", readinessProbe: { tcpSocket: { port: 80 } }, ...container },
+  ];
+  const template = { metadata: { labels }, spec: { containers, ...pod } };
+  const whole = { selector: { matchLabels: labels }, template, ...spec };
+  const object = { apiVersion: "apps/v1", kind, metadata: { name }, spec: whole };
+  return `echo '${JSON.stringify(object)}' | kubectl apply -f - && kubectl create service clusterip ${name} --tcp=80`;
+};
+
+it("gives rollouts in one life the verdicts of separate lives", () => {
+  const { past, ask } = after(
+    workload("Deployment", "one", { replicas: 2 }),
+    workload("Deployment", "two", { strategy: { type: "Recreate" } }),
+    workload("DaemonSet", "edge", { updateStrategy: { rollingUpdate: { maxUnavailable: "100%" } } }),
+    workload("StatefulSet", "peers", { replicas: 2 }),
+    `kubectl patch service peers -p '{"spec":{"publishNotReadyAddresses":true}}'`,
+  );
+  const variations = ask("restart workload").filter(({ id }) => id.includes("/default/"));
+  const futures: Future[] = [];
+  Array.from(liveRollouts(past, variations, (future) => futures.push(future)));
+  const verdict = ({ finding, least, undone }: Future) => [finding.key, least, undone];
+  expect(futures.map(verdict)).toEqual(variations.map((variation) => verdict(live(past, variation))));
+  const of = (name: string): Future => futures.find(({ id }) => id.endsWith(name))!;
+  expect([of("edge"), of("two")]).toMatchObject(Array(2).fill({ finding: { key: "gone" }, begins: 0 }));
+  expect(told(of("peers"))).toMatchObject({ finding: "short", grounds: [] });
+  expect(futures.some(({ begins }) => begins > 0)).toBe(true);
+  expect(of("one").restsFrom).toBeLessThan(120 * SECOND);
+});
+
+it("does not end before a late probe has had its say", () => {
+  const livenessProbe = { tcpSocket: { port: 81 }, initialDelaySeconds: 120 };
+  const { past, ask } = after(workload("Deployment", "one", {}, {}, { livenessProbe }));
+  expect(live(past, ask("restart workload")[0], 200 * SECOND).restsFrom).toBeUndefined();
+});
+
+it("tells a slow drain from a stuck one, and a copy that no machine takes", () => {
+  const spread = { maxSkew: 1, topologyKey: "kubernetes.io/hostname", whenUnsatisfiable: "DoNotSchedule" };
+  const topologySpreadConstraints = [{ ...spread, labelSelector: { matchLabels: { app: "two" } } }];
+  const lifecycle = { preStop: { sleep: { seconds: 700 } } };
+  const { past, ask } = after(
+    workload("Deployment", "one", { replicas: 2 }, { terminationGracePeriodSeconds: 900 }, { lifecycle }),
+    workload("Deployment", "two", { replicas: 2 }, { topologySpreadConstraints }),
+  );
+  const { undone, grounds } = live(past, ask("drain worker")[0], 60 * SECOND);
+  expect(undone).toBeUndefined();
+  expect(grounds.map(({ key }) => key)).toContain("drains-on");
+  expect(grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason))).toBe(true);
 });

@@ -2,7 +2,8 @@ import { twinFaults } from "../../scene/twin-faults";
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
 import type { Command, History } from "../../sim/cluster/commands";
 import { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";
-import { LENGTH, type Future, type Setting, type Variation } from "../experiment";
+import { LENGTH, type Future, type Setting, type Variation, type What } from "../experiment";
+import { isAtRest, memoryInUse } from "./at-rest";
 import { fateCommands } from "./fates";
 import { settingCommand } from "./settings";
 import { withUnjudged } from "./unjudged";
@@ -32,7 +33,12 @@ export interface TypedLine {
   code: number | undefined;
 }
 
-interface LifeOptions extends ClusterOptions {
+/** A future ends when all has been as declared for so long, and nothing is waited for. */
+const REST: Micros = 30 * SECOND;
+/** Others have lasting pressure, or are whatever a lesson says. */
+const MAY_REST: ReadonlySet<What["key"]> = new Set(["lose", "drain", "lose-pod", "restart"]);
+
+export interface LifeOptions extends ClusterOptions {
   /** Called at each look. The strip until then is made only for those who ask. */
   readonly onProgress?: (lived: Micros, strip: () => Future["strip"]) => void;
 }
@@ -45,8 +51,18 @@ export function* liveFuture(
   options?: LifeOptions,
 ): Generator<Cluster, Future, undefined> {
   const cluster = yield* Cluster.relive(history, time, options);
+  return yield* liveOn(cluster, cluster.kernel.now, variation, length, options);
+}
+
+/** Lives a future from where a cluster stands. @param past when the futures parted */
+export function* liveOn(
+  cluster: Cluster,
+  past: Micros,
+  variation: Variation,
+  length: Micros,
+  options?: LifeOptions,
+): Generator<Cluster, Future, undefined> {
   const { kernel } = cluster;
-  const past = kernel.now;
   if (variation.first !== undefined) yield* set(cluster, variation.first);
   const { what } = variation;
   const watch = new Watch(cluster, variation.only, what);
@@ -55,7 +71,9 @@ export function* liveFuture(
   const lines: TypedLine[] = [];
   const steps = [...variation.steps].sort((a, b) => a.after - b.after);
   const isClose = what.key !== "lose";
-  for (let now = 0; now < length;) {
+  let restsFrom: Micros | undefined;
+  let [memory, busyAt] = [0, 0];
+  for (let now = 0; now < length && restsFrom === undefined;) {
     for (let step = steps[0]; step !== undefined && step.after <= now; step = steps[0]) {
       steps.shift();
       const commands = "command" in step ? [step.command] : fateCommands(cluster, step.befalls, step.fate);
@@ -66,16 +84,25 @@ export function* liveFuture(
     kernel.runUntil(begun + now);
     watch.look();
     options?.onProgress?.(now, () => watch.strip());
+    const before = memory;
+    memory = memoryInUse(cluster);
+    if (memory > before || steps.length > 0 || lines.some(({ code }) => code === undefined)) busyAt = now;
+    const isQuiet = now - Math.max(busyAt, watch.wellSince ?? now) >= REST;
+    if (isQuiet && MAY_REST.has(what.key) && isAtRest(cluster)) restsFrom = now;
     yield cluster;
   }
-  const verdict = { strip: watch.strip(), ...verdictOf({ cluster, what, watch, lines, length }) };
+  const verdict = {
+    strip: watch.strip(),
+    ...verdictOf({ cluster, what, watch, lines, length: restsFrom ?? length }),
+  };
   return {
     id: variation.id,
     begins: begun - past,
     length,
+    ...(restsFrom !== undefined && { restsFrom }),
     ...verdict,
     ...withUnjudged(verdict, watch, faults, variation.only),
-    entries: cluster.history.entries,
+    entries: [...cluster.history.entries],
     hash: cluster.hash(),
   };
 }

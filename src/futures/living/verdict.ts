@@ -16,7 +16,7 @@ import {
   type Grounds,
   type What,
 } from "../experiment";
-import { drainBlockers } from "./drain-blockers";
+import { drainBlockers, waitsForGrace } from "./drain-blockers";
 import type { TypedLine } from "./live";
 import { hasNumber, worse, type Since, type Watch } from "./watch";
 
@@ -99,7 +99,13 @@ export function verdictOf(
   };
 }
 
-function isUndone({ cluster, what, lines, length }: Lived): boolean {
+const drainsOn = ({ cluster, what, lines }: Lived): boolean =>
+  what.key === "drain" &&
+  lines.some(({ code, said }) => code === undefined && waitsForGrace(cluster, what.host, said));
+
+function isUndone(lived: Lived): boolean {
+  const { cluster, what, lines, length } = lived;
+  if (drainsOn(lived)) return false;
   // Where a number is asked, nothing but drains is typed.
   if (what.key === "drain" || what.key === "set") return lines.some(({ code }) => code !== 0);
   // Long rollouts say again and again how far they are; who does not want one only refuses it.
@@ -188,6 +194,11 @@ function groundsOf(lived: Lived, finding: Finding, troubled: readonly Course[]):
     lived.lines.some(({ code }) => code === undefined)
   )
     grounds.push({ key: "rolls-on", values: { length: lived.length } });
+  if (lived.what.key === "drain" && drainsOn(lived))
+    grounds.push(
+      { key: "drains-on", values: { length: lived.length } },
+      ...why(lingering(lived.cluster, lived.what.host)),
+    );
   const frozen = finding.key === "frozen" ? undefined : frozenOf(lived);
   if (frozen !== undefined) grounds.push({ key: "frozen", values: frozen });
   return grounds;
@@ -279,11 +290,9 @@ function* complaints(lines: readonly TypedLine[]): Generator<Ground> {
   if (text !== undefined) yield { key: "said", values: { text } };
 }
 
-/** Copies do not come back, as there is no room for them, or none may be made. */
-export const isRefused = ({ key, values }: Reason): boolean =>
-  key === "too-big" ||
-  key === "not-made" ||
-  (key === "fits-nowhere" && JSON.stringify(values).includes("Insufficient"));
+/** Copies do not come back: a replacement cannot be made, or cannot be scheduled. */
+export const isRefused = ({ key }: Reason): boolean =>
+  key === "too-big" || key === "not-made" || key === "fits-nowhere";
 
 /** What the cluster's own helpers went through: a second thing to say, as few people ask them. */
 function* helpersIn(all: readonly Course[]): Generator<Ground> {

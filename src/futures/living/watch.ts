@@ -47,10 +47,16 @@ export const worse = (a: Fare, b: Fare): Fare => (FARES.indexOf(a) > FARES.index
 /** Pods to which some Service sends requests, by `namespace/name`. */
 function served({ recorded }: Cluster): ReadonlySet<string> {
   const pods = new Set<string>();
-  for (const { metadata, endpoints } of recorded.endpointSlices.values())
+  for (const { metadata, endpoints } of recorded.endpointSlices.values()) {
+    const service = recorded.services.get(
+      `${metadata.namespace}/${metadata.labels?.["kubernetes.io/service-name"]}`,
+    );
+    // By such a one members find each other. Clients ask another.
+    if (service?.spec.publishNotReadyAddresses === true) continue;
     for (const { conditions, targetRef } of endpoints ?? [])
       if (conditions?.ready !== false && targetRef?.kind === "Pod")
         pods.add(`${metadata.namespace}/${targetRef.name}`);
+  }
   return pods;
 }
 
@@ -69,15 +75,17 @@ function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
       // The sets of others are theirs: pods count for whoever stands above.
       if (kind !== "ReplicaSet" || !metadata.ownerReferences?.some(({ controller }) => controller))
         wanted.set(`${kind}/${metadata.namespace}/${metadata.name}`, spec.replicas ?? 1);
+  for (const { metadata, status } of recorded.daemonSets.values())
+    wanted.set(`DaemonSet/${metadata.namespace}/${metadata.name}`, status.desiredNumberScheduled ?? 0);
   return wanted;
 }
 
 /** What part of all requests fails is told as so many of these. */
 const PARTS = 20;
 
-const DECLARED = new Set(["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"]);
+const DECLARED = new Set(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"]);
 /** They belong to a machine, or end. */
-const UNCOUNTED = new Set(["DaemonSet", "Job", "CronJob", "Node"]);
+const UNCOUNTED = new Set(["Job", "CronJob", "Node"]);
 const kindOf = (workload: string): string => workload.slice(0, workload.indexOf("/"));
 
 /** Does it say how many copies there should be? Others are pods alone, or of a kind that nothing here leads. */
@@ -149,6 +157,14 @@ export class Watch {
     return this.#frozen;
   }
 
+  /** Since when all is as declared, and can be changed; undefined while it is not. */
+  get wellSince(): Micros | undefined {
+    const last = [...this.#workloads.values()].flatMap((looks) => looks.slice(-1));
+    const frozen = this.#frozen.at(-1);
+    if (frozen?.is !== false || last.some(({ fare }) => fare !== "declared")) return undefined;
+    return last.reduce((since, { from }) => Math.max(since, from), frozen.from);
+  }
+
   /** Do people ask it, rather than the cluster itself, or is it what they ask about? */
   isAsked(workload: string): boolean {
     return this.#only !== undefined || workload === this.#about || !isHelper(workload);
@@ -163,6 +179,8 @@ export class Watch {
     const wanted = declared(this.#cluster);
     for (const id of new Set([...this.#workloads.keys(), ...wanted.keys(), ...counts.keys()])) {
       if (this.#only?.has(id) === false || UNCOUNTED.has(kindOf(id))) continue;
+      // Without a Service only its own machine misses it.
+      if (kindOf(id) === "DaemonSet" && !this.#workloads.has(id) && !counts.get(id)?.endpoints) continue;
       // Of pods that nobody keeps here as many are missed as there were.
       const want = wanted.get(id) ?? (hasNumber(id) ? 0 : Infinity);
       const look = this.#judge(id, want, counts.get(id) ?? NONE);

@@ -1,6 +1,7 @@
 /** Lives futures, several at a time: here, and in threads of their own. */
 import { fileURLToPath } from "node:url";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
+import { liveRollouts } from "../../futures/living/rollouts";
 import "../../late/whole";
 import type { Future, Variation } from "../../futures/experiment";
 import { liveFuture, type Past } from "../../futures/living/live";
@@ -8,7 +9,7 @@ import { isRecord } from "../../shared/record";
 import { keepTwin, twinNamed } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
 
-/** A new thread is slow at first: it is to live as many futures as this at least. */
+/** A new thread is slow at first: it is to live as many batches as this at least. */
 const WORTH_IT = 4;
 /** By this a thread knows that it is one of these. */
 const TASK = "live futures";
@@ -18,7 +19,7 @@ interface Task {
   readonly task: typeof TASK;
   readonly past: Past;
   readonly variations: readonly Variation[];
-  /** How many of them somebody has taken, the first ones first. */
+  /** How many batches somebody has taken, and how many futures are done. */
   readonly taken: Int32Array;
   readonly twin: unknown;
 }
@@ -29,22 +30,36 @@ interface Told {
   readonly future: Future;
 }
 
-function lived(past: Past, variation: Variation): Future {
-  const life = liveFuture(past, variation, undefined, { onFault: reportFault });
+function finish<T>(life: Generator<unknown, T, undefined>): T {
   for (;;) {
     const { done, value } = life.next();
     if (done === true) return value;
   }
 }
 
+const isRollout = ({ what }: Variation): boolean => what.key === "restart";
+
+/** What one thread takes at a time: all rollouts, or one other future. */
+const batchesOf = (variations: readonly Variation[]): readonly (readonly Variation[])[] =>
+  [variations.filter(isRollout), ...variations.filter((one) => !isRollout(one)).map((one) => [one])].filter(
+    (batch) => batch.length > 0,
+  );
+
 /** Takes one after the other until none is left; when one fails, nobody waits for the others any more. */
 function liveSome({ past, variations, taken }: Task, tell: (told: Told) => void): void {
+  const batches = batchesOf(variations);
+  const options = { onFault: reportFault };
+  const done = (future: Future, variation: Variation): void => {
+    Atomics.add(taken, 1, 1);
+    tell({ i: variations.indexOf(variation), future });
+  };
   try {
     for (;;) {
-      const i = Atomics.add(taken, 0, 1);
-      const variation = variations[i];
-      if (variation === undefined) return;
-      tell({ i, future: lived(past, variation) });
+      const batch = batches[Atomics.add(taken, 0, 1)] ?? [];
+      const [first] = batch;
+      if (first === undefined) return;
+      if (batch.length > 1) finish(liveRollouts(past, batch, done, options));
+      else done(finish(liveFuture(past, first, undefined, options)), first);
     }
   } catch (error) {
     Atomics.store(taken, 0, variations.length);
@@ -65,16 +80,16 @@ export async function liveAll(
 ): Promise<readonly Future[]> {
   const futures: Future[] = [];
   const hear = ({ i, future }: Told): void => void (futures[i] = future);
-  const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const taken = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
   const task: Task = { task: TASK, past, variations, taken, twin: twinNamed(past.history.config.twin ?? "") };
-  const helpers = Math.min(threads, Math.floor(variations.length / WORTH_IT)) - 1;
+  const helpers = Math.min(threads, Math.floor(batchesOf(variations).length / WORTH_IT)) - 1;
   const helped = Array.from({ length: Math.max(0, helpers) }, () => {
     const worker = new Worker(fileURLToPath(import.meta.url), { workerData: task });
     worker.on("message", hear);
     return new Promise<void>((resolve, reject) => worker.on("error", reject).on("exit", () => resolve()));
   });
-  // Other threads are not heard while this one works: only what they have taken is seen.
-  const report = (): void => onProgress?.(Math.min(Atomics.load(taken, 0) + 1, variations.length));
+  // Other threads are not heard while this one works: only their count is seen.
+  const report = (): void => onProgress?.(Math.min(Atomics.load(taken, 1) + 1, variations.length));
   report();
   liveSome(task, (told) => {
     hear(told);

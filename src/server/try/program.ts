@@ -149,7 +149,9 @@ function reported(
   const found: WorkloadFinding[] = [];
   const futures = judged.toSorted(byVerdict).map(({ what, future, holds, sentences, findings }) => {
     const history = { ...past.history, entries: future.entries };
-    const saved = holds ? {} : save(future.id, history, past.time + (future.worstAt || 60 * SECOND));
+    const saved = holds
+      ? {}
+      : save(future.id, history, past.time + future.begins + (future.worstAt || 60 * SECOND));
     found.push(...findings.map((one) => ({ ...one, sentences: one.sentences.map(censor), ...saved })));
     return { what, holds, sentences: sentences.map(censor), least: future.least, ...saved };
   });

@@ -38,7 +38,7 @@ it("lives a future of a kept session, to any moment of which the cluster can go,
 
   const branch = session.frame(1);
   if (branch?.t !== "snapshot") throw new Error("there is no cluster");
-  const at = { done: 0, time: before.time + LENGTH, more: future.entries };
+  const at = { done: 0, time: before.time + (future.restsFrom ?? LENGTH), more: future.entries };
   ask({ t: "go", branch: branch.branch, at, film: true } satisfies PageRequest);
   expect(ask({ t: "history" }).hash).toBe(future.hash);
 

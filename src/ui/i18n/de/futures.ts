@@ -148,6 +148,7 @@ export const futures: FutureWords = {
         ? "Die einzige Replica endete, bevor die neue lief."
         : `Alle ${copies} Replicas endeten, bevor eine neue lief.`,
     "rolls-on": ({ length }) => `Auch nach ${span(length)} geht der Rollout noch weiter.`,
+    "drains-on": ({ length }) => `Auch nach ${span(length)} geht das Leeren noch weiter: Pods enden langsam.`,
     unkept: () => "Der Pod steht für sich allein: Niemand ersetzt ihn.",
     unled: () => "Was seine Pods führte, wird nicht simuliert: Hier ersetzt sie niemand.",
     others: ({ count }) =>

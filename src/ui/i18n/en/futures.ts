@@ -159,6 +159,7 @@ export const futures = {
         ? "Its only replica ended before the new one worked."
         : `All ${copies} replicas ended before a new one worked.`,
     "rolls-on": ({ length }) => `The rollout still goes on after ${span(length)}.`,
+    "drains-on": ({ length }) => `The drain still goes on after ${span(length)}: pods take long to end.`,
     unkept: () => "It is a pod of its own: nobody replaces it.",
     unled: () => "What led its pods is not simulated: nobody replaces them here.",
     others: ({ count }) =>

@@ -1,0 +1,51 @@
+/** Is nothing more to be expected of a future? In doubt there is, and it is lived to its end. */
+import { isMachinePart } from "../../scene/machine-part";
+import { silenceTimer } from "../../scene/outlook";
+import { standingOf } from "../../scene/standing";
+import { isOfSystem } from "../../shared/system-namespace";
+import { parseTime } from "../../sim/api/notation/time";
+import { controllerOf, isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
+import type { Pod } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { SECOND, type Micros } from "../../sim/kernel/time";
+
+/** Its program may yet end: it has before, it is a script that waits, or its probe has not had its say. */
+function mayRestart({ spec, status }: Pod, now: Micros): boolean {
+  return spec.containers.some(({ name, command = [], args = [], livenessProbe: probe }) => {
+    const { restartCount, state } = status.containerStatuses?.find((one) => one.name === name) ?? {};
+    const started = state?.running?.startedAt;
+    if (started === undefined || restartCount !== 0) return true;
+    if (/\b(?:sleep|timeout)\b/.test([...command, ...args].join(" "))) return true;
+    if (probe === undefined) return false;
+    const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 } = probe;
+    const seconds = initialDelaySeconds + Math.max(periodSeconds, timeoutSeconds) * (failureThreshold + 1);
+    return now < parseTime(started) + (seconds + (spec.terminationGracePeriodSeconds ?? 0)) * SECOND;
+  });
+}
+
+/** Of the workers. While it grows, something may yet run out of it. */
+export function memoryInUse({ kernel }: Cluster): number {
+  let bytes = 0;
+  for (const host of kernel.network.hosts.values())
+    if (host.kind === "worker") for (const process of host.processes.values()) bytes += process.memoryBytes;
+  return bytes;
+}
+
+export function isAtRest(cluster: Cluster): boolean {
+  const { recorded, kernel } = cluster;
+  if (kernel.faults.active.length > 0) return false;
+  const standing = standingOf(cluster);
+  const hosts = [...kernel.network.hosts.values()];
+  if (hosts.some((host) => silenceTimer(cluster, host, standing) !== undefined)) return false;
+  return [...recorded.pods.values()].every((pod) => {
+    if (isMachinePart(pod) || isPodTerminal(pod)) return true;
+    const node = pod.spec.nodeName ?? "";
+    const isEnding = pod.metadata.deletionTimestamp !== undefined;
+    // The others there wait for their tolerations to end.
+    if (kernel.network.hosts.get(node)?.powered === false)
+      return isEnding || controllerOf(pod)?.kind === "DaemonSet";
+    const isTainted = recorded.nodes.get(node)?.spec.taints?.some(({ effect }) => effect === "NoExecute");
+    if (isEnding || isTainted === true || !isPodReady(pod)) return false;
+    return isOfSystem(pod.metadata) || !mayRestart(pod, kernel.now);
+  });
+}

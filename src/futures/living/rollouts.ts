@@ -1,0 +1,52 @@
+/** Rollouts leave a cluster as they found it, so most can be lived one after the other in one life. */
+import { SceneBuilder } from "../../scene/scene-builder";
+import { workloadOf } from "../../scene/workload-views";
+import type { Pod } from "../../sim/api/types";
+import { Cluster } from "../../sim/cluster/cluster";
+import { LENGTH, type Future, type Variation } from "../experiment";
+import { liveFuture, liveOn, type LifeOptions, type Past } from "./live";
+
+/** Its fate depends on where pods stand, which earlier rollouts change. */
+const dependsOnPlace = ({ spec }: Pod): boolean =>
+  (spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim ?? volume.ephemeral) ||
+  spec.containers.some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort)) ||
+  (spec.topologySpreadConstraints ?? []).some(
+    ({ whenUnsatisfiable }) => whenUnsatisfiable === "DoNotSchedule",
+  ) ||
+  JSON.stringify(spec.affinity ?? {}).includes("requiredDuringScheduling");
+
+/** Where a worker is more than half full, it matters for all where pods stand. */
+const hasRoom = (cluster: Cluster): boolean =>
+  Object.values(new SceneBuilder(cluster).snapshot().hosts).every(
+    ({ kind, node, cpuMilli, memoryBytes }) =>
+      kind !== "worker" ||
+      !node ||
+      (2 * node.cpuRequestedMilli <= cpuMilli && 2 * node.memoryRequestedBytes <= memoryBytes),
+  );
+
+export function* liveRollouts(
+  past: Past,
+  variations: readonly Variation[],
+  tell: (future: Future, variation: Variation) => void,
+  options?: LifeOptions,
+): Generator<Cluster, void, undefined> {
+  let shared: Cluster | undefined = yield* Cluster.relive(past.history, past.time, options);
+  const { recorded } = shared;
+  const isRoomy = hasRoom(shared);
+  const placed = new Set(
+    [...recorded.pods.values()].filter(dependsOnPlace).map((pod) => workloadOf(recorded, pod)),
+  );
+  for (const variation of variations) {
+    const { what, length = LENGTH } = variation;
+    let future: Future | undefined;
+    if (isRoomy && what.key === "restart" && !placed.has(what.workload)) {
+      shared ??= yield* Cluster.relive(past.history, past.time, options);
+      future = yield* liveOn(shared, past.time, variation, length, options);
+      if (future.restsFrom === undefined) shared = undefined;
+      // What goes wrong is lived again alone, so that its file shows nothing else.
+      const isWell = !future.undone && ["nothing", "short"].includes(future.finding.key);
+      if (!isWell && future.begins > 0) future = undefined;
+    }
+    tell(future ?? (yield* liveFuture(past, variation, length, options)), variation);
+  }
+}
