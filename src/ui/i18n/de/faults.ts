@@ -16,7 +16,7 @@ export const faults: FaultWords = {
   },
   shutdown: {
     make: "% herunterfahren",
-    means: "Geordnet: Das Kubelet kann vorher die Pods beenden.",
+    means: "Geordnet: Das Kubelet beendet erst die Pods; ohne eigene Frist in 30 s.",
     mend: "% wieder starten",
     sign: "Sie fährt herunter",
   },

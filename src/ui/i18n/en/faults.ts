@@ -17,7 +17,7 @@ export const faults = {
   },
   shutdown: {
     make: "Shut down %",
-    means: "In order: its kubelet can end the pods first.",
+    means: "In order: its kubelet ends the pods first, in 30 s unless it is told otherwise.",
     mend: "Start % again",
     sign: "It is shutting down",
   },
