@@ -45,3 +45,11 @@ export function renewedAt(lease: Lease, { clock, kernel: { now } }: Host): Micro
   renewals.set(lease, found);
   return found;
 }
+
+/** When a pod that was told to end has to have ended; 0 if it was not. */
+export function graceEndsAt(cluster: Cluster, pod: ApiObject): Micros {
+  const { deletionTimestamp: date, deletionGracePeriodSeconds: seconds = 0 } = pod.metadata;
+  if (date === undefined) return 0;
+  const told = writtenAt(cluster, pod, "deletionTimestamp", date);
+  return told === undefined ? parseTime(date) : told + seconds * SECOND;
+}

@@ -2,24 +2,26 @@
 import { isMachinePart } from "../../scene/machine-part";
 import { silenceTimer } from "../../scene/outlook";
 import { standingOf } from "../../scene/standing";
+import { changedAt } from "../../scene/true-time";
 import { isOfSystem } from "../../shared/system-namespace";
-import { parseTime } from "../../sim/api/notation/time";
-import { controllerOf, isPodReady, isPodTerminal } from "../../sim/api/objects/meta";
+import { controllerOf, isPodReady, isPodTerminal, podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND, type Micros } from "../../sim/kernel/time";
+import { SECOND } from "../../sim/kernel/time";
 
 /** Its program may yet end: it has before, it is a script that waits, or its probe has not had its say. */
-function mayRestart({ spec, status }: Pod, now: Micros): boolean {
+function mayRestart(cluster: Cluster, pod: Pod): boolean {
+  const { spec, status } = pod;
+  const readyFor =
+    cluster.kernel.now - changedAt(cluster, pod, podCondition(pod, "Ready")?.lastTransitionTime);
   return spec.containers.some(({ name, command = [], args = [], livenessProbe: probe }) => {
     const { restartCount, state } = status.containerStatuses?.find((one) => one.name === name) ?? {};
-    const started = state?.running?.startedAt;
-    if (started === undefined || restartCount !== 0) return true;
+    if (state?.running === undefined || restartCount !== 0) return true;
     if (/\b(?:sleep|timeout)\b/.test([...command, ...args].join(" "))) return true;
     if (probe === undefined) return false;
     const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 } = probe;
     const seconds = initialDelaySeconds + Math.max(periodSeconds, timeoutSeconds) * (failureThreshold + 1);
-    return now < parseTime(started) + (seconds + (spec.terminationGracePeriodSeconds ?? 0)) * SECOND;
+    return readyFor < (seconds + (spec.terminationGracePeriodSeconds ?? 0)) * SECOND;
   });
 }
 
@@ -46,6 +48,6 @@ export function isAtRest(cluster: Cluster): boolean {
       return isEnding || controllerOf(pod)?.kind === "DaemonSet";
     const isTainted = recorded.nodes.get(node)?.spec.taints?.some(({ effect }) => effect === "NoExecute");
     if (isEnding || isTainted === true || !isPodReady(pod)) return false;
-    return isOfSystem(pod.metadata) || !mayRestart(pod, kernel.now);
+    return isOfSystem(pod.metadata) || !mayRestart(cluster, pod);
   });
 }

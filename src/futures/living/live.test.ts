@@ -282,7 +282,7 @@ it("gives rollouts in one life the verdicts of separate lives", () => {
   const verdict = ({ finding, least, undone }: Future) => [finding.key, least, undone];
   expect(futures.map(verdict)).toEqual(variations.map((variation) => verdict(live(past, variation))));
   const of = (name: string): Future => futures.find(({ id }) => id.endsWith(name))!;
-  expect([of("edge"), of("two")]).toMatchObject(Array(2).fill({ finding: { key: "gone" }, begins: 0 }));
+  for (const name of ["edge", "two"]) expect(of(name)).toMatchObject({ finding: { key: "gone" }, begins: 0 });
   expect(told(of("peers"))).toMatchObject({ finding: "short", grounds: [] });
   expect(futures.some(({ begins }) => begins > 0)).toBe(true);
   expect(of("one").restsFrom).toBeLessThan(120 * SECOND);
@@ -306,4 +306,18 @@ it("tells a slow drain from a stuck one, and a copy that no machine takes", () =
   expect(undone).toBeUndefined();
   expect(grounds.map(({ key }) => key)).toContain("drains-on");
   expect(grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason))).toBe(true);
+});
+
+it("lets a long grace period excuse a slow rollout, but no budget that blocks for good", () => {
+  const slow = { terminationGracePeriodSeconds: 900 };
+  const pinned = { ...slow, nodeSelector: { "kubernetes.io/hostname": "worker-1" } };
+  const lifecycle = { preStop: { sleep: { seconds: 700 } } };
+  const { past, ask } = after(
+    workload("Deployment", "one", { replicas: 2 }, pinned, { lifecycle }),
+    "kubectl create pdb one --selector=app=one --max-unavailable=1",
+    workload("StatefulSet", "store", { replicas: 2 }, slow, { lifecycle }),
+  );
+  expect(Object.keys(live(past, ask("drain worker")[0], 30 * SECOND).blockers ?? {})).toEqual([one]);
+  const rollout = ask("restart workload").find(({ id }) => id.endsWith("store"));
+  expect(live(past, rollout, 30 * SECOND).undone).toBeUndefined();
 });

@@ -16,7 +16,7 @@ import {
   type Grounds,
   type What,
 } from "../experiment";
-import { drainBlockers, waitsForGrace } from "./drain-blockers";
+import { drainBlockers, rollsAfterGrace, waitsForGrace } from "./drain-blockers";
 import type { TypedLine } from "./live";
 import { hasNumber, worse, type Since, type Watch } from "./watch";
 
@@ -111,7 +111,7 @@ function isUndone(lived: Lived): boolean {
   // Long rollouts say again and again how far they are; who does not want one only refuses it.
   const isHalted = ({ said, news, code }: TypedLine): boolean =>
     code === undefined ? cluster.kernel.now - news >= length / 2 : said.includes("progress deadline");
-  return what.key === "restart" && lines.some(isHalted);
+  return what.key === "restart" && lines.some(isHalted) && !rollsAfterGrace(cluster, what.workload);
 }
 
 function alone(lived: Lived, course: Course): Pick<Future, "finding" | "grounds"> {

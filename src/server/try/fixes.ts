@@ -43,6 +43,11 @@ export function fixFor(
     return reason === undefined
       ? BUDGET
       : "Let its pods end: check their finalizers and terminationGracePeriodSeconds.";
+  if (kind === "rollout-hangs" && type === "StatefulSet")
+    return (
+      (reason && BY_REASON[reason]) ??
+      "Let its old pod end and its new pod become ready: check finalizers and probes."
+    );
   if (kind === "rollout-hangs")
     return (
       (reason && OF_ROLLOUT[reason]) ?? "Make room for the new pod: set maxSurge: 0 and maxUnavailable: 1."
