@@ -5,7 +5,7 @@ import { race, type Task } from "../kernel/task";
 import { valuesIn } from "./arrays";
 import type { Departure, ShellIo, ShellProgram } from "./shell-io";
 import { jobOf, putBack } from "./shell-state";
-import { isStopped } from "./send-signal";
+import { isStopped, sendSignal } from "./send-signal";
 import { INTERRUPTED, signalName } from "./signals";
 import { absence } from "./streams";
 
@@ -135,9 +135,21 @@ function* jobs(io: ShellIo): Task<number> {
   return 0;
 }
 
+/** Lets the named job, or else the last one, go on if it is stopped. */
+function continued(io: ShellIo): ReturnType<typeof jobOf> {
+  const job = io.args[0] === undefined ? io.state.jobs.at(-1) : jobOf(io.state, io.args[0]);
+  if (job !== undefined && isStopped(job.child)) sendSignal(io, job.child, "CONT");
+  return job;
+}
+
+function* background(io: ShellIo): Task<number> {
+  continued(io);
+  return 0;
+}
+
 /** Waits for a job as if it had not been put into the background. */
 function* foreground(io: ShellIo): Task<number> {
-  const job = io.args[0] === undefined ? io.state.jobs.at(-1) : jobOf(io.state, io.args[0]);
+  const job = continued(io);
   if (job === undefined) return io.complain("fg: current: no such job");
   io.out(`${job.text}\n`);
   const { group } = io.place;
@@ -165,6 +177,6 @@ export const flow: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProg
   ["wait", wait],
   ["jobs", jobs],
   ["fg", foreground],
-  ["bg", detached],
+  ["bg", background],
   ["disown", detached],
 ]);

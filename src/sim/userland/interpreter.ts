@@ -219,7 +219,11 @@ export class Interpreter {
     // What it has started at once is noted before it.
     const only = first?.kind === "simple" && more.length === 0 ? [...group.running].at(-1) : undefined;
     const command = only?.command ?? (pipeline.commands.length === 1 ? words.join(" ") : state.name);
-    const end = (code: number): void => group.end(code === 137 ? "KILL" : "TERM");
+    const end = (code: number): void => {
+      group.end(code === 137 ? "KILL" : "TERM");
+      // A stopped job has to go on in order to end.
+      if (thread.freezer?.onEnd === undefined) thread.freezer?.thaw();
+    };
     const child = only ?? new Child(kernel, { pid: system.newPid(), command, end });
     if (only === undefined) child.thread = thread;
     if (only === undefined) thread.done.addWaiter({ settled: (code) => child.done.resolve(code as number) });

@@ -7,7 +7,7 @@ import { unescaped, unescapedUntilStop } from "../shell/escapes";
 import { filledFormat, shownFloat, shownInteger, shownText, type Directive } from "./format";
 import type { ShellIo, ShellProgram } from "./shell-io";
 import { jobOf } from "./shell-state";
-import { sendSignal } from "./send-signal";
+import { isStopped, sendSignal } from "./send-signal";
 import { signalName } from "./signals";
 import { readOnly, setVariable } from "./variables";
 
@@ -163,8 +163,12 @@ function* kill(io: ShellIo): Task<number> {
       ? jobOf(state, target)?.child
       : [...place.system.processes, ...state.jobs.map((job) => job.child)].find((p) => p.pid === number);
     place.system.tell?.("kill", `${found?.pid ?? number}, ${signal === "0" ? "" : "SIG"}${signal}`);
-    if (found !== undefined && !found.done.settled) sendSignal(io, found, signal);
-    else if (target.startsWith("%")) code = io.complain(`kill: ${target}: no such job`);
+    if (found !== undefined && !found.done.settled) {
+      sendSignal(io, found, signal);
+      // A shell wakes its own job, so that it hears this.
+      if (target.startsWith("%") && ["TERM", "HUP"].includes(signal) && isStopped(found))
+        sendSignal(io, found, "CONT");
+    } else if (target.startsWith("%")) code = io.complain(`kill: ${target}: no such job`);
     else if (!/^-?\d+$/.test(target))
       code = io.complain(`kill: ${target}: arguments must be process or job IDs`);
     else code = io.complain(`kill: (${target}) - No such process`);

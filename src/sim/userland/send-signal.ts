@@ -23,6 +23,7 @@ export function sendSignal(io: ShellIo, child: Child, signal: string): void {
     if (signal === "CONT" || !child.isInit) setStopped(io, child, signal !== "CONT");
     if (signal !== "CONT") return;
   }
-  if (signal !== "KILL" && isStopped(child)) freezerOf(child)?.hold(() => child.signal(signal));
+  if (signal !== "KILL" && signal !== "0" && isStopped(child))
+    freezerOf(child)?.hold(() => child.signal(signal));
   else child.signal(signal);
 }

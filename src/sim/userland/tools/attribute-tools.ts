@@ -233,7 +233,7 @@ function* writeBlocks(
   const wrote = (bytes: number): void => fill(io, path, before + bytes);
   try {
     if (!path.startsWith("/dev/") && given.get("oflag")?.includes("sync"))
-      yield* writeSynced(io, size, block, wrote);
+      yield* writeSynced(io, size, block, text === undefined ? wrote : () => undefined);
     else yield* io.labour(timeToWrite(size));
     if (text === undefined) wrote(size);
     else if (appends) appendTo(io.files, path, text.slice(0, size));
