@@ -7,11 +7,13 @@ import { controllerRef } from "../../api/objects/meta";
 import { nodes } from "../../api/kinds/node";
 import { leases } from "../../api/kinds/lease";
 import type { ResourceDefinition } from "../../api/resource";
+import { internalError } from "../../api/requests/status";
 import type { Event } from "../../api/types";
 import { forever } from "../../kernel/test-world";
 import { fakeWorld } from "../../testing/fake-world";
 import { runControllers } from "../../testing/run-controllers";
 import { garbageCollector } from "./garbage-collector";
+import { OwnerGraph } from "./owner-graph";
 
 let world: ReturnType<typeof fakeWorld>;
 
@@ -182,4 +184,41 @@ describe("garbage collector", () => {
     world.run(10);
     expect(world.api.requests).toEqual([]);
   });
+});
+
+describe.each([
+  ["namespace", {}, "other"],
+  ["name", { name: "wrong" }, "default"],
+  ["kind", { kind: "Secret" }, "default"],
+])("an owner reference with the right uid and the wrong %s", (_field, override, namespace) => {
+  it.each(["before", "after"])("costs only its own object when seen %s the owner", (order) => {
+    if (order === "after") startCollector();
+    const [owner, second] = [make(configMaps, "owner"), make(configMaps, "second")];
+    world.run(1);
+    make(pods, "a-stray", [{ ...controllerRef(owner), ...override }], namespace);
+    make(pods, "kept", [owner, second]);
+    if (order === "before") {
+      world.api.refuse = (_request, path) =>
+        path.resource === "configmaps" ? internalError("down") : undefined;
+      startCollector();
+      world.api.refuse = () => undefined;
+    }
+    world.run(60);
+    remove("configmaps", "second");
+    world.run(10);
+    expect(left()).toEqual(["configmaps owner", "pods kept"]);
+    remove("configmaps", "owner", "Foreground");
+    world.run(10);
+    expect(left()).toEqual([]);
+  });
+});
+
+it("keeps valid dependents linked when a lookup by a wrong reference fails before the owner is observed", () => {
+  const owner = make(configMaps, "owner");
+  const graph = new OwnerGraph({ attemptToDelete() {}, attemptToOrphan() {}, invalidNamespace() {} });
+  graph.upsert(make(pods, "stray", [owner], "other"));
+  graph.upsert(make(pods, "kept", [owner]));
+  graph.removeVirtual({ ...controllerRef(owner), namespace: "other" });
+  graph.upsert(owner);
+  expect([...(graph.get(owner.metadata.uid)?.dependents ?? [])].map(({ name }) => name)).toEqual(["kept"]);
 });

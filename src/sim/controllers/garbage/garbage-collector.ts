@@ -41,7 +41,7 @@ class GarbageCollector implements Controller {
   readonly #graph: OwnerGraph;
   readonly #deletions: Engine;
   readonly #orphanings: Engine;
-  /** Owners known not to exist, so that each is asked for only once. */
+  /** Owners known not to exist, by full identity: a uid that is absent under one name or namespace may exist under another. */
   readonly #absent = new Set<string>();
 
   constructor(context: ControllerContext) {
@@ -122,13 +122,15 @@ class GarbageCollector implements Controller {
     const def = this.#kinds.find(node.apiVersion, node.kind);
     // A kind that nobody serves: nothing can be known of it.
     if (def === undefined) return undefined;
+    // A cluster-scoped dependent gives no namespace in which to look for a namespaced owner.
+    if (def.namespaced && node.namespace === "") return undefined;
+    // Copied, because an informer may correct a virtual node during the request.
+    const requested = { ...node, namespace: def.namespaced ? node.namespace : "" };
     const live = yield* this.#client.get(def, def.namespaced ? node.namespace : undefined, node.name);
     if (!live.ok && !isNotFound(live.error)) return live.error;
     if (!live.ok || live.value.metadata.uid !== uid) {
-      this.#markAbsent(uid);
-      // Meanwhile others may have come that refer to it.
-      const known = this.#graph.get(uid);
-      if (known?.virtual === true) this.#graph.removeNode(known);
+      this.#markAbsent(identityOf(requested, requested.namespace));
+      this.#graph.removeVirtual(requested);
       return undefined;
     }
     if (node.virtual) return undefined;
@@ -210,7 +212,7 @@ class GarbageCollector implements Controller {
   *#classify(node: GraphNode, refs: readonly OwnerReference[]): Task<Owners | Status> {
     const owners: Owners = { solid: [], dangling: [], waiting: [] };
     for (const ref of refs) {
-      if (this.#absent.has(ref.uid)) {
+      if (["", node.namespace].some((namespace) => this.#absent.has(identityOf(ref, namespace)))) {
         owners.dangling.push(ref);
         continue;
       }
@@ -227,7 +229,7 @@ class GarbageCollector implements Controller {
       const live = yield* this.#client.get(def, def.namespaced ? node.namespace : undefined, ref.name);
       if (!live.ok && !isNotFound(live.error)) return live.error;
       if (!live.ok || live.value.metadata.uid !== ref.uid) {
-        this.#markAbsent(ref.uid);
+        this.#markAbsent(identityOf(ref, def.namespaced ? node.namespace : ""));
         owners.dangling.push(ref);
       } else if (waitsForDependents(live.value)) owners.waiting.push(ref);
       else owners.solid.push(ref);
@@ -298,14 +300,14 @@ class GarbageCollector implements Controller {
     return patched.ok || isNotFound(patched.error) ? undefined : patched.error;
   }
 
-  #markAbsent(uid: string): void {
+  #markAbsent(identity: string): void {
     if (this.#absent.size >= ABSENT_CACHE) {
       for (const oldest of this.#absent) {
         this.#absent.delete(oldest);
         break;
       }
     }
-    this.#absent.add(uid);
+    this.#absent.add(identity);
   }
 }
 
@@ -324,6 +326,6 @@ export function garbageCollector(context: ControllerContext): Controller {
 }
 
 /** How messages name an object. */
-function identityOf({ apiVersion, kind, name, uid }: GraphNode, namespace: string): string {
+function identityOf({ apiVersion, kind, name, uid }: OwnerReference, namespace: string): string {
   return `[${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}]`;
 }

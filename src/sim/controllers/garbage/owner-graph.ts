@@ -8,13 +8,17 @@ export const FOREGROUND_FINALIZER = "foregroundDeletion";
 export const ORPHAN_FINALIZER = "orphan";
 const NO_OWNERS: readonly OwnerReference[] = [];
 
-/** An object of the graph. */
-export interface GraphNode {
+/** The coordinates of an object. A reference can have the right uid and be wrong in any of the others. */
+interface ObjectIdentity {
   readonly uid: string;
-  readonly apiVersion: string;
-  readonly kind: string;
+  apiVersion: string;
+  kind: string;
   namespace: string;
-  readonly name: string;
+  name: string;
+}
+
+/** An object of the graph. */
+export interface GraphNode extends ObjectIdentity {
   owners: readonly OwnerReference[];
   readonly dependents: Set<GraphNode>;
   beingDeleted: boolean;
@@ -81,10 +85,24 @@ export class OwnerGraph {
   /** An object is gone. */
   remove(obj: ApiObject): void {
     const node = this.#nodes.get(obj.metadata.uid ?? "");
-    if (node !== undefined) this.removeNode(node);
+    if (node !== undefined) this.#removeNode(node);
   }
 
-  removeNode(node: GraphNode): void {
+  /** A lookup found no such object. Dependents that give other coordinates for its uid get a new virtual owner. */
+  removeVirtual(absent: ObjectIdentity): void {
+    const node = this.#nodes.get(absent.uid);
+    if (node?.virtual !== true) return;
+    this.#removeNode(node);
+    for (const dependent of node.dependents) {
+      if (refersTo(dependent, absent)) continue;
+      this.#link(
+        dependent,
+        dependent.owners.filter(({ uid }) => uid === absent.uid),
+      );
+    }
+  }
+
+  #removeNode(node: GraphNode): void {
     this.#nodes.delete(node.uid);
     for (const ref of node.owners) {
       const owner = this.#nodes.get(ref.uid);
@@ -118,21 +136,27 @@ export class OwnerGraph {
         this.#nodes.set(ref.uid, owner);
         // Somebody has to find out whether it exists.
         this.#listener.attemptToDelete(owner);
-      } else this.#checkNamespace(node, owner);
+      } else this.#checkReference(node, owner);
       owner.dependents.add(node);
     }
   }
 
-  /** What was known by reference only has shown up, perhaps in another namespace than its dependents'. */
+  /** A virtual node was observed: its real coordinates replace those taken from a reference. */
   #materialize(node: GraphNode, obj: ApiObject): void {
     node.virtual = false;
+    node.apiVersion = obj.apiVersion;
+    node.kind = obj.kind;
+    node.name = obj.metadata.name ?? "";
     node.namespace = obj.metadata.namespace ?? "";
-    for (const dependent of node.dependents) this.#checkNamespace(dependent, node);
+    for (const dependent of node.dependents) this.#checkReference(dependent, node);
   }
 
-  #checkNamespace(dependent: GraphNode, owner: GraphNode): void {
-    if (owner.virtual || owner.namespace === "" || owner.namespace === dependent.namespace) return;
-    this.#listener.invalidNamespace(dependent, owner);
+  #checkReference(dependent: GraphNode, owner: GraphNode): void {
+    // A virtual owner without a namespace cannot be looked up if its kind needs one; this dependent can do so.
+    if (owner.virtual && owner.namespace === "" && dependent.namespace !== "")
+      this.#listener.attemptToDelete(dependent);
+    if (owner.virtual || refersTo(dependent, owner)) return;
+    if (!isInScope(dependent, owner)) this.#listener.invalidNamespace(dependent, owner);
     this.#listener.attemptToDelete(dependent);
   }
 
@@ -151,6 +175,16 @@ export class OwnerGraph {
     }
     this.#link(node, added);
   }
+}
+
+function isInScope(dependent: GraphNode, owner: ObjectIdentity): boolean {
+  return owner.namespace === "" || owner.namespace === dependent.namespace;
+}
+
+function refersTo(dependent: GraphNode, owner: ObjectIdentity): boolean {
+  const matches = ({ uid, apiVersion, kind, name }: OwnerReference): boolean =>
+    uid === owner.uid && apiVersion === owner.apiVersion && kind === owner.kind && name === owner.name;
+  return isInScope(dependent, owner) && dependent.owners.some(matches);
 }
 
 function newNode(obj: ApiObject, uid: string, owners: readonly OwnerReference[]): GraphNode {
