@@ -142,6 +142,7 @@ export class FakeApiServer {
   }
 
   #answer(request: ApiRequest, path: ResourcePath): unknown {
+    if (request.path === "/apis") return { kind: "APIGroupDiscoveryList", items: [] };
     const { resource, namespace, name } = path;
     const def = findResource(path.group, path.version, resource);
     if (def === undefined) return notFound(path, name);

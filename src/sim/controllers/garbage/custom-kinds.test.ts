@@ -34,7 +34,7 @@ function makeOwned(owner: ApiObject, namespace: string): void {
 }
 
 beforeEach(() => {
-  world = new World({ masters: 1, workers: 0, cloud: false, workload: "none" });
+  world = new World({ masters: 1, workers: 1, cloud: false, workload: "none" });
   const openAPIV3Schema = { type: "object", "x-kubernetes-preserve-unknown-fields": true };
   const versions = [{ name: "v1", served: true, storage: true, schema: { openAPIV3Schema } }];
   const names = { plural: "widgets", kind: "Widget" };

@@ -1,6 +1,7 @@
 import { compareText } from "../../../shared/compare";
 import type { Status } from "../../api/types";
 import type { Remaining } from "./namespace-content";
+import type { DiscoveryFailure } from "./namespace-discovery";
 
 interface ContentCondition {
   type: string;
@@ -27,7 +28,14 @@ export function contentConditions(
     message,
   });
   return [
-    make("DeletionDiscoveryFailure", false, "ResourcesDiscovered", "All resources successfully discovered"),
+    remaining.discoveryFailure === undefined
+      ? make(
+          "DeletionDiscoveryFailure",
+          false,
+          "ResourcesDiscovered",
+          "All resources successfully discovered",
+        )
+      : make("DeletionDiscoveryFailure", true, "DiscoveryFailed", discoveryText(remaining.discoveryFailure)),
     make(
       "DeletionGroupVersionParsingFailure",
       false,
@@ -54,6 +62,10 @@ export function contentConditions(
         )
       : make("FinalizersRemaining", true, "SomeFinalizersRemain", finalizersText(remaining)),
   ];
+}
+
+function discoveryText({ error: { message = "" }, staleCount }: DiscoveryFailure): string {
+  return staleCount === 0 ? message : `Discovery failed for some groups, ${staleCount} failing: ${message}`;
 }
 
 function failureText(error: Status): string {

@@ -7,6 +7,7 @@ import type { Task } from "../../kernel/task";
 import { err, ok, type Result } from "../../../shared/result";
 import { namespacedKinds } from "../garbage/deletable";
 import type { ServedKinds } from "../framework/served-kinds";
+import { checkDiscovery, type DiscoveryFailure } from "./namespace-discovery";
 
 /** What is still in a namespace after everything in it was told to go. */
 export interface Remaining {
@@ -15,6 +16,8 @@ export interface Remaining {
   readonly finalizers: ReadonlyMap<string, number>;
   /** How long it may take until the rest is gone; 0: nothing is left to wait for. */
   readonly estimateSeconds: number;
+  /** Set if objects of undiscovered kinds may remain. */
+  readonly discoveryFailure: DiscoveryFailure | undefined;
 }
 
 /** Objects with finalizers take somebody else's time: nobody knows how much. */
@@ -35,6 +38,7 @@ export function* deleteContent(
   namespace: Namespace,
 ): Task<{ remaining: Remaining; error: Status | undefined }> {
   const name = namespace.metadata.name;
+  const discoveryFailure = yield* checkDiscovery(client);
   const kinds: { resource: string; group: string; count: number }[] = [];
   const finalizers = new Map<string, number>();
   let estimateSeconds = 0;
@@ -61,7 +65,7 @@ export function* deleteContent(
   }
   // What is left without any reason to wait for is looked at again soon all the same.
   if (kinds.length > 0 && estimateSeconds === 0) estimateSeconds = 1;
-  return { remaining: { kinds, finalizers, estimateSeconds }, error };
+  return { remaining: { kinds, finalizers, estimateSeconds, discoveryFailure }, error };
 }
 
 function* deleteKind(client: RestClient, def: ResourceDefinition, name: string): Task<Result<Left, Status>> {

@@ -63,6 +63,7 @@ class NamespaceController implements Controller {
     const { remaining, error } = yield* lateWork.get().deleteContent(this.#client, this.#kinds, namespace);
     const told = yield* this.#writeConditions(namespace, remaining, error);
     if (error !== undefined) return error;
+    if (remaining.discoveryFailure !== undefined) return remaining.discoveryFailure.error;
     if (remaining.estimateSeconds > 0) {
       const left = remaining.kinds.map((k) => `${k.count} ${k.resource}`).join(", ");
       this.engine.decide(
