@@ -1,7 +1,7 @@
 /** Owners, finalizers, and what a namespace admits and holds. */
 import { cpu, deployment, labelled, NEVER_READY, object, pod, service, SLEEPER } from "./manifests";
-import { nameOf, type Step, type Stories } from "./play";
-import { apply, gone, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";
+import { nameOf, uidOf, type Step, type Stories } from "./play";
+import { apply, gone, has, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";
 
 const HELD = { finalizers: ["example.com/hold"] };
 const FREE = { finalizers: null };
@@ -13,6 +13,49 @@ const port = (containerPort: number): object => ({ ports: [{ name: "http", conta
 function patchThePod(metadata: object): Step {
   return (play) => play.compare(patch(`pod ${nameOf(play.one("pods"))}`, { metadata }));
 }
+
+/** Makes ConfigMaps of the story's namespace the owners of `dependent`; `override` falsifies the references. */
+function setOwners(dependent: string, owners: readonly string[], override: object = {}): Step {
+  return (play) => {
+    const ownerReferences = owners.map((name) => {
+      return {
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        name,
+        uid: uidOf(play.one("configmaps", name)),
+        ...override,
+      };
+    });
+    return play.compare(patch(`cm ${dependent}`, { metadata: { ownerReferences } }));
+  };
+}
+
+/** An unavailable APIService affects every namespace, so this story shares its cluster with no other. */
+export const DISCOVERY: Stories = {
+  "discovery-failed": [
+    "create cm content",
+    apply(
+      object("apiregistration.k8s.io/v1", "APIService", "v1.absent.example", {
+        spec: {
+          group: "absent.example",
+          version: "v1",
+          // The Service does not exist, so the API server has no address to dial.
+          service: { namespace: "default", name: "absent" },
+          groupPriorityMinimum: 100,
+          versionPriority: 100,
+        },
+      }),
+    ),
+    3,
+    "get apiservice v1.absent.example",
+    "delete ns discovery-failed --wait=false",
+    until("discovery has failed", (play) => has(play.one("namespaces"), "NamespaceDeletionDiscoveryFailure")),
+    8,
+    snapshot("held"),
+    "delete apiservice v1.absent.example",
+    until("it is gone", gone("namespaces")),
+  ],
+};
 
 export const NAMESPACES: Stories = {
   "no-such-node": [
@@ -47,6 +90,27 @@ export const NAMESPACES: Stories = {
     apply(object("v1", "ConfigMap", "stray", {}, { ownerReferences: [NOBODY] })),
     3,
     "get cm",
+  ],
+  "owner-elsewhere": [
+    apply(
+      ...["owner", "second", "kept", "wrong-name", "wrong-kind"].map((name) =>
+        object("v1", "ConfigMap", name, {}),
+      ),
+    ),
+    "create cm stray -n default",
+    1,
+    setOwners("kept", ["owner", "second"]),
+    setOwners("stray -n default", ["owner"]),
+    setOwners("wrong-name", ["owner"], { name: "other" }),
+    setOwners("wrong-kind", ["owner"], { kind: "Secret" }),
+    until("the wrong references are collected", gone("configmaps", "wrong-kind")),
+    3,
+    "get cm stray -n default",
+    "delete cm second",
+    3,
+    snapshot("kept"),
+    "delete cm owner",
+    until("the dependent is gone", gone("configmaps", "kept")),
   ],
   namespace: [
     apply(deployment("web"), service("web"), object("v1", "ConfigMap", "held", {}, HELD)),

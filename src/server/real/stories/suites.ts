@@ -4,7 +4,7 @@ import { ETCD } from "./etcd";
 import { ETCD_QUOTA, QUOTA_BYTES } from "./etcd-quota";
 import { JOBS } from "./jobs";
 import { FROZEN_LEADERS, LEADERS } from "./leaders";
-import { NAMESPACES } from "./namespaces";
+import { DISCOVERY, NAMESPACES } from "./namespaces";
 import { NODES, SILENT, ZONES } from "./nodes";
 import type { Suite } from "./play";
 import { SCHEDULING } from "./scheduling";
@@ -22,6 +22,7 @@ const SUITES: readonly Suite[] = [
     stories: { ...JOBS, ...WORKLOADS, ...NAMESPACES, ...STORAGE, ...ACCESS, ...API },
   },
   { layout: { workers: 1 }, atOnce: 5, stories: WRITES },
+  { layout: { workers: 1 }, atOnce: 1, stories: DISCOVERY },
   { layout: { workers: 1, replicated: "etcd" }, atOnce: 1, stories: ETCD },
   { layout: { workers: 1, replicated: "managers" }, atOnce: 2, stories: LEADERS },
   { layout: { workers: 1, replicated: "managers" }, atOnce: 1, stories: FROZEN_LEADERS },
