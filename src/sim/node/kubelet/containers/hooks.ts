@@ -1,3 +1,4 @@
+import { err, ok, type Result } from "../../../../shared/result";
 import type { Container, Pod } from "../../../api/types";
 import type { ApiRequest, ApiResponse } from "../../../api/requests/http";
 import { minorOf, versionOf } from "../../../api/version";
@@ -20,13 +21,11 @@ export interface HookTarget {
   readonly podIp: string;
 }
 
-/** A port given by number or by the name of a container's port; undefined: there is none of that name. */
-export function portNumber(container: Container, port: number | string): number | undefined {
-  if (typeof port === "number") return port;
-  const named = container.ports?.find((p) => p.name === port);
-  if (named !== undefined) return named.containerPort;
-  const n = Number(port);
-  return Number.isInteger(n) && n > 0 ? n : undefined;
+/** Resolves a port name. Upstream tries an unknown name as a number, and reports that error (`pkg/probe/util.go`). */
+export function portNumber(container: Container, port: number | string): Result<number, string> {
+  const number = container.ports?.find(({ name }) => name === port)?.containerPort;
+  if (number !== undefined || /^\d+$/.test(String(port))) return ok(number ?? Number(port));
+  return err(`strconv.Atoi: parsing "${port}": invalid syntax`);
 }
 
 type HttpGet = NonNullable<Handler["httpGet"]>;
@@ -78,8 +77,10 @@ function* run(
     return `command '${command.join(" ")}' exited with ${exitCode}: ${output}`;
   }
   const http = handler.httpGet;
-  const port = http && portNumber(target.container, http.port);
-  if (http === undefined || port === undefined) return undefined;
+  if (http === undefined) return undefined;
+  const resolved = portNumber(target.container, http.port);
+  if (!resolved.ok) return resolved.error;
+  const port = resolved.value;
   const ip = http.host === undefined || http.host === "" ? target.podIp : http.host;
   const request: ApiRequest = {
     method: "GET",

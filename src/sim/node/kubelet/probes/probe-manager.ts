@@ -253,11 +253,17 @@ export class ProbeManager {
         ? yield* worker.prober.run({ containerId: id, podIp })
         : { success: told || worker.type !== "readiness", output: "as in the dump" };
     if (worker.id !== id) return;
-    worker.complaint = success ? "" : `${TITLES[worker.type]} probe failed: ${output}`;
+    const verdict = success === undefined ? "errored and resulted in unknown state" : "failed";
+    worker.complaint = success ? "" : `${TITLES[worker.type]} probe ${verdict}: ${output}`;
     if (!success) {
       const ref = objectRef(worker.pod, `spec.containers{${worker.container.name}}`);
       this.#process.kernel.setQuiet(false);
       this.#recorder.event(ref, "Warning", "Unhealthy", worker.complaint);
+    }
+    if (success === undefined) {
+      // An error counts towards no threshold, so a container keeps its initial state: alive.
+      if (worker.type === "liveness") worker.result ??= true;
+      return;
     }
     worker.streak = worker.last === success ? worker.streak + 1 : 1;
     worker.last = success;

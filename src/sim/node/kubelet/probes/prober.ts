@@ -14,7 +14,8 @@ const NO_HEADERS = { port: 0 };
 
 /** What came of one attempt. `output` is what the Event says. */
 export interface ProbeOutcome {
-  readonly success: boolean;
+  /** Undefined if the probe could not be run. */
+  readonly success: boolean | undefined;
   readonly output: string;
 }
 
@@ -47,16 +48,15 @@ export class Prober {
   *run(target: ProbeTarget): Task<ProbeOutcome> {
     const { exec, httpGet, tcpSocket, grpc } = this.#probe;
     if (exec !== undefined) return yield* this.#exec(target, exec.command ?? []);
-    if (httpGet !== undefined) {
-      const host = httpGet.host === undefined || httpGet.host === "" ? target.podIp : httpGet.host;
-      return yield* this.#http(host, portNumber(this.#container, httpGet.port), httpGet.path ?? "/");
-    }
-    if (tcpSocket !== undefined) {
-      const host = tcpSocket.host === undefined || tcpSocket.host === "" ? target.podIp : tcpSocket.host;
-      return yield* this.#tcp(host, portNumber(this.#container, tcpSocket.port));
+    const action = httpGet ?? tcpSocket;
+    if (action !== undefined) {
+      const host = action.host === undefined || action.host === "" ? target.podIp : action.host;
+      const port = portNumber(this.#container, action.port);
+      if (!port.ok) return { success: undefined, output: port.error };
+      return yield* httpGet ? this.#http(host, port.value, httpGet.path ?? "/") : this.#tcp(host, port.value);
     }
     if (grpc !== undefined) return yield* this.#tcp(target.podIp, grpc.port);
-    return { success: false, output: "missing probe handler" };
+    return { success: undefined, output: "missing probe handler" };
   }
 
   close(): void {
@@ -75,11 +75,10 @@ export class Prober {
       }
       output = criErrorText(result.error);
     }
-    return { success: false, output };
+    return { success: undefined, output };
   }
 
-  *#http(ip: string, port: number | undefined, path: string): Task<ProbeOutcome> {
-    if (port === undefined) return { success: false, output: "invalid port number: 0" };
+  *#http(ip: string, port: number, path: string): Task<ProbeOutcome> {
     const answer = yield* this.#call(ip, port, path);
     if (!answer.ok) {
       const output = `Get "http://${ip}:${port}${path}": ${describe(ip, port, answer.error)}`;
@@ -90,8 +89,7 @@ export class Prober {
     return { success: false, output: `HTTP probe failed with statuscode: ${status}` };
   }
 
-  *#tcp(ip: string, port: number | undefined): Task<ProbeOutcome> {
-    if (port === undefined) return { success: false, output: "invalid port number: 0" };
+  *#tcp(ip: string, port: number): Task<ProbeOutcome> {
     const answer = yield* this.#call(ip, port, "/");
     // Whatever is said over it: that there is a connection is all that counts.
     if (answer.ok || (answer.error === "timeout" && answer.connected)) return { success: true, output: "" };

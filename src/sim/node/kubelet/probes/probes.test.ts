@@ -123,6 +123,39 @@ describe("liveness", () => {
   });
 });
 
+describe.each([
+  [
+    "an unknown HTTP port name",
+    { httpGet: { port: "nope" } },
+    'strconv.Atoi: parsing "nope": invalid syntax',
+  ],
+  [
+    "an unknown TCP port name",
+    { tcpSocket: { port: "nope" } },
+    'strconv.Atoi: parsing "nope": invalid syntax',
+  ],
+  ["a missing executable", { exec: { command: ["/nope"] } }, "rpc error: code = Unknown"],
+])("a probe with %s", (_name, handler, error) => {
+  it.each([
+    ["Liveness", { livenessProbe: handler }, { started: true, ready: true }],
+    ["Readiness", { readinessProbe: handler }, { started: true, ready: false }],
+    ["Startup", { startupProbe: handler }, { started: false, ready: false }],
+  ])("%s: reports the error and discards the result", (type, probe, status) => {
+    const n = running({ image: "nginx:1.28", ...probe });
+    n.run(120);
+    expect(n.status("p")).toMatchObject({ ...status, restartCount: 0 });
+    expect(n.messages("p").join()).toContain(`${type} probe errored and resulted in unknown state: ${error}`);
+  });
+});
+
+it("fails a postStart hook with an unknown port name", () => {
+  const n = testNode();
+  n.boot();
+  n.create("p", { containers: [web({ lifecycle: { postStart: { httpGet: { port: "nope" } } } })] });
+  n.run(10);
+  expect(n.reasons("p")).toContain("FailedPostStartHook");
+});
+
 describe("a kubelet that restarts", () => {
   const probe = { exec: { command: ["cat", "/tmp/up"] }, periodSeconds: 5 };
   const restarted = (script: string, extra: Extra) => {
