@@ -271,6 +271,8 @@ class Kubelet {
     this.#volumes.forgetAllBut(isKnown);
     this.#resizes.retry();
     this.#housekeepingSoon();
+    yield* this.#nodeInformer.synced;
+    this.#intake.readmit((pod) => this.#options.cast?.wasThere(pod) === true);
   }
 
   #podChanged(uid: string, before: CriPod | undefined, now: CriPod | undefined): void {
@@ -383,10 +385,7 @@ class Kubelet {
       allocations: this.#allocations,
       resizes: this.#resizes,
       volumes: this.#volumes,
-      onFinished: (worker) => {
-        this.#intake.ended(worker.uid);
-        this.#housekeepingSoon();
-      },
+      onFinished: () => this.#intake.ended(),
     });
   }
 

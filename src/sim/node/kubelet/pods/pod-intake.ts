@@ -1,9 +1,11 @@
-import { findCondition } from "../../../api/objects/meta";
+import { compareText } from "../../../../shared/compare";
+import { qosClass } from "../../../api/objects/qos";
+import { findCondition, isPodTerminal } from "../../../api/objects/meta";
 import { klogS } from "../../../api/klog";
-import type { Pod } from "../../../api/types";
+import type { Pod, PodStatus } from "../../../api/types";
 import type { Process } from "../../../kernel/process";
 import { objectRef, type EventRecorder } from "../../../client/event-recorder";
-import { refuse, type NodeRoom } from "./admission";
+import { refuse, type NodeRoom, type Refusal } from "./admission";
 import type { Allocations } from "../resize/allocations";
 import type { MirrorPods } from "./mirror-pods";
 import type { Pleg } from "../pleg";
@@ -35,6 +37,8 @@ export interface PodIntakeParts {
  */
 export class PodIntake {
   readonly #parts: PodIntakeParts;
+  /** Static pods that wait for a predecessor of the same name to terminate. */
+  readonly #waiting = new Set<Pod>();
 
   constructor(parts: PodIntakeParts) {
     this.#parts = parts;
@@ -117,26 +121,46 @@ export class PodIntake {
     for (const pod of [...this.#parts.pods.pods.values()]) {
       if (!isStatic(pod) || names.has(pod.metadata.uid)) continue;
       this.#parts.pods.delete(pod);
-      this.#parts.workers.end(pod.metadata.uid, pod, undefined);
+      if (!this.#waiting.delete(pod)) this.#parts.workers.end(pod.metadata.uid, pod, undefined);
       this.#parts.housekeepingSoon();
     }
     for (const pod of list) {
       if (this.#parts.pods.pods.has(pod.metadata.uid)) continue;
       this.#parts.pods.setStatic(pod);
-      if (!this.#predecessorRuns(pod)) this.#parts.workers.again(pod);
+      if (this.#predecessorRuns(pod)) this.#waiting.add(pod);
+      else this.#parts.workers.again(pod);
     }
     this.#parts.mirrors.ensureAll();
   }
 
   /** A pod has ended: the next version of a static pod may start now. */
-  ended(uid: string): void {
+  ended(): void {
     this.#parts.resizes.retry();
-    const pod = this.#parts.workers.get(uid)?.pod;
-    if (pod === undefined || !isStatic(pod)) return;
-    for (const next of this.#parts.pods.pods.values()) {
-      if (fullName(next) !== fullName(pod) || this.#parts.workers.get(next.metadata.uid) !== undefined)
-        continue;
-      this.#parts.workers.update(next);
+    for (const pod of this.#waiting) {
+      if (this.#predecessorRuns(pod)) continue;
+      this.#waiting.delete(pod);
+      this.#parts.workers.again(pod);
+    }
+    this.#parts.housekeepingSoon();
+  }
+
+  /**
+   * A kubelet does not remember which pods it admitted. Once it knows its node and its pods it checks them all, oldest
+   * first, and kills those that no longer fit. Pressure and shutdown are left to their own managers.
+   */
+  readmit(isExempt: (pod: Pod) => boolean): void {
+    const room = { ...this.#parts.room(), memoryPressure: false, diskPressure: false, isShuttingDown: false };
+    const all = [...this.#promised()].filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    const admitted = all.filter(isStatic);
+    const candidates = all.filter((pod) => !isStatic(pod));
+    candidates.sort((a, b) => compareText(a.metadata.creationTimestamp, b.metadata.creationTimestamp));
+    for (const pod of candidates) {
+      const refusal = isExempt(pod) ? undefined : refuse(pod, admitted, room);
+      if (refusal === undefined) admitted.push(pod);
+      else {
+        this.#parts.statuses.setFinal(pod, { qosClass: qosClass(pod.spec), ...this.#reject(pod, refusal) });
+        this.#parts.workers.end(pod.metadata.uid, undefined, 1);
+      }
     }
   }
 
@@ -154,14 +178,19 @@ export class PodIntake {
   #admit(pod: Pod): boolean {
     const { allocations } = this.#parts;
     const refusal = refuse(allocations.apply(pod), this.#promised(), this.#parts.room());
-    // What runs here already was admitted by an earlier life of this kubelet.
+    // Pods that were started before a restart of the kubelet are checked by `readmit`.
     if (refusal === undefined || this.#parts.pleg.get(pod.metadata.uid) !== undefined) return true;
-    if (pod.status.phase === "Running" || pod.status.phase === "Failed") return true;
+    if (pod.status.phase === "Running" || isPodTerminal(pod)) return true;
+    this.#parts.statuses.set(pod, { ...pod.status, ...this.#reject(pod, refusal) });
+    return false;
+  }
+
+  /** Records the Event of a rejection, and returns its status fields. */
+  #reject(pod: Pod, refusal: Refusal): PodStatus {
     this.#parts.recorder.event(objectRef(pod), "Warning", refusal.reason, refusal.message);
     podRounds(this.#parts.process)?.begin(pod, "refuse");
     const message = `Pod was rejected: ${refusal.message}`;
-    this.#parts.statuses.set(pod, { ...pod.status, phase: "Failed", reason: refusal.reason, message });
-    return false;
+    return { phase: "Failed", reason: refusal.reason, message };
   }
 
   /** The same with what they were promised. */

@@ -43,7 +43,7 @@ export interface PodSyncerParts {
   readonly resizes: ResizeManager;
   readonly volumes: VolumeManager;
   /** A pod has been cleared away as far as a worker can. */
-  readonly onFinished: (worker: PodWorker) => void;
+  readonly onFinished: () => void;
 }
 
 /** What is done for one pod at a time (`pkg/kubelet/kubelet.go` SyncPod, SyncTerminatingPod, SyncTerminatedPod). */
@@ -146,7 +146,7 @@ export class KubeletPodSyncer implements PodSyncer {
     this.#parts.volumes.lasting?.release(uid);
     if (pod !== undefined && claimsDevices(pod)) yield* devices.get().release(this.#parts.process, uid);
     if (pod !== undefined) this.#parts.statuses.finish(pod);
-    this.#parts.onFinished(worker);
+    this.#parts.onFinished();
   }
 
   /** Makes a pod's status from what is known and hands it to the status manager. */

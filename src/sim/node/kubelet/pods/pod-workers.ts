@@ -111,6 +111,7 @@ export class PodWorkers {
   end(uid: string, pod: Pod | undefined, graceSeconds: number | undefined): void {
     const entry = this.#entry(uid, pod);
     if (pod !== undefined) entry.pod = pod;
+    entry.next = undefined;
     this.#end(entry, graceSeconds);
     this.#wake(entry);
   }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { nodes } from "../../../api/kinds/node";
 import type { FakeApiServer } from "../../../testing/fake-api-server";
-import { testNode } from "../../../testing/kubelet-world";
+import { shell, testNode } from "../../../testing/kubelet-world";
 
 function manifest(image = "nginx:1.28") {
   return {
@@ -105,6 +105,39 @@ describe("a static pod", () => {
     expect(n.running()).toEqual(["edge-worker-1/edge"]);
     n.host.disk.remove("/etc/kubernetes/manifests/edge.yaml");
     n.until(() => n.running().length === 0 && mirror(n) === undefined, 60);
+  });
+
+  it.each([
+    ["edge.yaml.bak", "nginx:1.28"],
+    ["backup.yaml", "kubarium/web:v1"],
+    [".edge.yaml", "kubarium/web:v1"],
+  ])("runs once, from the last file by name, when %s is a copy", (copy, image) => {
+    const n = withManifest();
+    const state = () => [n.running().length, mirror(n).spec.containers[0]?.image, mirror(n).status.phase];
+    n.boot();
+    n.host.disk.write(`/etc/kubernetes/manifests/${copy}`, manifest());
+    n.host.disk.write("/etc/kubernetes/manifests/edge.yaml", manifest("kubarium/web:v1"));
+    n.run(60);
+    expect(state()).toEqual([1, image, "Running"]);
+    n.host.disk.unlink(`/etc/kubernetes/manifests/${copy}`);
+    n.run(60);
+    expect(state()).toEqual([1, "kubarium/web:v1", "Running"]);
+  });
+
+  it.each([2, 3, 4])("runs once after a copy is toggled %i times while the pod terminates", (times) => {
+    const n = testNode();
+    const slow = { ...manifest(), spec: { containers: [shell("sleep 1000")] } };
+    const copy = "/etc/kubernetes/manifests/edge.yaml.bak";
+    n.host.disk.provision("/etc/kubernetes/manifests/edge.yaml", slow);
+    n.boot();
+    n.run(10);
+    for (let i = 0; i < 60; i++) {
+      if (i < times && i % 2 === 0) n.host.disk.write(copy, slow);
+      else if (i < times) n.host.disk.unlink(copy);
+      n.run(1);
+      expect(n.running().length).toBeLessThan(2);
+    }
+    expect([n.running().length, mirror(n).status.phase]).toEqual([1, "Running"]);
   });
 
   it("is looked at as soon as somebody writes it", () => {

@@ -11,7 +11,7 @@ import type { Pod, Toleration } from "../../../api/types";
 import type { Process } from "../../../kernel/process";
 import { TIMED_OUT, within, type Task } from "../../../kernel/task";
 import { FILE_CHECK_PERIOD } from "../defaults";
-import { CONFIG_HASH, CONFIG_SOURCE } from "./pod-kind";
+import { CONFIG_HASH, CONFIG_SOURCE, fullName } from "./pod-kind";
 
 /** Told of the pods of all manifests, whenever the directory has changed. */
 export type StaticPodsChanged = (pods: readonly Pod[]) => void;
@@ -98,7 +98,14 @@ export class StaticPods {
     if (!changed) return;
     for (const name of this.#parsed.keys()) if (!names.includes(name)) this.#parsed.delete(name);
     this.#process.kernel.setQuiet(false);
-    this.#changed([...this.#parsed.values()].flatMap(({ pod }) => (typeof pod === "string" ? [] : [pod])));
+    // Of several manifests for one pod the last by file name wins, so `etcd.yaml.bak` hides `etcd.yaml`.
+    const byName = new Map<string, { readonly file: string; readonly pod: Pod }>();
+    for (const [source, { pod }] of this.#parsed) {
+      if (typeof pod === "string") continue;
+      const file = this.#fetched.has(source) ? "" : source;
+      if (file >= (byName.get(fullName(pod))?.file ?? "")) byName.set(fullName(pod), { file, pod });
+    }
+    this.#changed([...byName.values()].map(({ pod }) => pod));
   }
 
   /** The pod of a file; or why it holds none that could run. */

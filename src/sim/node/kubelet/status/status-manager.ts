@@ -38,6 +38,8 @@ export class StatusManager {
   readonly #pods: PodManager;
   readonly #entries = new Map<string, Entry>();
   readonly #queue = new Set<string>();
+  /** Uids of pods whose status no longer follows their containers. */
+  readonly #final = new Set<string>();
   #running = false;
   #retryArmed = false;
   /** Told when a pod's status has changed: probes begin and end with it. */
@@ -83,7 +85,7 @@ export class StatusManager {
       this.#entries.set(uid, fresh);
     } else {
       entry.pod = pod;
-      if (deepEqual(entry.status, status)) return;
+      if (this.#final.has(uid) || deepEqual(entry.status, status)) return;
       entry.status = status;
       entry.version++;
       entry.context = context;
@@ -91,6 +93,12 @@ export class StatusManager {
     podRounds(this.#process)?.status(pod, status);
     this.#enqueue(uid);
     this.onChange?.(uid);
+  }
+
+  /** Sets the status of a rejected pod; killing its containers does not change it. */
+  setFinal(pod: Pod, status: PodStatus): void {
+    this.set(pod, status);
+    this.#final.add(pod.metadata.uid);
   }
 
   /** The pod has ended for good and left nothing behind: when that is reported, its object goes. */
@@ -107,6 +115,7 @@ export class StatusManager {
 
   forget(uid: string): void {
     podRounds(this.#process)?.forget(uid);
+    this.#final.delete(uid);
     this.#entries.delete(uid);
     this.#queue.delete(uid);
   }

@@ -36,7 +36,7 @@ export function statusPatch(uid: string, base: PodStatus, next: PodStatus): obje
     patch["$setElementOrder/conditions"] = orderOf(base.conditions ?? [], next.conditions ?? []);
     patch["conditions"] = conditions;
   }
-  for (const key of ["podIP", "podIPs", "reason", "message"]) {
+  for (const key of ["podIP", "podIPs", "reason", "message", "containerStatuses", "initContainerStatuses"]) {
     if (from[key] !== undefined && to[key] === undefined) patch[key] = null;
   }
   for (const key in patch) if (key !== "") return { metadata: { uid }, status: patch };
@@ -71,7 +71,9 @@ function changedConditions(base: readonly PodCondition[], next: readonly PodCond
     changed.push(patch);
   }
   for (const { type } of base) {
-    if (PASSING.has(type) && !next.some((c) => c.type === type)) changed.push({ $patch: "delete", type });
+    // Only the status of a rejected pod has no conditions at all.
+    if ((next.length === 0 ? OWN_CONDITIONS : PASSING).has(type) && !next.some((c) => c.type === type))
+      changed.push({ $patch: "delete", type });
   }
   return changed;
 }
