@@ -83,6 +83,9 @@ export const simulated: Words["simulated"] = {
       `Was die Control Plane selbst an CPU und Speicher braucht, ist eine feste Zahl. Die Pods der Control Plane
         protokollieren das Wichtige in den Worten des Originals, nicht alles, was die echten ausgeben.`,
       "Alle Controller teilen sich eine Identität; kubeadm gibt jedem einen eigenen ServiceAccount.",
+      `Seit 1.36 setzen die Controller für ReplicaSets, StatefulSets, DaemonSets und Jobs eine Runde aus, solange ihr
+        Cache älter ist als ihre letzte eigene Änderung (KEP-5647). Dieser Schutz vor veralteten Caches wird nicht
+        simuliert.`,
       `Die Probes, die kubeadm den Pods der Control Plane gibt, fehlen: Einen Absturz bemerkt das Kubelet, ein Hängen
         nicht.`,
       `pod-template-hash und die Hashes von ControllerRevisions sind stabil, haben aber andere Werte als im Original;
@@ -114,6 +117,9 @@ export const simulated: Words["simulated"] = {
       "Images mit Modell haben Programme ohne eines: Für sie läuft ein Ersatz.",
     ],
     "Kubelet und Container": [
+      `Von zwei Dateien für einen statischen Pod zählt immer die dem Namen nach letzte. Ein echtes Kubelet folgt bis
+        zu 20 s lang der gerade geschriebenen.`,
+      "Nach einem Neustart prüft ein Kubelet erneut, ob seine Pods zum Node passen, aber nicht die Pods eines Dumps.",
       `Profile von seccomp verbieten oder protokollieren nur diese Aufrufe: execve, accept, mkdir, rmdir, unlink,
         rename, chmod und chown. Sie beenden kein Programm und prüfen keine Argumente. Ihr Log ist das der Maschine
         des Pods. containerd ist die einzige Runtime, die ein Kubelet nutzen kann.`,

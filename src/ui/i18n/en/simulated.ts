@@ -65,6 +65,8 @@ const topics: Sections = {
     `The control plane’s own use of CPU and memory is a fixed figure. The control plane’s pods log only what
       matters, in upstream’s words.`,
     "All controllers share one identity; kubeadm gives each a ServiceAccount of its own.",
+    `Since 1.36 the ReplicaSet, StatefulSet, DaemonSet and Job controllers skip a round while their cache is older
+      than their own last write (KEP-5647). This guard against stale caches is not simulated.`,
     `The probes that kubeadm gives to the control plane’s own pods are left out: a crash is noticed by the kubelet,
       a hang is not.`,
     `pod-template-hash and the hashes of ControllerRevisions are stable, but other values than upstream’s; so is the
@@ -95,6 +97,9 @@ const topics: Sections = {
     "Images with a model have programs without one: a stand-in runs for these.",
   ],
   "Kubelet and containers": [
+    `Of two files for one static pod, the last by name always counts. A real kubelet follows the one that was just
+      written, for up to 20 s.`,
+    "A kubelet that restarts checks again whether its pods fit the node, but not the pods of a dump.",
     `Profiles of seccomp refuse or log these calls alone: execve, accept, mkdir, rmdir, unlink, rename, chmod and
       chown. They kill no program, and ask for no arguments. Their log is that of the pod’s machine. containerd is
       the only runtime that a kubelet can use.`,
