@@ -6,7 +6,8 @@ import { apiServices } from "../api/kinds/api-service";
 import { PORTS } from "../api/ports";
 import { httpOnly } from "../api/requests/http";
 import { klog, klogServing } from "../api/klog";
-import { clusterKey } from "../api/pki/signed-claims";
+import { clusterKey, type TokenKeys } from "../api/pki/signed-claims";
+import { verifyDates } from "../api/pki/validity";
 import { versionOf } from "../api/version";
 import { EtcdClient } from "../etcd/client";
 import { APISERVER_CERTIFICATE } from "../etcd/client/identity";
@@ -57,6 +58,8 @@ export interface ApiServerOptions {
   /** What its command line asks for beside that. */
   readonly extras?: Extras;
   readonly commandLine?: CommandLine | undefined;
+  /** Default: the key pair that the cluster was created with. */
+  readonly tokenKeys?: TokenKeys | undefined;
   /** Bearer tokens of operators. */
   readonly tokens?: readonly StaticToken[];
   /** Another way to etcd, for tests. */
@@ -133,14 +136,21 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
   const { extras = {} } = options;
   const client =
     options.etcd?.(process) ??
-    new EtcdClient(process, options.etcdIp ?? "127.0.0.1", { identity: APISERVER_CERTIFICATE });
+    new EtcdClient(process, options.etcdIp ?? "127.0.0.1", {
+      identity: APISERVER_CERTIFICATE,
+      verify: verifyDates,
+    });
   const etcd = new RetryingEtcd(kernel, client);
   const rng = kernel.rng(`apiserver/${process.host.name}`);
-  const storage = new Storage(kernel, etcd, extras.sealFor);
+  const storage = new Storage(kernel, etcd, extras.transformer);
   const caches = new Caches();
   const served = new ServedResources(caches, extras.unserved);
-  const feed = new WatchFeed(process, etcd, caches, options.etcdIp ?? "127.0.0.1");
-  const tokens = new ServiceAccountTokens(clusterKey(kernel.seed), caches);
+  const feed = new WatchFeed(process, etcd, caches, options.etcdIp ?? "127.0.0.1", extras.transformer);
+  const tokens = new ServiceAccountTokens(
+    options.tokenKeys?.signing ?? clusterKey(kernel.seed),
+    caches,
+    options.tokenKeys?.verifying,
+  );
   const authorizer = new Authorizer(caches, extras.allowsAll);
   const server: Server = {
     kernel,

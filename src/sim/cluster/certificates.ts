@@ -1,7 +1,7 @@
 /** The files of kubeadm's public key infrastructure, and the kubeconfig that holds the administrator's certificate. */
 import { encodeBase64 } from "../api/notation/base64";
 import { CLUSTER_CA, ETCD, issue, KUBERNETES, makeAuthority, type Authority } from "../api/pki/authorities";
-import { keyText, newKey } from "../api/pki/keys";
+import { keyText, newKey, type PrivateKey } from "../api/pki/keys";
 import { NO_NAMES } from "../api/pki/names";
 import { pemText } from "../api/pki/pem";
 import { ETCD_PKI } from "./manifests";
@@ -9,6 +9,14 @@ import { ADDRESSES, API } from "./topology";
 
 export const PKI = "/etc/kubernetes/pki";
 export const ADMIN_CONF = "/etc/kubernetes/admin.conf";
+
+export const serviceAccountKey = (): PrivateKey => newKey("rsa:2048", "sa");
+
+/** The contents of `sa.key` and `sa.pub` in a new cluster. */
+export const SERVICE_ACCOUNT_FILES = {
+  key: { asText: (): string => keyText(serviceAccountKey()) },
+  pub: { asText: (): string => pemText("PUBLIC KEY", serviceAccountKey().publicKey) },
+};
 
 type Write = (path: string, text: string) => void;
 
@@ -73,9 +81,8 @@ export function writeUnread(
   both("etcd/peer", () => issue(ETCD, [["CN", name]], ["server auth", "client auth"], names));
   both("front-proxy-ca", () => ({ certificate: frontProxy().certificate, key: keyText(frontProxy().key) }));
   both("front-proxy-client", () => issue(frontProxy(), [["CN", "front-proxy-client"]]));
-  const accounts = () => newKey("rsa:2048", "sa");
-  write(`${PKI}/sa.key`, { asText: () => keyText(accounts()) });
-  write(`${PKI}/sa.pub`, { asText: () => pemText("PUBLIC KEY", accounts().publicKey) });
+  write(`${PKI}/sa.key`, SERVICE_ACCOUNT_FILES.key);
+  write(`${PKI}/sa.pub`, SERVICE_ACCOUNT_FILES.pub);
   for (const [file, user] of [
     ["controller-manager", "system:kube-controller-manager"],
     ["scheduler", "system:kube-scheduler"],

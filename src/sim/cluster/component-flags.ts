@@ -37,6 +37,10 @@ function flagsOf({ container: { command, args } }: ContainerContext): readonly F
 export const flagOf = (context: ContainerContext, name: string): string | undefined =>
   flagsOf(context).findLast((flag) => flag.name === name)?.value;
 
+/** All values of a flag that may be repeated. */
+export const flagValues = (context: ContainerContext, name: string): readonly string[] =>
+  flagsOf(context).flatMap((flag) => (flag.name === name ? [flag.value] : []));
+
 /** Where on the host a path of the container lies: in a volume, or in what goes with the container. */
 export function hostPathOf({ container, sandbox }: ContainerContext, path: string): string {
   const plain = path.replace(/(?<=.)\/+$/, "");

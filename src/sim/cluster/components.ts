@@ -6,6 +6,7 @@ import { cloudControllerManagerProgram } from "../cloud/cloud-controller-manager
 import { controllerManagerProgram } from "../controllers/manager";
 import { CONTROLLERS, FOLDER_PROVISIONER } from "../controllers/table";
 import type { Host } from "../kernel/host";
+import type { Program } from "../kernel/process";
 import { corednsProgram } from "../node/dns/coredns";
 import { kubeProxyProgram } from "../node/kube-proxy/kube-proxy";
 import { metricsServerProgram } from "../node/metrics-server/metrics-server";
@@ -15,6 +16,7 @@ import { schedulerProgram, type SchedulerOptions } from "../scheduler/scheduler"
 import { extrasOf, failing, flagOf, withFlags } from "./component-flags";
 import { etcdContainer } from "./etcd-container";
 import { proxyOptions } from "./proxy-addon";
+import { apiServerKeys, controllerManagerKey } from "./service-account-keys";
 import { ADDRESSES, type ClusterNetwork } from "./topology";
 
 const REGISTRY = "registry.k8s.io";
@@ -35,6 +37,32 @@ function secondScheduler({ container, files }: ContainerContext): SchedulerOptio
   };
 }
 
+function apiServerContainer(context: ContainerContext, serviceCidr: string, isRestored: boolean): Program {
+  const extras: Result<Extras, string> = isRestored ? ok({}) : extrasOf(context);
+  if (!extras.ok) return failing(extras.error);
+  const keys = isRestored ? ok(undefined) : apiServerKeys(context);
+  if (!keys.ok) return failing(keys.error);
+  const { findEtcd } = extras.value;
+  const certificateNames = [ADDRESSES.loadBalancer];
+  const nodePort = Number(flagOf(context, "kubernetes-service-node-port")) || undefined;
+  const commandLine = isRestored
+    ? undefined
+    : { flag: (name: string) => flagOf(context, name), read: (path: string) => context.files.read(path) };
+  const options = {
+    serviceCidr,
+    nodePort,
+    certificateNames,
+    commandLine,
+    tokenKeys: keys.value,
+    extras: extras.value,
+  };
+  if (findEtcd === undefined) return apiserverProgram(options);
+  return function* main(process) {
+    const etcdIp = yield* findEtcd(process);
+    if (etcdIp !== undefined) yield* apiserverProgram({ ...options, etcdIp })(process);
+  };
+}
+
 /** What the images of the components run on a host, by repository: the only place where all of them meet. */
 export function componentPrograms(network: ClusterNetwork, host: Host, isRestored: boolean): ImagePrograms {
   // Command lines of a dump are of programs that are not ours.
@@ -50,33 +78,22 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
   const inside = { ip: network.api, port: 443 };
   return {
     [`${REGISTRY}/etcd`]: (context) => etcdContainer(context, isRestored),
-    [`${REGISTRY}/kube-apiserver`]: checked((context) => {
-      const extras: Result<Extras, string> = isRestored ? ok({}) : extrasOf(context);
-      if (!extras.ok) return failing(extras.error);
-      const { findEtcd } = extras.value;
-      const certificateNames = [ADDRESSES.loadBalancer];
-      const serviceCidr = range(context, "service-cluster-ip-range", network.services);
-      const nodePort = Number(flagOf(context, "kubernetes-service-node-port")) || undefined;
-      const commandLine = isRestored
-        ? undefined
-        : { flag: (name: string) => flagOf(context, name), read: (path: string) => context.files.read(path) };
-      const options = { serviceCidr, nodePort, certificateNames, commandLine, extras: extras.value };
-      if (findEtcd === undefined) return apiserverProgram(options);
-      return function* main(process) {
-        const etcdIp = yield* findEtcd(process);
-        if (etcdIp !== undefined) yield* apiserverProgram({ ...options, etcdIp })(process);
-      };
-    }),
-    [`${REGISTRY}/kube-controller-manager`]: checked((context) =>
-      controllerManagerProgram({
+    [`${REGISTRY}/kube-apiserver`]: checked((context) =>
+      apiServerContainer(context, range(context, "service-cluster-ip-range", network.services), isRestored),
+    ),
+    [`${REGISTRY}/kube-controller-manager`]: checked((context) => {
+      const key = isRestored ? ok(undefined) : controllerManagerKey(context);
+      if (!key.ok) return failing(key.error);
+      return controllerManagerProgram({
+        tokenKey: key.value,
         apiIp: api.ip,
         apiPort: api.port,
         clusterCidr: range(context, "cluster-cidr", network.pods),
         signingDuration: flagOf(context, "cluster-signing-duration"),
         controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
         isLocal: isLocal(context),
-      }),
-    ),
+      });
+    }),
     [`${REGISTRY}/kube-scheduler`]: checked((context) =>
       schedulerProgram({
         ...(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),

@@ -1,10 +1,12 @@
 /** etcd as its container's command line has it. */
 import { parseInitialCluster } from "../etcd/client/initial-cluster";
+import { joiningEtcd } from "../etcd/join";
 import { etcd } from "../etcd/server";
 import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { ContainerContext } from "../node/runtime/container-context";
 import { hostPathOf } from "./component-flags";
+import { etcdCertificate } from "./etcd-certificate";
 
 /** etcd keeps 10 000 and 5000 entries; what a page keeps in memory must be less. */
 const LOG_LENGTH = { snapshotCount: 2000, catchUpEntries: 1000 } as const;
@@ -38,14 +40,18 @@ export function etcdContainer(context: ContainerContext, isRestored: boolean): P
   const self = members.find((m) => m.name === name);
   if (self === undefined)
     return failing(`couldn't find local name "${name}" in the initial cluster configuration`);
-  return etcd({
+  const certFile = isRestored ? undefined : flags.get("cert-file");
+  const isJoining = flags.get("initial-cluster-state") === "existing";
+  return (isJoining ? joiningEtcd : etcd)({
     id: self.id,
     name,
     cluster,
     members,
-    initialState: flags.get("initial-cluster-state") === "existing" ? "existing" : "new",
+    initialState: isJoining ? "existing" : "new",
     dataDir: hostPathOf(context, flags.get("data-dir") ?? `/${name}.etcd`),
     clientCertAuth: flags.get("client-cert-auth") === "true",
+    forceNewCluster: !isRestored && /^(?:1|t|true)$/i.test(flags.get("force-new-cluster") ?? ""),
+    certificate: certFile === undefined ? undefined : etcdCertificate(context, certFile),
     quotaBytes: Number(quota),
     ...LOG_LENGTH,
   });

@@ -9,7 +9,6 @@ import {
   type RpcResult,
   type TransportError,
 } from "../kernel/connection";
-import type { Future } from "../kernel/future";
 import type { ConnectOptions, Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
@@ -88,7 +87,7 @@ export type EtcdWatchItem =
   /** History before this revision is gone: read everything anew. */
   | { readonly type: "compacted"; readonly revision: number }
   /** The stream broke; it may be begun again from where it stopped. */
-  | { readonly type: "broken"; readonly message: string };
+  | { readonly type: "broken"; readonly message: string; readonly isHandshake?: boolean };
 
 export interface EtcdCallOptions {
   /** Serves heartbeats and polls; default: as the event that causes it. */
@@ -134,7 +133,7 @@ export class EtcdClient {
       serializable: range.serializable ?? false,
     };
     for (let tries = 0; ; tries++) {
-      const result = replyOf<RangeResponse>(yield this.#start(request, options));
+      const result = yield* this.#call<RangeResponse>(request, options);
       if (result.ok) {
         const { revision, kvs, more, count } = result.value;
         return ok({ revision, entries: kvs, more, count });
@@ -155,7 +154,7 @@ export class EtcdClient {
       success: txn.success.map(toOp),
       failure: txn.failure.map(toOp),
     };
-    const result = replyOf<TxnResponse>(yield this.#start(request, options));
+    const result = yield* this.#call<TxnResponse>(request, options);
     if (!result.ok) return result;
     const { succeeded, revision, responses } = result.value;
     return ok({
@@ -240,8 +239,8 @@ export class EtcdClient {
     return yield* this.#call<SnapshotResponse>({ method: "snapshot" }, options);
   }
 
-  *memberList(options: EtcdCallOptions = {}): Reply<MembersResponse> {
-    return yield* this.#call<MembersResponse>({ method: "memberList" }, options);
+  *memberList(options: EtcdCallOptions = {}, serializable = false): Reply<MembersResponse> {
+    return yield* this.#call<MembersResponse>({ method: "memberList", serializable }, options);
   }
 
   *memberAdd(member: MemberInfo, options: EtcdCallOptions = {}): Reply<MembersResponse> {
@@ -262,18 +261,16 @@ export class EtcdClient {
     return yield* this.#call<RevisionResponse>({ method: "moveLeader", id }, options);
   }
 
-  *#call<T>(request: EtcdRequest, options: EtcdCallOptions): Reply<T> {
-    return replyOf<T>(yield this.#start(request, options));
-  }
-
-  #start(request: EtcdRequest, { timeout = DEFAULT_TIMEOUT, quiet }: EtcdCallOptions): Future<RpcResult> {
-    return this.#channel.start(request, { timeout, quiet }).response;
+  *#call<T>(request: EtcdRequest, { timeout = DEFAULT_TIMEOUT, quiet }: EtcdCallOptions): Reply<T> {
+    const exchange = this.#channel.start(request, { timeout, quiet });
+    return replyOf<T>(yield exchange.response, exchange);
   }
 }
 
-function replyOf<T>(result: RpcResult): Result<T, EtcdError> {
+function replyOf<T>(result: RpcResult, { connection }: Exchange): Result<T, EtcdError> {
+  if (!result.ok) return err(transportFailure(result.error, connection.tlsError));
   // A member answers each method with a reply of that method's type.
-  return result.ok ? (result.value as Result<T, EtcdError>) : err(transportFailure(result.error));
+  return result.value as Result<T, EtcdError>;
 }
 
 /** A watch that goes on; `next` waits for what comes. After an item other than `events` it is over. */
@@ -288,7 +285,11 @@ export class EtcdWatch {
   *next(): Task<EtcdWatchItem> {
     if (!this.#begun) {
       const result = yield* this.#exchange.response;
-      if (!result.ok) return { type: "broken", message: transportFailure(result.error).message };
+      if (!result.ok) {
+        const { tlsError } = this.#exchange.connection;
+        const { message } = transportFailure(result.error, tlsError);
+        return { type: "broken", message, ...(tlsError !== undefined && { isHandshake: true }) };
+      }
       const reply = result.value as EtcdReply;
       if (!reply.ok) return ended(reply.error, 0);
       this.#begun = true;
@@ -333,7 +334,11 @@ function toOp(op: EtcdOp): Op {
 }
 
 /** A broken transport as gRPC tells it. */
-function transportFailure(error: TransportError): EtcdError {
+function transportFailure(error: TransportError, tlsError?: string): EtcdError {
+  if (tlsError !== undefined) {
+    const message = `connection error: desc = "transport: authentication handshake failed: ${tlsError}"`;
+    return { code: "Unavailable", message };
+  }
   switch (error) {
     case "timeout":
       return ERR_DEADLINE;

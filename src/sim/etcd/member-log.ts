@@ -53,9 +53,19 @@ export class MemberLog {
     });
   }
 
-  restarting(id: number, commit: number): void {
+  restarting(id: number, commit: number, isForced = false): void {
     const fields = { "local-member-id": hex(id), "commit-index": commit };
-    this.#write("info", "etcdserver/bootstrap.go:599", "restarting local member", fields);
+    this.#write(
+      "info",
+      "etcdserver/bootstrap.go:599",
+      isForced ? "forcing restart member" : "restarting local member",
+      fields,
+    );
+  }
+
+  expelled(): void {
+    const error = "the member has been permanently removed from the cluster";
+    this.#write("warn", "etcdserver/server.go:860", "server error", { error });
   }
 
   serving(ip: string): void {

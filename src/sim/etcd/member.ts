@@ -15,6 +15,7 @@ import { noteSpace } from "./alarms";
 import { Backend } from "./backend";
 import { ERR_DEADLINE, ERR_NO_LEADER } from "./client/wire";
 import { ERR_STOPPED, ERR_TIMEOUT, ERR_TIMEOUT_LEADER_FAILED } from "./errors";
+import { forceNewCluster, handleExpulsion } from "./force-new-cluster";
 import { EXPIRY_CHECK } from "./lessor";
 import { CATCH_UP_ENTRIES, DATA_DIR, ELECTION_TICKS, ELECTION_TIMEOUT, NO_LEADER_TICKS } from "./options";
 import { REQUEST_TIMEOUT, SNAPSHOT_COUNT, TICK, type EtcdOptions } from "./options";
@@ -99,23 +100,18 @@ export class EtcdMember {
     this.backend = new Backend(this.state.store, this.#wal.file, options.quotaBytes);
     this.#snapshotCount = options.snapshotCount ?? SNAPSHOT_COUNT;
     const fresh = !this.#wal.exists;
-    if (fresh && options.initialState === "new") {
-      this.#wal.bootstrap(bootstrapEntries(options.members.map(founder)));
-    }
-    const restored = this.#wal.recover();
+    const isFounder = fresh && options.initialState === "new";
+    if (isFounder) this.#wal.bootstrap(bootstrapEntries(options.members.map(founder)));
+    const isForced = options.forceNewCluster && !fresh;
+    const restored = isForced ? forceNewCluster(this.#wal, options.name, process.ip) : this.#wal.recover();
     const random = this.#kernel.rng(`etcd/${options.name}`);
     this.raft = new Raft(
       { ...DEFAULT_RAFT_CONFIG, electionTicks: ELECTION_TICKS, id: this.id, random },
       restored,
     );
     this.log = new MemberLog(process, this.raft);
-    this.log.starting(
-      options.name,
-      process.ip,
-      options.dataDir ?? DATA_DIR,
-      fresh && options.initialState === "new",
-    );
-    if (!fresh) this.log.restarting(this.id, restored.hardState?.commit ?? 0);
+    this.log.starting(options.name, process.ip, options.dataDir ?? DATA_DIR, isFounder);
+    if (!fresh) this.log.restarting(this.id, restored.hardState?.commit ?? 0, isForced);
     if (restored.snapshot !== undefined) {
       this.state.restore(restored.snapshot.data as StateImage);
       this.#snapshotIndex = restored.snapshot.index;
@@ -268,6 +264,7 @@ export class EtcdMember {
   }
 
   #received(m: Message): void {
+    if (handleExpulsion(this, this.#wal.owner, m)) return;
     if (m.type === "MsgProp" && this.raft.role === "leader" && this.#syncing && isNormal(m.entries)) {
       for (const e of m.entries) this.proposals.push(e as Proposal, 0);
       return;
@@ -374,7 +371,8 @@ export class EtcdMember {
         this.proposals.settle(seq, reply, this.#kernel.now),
       );
     }
-    if (change.type === "remove" && change.id === this.id) this.removed.resolve();
+    // A forced removal (pid 0) never reaches its target, only a later member that reuses the id.
+    if (change.type === "remove" && change.id === this.id && pid !== 0) this.removed.resolve();
   }
 
   /** A snapshot from the leader replaces everything. */

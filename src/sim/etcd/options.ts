@@ -12,6 +12,10 @@ export interface EtcdOptions {
   readonly members: readonly MemberInfo[];
   /** `new`: a founder. `existing`: joins a running cluster that has added it. Only read on an empty disk. */
   readonly initialState: "new" | "existing";
+  /** `--force-new-cluster`: at each start, keeps the data and removes all other members. */
+  readonly forceNewCluster?: boolean;
+  /** `--cert-file`: presented to clients in the handshake. */
+  readonly certificate?: unknown;
   /** Folder on the host's disk; default `/var/lib/etcd`. */
   readonly dataDir?: string;
   /** A snapshot is taken each time so many entries were applied. Default 10 000. */

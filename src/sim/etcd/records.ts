@@ -171,6 +171,8 @@ export interface MemberChangeRequest {
 
 export interface PlainRequest {
   readonly method: "status" | "memberList" | "snapshot" | "defragment";
+  /** For `memberList`: respond from local state, without a quorum. */
+  readonly serializable?: boolean;
 }
 
 export type EtcdRequest =

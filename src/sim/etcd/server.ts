@@ -81,7 +81,11 @@ export class EtcdServer {
   /** Serves as soon as what the disk holds is safe. */
   *start(): Task {
     yield* this.member.start();
-    this.#process.listen(PORTS.etcd.port, (exchange) => this.#handle(exchange));
+    this.#process.listen(
+      PORTS.etcd.port,
+      (exchange) => this.#handle(exchange),
+      this.member.options.certificate,
+    );
     this.member.log.serving(this.#process.ip);
   }
 
@@ -123,7 +127,8 @@ export class EtcdServer {
         exchange.respond({ ok: true, value: this.#status() });
         break;
       case "memberList":
-        this.member.readLinearizable(exchange);
+        if (request.serializable) this.#serveRead(exchange);
+        else this.member.readLinearizable(exchange);
         break;
       case "snapshot":
         this.#ok(exchange, { image: this.member.state.image() });

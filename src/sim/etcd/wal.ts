@@ -8,6 +8,8 @@ import type { Ready } from "../raft/ready";
 export interface WalIdentity {
   readonly member: number;
   readonly cluster: number;
+  /** Members that `--force-new-cluster` removed. Their own logs do not say so. */
+  readonly expelled?: readonly number[];
 }
 
 /** One record of the write-ahead log. Entries replace what the log held from the first of them on. */
@@ -19,6 +21,9 @@ interface WalRecord {
   /** A snapshot from the leader replaced everything before this record. */
   readonly reset: boolean;
 }
+
+/** etcd's consistent index, which its database stores. It can be ahead of the commit index in the log. */
+const appliedIndexes = new WeakMap<LogFile, number>();
 
 const NO_ENTRIES: readonly Entry[] = [];
 
@@ -81,6 +86,17 @@ export class Wal {
     this.#append({ term: 1, vote: 0, commit: entries.length }, entries, false);
   }
 
+  /** The last entry that any process has applied from this log. */
+  get appliedIndex(): number {
+    return appliedIndexes.get(this.#log) ?? 0;
+  }
+
+  /** Writes the entries that remove members without a vote. */
+  expel(members: readonly number[], hardState: HardState, entries: readonly Entry[]): void {
+    this.#identity = { ...this.#identity, expelled: [...(this.#identity.expelled ?? []), ...members] };
+    this.#append(hardState, entries, false);
+  }
+
   /** Reads everything back after a start. */
   recover(): Restored {
     const snapshot = this.#disk.read(this.#names.snapshot) as Snapshot | undefined;
@@ -104,6 +120,8 @@ export class Wal {
 
   /** Writes what a `Ready` asks to be written. */
   write(ready: Ready): void {
+    const applied = ready.committed.at(-1)?.index;
+    if (applied !== undefined && applied > this.appliedIndex) appliedIndexes.set(this.#log, applied);
     if (ready.snapshot !== undefined) this.#disk.write(this.#names.snapshot, ready.snapshot);
     const reset = ready.snapshot !== undefined;
     // A commit index alone is not worth a record: it is learned again from the leader.

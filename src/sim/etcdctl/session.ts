@@ -1,6 +1,7 @@
 import { parseGoDuration } from "../api/notation/go-duration";
 import type { ClientCertificate } from "../api/requests/http";
 import { holderOf } from "../api/pki/holder";
+import { verifyDates } from "../api/pki/validity";
 import { EtcdClient } from "../etcd/client";
 import type { EtcdError, StatusResponse } from "../etcd/records";
 import { Future } from "../kernel/future";
@@ -95,7 +96,10 @@ export class Session {
     if (port !== "2379") throw new CommandFailure(`${name}: only the client port 2379 is simulated`);
     const ip =
       host === "localhost" ? "127.0.0.1" : (this.io.process.kernel.network.hosts.get(host)?.ip ?? host);
-    const options = identity === undefined ? {} : { identity };
+    const options = {
+      identity,
+      verify: this.flags.has("insecure-skip-tls-verify") ? undefined : verifyDates,
+    };
     return { name, client: new EtcdClient(this.io.process, ip, { dialTimeout: this.timeout, ...options }) };
   }
 

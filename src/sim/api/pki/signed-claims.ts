@@ -13,6 +13,16 @@ const AHEAD = /^\{"alg":"HS256","kid":"cluster","ahead":(-?\d+)\}$/;
 /** The key of the cluster with a seed. */
 export const clusterKey = (seed: number): string => `cluster-${seed}`;
 
+export interface TokenKeys {
+  /** `--service-account-signing-key-file` */
+  readonly signing: string;
+  /** `--service-account-key-file` */
+  readonly verifying: readonly string[];
+}
+
+/** Whether a token has the form that `signClaims` gives, whatever its key. */
+export const isSignedToken = (token: string): boolean => asIssued(token).startsWith(`${HEADER}.`);
+
 export function signClaims(key: string, claims: object): string {
   const body = `${HEADER}.${encodeBase64Url(JSON.stringify(claims))}`;
   return `${body}.${signature(key, body)}`;

@@ -95,6 +95,7 @@ export class Authenticator {
 
   /** What a TokenReview says of a token that is not valid. */
   tokenError(token: string, now: Micros): string {
+    if (this.#tokens.hasUnknownKey(token)) return "[invalid bearer token, invalid signature, no keys found]";
     const bound = this.#tokens.authenticate(token, now);
     return bound?.ok === false ? `[invalid bearer token, ${bound.error}]` : "invalid bearer token";
   }
@@ -130,6 +131,7 @@ export class Authenticator {
   #ofSecret(token: string): User | undefined {
     const secret = this.#secretTokens.get(token);
     if (secret === undefined || secret.metadata.deletionTimestamp !== undefined) return undefined;
+    if (this.#tokens.hasUnknownKey(token)) return undefined;
     const annotations = secret.metadata.annotations ?? {};
     const name = annotations["kubernetes.io/service-account.name"] ?? "";
     const uid = annotations["kubernetes.io/service-account.uid"];

@@ -9,7 +9,7 @@ import { secrets } from "../../api/kinds/secret";
 import { serviceAccounts } from "../../api/kinds/service-account";
 import { TOKEN_SECONDS } from "../../api/objects/token-volume";
 import { EPOCH_SECONDS, YEAR } from "../../api/pki/authorities";
-import { readClaims, signClaims } from "../../api/pki/signed-claims";
+import { isSignedToken, readClaims, signClaims } from "../../api/pki/signed-claims";
 import type { ApiObject } from "../../api/types";
 import { scatter } from "../../kernel/scatter";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -70,11 +70,13 @@ interface Verified {
 
 export class ServiceAccountTokens {
   readonly #key: string;
+  readonly #verifyingKeys: readonly string[];
   readonly #caches: Caches;
   /** Tokens whose signature was checked, with the user that they stand for. */
   readonly #verified = new Map<string, Verified>();
 
-  constructor(key: string, caches: Caches) {
+  constructor(key: string, caches: Caches, verifyingKeys: readonly string[] = [key]) {
+    this.#verifyingKeys = verifyingKeys;
     this.#key = key;
     this.#caches = caches;
   }
@@ -133,10 +135,19 @@ export class ServiceAccountTokens {
     return err(`${kind} UID (${uid}) does not match service account ${kind} ref claim (${bound.uid})`);
   }
 
+  /** Whether a token was signed with a key that this server does not trust. */
+  hasUnknownKey(token: string): boolean {
+    return isSignedToken(token) && this.#claimsOf(token) === undefined;
+  }
+
+  #claimsOf(token: string): unknown {
+    return this.#verifyingKeys.map((key) => readClaims(key, token)).find((claims) => claims !== undefined);
+  }
+
   #verify(token: string): Verified | undefined {
     const known = this.#verified.get(token);
     if (known !== undefined) return known;
-    const claims = readClaims(this.#key, token) as Claims | undefined;
+    const claims = this.#claimsOf(token) as Claims | undefined;
     // Those that lie in Secrets are good for as long as they lie there: the authenticator knows them.
     if (claims?.["kubernetes.io"] === undefined) return undefined;
     const verified = { claims, user: userOf(claims) };

@@ -19,8 +19,10 @@ import { within, TIMED_OUT, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import type { EtcdPort } from "../storage/etcd-port";
 import { decode, recordUnheard, recordWrite, removalOf, StoredValue } from "../storage/stored-value";
+import { IDENTITY, type Transformer } from "../storage/transformer";
 import type { Cacher } from "./cacher";
 import type { Caches } from "./caches";
+import { DecryptFailures } from "./decrypt-failures";
 
 const RETRY_MIN: Micros = 200 * MS;
 const COMPACTED = "etcdserver: mvcc: required revision has been compacted";
@@ -39,6 +41,7 @@ interface Waiting {
 export class WatchFeed {
   /** Settles when the caches have been filled for the first time. */
   readonly synced: Future<void>;
+  readonly decryptFailures: DecryptFailures;
   readonly #process: Process;
   readonly #etcdIp: string;
   readonly #kernel: Kernel;
@@ -50,13 +53,20 @@ export class WatchFeed {
   #lastWarning = "";
   #waiting: Waiting[] = [];
 
-  constructor(process: Process, etcd: EtcdPort, caches: Caches, etcdIp: string) {
+  constructor(
+    process: Process,
+    etcd: EtcdPort,
+    caches: Caches,
+    etcdIp: string,
+    transformer: Transformer = IDENTITY,
+  ) {
     const { kernel } = process;
     this.#process = process;
     this.#etcdIp = etcdIp;
     this.#kernel = kernel;
     this.#etcd = etcd;
     this.#caches = caches;
+    this.decryptFailures = new DecryptFailures(process, transformer);
     this.synced = new Future(kernel);
   }
 
@@ -141,7 +151,11 @@ export class WatchFeed {
     );
     for (const { cacher, entries } of lists) {
       const objects = entries.map((e) => ({ key: e.key, object: decode(e.value, e.modRevision) }));
+      const isReadable = objects.every(({ key, object }) =>
+        this.decryptFailures.check(cacher, key, object, !this.synced.settled),
+      );
       cacher.replace(objects, revision, this.#kernel.now);
+      if (!isReadable) continue;
       const { group, resource } = cacher.def;
       const name = group === "" ? resource : `${resource}.${group}`;
       klog(this.#process, "I", "cacher.go:855", `cacher (${name}): initialized`);
@@ -177,7 +191,8 @@ export class WatchFeed {
         this.#wake();
       } else {
         const why = item.type === "broken" ? item.message : COMPACTED;
-        this.#warn("watcher.go:338", `watch chan error: ${why}`);
+        if (item.type === "broken" && item.isHandshake) this.#logFailure(why);
+        else this.#warn("watcher.go:338", `watch chan error: ${why}`);
         if (why === ERR_NO_LEADER.message) return this.#givesUp();
         this.#noLeaderSince = undefined;
         return item.type === "compacted";
@@ -206,6 +221,7 @@ export class WatchFeed {
       assert(value instanceof StoredValue, "a key of a resource holds an object");
       const { write } = value;
       recordWrite(this.#kernel, write);
+      this.decryptFailures.check(cacher, key, object);
       cacher.apply(key, object, revision, now, write.quiet);
       return;
     }

@@ -2,7 +2,9 @@
 import { isRecord, listIn, textIn, textsIn } from "../../../shared/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { decodeBytes } from "../../api/notation/base64";
-import { BY_KMS } from "../storage/storage";
+import type { ApiObject } from "../../api/types";
+import { encryptionKeyOf, isSameKey, type EncryptionKey } from "../storage/stored-value";
+import { IDENTITY, type Transformer } from "../storage/transformer";
 import type { Extras, OwnFiles } from "./extras";
 
 const OLD_KMS =
@@ -12,17 +14,28 @@ const AES = [16, 24, 32];
 /** How long a key may be, in bytes. */
 const SIZES: Readonly<Record<string, readonly number[]>> = { aescbc: AES, aesgcm: AES, secretbox: [32] };
 
+const KMS: EncryptionKey = { provider: "kms", prefix: "k8s:enc:kms:v2:", secret: "" };
+/** Each cipher's error for a key with the right name and another secret. */
+const WRONG_SECRET: Readonly<Record<string, string>> = {
+  aescbc: "invalid padding on input",
+  aesgcm: "cipher: message authentication failed",
+  secretbox: "output array was not large enough for encryption",
+};
+
+/** Undefined stands for the provider `identity`. */
+type Keys = readonly (EncryptionKey | undefined)[];
+
 interface Rule {
   readonly resources: readonly string[];
-  /** What the providers write before a value; the first one is used. */
-  readonly seals: readonly string[];
+  /** All of them read; the first one writes. */
+  readonly keys: Keys;
 }
 
 /** @returns undefined when no file is named */
 export function readEncryption(
   flags: ReadonlyMap<string, string>,
   files: OwnFiles,
-): Result<Pick<Extras, "sealFor" | "lacksKms"> | undefined, string> {
+): Result<Pick<Extras, "transformer" | "lacksKms"> | undefined, string> {
   const path = flags.get("encryption-provider-config");
   if (path === undefined) return ok(undefined);
   const text = files.read(path);
@@ -41,15 +54,36 @@ export function readEncryption(
     if (read !== undefined) known = { text: now, rules: read.ok ? read.value : known.rules };
     return known.rules;
   };
-  const sealFor: Extras["sealFor"] = (key, { apiVersion }) => {
+  const keysFor = (key: string, { apiVersion }: ApiObject): Keys => {
     const group = apiVersion.includes("/") ? (apiVersion.split("/")[0] ?? "") : "";
     // `/registry/secrets/…`, and of custom kinds `/registry/example.com/pandas/…`.
     const [, , first = "", second = ""] = key.split("/");
     const resource = first === group ? second : first;
     const names = new Set([group === "" ? resource : `${resource}.${group}`, `*.${group}`, "*.*"]);
-    return present().find(({ resources }) => resources.some((one) => names.has(one)))?.seals[0] ?? "";
+    const matching = present().filter(({ resources }) => resources.some((one) => names.has(one)));
+    // Rules that name a resource alike add up; a later wildcard does not apply to it.
+    const name = matching[0]?.resources.find((one) => names.has(one)) ?? "";
+    return matching.flatMap(({ resources, keys }) => (resources.includes(name) ? keys : []));
   };
-  return ok({ sealFor, lacksKms: rules.value.some(({ seals }) => seals.includes(BY_KMS)) });
+  const transformer: Transformer = {
+    writeKey: (key, object) => keysFor(key, object)[0],
+    readError(key, object) {
+      const keys = keysFor(key, object);
+      return keys.length === 0
+        ? IDENTITY.readError(key, object)
+        : decryptError(keys, encryptionKeyOf(object));
+    },
+  };
+  return ok({ transformer, lacksKms: rules.value.some(({ keys }) => keys.includes(KMS)) });
+}
+
+function decryptError(keys: Keys, used: EncryptionKey | undefined): string | undefined {
+  if (keys.some((key) => isSameKey(key, used))) return undefined;
+  if (used === undefined || !keys.some((key) => key?.provider === used.provider))
+    return "no matching prefix found";
+  if (keys.some((key) => key?.prefix === used.prefix)) return WRONG_SECRET[used.provider];
+  const cipher = used.provider === "secretbox" ? "Secretbox" : "AES";
+  return `no matching key was found for the provided ${cipher} transformer`;
 }
 
 function rulesOf(config: unknown): Result<readonly Rule[], string> {
@@ -64,21 +98,21 @@ function rulesOf(config: unknown): Result<readonly Rule[], string> {
     const { resources, providers } = isRecord(rule) ? rule : {};
     if (listIn(providers).length === 0)
       return err(`resources[${i}].providers: Required value: at least one provider is required`);
-    const seals: string[] = [];
+    const keys: Keys[number][] = [];
     for (const [n, provider] of listIn(providers).entries()) {
-      const seal = sealOf(provider, `resources[${i}].providers[${n}]`);
-      if (!seal.ok) return seal;
-      seals.push(seal.value);
+      const read = keysOf(provider, `resources[${i}].providers[${n}]`);
+      if (!read.ok) return read;
+      keys.push(...read.value);
     }
-    rules.push({ resources: textsIn(resources), seals });
+    rules.push({ resources: textsIn(resources), keys });
   }
   return ok(rules);
 }
 
-function sealOf(provider: unknown, at: string): Result<string, string> {
+function keysOf(provider: unknown, at: string): Result<Keys, string> {
   const [name = "", settings] = Object.entries(isRecord(provider) ? provider : {})[0] ?? [];
-  if (name === "identity") return ok("");
-  if (name === "kms") return textIn(settings, "apiVersion") === "v2" ? ok(BY_KMS) : err(OLD_KMS);
+  if (name === "identity") return ok([undefined]);
+  if (name === "kms") return textIn(settings, "apiVersion") === "v2" ? ok([KMS]) : err(OLD_KMS);
   const sizes = SIZES[name];
   if (sizes === undefined) return err(`strict decoding error: unknown field "${at}.${name}"`);
   const keys = isRecord(settings) ? listIn(settings["keys"]) : [];
@@ -92,6 +126,11 @@ function sealOf(provider: unknown, at: string): Result<string, string> {
         `secret is not of the expected length, got ${secret.length}, expected one of [${sizes.join(" ")}]`,
       );
   }
-  const [first] = keys;
-  return ok(`k8s:enc:${name}:v1:${isRecord(first) ? String(first["name"]) : ""}:`);
+  return ok(
+    keys.map((key) => ({
+      provider: name,
+      prefix: `k8s:enc:${name}:v1:${isRecord(key) ? String(key["name"]) : ""}:`,
+      secret: textIn(key, "secret"),
+    })),
+  );
 }

@@ -1,5 +1,6 @@
 /** `--etcd-servers`, `--etcd-cafile`: an API server looks for etcd as it is told to, and ends when it finds none. */
 import { klog } from "../../api/klog";
+import { verifyDates } from "../../api/pki/validity";
 import { PORTS } from "../../api/ports";
 import type { TransportError } from "../../kernel/exchange";
 import type { Process } from "../../kernel/process";
@@ -56,9 +57,11 @@ function* trouble(process: Process, address: string, ip: string, port: number): 
   const dialing = "transport: Error while dialing: dial tcp";
   if (ip === "") return `${dialing}: address ${address}: missing port in address`;
   if (!/^[\d.]+$/.test(ip)) return `${dialing}: lookup ${ip}: no such host`;
-  const connection = process.connect(ip, port, { dialTimeout: PAUSE });
+  const connection = process.connect(ip, port, { dialTimeout: PAUSE, verify: verifyDates });
   const failed = yield* connection.open();
   connection.close();
+  if (connection.tlsError !== undefined)
+    return `transport: authentication handshake failed: ${connection.tlsError}`;
   if (failed !== undefined) return `${dialing} ${address}: ${WHY[failed] ?? "connect: connection refused"}`;
   // Members speak to each other on another port, and to nobody else there.
   return port === PORTS.etcd.port ? undefined : "error reading server preface: EOF";

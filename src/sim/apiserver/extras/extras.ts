@@ -7,7 +7,6 @@ import type { Result } from "../../../shared/result";
 import type { ApiRequest, ApiResponse } from "../../api/requests/http";
 import type { RequestInfo } from "../../api/requests/request-info";
 import type { ResourceDefinition } from "../../api/resource";
-import type { ApiObject } from "../../api/types";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
@@ -15,6 +14,7 @@ import type { AdmissionPlugin } from "../admission/plugin";
 import type { StaticToken } from "../auth/authenticator";
 import type { User } from "../auth/user";
 import type { Server } from "../server";
+import type { Transformer } from "../storage/transformer";
 
 /** A request that has been answered. */
 export interface Served {
@@ -30,8 +30,8 @@ export interface Served {
 export interface Extras {
   /** `--audit-policy-file` */
   readonly audit?: (process: Process, served: Served) => void;
-  /** `--encryption-provider-config`: what stands before the value of a key in etcd; "": it is written as it is. */
-  readonly sealFor?: (key: string, object: ApiObject) => string;
+  /** `--encryption-provider-config` */
+  readonly transformer?: Transformer;
   /** One of its providers is a plugin, and none listens. */
   readonly lacksKms?: boolean;
   /** `--etcd-servers`: the address of the member that answers; undefined: the server has given up. */

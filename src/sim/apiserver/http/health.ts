@@ -52,7 +52,10 @@ export class Health {
       name: `poststarthook/${hook}`,
       run: () => this.bootstrapped,
     }));
-    const synced: Check = { name: "informer-sync", run: () => server.feed.synced.settled };
+    const synced: Check = {
+      name: "informer-sync",
+      run: () => server.feed.synced.settled && !server.feed.decryptFailures.blocksReadiness,
+    };
     const shutdown: Check = { name: "shutdown", run: () => true };
     this.#checks = new Map([
       ["livez", [ping, log, etcd, ...started]],

@@ -47,8 +47,12 @@ export function* guaranteedUpdate(
 ): Task<Result<Outcome, Status>> {
   const key = keyOf(scope);
   let taken = NONE_TAKEN;
+  const cacher = server.caches.of(scope.hub);
   // What a webhook has to convert is converted as it comes from etcd.
-  let existing = scope.hub.custom?.conversion ? undefined : server.caches.of(scope.hub).get(key);
+  let existing =
+    scope.hub.custom?.conversion || server.feed.decryptFailures.notReady(cacher)
+      ? undefined
+      : cacher.get(key);
   let fresh = false;
   for (let tries = 0; tries < TRIES; tries++) {
     if (existing === undefined && !fresh) {

@@ -3,7 +3,7 @@
  * (apiserver `pkg/storage/cacher/{cacher,delegator}.go`, `pkg/storage/etcd3/store.go`).
  */
 import { err, ok, type Result } from "../../../shared/result";
-import { badRequest, expired, notFound, timeout } from "../../api/requests/status";
+import { badRequest, expired, internalError, notFound, timeout } from "../../api/requests/status";
 import type { ApiList, ApiObject, Status } from "../../api/types";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
@@ -22,7 +22,7 @@ const FRESH_LIMIT = 3 * SECOND;
 export function* getObject(server: Server, scope: Scope): Task<Result<ApiObject, Status>> {
   const asked = parseRevision(scope.query["resourceVersion"]);
   if (!asked.ok) return asked;
-  if (asked.value === undefined || server.feed.notReady()) {
+  if (asked.value === undefined || server.feed.notReady() || cacheFailure(server, scope)) {
     const read = yield* server.storage.get(keyOf(scope));
     if (!read.ok) return read;
     return read.value === undefined ? err(notFound(groupResource(scope), scope.name)) : ok(read.value);
@@ -50,11 +50,36 @@ export function* listObjects(server: Server, scope: Scope): Task<Result<ApiList,
   if (notReady && (limit === 0 || !selection.value.wholeNamespace)) return err(notReady);
   const behind = yield* catchUp(server, notReady ? undefined : asked);
   if (behind !== undefined) return err(behind);
-  const items = server.caches.of(scope.hub).list(selection.value);
+  const cacher = server.caches.of(scope.hub);
+  const failed = cacheFailure(server, scope);
+  if (failed && asked !== undefined && (limit === 0 || !selection.value.wholeNamespace)) return err(failed);
+  const unreadable = failed && decryptFailure(server, scope, selection.value, cacher.all());
+  if (unreadable) return err(unreadable);
+  const items = cacher.list(selection.value);
   const { revision } = server.feed;
   if (limit === 0 || items.length <= limit || asked === 0) return ok(makeList(scope, items, revision));
   const page = items.slice(0, limit);
   return ok(makeList(scope, page, revision, page.at(-1), rest(selection.value, items.length - limit)));
+}
+
+const cacheFailure = ({ feed, caches }: Server, { hub }: Scope): Status | undefined =>
+  feed.decryptFailures.notReady(caches.of(hub));
+
+/** A list from etcd decrypts its whole key range before selectors apply. Only a namespace or a name narrows it. */
+function decryptFailure(
+  server: Server,
+  { hub, namespace }: Scope,
+  { fields }: Selection,
+  objects: readonly ApiObject[],
+): Status | undefined {
+  const name = hub.namespaced && namespace === "" ? undefined : fields?.exact("metadata.name");
+  const inRange = objects.filter(
+    ({ metadata }) =>
+      (namespace === "" || metadata.namespace === namespace) &&
+      (name === undefined || metadata.name === name),
+  );
+  const error = server.feed.decryptFailures.listError(server.caches.of(hub), inRange);
+  return error === undefined ? undefined : internalError(error);
 }
 
 /** A consistent read first learns from etcd how new the cache has to be. */
@@ -129,6 +154,8 @@ function* listAt(
     return err(after === "" ? expired(TOO_OLD) : inconsistent(after));
   }
   const objects = read.value.entries.map((entry) => decode(entry.value, entry.modRevision));
+  const unreadable = decryptFailure(server, scope, selection, objects);
+  if (unreadable) return err(unreadable);
   const items = objects.filter((object) => selection.matches(object));
   if (limit === 0 || items.length <= limit) return ok(makeList(scope, items, revision));
   const page = items.slice(0, limit);

@@ -49,6 +49,8 @@ export function* watchObjects(
   }
   if (!exchange.open) return ok(undefined);
   const cacher = server.caches.of(scope.hub);
+  const failed = server.feed.decryptFailures.notReady(cacher);
+  if (failed) return err(failed);
   const { revision } = server.feed;
   const seconds = timeoutSeconds || MIN_SECONDS + server.rng.below(MIN_SECONDS);
   const watcher = new Watcher(cacher, exchange, {

@@ -14,13 +14,15 @@ import type { EtcdPort } from "./etcd-port";
 import {
   decode,
   encode,
+  encryptionKeyOf,
+  isSameKey,
   noteRemoval,
   recordUnheard,
   recordWrite,
-  sealOf,
   type StoredValue,
   type Write,
 } from "./stored-value";
+import { IDENTITY, type Transformer } from "./transformer";
 
 /** The revision at which an object was last changed. */
 export function revisionOf(object: ApiObject): number {
@@ -52,21 +54,14 @@ export interface WriteExtras {
   readonly lease?: number;
 }
 
-/** What stands before the value of a key; "": it is written as it is. */
-type SealFor = (key: string, object: ApiObject) => string;
-
-/** The seal of a provider that needs a plugin, of which there is none. */
-export const BY_KMS = "k8s:enc:kms:v2:";
-
 export class Storage {
   readonly etcd: EtcdPort;
   readonly #kernel: Kernel;
-  readonly #sealFor: SealFor;
+  readonly #transformer: Transformer;
 
-  /** @param sealFor what values are encrypted with */
-  constructor(kernel: Kernel, etcd: EtcdPort, sealFor: SealFor = () => "") {
+  constructor(kernel: Kernel, etcd: EtcdPort, transformer: Transformer = IDENTITY) {
     this.#kernel = kernel;
-    this.#sealFor = sealFor;
+    this.#transformer = transformer;
     this.etcd = etcd;
   }
 
@@ -75,7 +70,7 @@ export class Storage {
     const read = yield* this.etcd.range({ key });
     if (!read.ok) return err(storageFailure(read.error));
     recordUnheard(this.#kernel, read.value.entries);
-    return ok(objectOf(read.value.entries[0]));
+    return this.#decrypt(read.value.entries[0]);
   }
 
   /** The revision that etcd has reached, agreed by the majority. */
@@ -114,7 +109,7 @@ export class Storage {
       failure: [{ type: "get", key }],
     });
     if (!done.ok) return err(storageFailure(done.error));
-    if (!done.value.succeeded) return ok(this.#lost(done.value.found[0], revision));
+    if (!done.value.succeeded) return this.#lost(done.value.found[0], revision);
     recordWrite(this.#kernel, write);
     const metadata = { ...existing.metadata, resourceVersion: String(done.value.revision) };
     return ok({ won: true, object: { ...existing, metadata } });
@@ -122,7 +117,7 @@ export class Storage {
 
   /** Would it be written under another key than it is? */
   isStale(key: string, object: ApiObject): boolean {
-    return sealOf(object) !== this.#sealFor(key, object);
+    return !isSameKey(encryptionKeyOf(object), this.#transformer.writeKey(key, object));
   }
 
   *#put(
@@ -132,26 +127,41 @@ export class Storage {
     write: Write,
     extras: WriteExtras,
   ): Task<Result<Swap, Status>> {
-    const seal = this.#sealFor(key, object);
-    if (seal === BY_KMS) return err(internalError("got unexpected nil transformer"));
-    const stored = encode(object, write, seal);
-    const txn = putTransaction(key, revision, stored, extras);
+    const writeKey = this.#transformer.writeKey(key, object);
+    // No KMS plugin is simulated.
+    if (writeKey?.provider === "kms") return err(internalError("got unexpected nil transformer"));
+    const stored = encode(object, write, writeKey);
+    const txn = putTransaction(key, revision, stored, extras, this.#transformer);
     const done = yield* this.etcd.txn(txn);
     if (!done.ok) return err(storageFailure(done.error));
-    if (!done.value.succeeded) return ok(this.#lost(done.value.found[0], revision));
+    if (!done.value.succeeded) return this.#lost(done.value.found[0], revision);
     const made = decode(stored, done.value.revision);
     recordWrite(this.#kernel, write);
     return ok({ won: true, object: made });
   }
 
-  #lost(entry: KeyValue | undefined, revision: number): Swap {
+  #lost(entry: KeyValue | undefined, revision: number): Result<Swap, Status> {
     if (entry !== undefined) recordUnheard(this.#kernel, [entry]);
     const claimTaken = (entry?.modRevision ?? 0) === revision;
-    return { won: false, current: objectOf(entry), claimTaken };
+    // A create only learns that the key exists.
+    const current = revision === 0 ? ok(objectOf(entry)) : this.#decrypt(entry);
+    return current.ok ? ok({ won: false, current: current.value, claimTaken }) : current;
+  }
+
+  #decrypt(entry: KeyValue | undefined): Result<ApiObject | undefined, Status> {
+    const object = objectOf(entry);
+    const error = entry && object && this.#transformer.readError(entry.key, object);
+    return error === undefined ? ok(object) : err(internalError(error));
   }
 }
 
-function putTransaction(key: string, revision: number, value: StoredValue, extras: WriteExtras): EtcdTxn {
+function putTransaction(
+  key: string,
+  revision: number,
+  value: StoredValue,
+  extras: WriteExtras,
+  transformer: Transformer,
+): EtcdTxn {
   const { claims, lease } = extras;
   const put: EtcdOp = lease === undefined ? { type: "put", key, value } : { type: "put", key, value, lease };
   const compares: EtcdCompare[] = [{ key, modRevision: revision }];
@@ -159,7 +169,10 @@ function putTransaction(key: string, revision: number, value: StoredValue, extra
   if (claims !== undefined) {
     for (const { key: taken, object } of claims.take) {
       // What was written is the Service: the claim is no news of its own.
-      const held = object === undefined ? key : encode(object, { ...value.write, quiet: true });
+      const held =
+        object === undefined
+          ? key
+          : encode(object, { ...value.write, quiet: true }, transformer.writeKey(taken, object));
       compares.push({ key: taken, modRevision: 0 });
       success.push({ type: "put", key: taken, value: held });
     }

@@ -43,11 +43,20 @@ export interface Write {
   fact: number;
 }
 
-/** What objects are encrypted with in etcd; nearly all are not. */
-const seals = new WeakMap<ApiObject, string>();
+export interface EncryptionKey {
+  readonly provider: string;
+  /** Precedes the ciphertext in etcd, e.g. `k8s:enc:aescbc:v1:key1:`. */
+  readonly prefix: string;
+  readonly secret: string;
+}
 
-/** What stands before an object's value in etcd; "": it is written as it is. */
-export const sealOf = (object: ApiObject): string => seals.get(object) ?? "";
+const encryptionKeys = new WeakMap<ApiObject, EncryptionKey>();
+
+/** The key that a stored object was written with; undefined for plain text. */
+export const encryptionKeyOf = (object: ApiObject): EncryptionKey | undefined => encryptionKeys.get(object);
+
+export const isSameKey = (a: EncryptionKey | undefined, b: EncryptionKey | undefined): boolean =>
+  a?.prefix === b?.prefix && a?.secret === b?.secret;
 
 export class StoredValue {
   readonly object: ApiObject;
@@ -61,16 +70,16 @@ export class StoredValue {
 
   /** What whoever reads etcd sees before noise, and not the object. */
   get seal(): string {
-    return sealOf(this.object);
+    return encryptionKeyOf(this.object)?.prefix ?? "";
   }
 }
 
 /** Makes the value for a write. Copies the outer object and its metadata, so that they are the value's own. */
-export function encode(object: ApiObject, write: Write, seal = ""): StoredValue {
+export function encode(object: ApiObject, write: Write, key?: EncryptionKey): StoredValue {
   const metadata: ObjectMeta = copyWith(object.metadata, { resourceVersion: "" });
   const stored = copyWith(object, { metadata });
   write.next = stored;
-  if (seal !== "") seals.set(stored, seal);
+  if (key !== undefined) encryptionKeys.set(stored, key);
   return new StoredValue(stored, write);
 }
 
@@ -84,7 +93,10 @@ export function decode(value: unknown, revision: number): ApiObject {
   if (value.revision === revision) return value.object;
   // What was proposed while somebody took a cluster apart may have been written in both halves.
   const metadata: ObjectMeta = copyWith(value.object.metadata, { resourceVersion: String(revision) });
-  return copyWith(value.object, { metadata });
+  const copy = copyWith(value.object, { metadata });
+  const key = encryptionKeyOf(value.object);
+  if (key !== undefined) encryptionKeys.set(copy, key);
+  return copy;
 }
 
 /** The rounds of writes, until these are recorded. */

@@ -24,11 +24,14 @@ export interface ControllerContext {
   readonly rootCa: string;
   /** Addresses of pods, e.g. `10.244.0.0/16`. */
   readonly clusterCidr: string;
+  /** `--service-account-private-key-file`; default: the key that the cluster was created with. */
+  readonly tokenKey?: string | undefined;
   /** `--cluster-signing-duration` */
   readonly signingDuration?: string | undefined;
 }
 
 export interface ContextOptions {
+  readonly tokenKey?: string | undefined;
   readonly rootCa?: string | undefined;
   readonly clusterCidr?: string | undefined;
   readonly signingDuration?: string | undefined;
@@ -54,6 +57,7 @@ export function makeContext(
     client: (name, qpsFactor = 1, burstFactor = 1) => base.sibling(limits(name, qpsFactor, burstFactor)),
     recorder: (component) => new EventRecorder(base.sibling(limits(component, 1, 1)), component),
     signingDuration: options.signingDuration,
+    tokenKey: options.tokenKey,
     rootCa: options.rootCa ?? CLUSTER_CA,
     clusterCidr: options.clusterCidr ?? "10.244.0.0/16",
   };

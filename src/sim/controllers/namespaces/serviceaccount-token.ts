@@ -23,7 +23,7 @@ const BY_ACCOUNT = "serviceAccount";
 
 export function serviceAccountTokenController(context: ControllerContext): Controller {
   const client = context.client(NAME);
-  const signingKey = clusterKey(context.process.kernel.seed);
+  const signingKey = context.tokenKey ?? clusterKey(context.process.kernel.seed);
   const all = context.informers.informer(secrets);
   const accounts = context.informers.informer(serviceAccounts);
   all.index(BY_ACCOUNT, (secret) => {

@@ -234,7 +234,10 @@ export const simulated: Words["simulated"] = {
       `Kein Zeitdienst stellt eine falsche Uhr richtig. Ein Node, dessen Uhr zurückgestellt wurde, bleibt Ready; ein
         echter kann als stumm gelten.`,
       `Ein API-Server liest sein Zertifikat nur beim Start; ein echter bemerkt auch eine neue Datei. Niemand prüft die
-        Laufzeit der Server-Zertifikate von etcd, Kubelets und Admission-Webhooks.`,
+        Laufzeit der Server-Zertifikate von Kubelets und Admission-Webhooks. Bei etcd wird nur die Laufzeit des
+        Server-Zertifikats geprüft.`,
+      `Controller, CoreDNS und kube-proxy nutzen keine ServiceAccount-Tokens, darum stört sie ein neuer sa.key nicht.
+        /openid/v1/jwks zeigt immer den ursprünglichen Schlüssel.`,
       `Ein Scheduler, der nach dem Einfrieren aufwacht, lässt einen Pod in Ruhe, den inzwischen ein anderer platziert
         hat. Ein echter versucht es womöglich noch einmal und meldet am Pod einen Fehler.`,
     ],

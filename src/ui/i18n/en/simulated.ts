@@ -205,7 +205,10 @@ const topics: Sections = {
     `No time service puts a wrong clock right. A node whose clock was put back stays Ready; a real one can count as
       silent.`,
     `An API server reads its certificate only when it starts; a real one also notices a new file. Nobody checks the
-      dates in the server certificates of etcd, kubelets and admission webhooks.`,
+      dates in the server certificates of kubelets and admission webhooks. Of etcd’s certificates, only the dates of the
+      server certificate are checked.`,
+    `Controllers, CoreDNS and kube-proxy use no ServiceAccount tokens, so a new sa.key does not disturb them.
+      /openid/v1/jwks always shows the original key.`,
     `A scheduler that wakes from a freeze leaves alone a pod that another has placed meanwhile. A real one may try
       to place such a pod again, and report an error on it.`,
   ],

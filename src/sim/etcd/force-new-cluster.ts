@@ -1,0 +1,64 @@
+/** `--force-new-cluster`. Models etcd: server/etcdserver/bootstrap.go, server/storage/util.go. */
+import { PORTS } from "../api/ports";
+import type { Restored } from "../raft/config";
+import { changeMembership, NO_MEMBERS } from "../raft/membership";
+import type { ConfChange, Entry, Message } from "../raft/types";
+import type { EtcdMember } from "./member";
+import type { MemberInfo } from "./records";
+import { founder } from "./state-machine";
+import type { Wal, WalIdentity } from "./wal";
+
+/** Drops the uncommitted end of the log, and commits entries that leave its owner as the only member. */
+export function forceNewCluster(wal: Wal, name: string, ip: string): Restored {
+  const self: MemberInfo = { id: wal.owner.member, name, ip, learner: false };
+  const { hardState, snapshot, entries } = wal.recover();
+  const base = snapshot?.index ?? 0;
+  const known = Math.max(hardState?.commit ?? 0, wal.appliedIndex);
+  const commit = Math.max(base, Math.min(known, entries.at(-1)?.index ?? 0));
+  let membership = snapshot?.membership ?? NO_MEMBERS;
+  for (const { kind, index, data } of entries) {
+    if (kind !== "conf" || index <= base || index > commit) continue;
+    // The data of a `conf` entry is a ConfChange.
+    membership = changeMembership(membership, data as ConfChange);
+  }
+  const others = [...membership.voters, ...membership.learners].filter((id) => id !== self.id);
+  const changes: ConfChange[] = [
+    { type: "add-voter", ...founder(self) },
+    ...others.map((id): ConfChange => ({
+      type: "remove",
+      ...founder({ id, name: "", ip: "", learner: false }),
+    })),
+  ];
+  const term = hardState?.term ?? 1;
+  const added = changes.map((data, i): Entry => ({
+    term,
+    index: commit + 1 + i,
+    kind: "conf",
+    data,
+    cause: 0,
+    quiet: true,
+  }));
+  wal.expel(others, { term, vote: hardState?.vote ?? 0, commit: commit + added.length }, added);
+  return wal.recover();
+}
+
+/** A message of an expelled member returns to it as `forbidden`. Models etcd: rafthttp/util.go (status 403). */
+type PeerMessage = Message & { readonly forbidden?: true };
+
+/** True if the sender or the receiver was removed by force; Raft must not see such a message. */
+export function handleExpulsion(
+  member: EtcdMember,
+  { expelled, cluster }: WalIdentity,
+  m: PeerMessage,
+): boolean {
+  if (m.forbidden) {
+    member.log.expelled();
+    member.removed.resolve();
+    return true;
+  }
+  if (!expelled?.includes(m.from) || m.group !== cluster || member.state.members.has(m.from)) return false;
+  const sender = member.memberById(m.from);
+  const response: PeerMessage = { ...m, from: member.id, to: m.from, forbidden: true };
+  if (sender !== undefined) member.process.send(sender.ip, PORTS.etcdPeers.port, response, true);
+  return true;
+}
