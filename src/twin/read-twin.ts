@@ -26,6 +26,7 @@ import { restoreRevisions } from "./repair/revisions";
 import { served } from "./repair/served";
 import { freeTakenNames } from "./repair/taken-names";
 import { moveTimes, newestTime } from "./repair/times";
+import { rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
 import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volumes";
 
 /** Each sees what those before it left. What containers did is asked between the two lists. */
@@ -40,7 +41,9 @@ const AFTER: readonly Repair[] = [
   forgetDevices,
   forgetProfiles,
   makeClaims,
+  rebindVolumes,
   rentDisks,
+  replaceUnattachableDisks,
   renewClasses,
   makeNamed,
   forgetContainers,

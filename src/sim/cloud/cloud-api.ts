@@ -80,9 +80,6 @@ export interface Attachment {
   readonly force?: boolean;
 }
 
-/** How many disks a machine can have. */
-export const DISKS_PER_MACHINE = 24;
-
 /** Why a request failed; code 0: no answer. */
 export interface CloudError {
   readonly code: number;

@@ -1,10 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
+import { DISKS_PER_MACHINE } from "../api/kinds/storage-class";
 import type { Host } from "../kernel/host";
 import type { Task } from "../kernel/task";
 import type { Result } from "../../shared/result";
 import { fakeWorld } from "../testing/fake-world";
 import { Cloud } from "./cloud";
-import { CloudClient, DISKS_PER_MACHINE, REGION, type CloudError } from "./cloud-api";
+import { CloudClient, REGION, type CloudError } from "./cloud-api";
 
 let world: ReturnType<typeof fakeWorld>;
 let cloud: Cloud;

@@ -1,11 +1,12 @@
 import type { ApiResponse } from "../api/requests/http";
+import { DISKS_PER_MACHINE } from "../api/kinds/storage-class";
 import { BlockDevice, type Medium } from "../kernel/block-device";
 import type { Host } from "../kernel/host";
 import type { Kernel } from "../kernel/kernel";
 import { scatter } from "../kernel/scatter";
 import type { Task } from "../kernel/task";
 import { MS, SECOND, type Micros } from "../kernel/time";
-import { DISKS_PER_MACHINE, REGION, type Attachment, type CloudDisk, type DiskSpec } from "./cloud-api";
+import { REGION, type Attachment, type CloudDisk, type DiskSpec } from "./cloud-api";
 import { done, failed } from "./responses";
 
 const GIB = 1024 * 1024 * 1024;

@@ -54,7 +54,7 @@ export const cleanNodes: Repair = (cluster) => {
   return { put };
 };
 
-const zoneOf = ({ metadata: { labels } }: Node): string | undefined =>
+export const zoneOf = ({ metadata: { labels } }: Node): string | undefined =>
   ZONES.map((key) => labels?.[key]).find((zone) => zone !== undefined && zone !== "");
 
 /** Masters say so by their labels, or by what they run; clouds hide theirs. */

@@ -40,7 +40,7 @@ export const rentDisks: Repair = (cluster) => {
       volumeMode,
     };
     const isShared = accessModes?.some((mode) => mode.endsWith("Many")) === true;
-    const place = isShared ? { hostPath: { path: `/mnt/${name}`, type: "" } } : diskOf(name, zones);
+    const place = isShared ? folderOf(name) : diskOf(name, zones);
     const spec = {
       ...Object.fromEntries(Object.entries(kept).filter(([, value]) => value !== undefined)),
       ...place,
@@ -51,7 +51,7 @@ export const rentDisks: Repair = (cluster) => {
 };
 
 /** Only the zone matters of where a volume can be reached; each driver has a label of its own for it. */
-function zonesOf({ spec }: PersistentVolume): readonly string[] | undefined {
+export function zonesOf({ spec }: PersistentVolume): readonly string[] | undefined {
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const zones = terms.flatMap(({ matchExpressions = [] }) =>
     matchExpressions.flatMap(({ key, values = [] }) => (/(?:^|[./])zone$/.test(key) ? values : [])),
@@ -59,7 +59,11 @@ function zonesOf({ spec }: PersistentVolume): readonly string[] | undefined {
   return zones.length === 0 ? undefined : zones;
 }
 
-function diskOf(name: string, zones: readonly string[] | undefined): PersistentVolume["spec"] {
+export const folderOf = (name: string): PersistentVolume["spec"] => ({
+  hostPath: { path: `/mnt/${name}`, type: "" },
+});
+
+export function diskOf(name: string, zones: readonly string[] | undefined): PersistentVolume["spec"] {
   const disk = { csi: { driver: DISK_DRIVER, volumeHandle: name, fsType: "ext4" } };
   if (zones === undefined) return disk;
   const matchExpressions = [{ key: ZONE, operator: "In", values: [...zones] }];

@@ -10,6 +10,8 @@ export const FOLDERS_HOME = "/opt/local-path-provisioner";
 
 /** The driver of this cloud's disks. */
 export const DISK_DRIVER = "disk.csi.kubarium.dev";
+/** The maximum number of disks that this driver attaches to one machine. */
+export const DISKS_PER_MACHINE = 24;
 
 export const DEFAULT_STORAGE_CLASS = "storageclass.kubernetes.io/is-default-class";
 

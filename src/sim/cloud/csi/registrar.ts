@@ -5,9 +5,8 @@
 import { csiDrivers, csiNodes } from "../../api/kinds/csi";
 import type { Node } from "../../api/types";
 import type { Task } from "../../kernel/task";
-import { DISKS_PER_MACHINE } from "../cloud-api";
 import type { CloudTools } from "../tools";
-import { DISK_DRIVER } from "../../api/kinds/storage-class";
+import { DISK_DRIVER, DISKS_PER_MACHINE } from "../../api/kinds/storage-class";
 import { ZONE } from "./disks";
 
 export function registerDriver({ process, client, nodes }: CloudTools): void {
