@@ -15,7 +15,7 @@ import { crictl } from "../../sim/terminal/programs/crictl/crictl";
 import { iptables, iptablesSave } from "../../sim/terminal/programs/firewall/iptables";
 import { ufw } from "../../sim/terminal/programs/firewall/ufw";
 import { journalctl } from "../../sim/terminal/programs/journalctl";
-import { lsmod, modprobe, service, swapoff } from "../../sim/terminal/programs/kernel-modules";
+import { lsmod, modprobe, service, swapoff, swapon } from "../../sim/terminal/programs/kernel-modules";
 import { kubeadmWith } from "../../sim/terminal/programs/kubeadm/kubeadm";
 import { withLiveFiles } from "../../sim/cluster/live-files";
 import { ctr } from "../../sim/terminal/programs/crictl/ctr";
@@ -62,7 +62,7 @@ machinePrograms.provide(
     ["modprobe", modprobe],
     ["service", service],
     ["swapoff", swapoff],
-    ["swapon", swapoff],
+    ["swapon", swapon],
     ["systemctl", systemctl],
     ["ufw", ufw],
     ...shutdownTools(shutDown),

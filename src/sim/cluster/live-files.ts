@@ -8,7 +8,7 @@ import { KERNEL_SETTINGS, SETTINGS } from "../node/runtime/files/kernel-settings
 import { copyBetween } from "../node/runtime/files/tree-files";
 import { containersOn } from "../node/runtime/shims";
 import { gzipped, KERNEL_CONFIG } from "../terminal/files";
-import type { FileStat, Folders } from "../userland/files";
+import { FileError, type FileStat, type Folders } from "../userland/files";
 
 /** Settings that hold for a whole machine, beside those that its pods see. */
 const OF_MACHINE: Readonly<Record<string, string>> = {
@@ -23,6 +23,12 @@ const OF_MACHINE: Readonly<Record<string, string>> = {
   "net.ipv6.conf.default.forwarding": "0",
   "vm.panic_on_oom": "0",
 };
+
+/** Turning these off would break a real node's network, but not the simulated one. */
+const ALWAYS_ON: ReadonlySet<string> = new Set([
+  `${SETTINGS}/net/bridge/bridge-nf-call-iptables`,
+  `${SETTINGS}/net/ipv4/conf/all/forwarding`,
+]);
 
 /** What the kernel tells of itself and of each process, by path. */
 function toldBy(host: Host): ReadonlyMap<string, string> {
@@ -92,6 +98,8 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
         : (program ?? disk.linkAt?.(path));
     },
     write(path, text) {
+      if (ALWAYS_ON.has(path) && text.trim() === "0")
+        throw new FileError(path, "turning this off is not simulated in Kubarium");
       const [files, there] = inner(path) ?? [disk, path];
       files.write(there, text);
     },

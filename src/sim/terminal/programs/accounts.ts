@@ -2,7 +2,7 @@
 import type { Task } from "../../kernel/task";
 import { secretOf } from "../../userland/accounts";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { misused, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
 
 const USERS = "/etc/passwd";
@@ -108,6 +108,10 @@ const useradd: ShellProgram = function* useradd(io) {
 };
 
 const usermod: ShellProgram = function* usermod(io) {
+  const unsupported = io.args.find((arg) =>
+    /^(?:-[efgmpr]$|--(?:expiredate|inactive|gid|move-home|password|remove))/.test(arg),
+  );
+  if (unsupported !== undefined) return notSimulated(io, `the option ${unsupported}`);
   const given = wanted(io, "sGgucdl");
   const [name = ""] = given.rest;
   const users = rowsOf(io, USERS);

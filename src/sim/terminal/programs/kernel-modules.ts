@@ -1,7 +1,7 @@
 /** What somebody does to a machine before Kubernetes comes onto it: modules of the kernel, swap, its name. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { misused, notSimulated } from "../../userland/tools/inputs";
 
 /** Modules that are loaded, a line each. */
 const LOADED = "/proc/modules";
@@ -12,7 +12,9 @@ const loaded = (io: ShellIo): readonly string[] => io.files.read(LOADED)?.trim()
 export function* modprobe(io: ShellIo): Task<number> {
   const names = io.args.filter((arg) => !arg.startsWith("-"));
   if (names.length === 0) return misused(io, "no module name given");
-  const without = io.args.includes("-r");
+  const without = io.args.some((arg) => /^(?:-[a-z]*r[a-z]*|--remove)$/.test(arg));
+  const required = names.find((name) => AT_FIRST.includes(name.replaceAll("-", "_")));
+  if (without && required !== undefined) return notSimulated(io, `unloading ${required}`);
   const others = loaded(io).filter((name) => !names.includes(name));
   io.files.write(LOADED, `${(without ? others : [...names, ...others]).join("\n")}\n`);
   return 0;
@@ -24,7 +26,15 @@ export function* lsmod(io: ShellIo): Task<number> {
   return 0;
 }
 
-/** No machine here has swap: there is none to show, or to turn on or off. */
+/** Only queries succeed, and `-a` while /etc/fstab lists no swap. */
+export function* swapon(io: ShellIo): Task<number> {
+  const namesDevice = io.args.some((arg) => /^(?:[^-]|-[LU])/.test(arg));
+  const enablesAll = io.args.some((arg) => /^(?:-[a-z]*a[a-z]*|--all)$/.test(arg));
+  const isConfigured = /^[ \t]*[^#\s]\S*[ \t]+\S+[ \t]+swap\b/m.test(io.files.read("/etc/fstab") ?? "");
+  return namesDevice || (enablesAll && isConfigured) ? notSimulated(io, "swap") : 0;
+}
+
+/** No machine has swap, so it is off already. */
 export function* swapoff(): Task<number> {
   return 0;
 }

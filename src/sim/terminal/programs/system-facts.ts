@@ -1,7 +1,7 @@
 /** What a machine says of itself and of its programs. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { misused, notSimulated } from "../../userland/tools/inputs";
 
 const CONFIG = "/etc/containerd/config.toml";
 
@@ -54,8 +54,10 @@ function* lsbRelease(io: ShellIo): Task<number> {
 function* hostnamectl(io: ShellIo): Task<number> {
   const { hostname } = io.place.system;
   const [verb = "status", name] = io.args.filter((arg) => !arg.startsWith("-"));
-  if (/^(?:set-)?hostname$/.test(verb) && name !== undefined && name !== hostname)
-    return misused(io, `the cluster knows this machine as ${hostname}, and it stays so`);
+  const property = verb.replace(/^set-/, "");
+  if (name !== undefined && (property !== "hostname" || name !== hostname))
+    return notSimulated(io, `changing the ${property}`);
+  if (verb === "hostname" && name === undefined) io.out(`${hostname}\n`);
   if (verb === "status")
     io.out(
       ` Static hostname: ${hostname}\nOperating System: ${releaseOf(io, "PRETTY_NAME")}\n` +

@@ -8,7 +8,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, readNamed } from "./inputs";
+import { misused, notSimulated, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
 import { apk, install, isPackage, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
@@ -21,6 +21,8 @@ const [HELD, ADDED] = ["/var/lib/dpkg/held", "/var/lib/dpkg/added"];
 const FOUND = "/var/lib/apt/lists/makers";
 const READING = "Reading package lists... Done\nBuilding dependency tree... Done\n";
 const FAILED = 100;
+/** Packages whose programs are part of every simulated machine. */
+const BUILT_IN = "containerd containerd.io cri-tools iptables kubernetes-cni openssh-server runc".split(" ");
 
 const namesIn = ({ files }: ShellIo, list: string): readonly string[] =>
   files.read(list)?.match(/\S+/g) ?? [];
@@ -113,6 +115,8 @@ function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
 }
 
 function* remove(io: ShellIo, names: readonly string[]): Task<number> {
+  const builtIn = isMachine(io) ? names.find((name) => BUILT_IN.includes(name)) : undefined;
+  if (builtIn !== undefined) return notSimulated(io, `removing ${builtIn}`, FAILED);
   io.out(READING);
   for (const [name] of names.length === 0 ? [] : installed(io, names)) {
     if (offered(io, name).length > 0)

@@ -106,6 +106,10 @@ export function rowsIn(text: string, end = "\n"): Row[] {
 export const misused = (io: ShellIo, problem: string, code = 1): number =>
   io.complain(`${io.name}: ${problem}`, code);
 
+/** Refuses a change that the simulation cannot make. */
+export const notSimulated = (io: ShellIo, change: string, code = 1): number =>
+  misused(io, `${change} is not simulated in Kubarium`, code);
+
 /** Writes a row as it was, with or without a newline. */
 export function emit(io: ShellIo, row: Row): void {
   if (row.whole) io.row(row.text, row.ref);

@@ -5,7 +5,7 @@ import { world } from "../../world";
 import { isCapableOf } from "../capabilities";
 import { inColumns } from "../columns";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, notSimulated } from "./inputs";
 
 interface Device {
   readonly name: string;
@@ -205,6 +205,12 @@ function printRoutes(io: ShellIo, [first, address = ""]: readonly string[]): num
   return 0;
 }
 
+const isAlreadyUp = (io: ShellIo, name: string, settings: readonly string[]): boolean =>
+  settings.join() === "up" && devicesOf(io).some((device) => device.name === name && device.kind !== "dummy");
+
+/** `ip` accepts any prefix of these. */
+const CHANGE_VERBS = ["add", "append", "change", "delete", "flush", "prepend", "replace", "restore", "set"];
+
 /** Devices that lead nowhere can be made and removed, by who may: `ip link add dummy0 type dummy`. */
 function change(io: ShellIo, object: string | undefined, words: readonly string[]): number {
   const refused = (why: string): number => (io.err(`RTNETLINK answers: ${why}\n`), 2);
@@ -212,11 +218,9 @@ function change(io: ShellIo, object: string | undefined, words: readonly string[
   const [verb = "", name = "", ...more] = words.filter((word) => word !== "dev" && word !== "name");
   const made = dummiesOf(io);
   const isAdded = verb === "add" && more.join(" ") === "type dummy" && /^[\w.-]{1,15}$/.test(name);
+  if (object === "link" && verb === "set" && isAlreadyUp(io, name, more)) return 0;
   if (object !== "link" || !(isAdded || (verb.startsWith("del") && made.includes(name))))
-    return misused(
-      io,
-      "in Kubarium it shows the network, and adds and deletes links of the type dummy alone",
-    );
+    return notSimulated(io, "changing the network, other than adding and deleting dummy links,");
   if (isAdded && devicesOf(io).some((device) => device.name === name)) return refused("File exists");
   dummies.set(networkOf(io), isAdded ? [...made, name] : made.filter((one) => one !== name));
   return 0;
@@ -241,7 +245,9 @@ function* ip(io: ShellIo): Task<number> {
   }
   if (object === undefined && what !== "netns")
     return misused(io, `Object "${what}" is unknown, try "ip help".`);
-  if (object === undefined || /^(?:add|del|delete|set|replace|change|flush)$/.test(rest[0] ?? ""))
+  const [verb = "show"] = rest;
+  const isShow = verb === "s" && (object !== "link" || rest.length < 3);
+  if (object === undefined || (!isShow && CHANGE_VERBS.some((one) => one.startsWith(verb))))
     return change(io, object, rest);
   const words = rest.filter((word) => !/^(?:s|sh|show|list|ls)$/.test(word));
   if (object === "route") return printRoutes(io, words);
@@ -254,6 +260,9 @@ function* ip(io: ShellIo): Task<number> {
 /** `ifconfig`, `ifconfig eth0` */
 function* ifconfig(io: ShellIo): Task<number> {
   const wanted = io.args.find((arg) => !arg.startsWith("-"));
+  const settings = wanted === undefined ? [] : io.args.slice(io.args.indexOf(wanted) + 1);
+  if (settings.length > 0)
+    return isAlreadyUp(io, wanted ?? "", settings) ? 0 : notSimulated(io, "changing an interface");
   const all = devicesOf(io).filter(({ name }) => wanted === undefined || wanted === name);
   for (const device of [...all.filter((one) => one !== LOOPBACK), ...all.filter((one) => one === LOOPBACK)]) {
     const { name, address, mtu, mac } = device;
@@ -281,6 +290,8 @@ function* ifconfig(io: ShellIo): Task<number> {
 }
 
 function* route(io: ShellIo): Task<number> {
+  if (io.args.some((arg) => /^(?:add|del|delete|flush)$/.test(arg)))
+    return notSimulated(io, "changing routes");
   const rows = routesOf(io).map(({ to, via, device }) =>
     via === undefined
       ? [to.replace("/24", ""), "0.0.0.0", "255.255.255.0", "U", "0", "0", "0", device]
@@ -292,6 +303,8 @@ function* route(io: ShellIo): Task<number> {
 }
 
 function* arp(io: ShellIo): Task<number> {
+  if (io.args.some((arg) => /^(?:-[nvD]*[dsf]|--delete|--set|--file)$/.test(arg)))
+    return notSimulated(io, "changing the ARP cache");
   const name = io.args.find((arg) => !arg.startsWith("-"));
   const wanted = io.process.kernel.network.hosts.get(name ?? "")?.ip ?? name;
   const rows = neighboursOf(io)

@@ -9,7 +9,7 @@ import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
 import { owner } from "./file-tools";
 import { accountOf } from "../accounts";
-import { misused } from "./inputs";
+import { misused, notSimulated } from "./inputs";
 import { options } from "./options";
 import { ps } from "./ps";
 import { sysctl } from "./sysctl";
@@ -144,6 +144,10 @@ function* which(io: ShellIo): Task<number> {
 function* hostname(io: ShellIo): Task<number> {
   const { hostname: name, address } = io.place.system;
   const [flag = ""] = io.args;
+  const operand = io.args.find((arg) => !arg.startsWith("-"));
+  const isFile = flag === "-F" || flag === "--file";
+  const wanted = isFile ? io.files.read(resolvePath(io.cwd, operand ?? ""))?.trim() : operand;
+  if (operand !== undefined) return wanted === name ? 0 : notSimulated(io, "changing the hostname");
   const known = (io.files.read("/etc/hosts") ?? "").split("\n").map((line) => line.split(/\s+/));
   // The first name of its own line is the whole one.
   const whole = known.find(([, ...names]) => names.includes(name))?.[1] ?? name;
@@ -245,6 +249,8 @@ function* dmesg(io: ShellIo): Task<number> {
   const lines = io.place.system.guestKernel?.log ?? BOOT;
   // kernel.dmesg_restrict
   if (lines === BOOT && !isCapableOf(io, "SYSLOG")) return misused(io, "klogctl: Operation not permitted");
+  if (io.args.some((arg) => /^(?:-[HTkxt]*[cCDn]|--(?:read-)?clear|--console-(?:off|level))/.test(arg)))
+    return notSimulated(io, "clearing or configuring the kernel's log");
   const say = (seconds: number, line: string): void =>
     io.out(`[${seconds.toFixed(6).padStart(12)}] ${line}\n`);
   for (const [i, line] of lines.entries()) say(i * 0.37, line);
@@ -256,8 +262,15 @@ function* dmesg(io: ShellIo): Task<number> {
 
 /** Shows what is mounted; nobody mounts anything here. */
 function* mount(io: ShellIo): Task<number> {
-  if (io.args.some((arg) => !arg.startsWith("-"))) return misused(io, "permission denied (are you root?)");
-  for (const row of (io.files.read("/proc/mounts") ?? "").split("\n")) {
+  const mounts = io.files.read("/proc/mounts") ?? "";
+  const mountsAll = io.args.some((arg) => /^(?:-v?av?|--all)$/.test(arg));
+  const configured = (io.files.read("/etc/fstab") ?? "").matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S+)/gm);
+  const isMissing = mountsAll && [...configured].some(([, path]) => !mounts.includes(` ${path} `));
+  if (isMissing || io.args.some((arg) => !arg.startsWith("-")))
+    return isCapableOf(io, "SYS_ADMIN")
+      ? notSimulated(io, "mounting")
+      : misused(io, "permission denied (are you root?)");
+  for (const row of mountsAll ? [] : mounts.split("\n")) {
     const [device, path, type, rights] = row.split(" ");
     if (rights !== undefined) io.out(`${device} on ${path} type ${type} (${rights})\n`);
   }

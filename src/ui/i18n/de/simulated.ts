@@ -208,7 +208,9 @@ export const simulated: Words["simulated"] = {
       `Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, kein >(…), kein flock auf einem
         Deskriptor und keine angehaltenen Jobs; eine volle Pipe beendet ihren Schreiber, statt ihn aufzuhalten;
         Maschinen haben kein Python; easyrsa fragt nach keiner Passphrase; Schlüssel von openssl sind nur der Form
-        nach echt. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an.`,
+        nach echt. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an. Swap, Mounts, ein neuer
+        Hostname und Änderungen an Routen oder an den Regeln von kube-proxy werden abgelehnt. Einstellungen von sysctl
+        und Module von modprobe werden gespeichert, ändern das Netz aber nicht.`,
       `Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und für
         Eingaben über 16 MB, die sie behalten, wie tail /dev/zero. Kleine Programme brauchen ihn für ihre großen Texte
         und Puffer.`,

@@ -183,7 +183,8 @@ const topics: Sections = {
     `One shell runs in the terminal and in containers. It knows no select, no >(…), no flock of a descriptor and no
       halted jobs; a full pipe ends its writer instead of holding it up; machines have no Python; easyrsa asks for
       no pass phrases; openssl’s keys are real in form alone. ulimit and umask change nothing. ip shows the network,
-      and adds dummy links.`,
+      and adds dummy links. Swap, mounts, a new host name and changes to routes or to kube-proxy’s rules are
+      refused. Settings of sysctl and modules of modprobe are kept, but do not change the network.`,
     `Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more than
       16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.`,
     `apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for

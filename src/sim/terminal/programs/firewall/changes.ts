@@ -9,6 +9,7 @@ import { readRule, type Rule } from "./rule";
 export type Refusal = readonly [why: string, code: number];
 
 export const NO_CHAIN: Refusal = ["No chain/target/match by that name.", 1];
+export const PROXY_RULES: Refusal = ["removing kube-proxy's rules is not simulated in Kubarium", 1];
 const NO_RULE: Refusal = ["Bad rule (does a matching rule exist in that chain?).", 1];
 const MOST_RULES = 1000;
 const TARGETS = /^(?:ACCEPT|DROP|REJECT|RETURN|LOG)$/;
@@ -59,8 +60,7 @@ function insert(chain: Chain, rule: Rule, number: number, wish: Wish): Refusal |
 
 function remove(chain: Chain, rule: Rule, number: number | undefined, wish: Wish): Refusal | undefined {
   const between = ofProxy(wish);
-  // kube-proxy writes its own again at once.
-  if (number !== undefined && number > chain.early && number <= chain.early + between) return undefined;
+  if (number !== undefined && number > chain.early && number <= chain.early + between) return PROXY_RULES;
   const at =
     number === undefined
       ? chain.rules.findIndex((one) => deepEqual(one, rule))
@@ -105,7 +105,9 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     chain.policy = policy;
     return undefined;
   },
-  F({ chains, name }) {
+  F(wish) {
+    const { chains, name } = wish;
+    if (!chains.has(name) && ofProxy(wish) > 0) return PROXY_RULES;
     if (name !== "" && !chains.has(name) && !name.startsWith("KUBE-")) return NO_CHAIN;
     for (const [one, { policy }] of chains) if ([one, ""].includes(name)) chains.set(one, emptyChain(policy));
     return undefined;

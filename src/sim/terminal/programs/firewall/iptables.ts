@@ -5,11 +5,11 @@ import type { Task } from "../../../kernel/task";
 import { isCapableOf } from "../../../userland/capabilities";
 import { dateText, unixTime } from "../../../userland/dates";
 import type { ShellIo } from "../../../userland/shell-io";
-import { misused } from "../../../userland/tools/inputs";
+import { misused, notSimulated } from "../../../userland/tools/inputs";
 import { options } from "../../../userland/tools/options";
 import { tablesOn, type ChainRule } from "../../../node/kube-proxy/chains";
 import { resolve } from "../../../userland/resolver";
-import { CHANGES, NO_CHAIN } from "./changes";
+import { CHANGES, NO_CHAIN, PROXY_RULES } from "./changes";
 import { chainsOn, enforce, FILTER_CHAINS } from "./own-rules";
 import { asListed, blockIn } from "./rule";
 
@@ -138,8 +138,11 @@ export function* iptables(io: ShellIo): Task<number> {
   const isTable = (word = ""): boolean => /^(?:-t|--table)$/.test(word);
   const name = io.args.find((_, i) => isTable(io.args[i - 1])) ?? "filter";
   const table = own({ filter: "filter", nat: "nat" } as const, name);
-  if (/^(?:mangle|raw|security)$/.test(name))
+  if (/^(?:mangle|raw|security)$/.test(name)) {
+    // These tables are always empty, so clearing them succeeds.
+    if (/^[FXZ]$/.test(letterOf(io.args.at(-1) ?? ""))) return 0;
     return misused(io, `this one knows the tables filter and nat, not: ${name}`, 3);
+  }
   if (table === undefined)
     return misused(io, `can't initialize iptables table \`${name}': Table does not exist`, 3);
   const words = io.args
@@ -149,18 +152,36 @@ export function* iptables(io: ShellIo): Task<number> {
   if (at < 0) return yield* list(io, table);
   const letter = letterOf(words[at] ?? "");
   const { host } = io.process;
-  if (table === "nat") {
-    if (letter === "F" && /^(?:POSTROUTING|IP-MASQ-AGENT|)$/.test(words[at + 1] ?? ""))
-      host.masquerade = undefined;
-    // A kube-proxy that runs writes them again at once.
-    if (letter === "F" && !host.processes.has("kube-proxy")) host.packetRules = undefined;
-    return "FXZ".includes(letter) ? 0 : misused(io, "kube-proxy alone writes the table nat here", 2);
-  }
+  const chain = words[at + 1] ?? "";
+  if (table === "nat") return changeNat(io, letter, chain);
   const chains = chainsOn(host);
   const rest = yield* withAddresses(io, [...words.slice(at + 2), ...words.slice(0, at)]);
-  const refusal = CHANGES[letter]?.({ host, chains, name: words[at + 1] ?? "", words: rest });
+  const refusal = CHANGES[letter]?.({ host, chains, name: chain, words: rest });
   if (refusal !== undefined) return misused(io, ...refusal);
   enforce(host, chains);
+  if (letter === "F" && hasProxyRules(io, table, chain))
+    io.err(`${io.name}: only your own rules were flushed: ${PROXY_RULES[0]}\n`);
+  return 0;
+}
+
+/** @param chain "" for any chain */
+const hasProxyRules = ({ process }: ShellIo, table: Table, chain: string): boolean =>
+  tablesOn(process.host)?.[table].some((rule) => chain === "" || rule.chain === chain) === true;
+
+/** kube-proxy's rules can only be flushed all at once, and only while it is stopped (after `kubeadm reset`). */
+function changeNat(io: ShellIo, letter: string, chain: string): number {
+  if (!"FXZ".includes(letter)) return notSimulated(io, "editing the table nat", 2);
+  const { host } = io.process;
+  const { chains } = listedIn(io, "nat");
+  if (chain !== "" && !chains.has(chain)) return misused(io, ...NO_CHAIN);
+  if (letter === "X" && chains.size > BUILT_IN.nat.length)
+    return notSimulated(io, "deleting chains of the table nat");
+  if (letter !== "F") return 0;
+  if (hasProxyRules(io, "nat", chain)) {
+    if (chain !== "" || host.processes.has("kube-proxy")) return misused(io, ...PROXY_RULES);
+    host.packetRules = undefined;
+  }
+  if (["", "POSTROUTING", "IP-MASQ-AGENT"].includes(chain)) host.masquerade = undefined;
   return 0;
 }
 
