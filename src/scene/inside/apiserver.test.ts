@@ -89,8 +89,18 @@ it.each([1, 2])("each write of a client in random run %i is explained by its req
   for (const { id, host, data, subject } of writes) {
     const round = rounds?.behind.get(id);
     if (!(round instanceof RequestRound)) throw new Error(`no request wrote ${subject}`);
-    const { user, storage, grant } = requestView(round, world.now);
+    const { user, storage, grant } = requestView(round, world.now, world.cluster.openedAt);
     expect([round.process.host.name, user, storage]).toEqual([host, data.user, "written"]);
     expect(grant).not.toEqual({ by: "role", name: "" });
   }
+});
+
+it("attributes no request of the installation to the user", () => {
+  const { cluster } = new World({}, { rounds: true });
+  const requests = ["master-1", "master-2", "master-3"].flatMap((host) => {
+    const picture = lookInside(cluster, { component: "kube-apiserver", host })?.picture;
+    return picture?.kind === "apiserver" ? picture.requests : [];
+  });
+  expect(requests.filter(({ client }) => client === "")).toEqual([]);
+  expect(requests.find(({ name }) => name === "kubeadm:kubelet-config")?.client).toBe("kubeadm");
 });

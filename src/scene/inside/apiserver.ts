@@ -41,11 +41,11 @@ function isAside(round: Round): boolean {
 export const apiserverReader: Reader<ApiserverPicture> = {
   matters,
   isAside,
-  picture: ({ round, rounds, time }) => ({
+  picture: ({ cluster: { openedAt }, round, rounds, time }) => ({
     kind: "apiserver",
-    request: round instanceof RequestRound ? requestView(round, time) : undefined,
+    request: round instanceof RequestRound ? requestView(round, time, openedAt) : undefined,
     requests: rounds.flatMap((one) =>
-      one instanceof RequestRound && (one === round || matters(one)) ? requestBrief(one, time) : [],
+      one instanceof RequestRound && (one === round || matters(one)) ? requestBrief(one, time, openedAt) : [],
     ),
   }),
 };

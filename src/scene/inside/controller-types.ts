@@ -1,4 +1,5 @@
 /** Inside the controller manager and the cloud controller manager. */
+import type { AddressDiff } from "../../shared/address-diff";
 import type { Phrase } from "../phrases";
 
 /** A field of an object, in Kubernetes' own words. `was`: what it had before the change that the watch brought. */
@@ -50,6 +51,7 @@ export interface SyncView {
   readonly counts:
     | { readonly of: "pods" | "replicas" | "addresses"; readonly want: number; readonly have: number }
     | undefined;
+  readonly addresses: AddressDiff | undefined;
   /** In seconds. */
   readonly silence: { readonly age: number; readonly limit: number } | undefined;
   /** Requests beyond those that are kept. */

@@ -64,3 +64,38 @@ it("shows a refused write that backs off, a silent node, and a copy that grows o
   expect(staleOn("worker-1")).toBeUndefined();
   expect(staleOn("worker-2")?.missed).toBeGreaterThan(0);
 });
+
+it.each([0.01, 5])("keeps the round of a scale when lines that change nothing follow after %f s", (pause) => {
+  const world = new World({}, { rounds: true });
+  const since = world.now;
+  const scale = "kubectl scale deployment web --replicas=5";
+  for (const [index, line] of [scale, scale, "kubectl get pods"].entries()) {
+    world.do({ type: "shell", id: `line-${index}`, session: `tab-${index}`, line, width: 80 });
+    world.run(pause * SECOND);
+  }
+  world.run(5 * SECOND);
+  for (const loop of ["deployment", "replicaset"]) {
+    expect(inside(world, loop, { since }).sync?.counts).toMatchObject({ want: 5, have: 3 });
+    expect(inside(world, loop, { since: world.now }).sync).toBeUndefined();
+  }
+});
+
+it.each(["endpoints", "endpointslice"])(
+  "lists the addresses that the %s controller adds and removes",
+  (loop) => {
+    const world = new World({}, { rounds: true });
+    const ip = expect.stringMatching(/^10\.\d+\.\d+\.\d+$/);
+    for (const [replicas, change] of [
+      [4, "added"],
+      [3, "removed"],
+    ] as const) {
+      world.scale("web", replicas);
+      world.run(10 * SECOND);
+      const kept = { ip, change: "kept" };
+      expect(inside(world, loop).sync?.addresses).toMatchObject({
+        total: 4,
+        sample: [{ ip, change }, kept, kept, kept],
+      });
+    }
+  },
+);

@@ -22,6 +22,8 @@ export interface EntryView extends EntryBrief {
   readonly voters: number;
   /** For each member. */
   readonly copies: readonly ("missing" | "writing" | "stored" | "applied")[];
+  /** `copies` at the instant when a majority had stored the entry; undefined unless it is committed. */
+  readonly copiesAtQuorum: EntryView["copies"] | undefined;
   /** `late`: its writer has given up. `lost`: another entry has taken its place. */
   readonly state: "waiting" | "late" | "lost" | "committed";
   /** undefined: its condition did not hold, so it changed no key. */

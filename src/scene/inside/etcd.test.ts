@@ -83,3 +83,15 @@ it.each([1, 2])("in random run %i an entry counts only when a majority has it", 
     }
   }
 });
+
+it.each([
+  [1, 1],
+  [3, 2],
+  [5, 3],
+])("with %i members, shows the instant at which %i have stored an entry", (masters, quorum) => {
+  const world = new World({ masters }, { rounds: true });
+  write(world, "one");
+  const { copies, copiesAtQuorum } = inside(world).entry;
+  expect(copies.filter((copy) => copy === "applied")).toHaveLength(masters);
+  expect(copiesAtQuorum?.filter((copy) => copy === "stored")).toHaveLength(quorum);
+});

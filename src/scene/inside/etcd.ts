@@ -72,14 +72,27 @@ function stateOf(round: EntryRound, members: readonly Member[], time: number): E
   return time - round.at < REQUEST_TIMEOUT ? "waiting" : "late";
 }
 
+function copiesAtQuorum(round: EntryRound, members: readonly Member[], voters: number): EntryView["copies"] {
+  const quorum = new Map(
+    [...round.storedAt].toSorted((a, b) => a[1] - b[1]).slice(0, Math.floor(voters / 2) + 1),
+  );
+  const time = Math.max(...quorum.values());
+  return members.map(([{ name }]) => {
+    if (quorum.has(name)) return "stored";
+    return (round.receivedAt.get(name) ?? Infinity) <= time ? "writing" : "missing";
+  });
+}
+
 function entryView(round: EntryRound, members: readonly Member[], time: number): EntryView {
   const { leader = "", voters = members.length } = appendedBy(round, time) ?? {};
+  const state = stateOf(round, members, time);
   return {
     ...briefOf(round, time),
     leader,
     voters,
     copies: members.map((member) => copyOf(round, member, time)),
-    state: stateOf(round, members, time),
+    copiesAtQuorum: state === "committed" ? copiesAtQuorum(round, members, voters) : undefined,
+    state,
     revision:
       at(round.reply, "value.succeeded") === true ? Number(at(round.reply, "value.revision")) : undefined,
   };

@@ -80,6 +80,22 @@ function usualRound(
   );
 }
 
+/** The round of the newest earlier action that reached the component since `scope.since`. */
+function earlierActionRound(
+  { kernel }: Cluster,
+  scope: Scope,
+  time: number,
+  firstLoop?: string,
+): Round | undefined {
+  const log = kernel.rounds;
+  if (!log || !scope.since) return undefined;
+  for (let age = 1; (log.trails[age]?.at ?? -1) >= scope.since; age++) {
+    const round = usualRound(log, scope, time, roundsOfAction(kernel, age).rounds, firstLoop);
+    if (round) return round;
+  }
+  return undefined;
+}
+
 function anyHost({ kernel }: Cluster, name: string): string {
   const kind = name === "kubelet" || name === "kube-proxy" ? "worker" : "master";
   const machines = [...kernel.network.hosts.values()].filter(
@@ -138,14 +154,15 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const isPast = time < kernel.now;
   const leader = isPast ? "" : firstPart(leaderOf(cluster, name) ?? "");
   const chosen = query.host ?? (leader === "" ? undefined : leader);
-  const scope = { name, host: reader.isShared ? undefined : chosen, loop: query.loop };
+  const scope = { name, host: reader.isShared ? undefined : chosen, loop: query.loop, since: query.since };
   const ofAction = roundsOfAction(kernel);
   const firstLoop = reader.firstLoop?.(name);
   // No other round stands in for that of a sentence.
   const usual = (): Round | undefined =>
     query.behind
       ? undefined
-      : usualRound(log, { ...scope, since: query.since }, time, ofAction.rounds, firstLoop);
+      : (usualRound(log, scope, time, ofAction.rounds, firstLoop) ??
+        earlierActionRound(cluster, scope, time, firstLoop));
   const round = query.round === undefined ? usual() : roundById(log, scope, query.round);
   log.shown = round;
   const host = chosen ?? round?.process.host.name ?? anyHost(cluster, name);

@@ -1,6 +1,7 @@
 /** One request to an API server: which gates it has passed, and where it stands. */
 import { at, isRecord, listIn, textIn } from "../../shared/record";
 import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
+import { installerOf } from "../../sim/cluster/install";
 import { shortPodName } from "../pod-name";
 import type { GateView, Hindrance, RequestBrief, RequestView } from "./apiserver-types";
 
@@ -106,12 +107,19 @@ function storageOf(round: RequestRound): RequestView["storage"] {
   return ranges.every(({ request }) => at(request, "countOnly") === true) ? "checked" : "read";
 }
 
-export function requestBrief(round: RequestRound, time: number): RequestBrief {
-  const { id, info, client, caller, stored, sent } = round;
+/** Until the stage opens, the workstation's requests are those of the installation. */
+function clientOf(round: RequestRound, openedAt: number): string {
+  const { client, caller, request } = round;
+  if (isOperators(round)) return round.at < openedAt ? installerOf(at(request, "body")) : "";
+  return caller?.loop.endsWith("-controller") ? caller.loop : client.name;
+}
+
+export function requestBrief(round: RequestRound, time: number, openedAt: number): RequestBrief {
+  const { id, info, stored, sent } = round;
   return {
     id,
     at: round.at,
-    client: isOperators(round) ? "" : caller?.loop.endsWith("-controller") ? caller.loop : client.name,
+    client: clientOf(round, openedAt),
     verb: info.verb,
     resource: info.isResource ? [info.resource, info.subresource].filter(Boolean).join("/") : info.path,
     name: shortPodName(info.name || ((stored ?? sent)?.metadata.name ?? "")),
@@ -120,12 +128,12 @@ export function requestBrief(round: RequestRound, time: number): RequestBrief {
   };
 }
 
-export function requestView(round: RequestRound, time: number): RequestView {
+export function requestView(round: RequestRound, time: number, openedAt: number): RequestView {
   const { sender, user, proof, grant, sent, defaulted, mutated, watchers, calls, info } = round;
   const [, hindrance, plugin = ""] = stopOf(round, time) ?? [];
   const answer = answerAt(round, time);
   return {
-    ...requestBrief(round, time),
+    ...requestBrief(round, time, openedAt),
     isRead: isRead(round),
     sender: sender?.name ?? "",
     user: (user ?? sender)?.name ?? "",

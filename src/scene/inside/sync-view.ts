@@ -82,7 +82,7 @@ export function actsOf({ calls }: SyncRound, time: number): ActView[] {
 }
 
 function countsOf({ compared, addresses, loop }: SyncRound): SyncView["counts"] {
-  if (addresses) return { of: "addresses", ...addresses };
+  if (addresses) return { of: "addresses", want: addresses.want, have: addresses.have };
   const { want, have } = compared ?? {};
   if (typeof want !== "object") return undefined;
   if (loop.startsWith("replica") && want[0] === "have" && typeof have === "object" && have[0] === "have")
@@ -114,6 +114,7 @@ export function syncView(round: SyncRound, time: number): SyncView {
       type: !change.old ? "added" : change.next ? "changed" : "deleted",
     },
     queue,
+    addresses: round.addresses,
     copies: reads.slice(0, memberCount === undefined ? 2 : 1).map((read) => copyOf(read, round)),
     revision: Number(reads[0]?.revision ?? 0),
     members: members.map((member) => ({

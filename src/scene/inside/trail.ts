@@ -29,10 +29,17 @@ export interface ActionRounds {
 /**
  * What a fault brings about, time alone seems to have done: nobody is told that a machine is gone. So after a fault
  * all rounds count. A typed line is a fault if it asks no API server first, and yet changes something on a machine.
+ * @param age 0 for the last action, 1 for the one before it, and so on
  */
-export function roundsOfAction({ rounds: log, trace, network }: Kernel): ActionRounds {
-  if (!log?.trail) return { rounds: [], isFault: false };
-  const { fact, type, rounds } = log.trail;
+export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0): ActionRounds {
+  const trail = log?.trails[age];
+  if (!log || !trail) return { rounds: [], isFault: false };
+  const { fact, type } = trail;
+  // The effects of an action can outlast the start of the next ones.
+  const rounds = log.trails
+    .slice(0, age + 1)
+    .toReversed()
+    .flatMap((one) => one.rounds);
   const caused = new Set([fact]);
   let touchesMachine = false;
   for (const { id, cause, host } of trace.factsAfter(fact)) {

@@ -1,4 +1,5 @@
 /** One sync of one key by a controller, as those see it who look inside. */
+import type { AddressDiff } from "../../shared/address-diff";
 import type { ResourceDefinition } from "../api/resource";
 import type { ApiObject } from "../api/types";
 import type { Process } from "../kernel/process";
@@ -36,7 +37,7 @@ export class SyncRound extends Round {
   memberCount: number | undefined;
   compared: { readonly want: Phrase; readonly have: Phrase; readonly action: Phrase } | undefined;
   /** Of a Service: its ready addresses. */
-  addresses: { readonly want: number; readonly have: number } | undefined;
+  addresses: AddressDiff | undefined;
   /** Of a node: how long it has been silent, and how long it may be. */
   silence: { readonly age: Micros; readonly limit: Micros } | undefined;
   /** It failed, and comes back after so long. */

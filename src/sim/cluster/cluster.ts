@@ -159,7 +159,7 @@ export class Cluster {
     kernel.external(() => {
       const { id } = kernel.fact("command", subjectOf(command), command);
       if (kernel.rounds && canBeFollowed(command))
-        kernel.rounds.trail = { fact: id, type: command.type, at: kernel.now, rounds: [] };
+        kernel.rounds.beginTrail({ fact: id, type: command.type, at: kernel.now });
       planned.value();
     });
     return ok(undefined);

@@ -1,3 +1,4 @@
+import { isRecord } from "../../shared/record";
 import type { ApiList, Node } from "../api/types";
 import { markControlPlane, policyAgentAccess, workloadRequests } from "./addons";
 import type { Cluster } from "./cluster";
@@ -11,6 +12,18 @@ import { SECOND } from "../kernel/time";
 /** Between two tries while the API server does not answer yet. */
 const RETRY = 1 * SECOND;
 
+/** Kept beside the requests, as a user agent would also change the field managers of the installed objects. */
+const kubeadmBodies = new WeakSet<object>();
+
+function asKubeadm(requests: readonly HttpRequestSpec[]): readonly HttpRequestSpec[] {
+  for (const { body } of requests) if (isRecord(body)) kubeadmBodies.add(body);
+  return requests;
+}
+
+/** The name under which a request of the installation is shown. */
+export const installerOf = (body: unknown): string =>
+  isRecord(body) && kubeadmBodies.has(body) ? "kubeadm" : "installer";
+
 /** The operator's first hour: waits for the API server, then installs DNS and the opening workload, in order. */
 export class Install {
   readonly #cluster: Cluster;
@@ -22,8 +35,8 @@ export class Install {
     this.#cluster = cluster;
     const masters = cluster.machines.masters.map(({ name }) => markControlPlane(name));
     const network = usualNetwork(cluster.config.workers);
-    this.#first = [...policyAgentAccess(), ...kubeProxy(network), ...masters];
-    this.#workloads = [...workloadRequests(cluster.config), ...kubeadmConfig(network)];
+    this.#first = [...policyAgentAccess(), ...asKubeadm([...kubeProxy(network), ...masters])];
+    this.#workloads = [...workloadRequests(cluster.config), ...asKubeadm(kubeadmConfig(network))];
   }
 
   begin(): void {

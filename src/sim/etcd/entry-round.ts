@@ -16,7 +16,8 @@ export class EntryRound extends Round {
   appended:
     | { readonly entry: Entry; readonly leader: string; readonly voters: number; readonly at: Micros }
     | undefined;
-  /** By machine: since when it is on the disk, and when it was applied. */
+  /** By machine: when it entered the log, reached the disk, and was applied. */
+  readonly receivedAt = new Map<string, Micros>();
   readonly storedAt = new Map<string, Micros>();
   readonly appliedAt = new Map<string, Micros>();
   reply: EtcdReply | undefined;
@@ -43,6 +44,7 @@ export function entryRound({ quiet, data }: Entry): EntryRound | undefined {
 export function noteAppended({ host, now }: Process, entries: readonly Entry[], voters: number): void {
   for (const entry of entries) {
     const round = entryRound(entry);
+    round?.receivedAt.set(host.name, now);
     if (round) round.appended ??= { entry, leader: host.name, voters, at: now };
   }
 }

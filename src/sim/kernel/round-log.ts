@@ -5,7 +5,15 @@
 import type { Call, Round } from "./round";
 import { MINUTE, type Micros } from "./time";
 
-export const KEPT = { rounds: 64, quiet: 8, calls: 32, facts: 4000, trail: 2000, ofDead: 60 * MINUTE };
+export const KEPT = {
+  rounds: 64,
+  quiet: 8,
+  calls: 32,
+  facts: 4000,
+  trail: 2000,
+  actions: 16,
+  ofDead: 60 * MINUTE,
+};
 
 /** The newest rounds of one loop of one process, the oldest first. */
 export interface Ring {
@@ -33,11 +41,18 @@ export class RoundLog {
   /** By the id of a fact: the round that brought it about. */
   readonly behind = new Map<number, Round>();
   trail: Trail | undefined;
+  /** Trails of the latest actions, newest first. */
+  trails: readonly Trail[] = [];
   /** The round that somebody looks at stays, also when its ring has gone on. */
   shown: Round | undefined;
   #lastId = 0;
   #lastQuietId = 0;
   #sweepAt = 64;
+
+  beginTrail(action: Omit<Trail, "rounds">): void {
+    this.trail = { ...action, rounds: [] };
+    this.trails = [this.trail, ...this.trails].slice(0, KEPT.actions);
+  }
 
   /** Notes a round that no single thread works on. */
   add<R extends Round>(round: R, quiet: boolean): R {

@@ -2,6 +2,7 @@
  * Lists the addresses of each Service's pods in its Endpoints object, the older of the two lists
  * (`pkg/controller/endpoint/endpoints_controller.go`).
  */
+import { diffAddresses } from "../../../shared/address-diff";
 import { endpoints } from "../../api/kinds/endpoints";
 import { deepEqual } from "../../api/deep-equal";
 import { objectKey, splitKey } from "../../api/objects/meta";
@@ -114,7 +115,7 @@ class EndpointsController {
     if (ours && !wanted.changed && sameMetadata(current, metadata)) return undefined;
     const subsets = wanted.subsets();
     const { round } = this.engine;
-    if (round) round.addresses = { want: readyIn(subsets), have: readyIn(current?.subsets) };
+    if (round) round.addresses = diffAddresses(readyIn(subsets), readyIn(current?.subsets));
     const timed = { ...metadata, annotations: state.trigger.annotate(metadata.annotations) };
     if (current === undefined) return yield* this.#create(key, service, state, { metadata: timed, subsets });
     if (!ours && deepEqual(current.subsets ?? [], subsets) && sameMetadata(current, metadata)) {
@@ -211,6 +212,6 @@ function count(subsets: readonly Subset[] | undefined): number {
   );
 }
 
-function readyIn(subsets: Endpoints["subsets"] = []): number {
-  return subsets.reduce((sum, subset) => sum + (subset.addresses?.length ?? 0), 0);
+function readyIn(subsets: Endpoints["subsets"] = []): string[] {
+  return subsets.flatMap(({ addresses = [] }) => addresses.map(({ ip }) => ip));
 }

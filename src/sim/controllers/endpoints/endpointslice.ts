@@ -2,6 +2,7 @@
  * Lists the addresses of each Service's pods in EndpointSlices
  * (`pkg/controller/endpointslice/endpointslice_controller.go`).
  */
+import { diffAddresses } from "../../../shared/address-diff";
 import { endpointSlices } from "../../api/kinds/endpoint-slice";
 import { nodes } from "../../api/kinds/node";
 import { deepEqual } from "../../api/deep-equal";
@@ -156,10 +157,10 @@ class EndpointSlices {
     const { round } = this.engine;
     if (round) {
       const kept = existing.filter((slice) => !handled.has(slice));
-      round.addresses = {
-        want: readyIn([...kept, ...plan.updates, ...plan.creations]),
-        have: readyIn(existing),
-      };
+      round.addresses = diffAddresses(
+        readyIn([...kept, ...plan.updates, ...plan.creations]),
+        readyIn(existing),
+      );
     }
     if (count === 0) return undefined;
     const have = existing.reduce((n, slice) => n + slice.endpoints.length, 0);
@@ -237,9 +238,10 @@ function draftSlice(
   };
 }
 
-function readyIn(slices: readonly { readonly endpoints: Readonly<EndpointSlice["endpoints"]> }[]): number {
-  let ready = 0;
+function readyIn(slices: readonly { readonly endpoints: Readonly<EndpointSlice["endpoints"]> }[]): string[] {
+  const ready: string[] = [];
   for (const { endpoints } of slices)
-    for (const { conditions } of endpoints) if (conditions?.ready !== false) ready++;
+    for (const { conditions, addresses } of endpoints)
+      if (conditions?.ready !== false) ready.push(addresses[0] ?? "");
   return ready;
 }

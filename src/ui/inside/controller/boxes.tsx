@@ -1,6 +1,7 @@
 /** What stands in the stations of a controller's round. */
 import type { ReactNode } from "react";
 import type { ControllerPicture, SyncView } from "../../../scene/inside/controller-types";
+import type { AddressDiff } from "../../../shared/address-diff";
 import { insideWords } from "../../i18n/inside";
 import { phraseText } from "../../i18n/views";
 import { Few } from "../lists";
@@ -113,9 +114,33 @@ export function ToDo({
   );
 }
 
-export function Compare({ sync: { silence, counts, compared, acts } }: SyncProps): ReactNode {
+const CHANGE_SIGNS = { added: "+", removed: "−", kept: "\u00a0" };
+
+function Addresses({ diff: { want, have, total, sample } }: { readonly diff: AddressDiff }): ReactNode {
+  const words = insideWords().controller;
+  return (
+    <>
+      <b>
+        {words.want} {want}, {words.have} {have}
+      </b>
+      <div className="object">
+        <small>{words.readyAddresses}</small>
+        <Few most={total > sample.length ? sample.length - 1 : total} total={total}>
+          {sample.map(({ ip, change }) => (
+            <span key={ip} data-address={change}>
+              {CHANGE_SIGNS[change]} {ip}
+            </span>
+          ))}
+        </Few>
+      </div>
+    </>
+  );
+}
+
+export function Compare({ sync: { addresses, silence, counts, compared, acts } }: SyncProps): ReactNode {
   const words = insideWords().controller;
   if (!useStation("compare").isReached) return null;
+  if (addresses) return <Addresses diff={addresses} />;
   if (silence) {
     const { age, limit } = silence;
     return (

@@ -13,7 +13,8 @@ function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
   const isApplied = useStation("apply").isReached;
   const last = entries.at(-1);
   if (!last || !isTold) return entries;
-  const copies = last.copies.map((copy, at) => {
+  const shown = isApplied ? last.copies : (last.copiesAtQuorum ?? last.copies);
+  const copies = shown.map((copy, at) => {
     if (!isCopied && members[at]?.host !== last.leader) return "missing";
     return copy === "applied" && !isApplied ? "stored" : copy;
   });

@@ -17,7 +17,8 @@ type Told = Pick<Station, "state" | "said">;
 
 /** As far as it has come. */
 function wayOf(entry: EntryView, members: EtcdPicture["members"]): Told[] {
-  const { index, leader, voters, copies, state, revision, name } = entry;
+  const { index, leader, voters, state, revision, name } = entry;
+  const copies = entry.copiesAtQuorum ?? entry.copies;
   const { said } = insideWords().etcd;
   if (index === undefined)
     return [

@@ -33,6 +33,7 @@ export const controller: InsideWords["controller"] = {
   backoff: (name, after) => `${name} kommt in ${span(after)} wieder`,
   want: "Soll",
   have: "Ist",
+  readyAddresses: "bereite Adressen",
   gap: (missing) =>
     missing === 0 ? "keine Lücke" : missing > 0 ? `${missing} zu wenig` : `${-missing} zu viel`,
   provide: (what) => `${what} einrichten`,

@@ -56,7 +56,7 @@ export const etcd: InsideWords["etcd"] = {
         `*${plural(count, "weiteres Mitglied hat", "weitere Mitglieder haben")}* ihn kopiert.`,
         lacking === ""
           ? "Jedes schreibt ihn auf seine Platte und meldet es dem Leader."
-          : `Er fehlt noch auf: ${lacking}.`,
+          : `Noch nicht auf der Platte: ${lacking}.`,
       ),
     committed: (have, all, needed) =>
       spoken(

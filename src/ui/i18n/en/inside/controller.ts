@@ -36,6 +36,7 @@ export const controller = {
   backoff: (name: string, after: number) => `${name} comes back in ${span(after)}`,
   want: "want",
   have: "have",
+  readyAddresses: "ready addresses",
   gap: (missing: number) =>
     missing === 0 ? "no gap" : missing > 0 ? `${missing} missing` : `${-missing} too many`,
   provide: (what: string) => `set up ${what}`,

@@ -53,7 +53,7 @@ export const etcd = {
         `*${plural(count, "other member has", "other members have")}* copied it.`,
         lacking === ""
           ? "Each writes it to its disk, then tells the leader."
-          : `Still without it: ${lacking}.`,
+          : `Not on disk yet: ${lacking}.`,
       ),
     committed: (have: number, all: number, needed: number) =>
       spoken(
