@@ -59,6 +59,14 @@ export const PROPERTIES = {
     workers: "number",
   },
   controllers: { leader: "text" },
+  /** The learner's actions since the step began. */
+  you: {
+    /** HTTP status of the latest request that an API server rejected. */
+    refused: "number",
+    typed: "text",
+    /** Single requests sent to a Service. */
+    requests: "number",
+  },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, Takes>>>>;
 
 export type Subject = keyof typeof PROPERTIES;
@@ -95,6 +103,7 @@ export function nearestProperty(name: string, property: string): string {
 /** What a name can stand for, the likeliest first. `{…}` is known only in the lesson. */
 export function subjectsOf(kind: string | undefined, name: string): readonly Subject[] {
   if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
+  if (name === "you") return [name, "workload"];
   if (isSubject(name) && !hasName(name)) return [name];
   if (/^(?:master|worker)-\d+$/.test(name)) return ["machine"];
   return name.startsWith("{") ? ["pod", "machine", "workload"] : ["workload"];

@@ -2,7 +2,7 @@
  * Says which checks of a step are met, looking at one instant after the other. All that it remembers are times: when
  * time goes back, what it has seen from then on is forgotten.
  */
-import type { Scene } from "../../worker/protocol/protocol";
+import type { HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
 import { readProperty, type Plain } from "./read-property";
@@ -30,6 +30,8 @@ export interface Sight {
   readonly scene: Scene;
   readonly names: Names;
   readonly ask: AskLine;
+  /** The history since the step began. */
+  readonly entries?: readonly HistoryEntry[];
 }
 
 export function valueOf(value: Value, sight: Sight, left?: Value): Plain {

@@ -1,6 +1,13 @@
 /** What the properties that lessons name are in a scene. */
 import { own } from "../../shared/own";
-import type { HostView, PodView, Scene, ServiceView, WorkloadView } from "../../worker/protocol/protocol";
+import type {
+  HistoryEntry,
+  HostView,
+  PodView,
+  Scene,
+  ServiceView,
+  WorkloadView,
+} from "../../worker/protocol/protocol";
 import { nearest } from "../format/nearest";
 import { hasName, THERE, type PROPERTIES, type Subject } from "../format/properties";
 
@@ -10,6 +17,7 @@ export type Plain = string | number | boolean | undefined;
 interface Sight {
   readonly scene: Scene;
   readonly begin: Scene;
+  readonly entries?: readonly HistoryEntry[];
 }
 
 /** What is read, by what it can be compared with. */
@@ -153,6 +161,24 @@ const CONTROLLERS: Kind<"controllers", object> = {
   read: { leader: (_, { scene }) => leading(scene, "kube-controller-manager") },
 };
 
+const YOU: Kind<"you", object> = {
+  find: one,
+  read: {
+    refused: (_, { scene, begin }) => {
+      const last = scene.captions.findLast(({ key, at }) => key === "refused" && at > begin.time);
+      return last?.key === "refused" ? last.values.status : undefined;
+    },
+    typed: (_, { entries = [] }) =>
+      entries
+        .flatMap(({ command }) =>
+          command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
+        )
+        .join("\n"),
+    requests: (_, { entries = [] }) =>
+      entries.filter(({ command }) => command.type === "send-request").length,
+  },
+};
+
 /** Who reads them does not know which kind it is: `find` gives `read` what it takes. */
 interface AnyKind {
   readonly find: (scene: Scene, name: string) => object | undefined;
@@ -168,6 +194,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   etcd: ETCD,
   scheduler: SCHEDULER,
   controllers: CONTROLLERS,
+  you: YOU,
 };
 
 /** Undefined for what is not there. */

@@ -26,6 +26,7 @@ export class Student {
   readonly #lookEvery: number;
   #names: Names = {};
   #begin: Scene;
+  #entriesBefore = 0;
   /** What lines printed when they were asked last. */
   readonly #answers = new Map<string, { readonly text: string; readonly at: number }>();
 
@@ -43,7 +44,8 @@ export class Student {
 
   get #sight(): Sight {
     const scene = this.#builder.snapshot();
-    return { begin: this.#begin, scene, names: this.#names, ask: (line) => this.#ask(line) };
+    const entries = this.#cluster.history.entries.slice(this.#entriesBefore);
+    return { begin: this.#begin, scene, entries, names: this.#names, ask: (line) => this.#ask(line) };
   }
 
   #ask(line: string): string {
@@ -118,6 +120,7 @@ export class Student {
   do(step: Step): boolean {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
+    this.#entriesBefore = this.#cluster.history.entries.length;
     this.#answers.clear();
     const judge = new Judge(step.checks.map(({ condition }) => condition));
     const since = this.#cluster.kernel.now;

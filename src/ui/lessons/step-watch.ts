@@ -42,10 +42,13 @@ export class StepWatch {
     return this.deeds[0]?.at ?? this.#typedAt;
   }
 
-  /** When the command was typed that ends a step without checks. One that only reads, as `kubectl get`, is no deed. */
+  /** When the last command of a step that checks no cluster state was typed. Reads leave no mark on the timeline. */
   get #typedAt(): number | undefined {
     const last = this.step.moves.findLast((move) => move.kind === "typed" || move.kind === "done");
-    if (this.step.checks.length > 0 || last?.kind !== "typed") return undefined;
+    const checksCluster = this.step.checks.some(
+      ({ condition: { left } }) => left.kind !== "read" || !left.subjects.includes("you"),
+    );
+    if (checksCluster || last?.kind !== "typed") return undefined;
     const wanted = commandIn(last.line);
     const entries = knownHistory().slice(this.done);
     return entries.find(({ command }) => command.type === "shell" && commandIn(command.line) === wanted)?.at;
@@ -58,7 +61,10 @@ export class StepWatch {
 
   sight(scene: LiveScene): Sight {
     const { begin, names } = this;
-    return { begin, scene, names, ask: (line) => answerOf(line, scene.time) };
+    const entries = knownHistory()
+      .slice(this.done)
+      .filter(({ at }) => at <= scene.time);
+    return { begin, scene, names, entries, ask: (line) => answerOf(line, scene.time) };
   }
 
   /** A usual mistake that the learner has just made. */

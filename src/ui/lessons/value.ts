@@ -19,6 +19,7 @@ export function sayProgress(condition: Condition, sight: Sight): string {
   const { left, right } = condition;
   // What a line prints is a table, or a yes or no.
   if (left.kind === "line" || holds(condition, sight)) return "";
+  if (left.kind === "read" && left.property === "typed") return "";
   const value = valueOf(left, sight);
   const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
   return typeof value === "boolean" || isNoneOfOne ? "" : sayValue(value, left);

@@ -92,6 +92,26 @@ it("names no solution after a mistake in an incident, and ends it for those who 
   expect(usePlayer.getState()).toMatchObject({ phase: "why", showing: false, mishaps: [] });
 });
 
+it("has a check in every step that asks for an action", () => {
+  const steps = allLessons().flatMap(({ lesson }) => lesson.steps);
+  expect(steps.filter(({ moves, checks }) => moves.length > 0 && checks.length === 0)).toEqual([]);
+});
+
+it.each([
+  ["43-the-api-server", 1, "kubectl scale deployment web --replicas=5"],
+  ["43-the-api-server", 1, "kubectl create deployment web --image=nginx"],
+  ["49-kube-proxy", 0, "kubectl scale deployment web --replicas=4"],
+  ["08-taints-repel", 0, "kubectl create deployment a --image=nginx --replicas=6"],
+])("does not accept a wrong action in %s, step %i: %s", async (lesson, step, line) => {
+  const shelved = allLessons().find(({ id }) => id === lesson)!;
+  await startSession(shelved.lesson.cluster);
+  await openLesson(shelved);
+  if (step > 0) await toStep(step);
+  predict(0);
+  await type(line);
+  expect(await solved(30)).toBe(false);
+});
+
 it("keeps what the learner did before", async () => {
   const shelved = allLessons().find(({ id }) => id === "03-who-told-whom")!;
   await startSession(shelved.lesson.cluster);
