@@ -7,24 +7,30 @@ import type { Step } from "./step";
 import type { Detail } from "./types";
 
 const MOST = { values: 400, items: 20, letters: 400 };
-/** Long, or the simulation's own bookkeeping. */
-const LEFT_OUT: ReadonlySet<string> = new Set(["managedFields", "write", "cause", "quiet"]);
+/** The simulation's own members of etcd and Raft messages. */
+const BOOKKEEPING: ReadonlySet<string> = new Set(["write", "cause", "quiet"]);
 
-/** JSON of a bounded length. */
-function jsonOf(value: unknown): string {
+/** JSON of a bounded length. HTTP bodies and API objects are content, and lose only `metadata.managedFields`. */
+function jsonOf(value: unknown, isBody = false): string {
   let left = MOST.values;
-  const cut = (one: unknown): unknown => {
+  const cut = (one: unknown, inContent: boolean, name = ""): unknown => {
     if (left-- <= 0 || ArrayBuffer.isView(one)) return "…";
     if (typeof one === "bigint") return String(one);
     if (typeof one === "string" && one.length > MOST.letters) return `${one.slice(0, MOST.letters)}…`;
     if (typeof one !== "object" || one === null) return one;
     if (Array.isArray(one))
-      return [...one.slice(0, MOST.items).map(cut), ...(one.length > MOST.items ? ["…"] : [])];
+      return [
+        ...one.slice(0, MOST.items).map((item) => cut(item, inContent)),
+        ...(one.length > MOST.items ? ["…"] : []),
+      ];
+    const isContent = inContent || "metadata" in one;
+    const isHidden = (key: string): boolean =>
+      isContent ? name === "metadata" && key === "managedFields" : BOOKKEEPING.has(key);
     return Object.fromEntries(
-      Object.entries(one).flatMap(([key, part]) => (LEFT_OUT.has(key) ? [] : [[key, cut(part)]])),
+      Object.entries(one).flatMap(([key, part]) => (isHidden(key) ? [] : [[key, cut(part, isContent, key)]])),
     );
   };
-  return value === undefined ? "" : JSON.stringify(cut(value), undefined, 2);
+  return value === undefined ? "" : JSON.stringify(cut(value, isBody), undefined, 2);
 }
 
 /** What is HTTP has its first line, and then its body. */
@@ -39,7 +45,7 @@ function textOf(payload: unknown): string {
         ? `HTTP ${status}`
         : ""
       : `${textIn(payload, "method")} ${path}${query && `?${query}`}`;
-  return head === "" ? jsonOf(payload) : `${head}\n${jsonOf(at(payload, "body"))}`.trim();
+  return head === "" ? jsonOf(payload) : `${head}\n${jsonOf(at(payload, "body"), true)}`.trim();
 }
 
 function payloadsOf(

@@ -76,3 +76,16 @@ export function electionOf(
   });
   return { facts: fault ? [fault, won] : [won], messages };
 }
+
+/** Inserts the votes of each etcd election among the steps: they decide something, though they are no writes. */
+export function withVotes(cluster: Cluster, steps: readonly Step[], root: Fact): Step[] {
+  const merged = [...steps];
+  for (const { fact } of steps) {
+    if (fact?.kind !== "raft-leader") continue;
+    const fault = root !== fact && fact.at - root.at < CAMPAIGN ? root : undefined;
+    const { messages = [] } = electionOf(cluster, fact, fault);
+    for (const vote of messages.filter((one) => raftKeyOf(one)?.endsWith("vote")).flatMap(stepOf))
+      merged.splice(merged.findLastIndex((step) => step.at <= vote.at) + 1, 0, vote);
+  }
+  return merged;
+}

@@ -1,6 +1,6 @@
 /** Lives a stretch again in a second cluster, for what the trace has forgotten. The one on the stage is not touched. */
 import { Cluster } from "../../sim/cluster/cluster";
-import { AFTERMATH } from "./causes";
+import { AFTERMATH } from "./attribution";
 import type { Root } from "./types";
 
 /** Events in one slice: some milliseconds of work. */

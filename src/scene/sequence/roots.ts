@@ -4,7 +4,7 @@ import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
 import type { Deed } from "../deeds";
-import { isOfLoop } from "./causes";
+import { isOfLoop } from "./faults";
 import { labelOf } from "./labels";
 import { label } from "./step";
 import type { Root } from "./types";

@@ -96,7 +96,20 @@ it("tells an election as the Raft paper does, and the leases that are taken over
     [1, 2, 3].map((n) => `master-${n}/etcd`),
   );
   expect(look({ depth: "messages", open: 5 }).detail?.answer).toContain("MsgVoteResp");
-  expect(keys()).toMatch(/^told leads expiry lease/);
+  expect(keys()).toMatch(/^told timeout pre-vote .* ask-vote✕ vote leads expiry lease/);
+  expect(look().lanes.filter(({ process }) => process === "etcd")).toHaveLength(3);
+  expect(look({ open: 5 }).detail?.answer).toContain("MsgVoteResp");
+});
+
+it("strips bookkeeping from envelopes, and keeps user keys of the same names", () => {
+  const { look, type } = opened();
+  const names = ["write", "cause", "quiet", "managedFields"];
+  type(`kubectl create configmap keys ${names.map((name) => `--from-literal=${name}=mine`).join(" ")}`);
+  const texts = DEPTHS.flatMap((depth) =>
+    look({ depth }).rows.flatMap((_, open) => Object.values(look({ depth, open }).detail!).map(String)),
+  );
+  expect(new Set(texts.map((text) => text.match(/"mine"/g)?.length ?? 0))).toEqual(new Set([0, 4]));
+  expect(texts.join()).not.toMatch(/"(?:write|cause|quiet|managedFields)": [^"]/);
 });
 
 it("tells a conflict with the write before it and the retry", () => {

@@ -16,14 +16,16 @@ const MOST_ROOTS = 8;
 const replays = new WeakMap<Cluster, Replay>();
 
 /** The last action. Among messages, the election that it has brought about: all others would bury it. */
-function defaultRoot(roots: readonly Root[], time: number, depth: Depth): Root | undefined {
+function defaultRoot(cluster: Cluster, roots: readonly Root[], time: number, depth: Depth): Root | undefined {
   const past = roots.filter(({ at }) => at <= time);
   const action = past.findLast(({ deed }) => deed);
   if (!action) return past.at(-1);
   const next = roots
     .slice(roots.indexOf(action) + 1)
     .find(({ deed, label }) => deed ?? label.key === "leads");
-  return depth === "messages" && next && !next.deed && next.at - action.at < CAMPAIGN ? next : action;
+  if (depth !== "messages" || !next || next.deed || next.at - action.at >= CAMPAIGN) return action;
+  const first = stretchAt(cluster, next, roots)?.first;
+  return first === action || first === next ? next : action;
 }
 
 /** A replay is kept until another root needs one, or one is wanted that reaches the `last` consequence. */
@@ -45,7 +47,7 @@ export function sequenceOf(
 ): SequenceView | null {
   const { at = Infinity, depth = "decisions", open = null } = query;
   const all = rootsOf(cluster, cluster.kernel.trace.factsAfter(0), actions);
-  const root = all.find(({ id }) => id === query.root) ?? defaultRoot(all, at, depth);
+  const root = all.find(({ id }) => id === query.root) ?? defaultRoot(cluster, all, at, depth);
   let stretch = root && stretchAt(cluster, root, all);
   const last = stretch?.facts.at(-1)?.at ?? 0;
   const replay =
@@ -90,6 +92,8 @@ export function sequenceOf(
     isCut: groups.length > MOST_ROWS || replay?.isCut === true || isBehind,
     isForgotten,
     progress,
-    detail: opened && detailOf(source, opened, messages, open ?? 0),
+    detail:
+      opened &&
+      detailOf(source, opened, [...messages, ...shown.flatMap(([{ message }]) => message ?? [])], open ?? 0),
   };
 }

@@ -5,9 +5,10 @@ import { parsePath } from "../../sim/api/requests/request-info";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import type { Fact } from "../../sim/kernel/trace";
-import { consequencesOf, faultsAmong, type Consequences } from "./causes";
+import { attributeFaults } from "./attribution";
+import { consequencesOf, type Consequences } from "./causes";
 import { YOU } from "./lanes";
-import { CAMPAIGN, electionOf, messageSteps } from "./messages";
+import { CAMPAIGN, electionOf, messageSteps, withVotes } from "./messages";
 import { withAction } from "./notes";
 import { refusalsAmong } from "./refusals";
 import { withSetsNamed } from "./replica-sets";
@@ -71,14 +72,15 @@ function withConflict(
 }
 
 export function stretchAt(cluster: Cluster, root: Root, roots: readonly Root[]): Stretch | undefined {
-  const faults = faultsAmong(cluster, cluster.kernel.trace.factsAfter(0));
+  const attribution = attributeFaults(cluster);
   const actions = roots.slice(0, roots.indexOf(root) + 1).filter(({ deed }) => deed);
   const fact = factOfRoot(cluster, root.id);
   if (fact?.kind === "raft-leader") {
-    const action = actions.findLast(({ at }) => root.at - at < CAMPAIGN);
-    const done = action && factOfRoot(cluster, action.id);
-    const fault = faults.find((one) => one === done);
-    return { ...electionOf(cluster, fact, fault), first: (fault && action) ?? root };
+    const fault = attribution.detections.get(fact);
+    const action = actions.find(
+      ({ id, at }) => at === fault?.at && root.at - at < CAMPAIGN && factOfRoot(cluster, id) === fault,
+    );
+    return { ...electionOf(cluster, fact, action && fault), first: action ?? root };
   }
   const stretchOf = ([first, ...later]: readonly Root[]): Stretch | undefined => {
     const begins = first && factOfRoot(cluster, first.id);
@@ -89,7 +91,7 @@ export function stretchAt(cluster: Cluster, root: Root, roots: readonly Root[]):
         ...consequencesOf(
           cluster,
           begins,
-          faults,
+          attribution,
           later.flatMap(({ id }) => factOfRoot(cluster, id) ?? []),
         ),
       }
@@ -103,7 +105,8 @@ const isSlim = (fact: Fact): boolean => fact.kind === "object" && !fact.data.pre
 export const isWhole = (stretch: Stretch | undefined, depth: Depth): boolean =>
   stretch !== undefined &&
   !stretch.facts.some(isSlim) &&
-  (depth === "decisions" || stretch.messages !== undefined);
+  (stretch.messages !== undefined ||
+    (depth === "decisions" && !stretch.facts.some(({ kind }) => kind === "raft-leader")));
 
 /** The steps of each row, with what the trace has of them. */
 export function groupsAt(cluster: Cluster, stretch: Stretch | undefined, depth: Depth): Group[] {
@@ -112,6 +115,6 @@ export function groupsAt(cluster: Cluster, stretch: Stretch | undefined, depth: 
   const steps =
     depth === "messages"
       ? messageSteps(stretch, MOST_ROWS + 1)
-      : withSetsNamed(writeSteps(cluster, stretch, depth === "writes"));
+      : withVotes(cluster, withSetsNamed(writeSteps(cluster, stretch, depth === "writes")), fact);
   return groupsOf(withAction(steps, fact, stretch.first.deed), fact.at);
 }
