@@ -16,7 +16,7 @@ export type Row = Pick<WorkloadView, "want" | "believedReady">;
 /** Counts the copies of one workload, and knows since when it is not as desired. */
 export class Counter {
   readonly id: string;
-  readonly series: Series = { points: [], about: new Set() };
+  readonly series: Series = { points: [], about: new Set(), disruptedAt: new Map() };
   /** Keys of its pods that really answer, and of those that wait. */
   readonly ready = new Set<string>();
   readonly waits = new Map<string, Wait>();

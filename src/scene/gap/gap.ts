@@ -6,7 +6,7 @@ import { hasSameNumbers } from "./counter";
 import { foldPoints, foldSpans } from "./fold";
 import { gapLogOf } from "./recorder";
 import { isAtRest, stretchesOf } from "./stretches";
-import type { Curve, GapLog, GapPoint, GapQuery, GapView, RequestRun, Span } from "./types";
+import type { Curve, GapLog, GapPoint, GapQuery, GapView, RequestRun, Series, Span } from "./types";
 
 const MOST_POINTS = 1400;
 const MOST_ROWS = 60;
@@ -35,8 +35,8 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapVie
   );
   const { at: time = now, from = 0, until = 0 } = query;
   const workload = choose(own, workloads, query);
-  const wanted = query.fromRest ? openedBefore(pointsOf(own, workload), from) : from;
   const series = own.log.series.get(workload);
+  const wanted = query.fromRest ? openedBefore(pointsOf(own, workload), from) : causeTime(series, query);
   const known = (series?.isCut && series.points[0]?.at) ?? openedAt;
   const origin = Math.max(known, Math.min(wanted, now));
   const end = Math.max(...futures.map((one) => one.end));
@@ -66,6 +66,7 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapVie
     other: other && curveOf(other, cut(other), span, time),
     stretches: stretchesOf(points, curve.end),
     about: [workload, ...(series?.about ?? [])],
+    disruptedHosts: [...(series?.disruptedAt ?? [])].flatMap(([host, at]) => (at >= origin ? host : [])),
   };
 }
 
@@ -85,6 +86,15 @@ function choose(
 function openedBefore(points: readonly GapPoint[], time: number): number {
   const rest = points.findLastIndex((point) => point.at <= time && isAtRest(point));
   return Math.min(time, points[rest + 1]?.at ?? time);
+}
+
+function causeTime(series: Series | undefined, { from = 0, faults = [] }: GapQuery): number {
+  if (!series || !faults.some(({ at }) => at === from)) return from;
+  const opened = openedBefore(series.points, from);
+  const cause = faults.findLast(
+    ({ at, host }) => at <= from && (series.disruptedAt.get(host) ?? -1) >= Math.max(at, opened),
+  );
+  return cause?.at ?? from;
 }
 
 /** A story that is over keeps its width, however long the cluster rests after it. */

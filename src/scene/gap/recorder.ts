@@ -146,6 +146,7 @@ class Recorder implements KernelObserver {
   #count(key: string): void {
     const { recorded, kernel } = this.#cluster;
     const before = this.#countedBy.get(key);
+    const wasReady = before?.ready.has(key) === true;
     if (before) {
       for (const counted of [before.ready, before.waits, this.#countedBy]) counted.delete(key);
       this.#dirtyCounters.add(before);
@@ -161,6 +162,8 @@ class Recorder implements KernelObserver {
     if (host && actualOf(actualPods(host).get(uid), pod) === "ready") counter.ready.add(key);
     const wait = waitOf(pod, recorded.nodes.get(nodeName));
     if (wait) counter.waits.set(key, wait);
+    if ((wasReady && !counter.ready.has(key)) || wait?.key === "toleration" || wait?.key === "node")
+      counter.series.disruptedAt.set(nodeName, kernel.now);
     trim(counter.series.about.add(uid).add(nodeName), MOST_ABOUT);
   }
 

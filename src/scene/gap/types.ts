@@ -69,6 +69,8 @@ export interface Series {
   readonly points: GapPoint[];
   /** Uids of the pods that it had, and their machines. */
   readonly about: Set<string>;
+  /** By host: when a replica there last stopped answering, or waited for its node. */
+  readonly disruptedAt: Map<string, number>;
   /** Older points were dropped. */
   isCut?: true;
 }
@@ -89,6 +91,8 @@ export interface GapQuery {
   readonly from?: number | undefined;
   /** If a gap is open at `from`, the chart begins where that opened. */
   readonly fromRest?: boolean;
+  /** Faults on machines, oldest first. If the one at `from` cost no replica, the chart begins at the one that did. */
+  readonly faults?: readonly { readonly at: number; readonly host: string }[];
   /** The chart reaches at least so far, though nothing changes any more. */
   readonly until?: number | undefined;
   /** Workloads or pods: the first that is known is drawn. */
@@ -144,4 +148,6 @@ export interface GapView extends Span {
   readonly stretches: readonly Stretch[];
   /** What a sentence may be about to be a mark: the workload, its pods, their machines. */
   readonly about: readonly string[];
+  /** Machines on which it has lost a replica since `origin`. */
+  readonly disruptedHosts: readonly string[];
 }

@@ -25,3 +25,13 @@ it.each([0.5, 1, 3])(
     expect(edges).toEqual(edges.toSorted((a, b) => a - b));
   },
 );
+
+it("names simultaneous faults together, except those that cost no replica", () => {
+  const scale: Scale = { x: Number, y: Number, top: 1, widthOf: ({ length }) => length };
+  const marks = ["worker-1", "worker-2", "master-3"].map((words, index) => ({
+    at: 5,
+    words,
+    isUnrelated: index === 2,
+  }));
+  expect(placeMarks(marks, scale, 0).map(({ label }) => label?.words)).toEqual(["worker-1, worker-2"]);
+});

@@ -1,9 +1,11 @@
 /** What was done and what was told, as marks above the chart. */
+import type { Deed } from "../../scene/deeds";
 import type { GapView } from "../../scene/gap/types";
+import { firstPart } from "../../shared/path";
 import type { CaptionView } from "../../worker/protocol/protocol";
 import { gapWords } from "../i18n/gap";
 import { deedText } from "../i18n/views";
-import { useCluster } from "../store/cluster-store";
+import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Scale } from "./scale";
 
 export interface Mark {
@@ -11,6 +13,8 @@ export interface Mark {
   readonly words: string;
   /** undefined for an action. */
   readonly caption?: CaptionView;
+  /** A fault on a machine where the workload lost nothing. It yields its place to other actions. */
+  readonly isUnrelated?: boolean;
 }
 
 /** These concern every workload. */
@@ -19,6 +23,15 @@ const OF_CLUSTER = /^(?:quorum|api)-/;
 const LONGEST = 26;
 /** Marks that lie closer are one, in percent of the width. */
 const CLOSE = 1.2;
+
+/** The machines that an action breaks. */
+export function faultedHosts({ key, values }: Deed): string[] {
+  if (key === "power-off" || key === "remove-worker" || key === "slow-disk") return [values.host];
+  if (key === "cut" || key === "bad-link") return [values.a, values.b];
+  const target = key === "crash" ? values.what : key === "fault" && values.on ? values.target : "";
+  const host = firstPart(target);
+  return sceneOf(useCluster.getState())?.hosts[host] ? [host] : [];
+}
 
 /** The most important first. */
 export function marksOf(view: GapView): Mark[] {
@@ -30,8 +43,13 @@ export function marksOf(view: GapView): Mark[] {
   const told = story.filter(
     (one) => isShown(one) && one.weight > 0 && (about.has(one.about[0] ?? "") || OF_CLUSTER.test(one.key)),
   );
+  const actions = clock.marks.filter(isShown).map(({ at, deed }): Mark => {
+    const hosts = faultedHosts(deed);
+    const isUnrelated = hosts.length > 0 && !hosts.some((host) => view.disruptedHosts.includes(host));
+    return { at, words: deedText(deed), isUnrelated };
+  });
   return [
-    ...clock.marks.filter(isShown).map(({ at, deed }) => ({ at, words: deedText(deed) })),
+    ...actions.sort((a, b) => Number(a.isUnrelated) - Number(b.isUnrelated)),
     ...Object.entries(gapWords().marks).flatMap(([key, words]) =>
       told.filter((caption) => caption.key === key).map((caption) => ({ at: caption.at, words, caption })),
     ),
@@ -45,6 +63,9 @@ export interface PlacedMark {
   label?: { readonly words: string; readonly left: number; readonly width: number } | undefined;
 }
 
+const shorten = (words: string): string =>
+  words.length > LONGEST ? `${words.slice(0, LONGEST - 1)}…` : words;
+
 /** From left to right; no label lies over another. `least`: how far to the left a label may begin. */
 export function placeMarks(marks: readonly Mark[], scale: Scale, least: number): PlacedMark[] {
   const placed: (PlacedMark & { also?: string })[] = [];
@@ -52,6 +73,8 @@ export function placeMarks(marks: readonly Mark[], scale: Scale, least: number):
     const x = scale.x(mark.at);
     const near = placed.find((one) => Math.abs(one.x - x) < CLOSE);
     if (!near) placed.push({ mark, x });
+    else if (!mark.caption && mark.isUnrelated === near.mark.isUnrelated && mark.words !== near.mark.words)
+      near.also = near.also === undefined ? shorten(mark.words) : "…";
     else if (near.mark.caption && mark.at >= near.mark.at && mark.words !== near.mark.words)
       near.also ??= mark.words;
   }
@@ -70,8 +93,7 @@ export function placeMarks(marks: readonly Mark[], scale: Scale, least: number):
     return left === undefined ? undefined : { words, left, width };
   };
   for (const one of placed) {
-    const { words } = one.mark;
-    const short = words.length > LONGEST ? `${words.slice(0, LONGEST - 1)}…` : words;
+    const short = shorten(one.mark.words);
     one.label =
       (one.also === undefined ? undefined : fit(`${short}, ${one.also}`, one.x)) ?? fit(short, one.x);
   }

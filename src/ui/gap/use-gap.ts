@@ -5,6 +5,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import { useUi } from "../store/ui-store";
 import { useQuery } from "../store/use-query";
 import { tell } from "../store/wire";
+import { faultedHosts } from "./marks";
 
 /** The workload is looked for in the first so many sentences of a story: the chart stays with it to the end. */
 const SENTENCES = 40;
@@ -52,6 +53,10 @@ export function useGap({ workload, from: given, other }: Choice): GapView | Erro
           from,
           other,
           fromRest: given === null && other !== undefined,
+          faults:
+            given === null
+              ? clock.marks.flatMap((mark) => faultedHosts(mark.deed).map((host) => ({ at: mark.at, host })))
+              : [],
           until: clock.marks.at(-1)?.at,
           chosen: [workload ?? [], selected ?? []].flat(),
           told: told.flatMap(({ about }) => about[0] ?? []),
