@@ -57,6 +57,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     cpuMilli: requests.cpuMilli,
     memoryBytes: requests.memoryBytes,
     ...(actual?.containers.some((container) => container.standsIn) ? { standsIn: true } : {}),
+    ...(actual?.containers.some(({ alive, hangs }) => alive && hangs) ? { unresponsive: true } : {}),
     system: isMachinePart(pod),
   };
 }

@@ -80,6 +80,8 @@ export interface PodView {
   /** requests in millicores and bytes. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
+  /** A container is frozen or hangs: its process exists, and does not respond. */
+  readonly unresponsive?: boolean;
   /** A program of it is not modelled: something stands in for it. */
   readonly standsIn?: boolean;
   /** true for mirror pods of the control plane and other pods of kube-system that the stage draws as processes. */

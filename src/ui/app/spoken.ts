@@ -47,7 +47,7 @@ function once<View extends object, Spoken>(speak: (view: View) => Spoken): (view
 
 const speakPod = once((pod: PodView): SpokenPod => ({
   ...pod,
-  word: text.pod.words[pod.word],
+  word: pod.unresponsive && pod.word === "ready" ? text.pod.unresponsive : text.pod.words[pod.word],
   why: troubleText(pod, text),
 }));
 const speakHost = once((host: HostView): SpokenHost => ({

@@ -14,13 +14,16 @@ import { controlWires, serviceWires, type Wire } from "./wire-paths";
 
 type WireEdge = Edge<{ wire: Wire }, "wire">;
 
+const isDown = (pod: PodView | undefined): boolean =>
+  pod?.unresponsive === true || pod?.actual === "none" || pod?.actual === "exited";
+
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
   const { kind, source, target, points, parts, pods } = wire;
   const truth = useTruth();
   // A line to a dead pod stays until the cluster notices.
   const isBroken = useCluster((state) => {
     const scene = sceneOf(state);
-    if (pods) return pods.some((uid) => ["none", "exited"].includes(scene?.pods[uid]?.actual ?? ""));
+    if (pods) return pods.some((uid) => isDown(scene?.pods[uid]));
     return parts !== undefined && [source, target].some((id) => scene?.hosts[id]?.powered === false);
   });
   const [x = 0, y = 0] = points.at(-1) ?? [];

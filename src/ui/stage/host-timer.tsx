@@ -9,32 +9,46 @@ import { usePodsOf } from "./use-scene";
 const LATE_BELOW = 0.7;
 
 /** The lease of its node, which the kubelet renews. */
-export function LeaseRing({
-  host: { node },
-  said,
-}: {
-  readonly host: HostView;
-  readonly said: boolean;
-}): ReactNode {
+function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
   if (!node || node.leaseDuration === 0) return null;
   const end = node.leaseRenewed + node.leaseDuration;
+  return <TimerRing start={node.leaseRenewed} end={end} lateBelow={LATE_BELOW} words={text.stage.lease} />;
+}
+
+/** Average width of a letter of the lease's label, in px. */
+const LETTER_WIDTH = 8;
+
+/** The lease inside the kubelet's box. The box's width decides where its label fits. */
+export function KubeletLease({
+  host,
+  width,
+}: {
+  readonly host: HostView;
+  readonly width: number;
+}): ReactNode {
+  const label =
+    width > 240 ? "beside" : width >= text.stage.lease(0).length * LETTER_WIDTH + 4 ? "below" : "none";
   return (
-    <TimerRing
-      start={node.leaseRenewed}
-      end={end}
-      lateBelow={LATE_BELOW}
-      {...(said && { words: text.stage.lease })}
-    />
+    <span className="lease" data-label={label} data-corner={width <= 96 || undefined}>
+      <LeaseRing host={host} />
+    </span>
   );
 }
 
-export function HostTimer({ host }: { readonly host: HostView }): ReactNode {
+/** `withLease` is false where the kubelet's box shows the lease. */
+export function HostTimer({
+  host,
+  withLease = true,
+}: {
+  readonly host: HostView;
+  readonly withLease?: boolean;
+}): ReactNode {
   const tolerations = usePodsOf(host.id).flatMap(({ timers }) => timers.filter(isToleration));
   const next = tolerations.toSorted((a, b) => a.end - b.end)[0];
   return next ? (
     <TimerRing {...next} lateBelow={1.01} words={text.stage.eviction} />
   ) : (
-    <LeaseRing host={host} said />
+    withLease && <LeaseRing host={host} />
   );
 }
 

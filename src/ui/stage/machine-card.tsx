@@ -9,7 +9,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import { run } from "../store/session";
 import { useUi } from "../store/ui-store";
 import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeWord } from "./host-card";
-import { HostTimer, LeaseRing } from "./host-timer";
+import { HostTimer, KubeletLease } from "./host-timer";
 import { styleOf } from "./layout/geometry";
 import { MachinePods, type MachineProps } from "./machine-pods";
 import { ProcessBox } from "./process-box";
@@ -117,9 +117,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
               form={form}
               etcd={name === "etcd" ? host.etcd : undefined}
             >
-              {name === "kubelet" && rect.w > 96 && (
-                <LeaseRing host={host} said={form === "figures" && rect.w > 200} />
-              )}
+              {name === "kubelet" && !isAmong && <KubeletLease host={host} width={rect.w} />}
             </ProcessBox>
           )
         );
@@ -127,7 +125,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       <MachinePods id={id} plan={plan} places={places} />
       {isWorker && (
         <div className="countdown" style={system && styleOf(system)}>
-          <HostTimer host={host} />
+          <HostTimer host={host} withLease={isAmong} />
         </div>
       )}
       <div className="tray">

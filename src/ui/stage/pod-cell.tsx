@@ -55,7 +55,7 @@ function Ticks({ count }: { readonly count: number }): ReactNode {
 /** The word under the name; with the truth hidden, only what is recorded. */
 export function podWord(pod: PodView, truth: boolean): string {
   const { words } = text.pod;
-  if (isGhost(pod, truth)) return words.believed;
+  if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
   const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
   return words[hidden ? pod.look : pod.word];
 }
@@ -77,7 +77,10 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const mark = look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <LookSign look={look} />;
   const isMarked = level === "name" && letters >= Math.min(12, pod.shortName.length + 2);
   const name = cutName(pod.shortName, isMarked ? letters - 2 : letters);
-  const word = isGhost(pod, truth) && letters >= text.pod.ghost.length ? text.pod.ghost : podWord(pod, truth);
+  const word =
+    isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
+      ? text.pod.ghost
+      : podWord(pod, truth);
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   const title = podTitle(pod, truth);
   return (

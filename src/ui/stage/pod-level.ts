@@ -18,6 +18,7 @@ const BY_LOOK: Readonly<Record<PodView["look"], Fill>> = {
 export function fillOf(pod: PodView, truth: boolean): Fill {
   if (pod.look === "succeeded") return "full";
   if (!truth) return BY_LOOK[pod.look];
+  if (pod.unresponsive) return "none";
   switch (pod.actual) {
     case "ready":
       return "full";
@@ -31,7 +32,7 @@ export function fillOf(pod: PodView, truth: boolean): Fill {
   }
 }
 
-/** Recorded as running, but nothing runs: the gap that the product is about. */
+/** Recorded as running, but nothing runs or responds: the gap that the product is about. */
 export const isGhost = (pod: PodView, truth: boolean): boolean =>
   truth && pod.recorded && (pod.look === "ready" || pod.look === "not-ready") && fillOf(pod, true) === "none";
 

@@ -53,7 +53,7 @@ export const ProcessBox = memo(function ProcessBox({
             ))}
           </span>
         )}
-        {!dead && children}
+        {children}
       </span>
       {h > 40 && (
         <span className="figures">

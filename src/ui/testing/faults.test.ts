@@ -16,6 +16,7 @@ import { FAULT_SIGNS } from "../components/fault-signs";
 import { faults, type FaultWords } from "../i18n/en/faults";
 import { tellText } from "../i18n/tell";
 import { reasonText } from "../i18n/why";
+import { podWord } from "../stage/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);
 vi.mock("../store/session", () => ({ run: (command: Command) => Promise.resolve(sent.push(command)) }));
@@ -144,6 +145,18 @@ it("a frozen machine opens a gap and a sequence, and is waited for whatever its 
     done,
   }));
   expect(JSON.stringify(sequenceOf(cluster, {}, actions)?.rows)).toMatch(/machine-frozen.*silent/);
+});
+
+it("does not draw the pods of a frozen machine as Ready until it resumes", () => {
+  const watched = new Watched(1);
+  const words = (truth: boolean): string[] =>
+    Object.values(watched.scene.pods)
+      .filter(({ node, namespace }) => node === "worker-1" && namespace === "default")
+      .map((pod) => podWord(pod, truth));
+  watched.break("machine-frozen", "worker-1", 1);
+  expect([words(true), words(false)]).toEqual([["no answer"], ["Ready"]]);
+  watched.mend(1);
+  expect(words(true)).toEqual(["Ready"]);
 });
 
 it("tells a shutdown as no loss of power, and its pods as neither done nor crashed", () => {

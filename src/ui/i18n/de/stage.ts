@@ -116,6 +116,7 @@ export const stage: Pick<Words["text"], "volume" | "stage" | "pocket" | "pod" | 
       failed: "Gescheitert",
     },
     ghost: "weg, noch in etcd",
+    unresponsive: "hängt",
     restarts: (count) => plural(count, "Neustart", "Neustarts"),
     standsIn: "Das Programm ist nicht simuliert. An seiner Stelle läuft eine Vertretung.",
     mostStandIn: "Die Programme in den Pods sind nur vertreten.",

@@ -110,6 +110,7 @@ export const stage = {
     } satisfies Record<PodWord, string>,
     /** Recorded, and not on its machine. */
     ghost: "gone, still in etcd",
+    unresponsive: "no answer",
     restarts: (count: number) => plural(count, "restart"),
     standsIn: "Its program is not simulated. A stand-in runs in its place.",
     mostStandIn: "Programs in pods are stand-ins.",
