@@ -23,7 +23,7 @@ const OTHERS = [
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
 /** They run with the base images alone. */
 const CORE = testsIn("sim", "scene");
-const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", "server", "twin");
+const SIMULATION = testsIn("world", "futures", "shared", "exercises", "worker", "server", "check", "twin");
 /** They run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("server/clients");
 /** What the page teaches: each lesson is played. */

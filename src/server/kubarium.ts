@@ -9,7 +9,7 @@ import { headless } from "./headless";
 import { tryPort } from "./listen";
 import { runMain, stopWhenTold } from "./main";
 import { numberIn, portError } from "./options";
-import { tryProgram } from "./try/program";
+import { tryProgram } from "../check/program";
 import { twinProgram } from "./twin/program";
 
 /** How the program was called. */

@@ -5,7 +5,7 @@ import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, type Twin } from "../../shared/twin";
 import { rename } from "../../twin/rename";
 import { printable, printableLines } from "../printable";
-import { selfCheck } from "../try/program";
+import { selfCheck } from "../../check/program";
 import { fromContext, fromFiles } from "./sources";
 
 const usage = (command: string): string => `usage: ${command} FILE|FOLDER… [options]

@@ -1,0 +1,49 @@
+/** Hands manifests to kubectl. */
+import { err, ok, type Result } from "../../shared/result";
+import type { Cluster } from "../../sim/cluster/cluster";
+import type { Fields } from "../../twin/reading/objects";
+import { isReadable, objectsIn, type Manifest } from "../input/manifests";
+import { typed } from "./run-shell";
+
+/** `kubectl apply` copies an object into an annotation of 256 KiB at most, where a character takes up to 6 bytes. */
+const LARGE = 40_000;
+
+/** Large objects are applied on the server's side. @returns in `Err` what is refused, in kubectl's words */
+export function applied(cluster: Cluster, id: string, manifests: readonly Manifest[]): Result<void, string> {
+  const small: Manifest[] = [];
+  const large: Manifest[] = [];
+  for (const manifest of manifests) {
+    const fileOf = (one: Fields): Manifest => ({ place: manifest.place, text: JSON.stringify(one) });
+    const parts = manifest.text.length > LARGE ? objectsIn([manifest]).map(fileOf) : [];
+    if (parts.every(({ text }) => text.length <= LARGE) || !isReadable(manifest)) small.push(manifest);
+    else for (const part of parts) (part.text.length > LARGE ? large : small).push(part);
+  }
+  const done = handed(cluster, `${id}-large`, "kubectl apply --server-side --force-conflicts", large);
+  return done.ok ? handed(cluster, id, "kubectl apply", small) : done;
+}
+
+/** `try` has no such flag. */
+const ADVICE = /; if you choose to ignore these errors, turn validation off with --validate=false/g;
+
+function handed(
+  cluster: Cluster,
+  id: string,
+  command: string,
+  manifests: readonly Manifest[],
+): Result<void, string> {
+  if (manifests.length === 0) return ok(undefined);
+  const places = new Map<string, string>();
+  for (const { place, text } of manifests) {
+    const name = place.replaceAll(/[^\w.-]+/g, "_").replace(/^[_.-]+/, "");
+    const path = places.has(`/root/${name}`) ? `/root/${places.size}-${name}` : `/root/${name}`;
+    const written = cluster.apply({ type: "write-file", path, text });
+    if (!written.ok) return err(`${place}: ${written.error}`);
+    places.set(path, place);
+  }
+  const files = [...places.keys()].map((path) => `-f ${path}`);
+  const { code, err: said } = typed(cluster, id, `${command} ${files.join(" ")}`);
+  if (code === 0) return ok(undefined);
+  // People know their files by their own names.
+  const named = [...places].reduce((text, [path, place]) => text.replaceAll(path, place), said.trim());
+  return err([...new Set(named.replaceAll(ADVICE, "").split("\n"))].join("\n"));
+}

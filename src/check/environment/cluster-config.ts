@@ -1,0 +1,46 @@
+/** The cluster on which manifests are tried: as flags describe it, or somebody's own. */
+import { Cluster } from "../../late/whole";
+import { DUMP_REQUEST, type Twin, type TwinDeed } from "../../shared/twin";
+import type { ClusterConfig } from "../../sim/cluster/commands";
+import { twinConfig } from "../../sim/cluster/twin/twin-config";
+import { keepTwin } from "../../sim/cluster/twin/twins";
+import { textIn } from "../../shared/record";
+import type { DumpObject } from "../../twin/reading/objects";
+import { readDump } from "../../twin/reading/read-dump";
+import { twinOf } from "../../twin/read-twin";
+import { reportFault } from "../../worker/report-fault";
+import { typed } from "./run-shell";
+
+/**
+ * A cluster as flags describe it, as a twin: a twin can say of images that nobody knows here what they do, and a
+ * session that is kept carries it.
+ *
+ * @param managed its masters have no Nodes
+ */
+export async function emptyCluster(config: ClusterConfig, managed: boolean): Promise<Twin> {
+  const cluster = new Cluster({ ...config, workload: "none", traffic: 0 }, { onFault: reportFault });
+  cluster.boot();
+  const { code, out, err } = typed(cluster, "dump", `kubectl ${DUMP_REQUEST.join(" ")}`);
+  if (code !== 0) throw new Error(err);
+  const bytes = new TextEncoder().encode(out);
+  const dump = await readDump([{ path: "cluster.json", bytes: () => bytes }]);
+  const objects = managed ? withoutMasters(cluster, dump.objects) : dump.objects;
+  const twin = twinOf({ ...dump, objects }, "try");
+  return { ...twin, machines: twin.machines.map((machine) => ({ ...machine, bare: true })) };
+}
+
+/** As clouds show a cluster, who keep the Nodes of masters to themselves. */
+function withoutMasters({ machines }: Cluster, objects: readonly DumpObject[]): readonly DumpObject[] {
+  const masters = new Set(machines.masters.map(({ name }) => name));
+  return objects.filter(
+    ({ def, name, object }) => !masters.has(def.kind === "Node" ? name : textIn(object["spec"], "nodeName")),
+  );
+}
+
+/** Where it begins, with what is known of the images that manifests name. */
+export function configOf(twin: Twin, deeds: readonly TwinDeed[], seed: number): ClusterConfig {
+  const whole: Twin = { ...twin, deeds: [...twin.deeds, ...deeds] };
+  const hash = keepTwin(whole);
+  if (!hash.ok) throw new Error(hash.error);
+  return { ...twinConfig(whole, hash.value), seed };
+}

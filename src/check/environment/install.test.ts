@@ -1,0 +1,124 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import type { Labels, PodSpec } from "../../sim/api/types";
+import type { Fields } from "../../twin/reading/objects";
+import { locationsOf } from "../input/locations";
+import { HOSTNAME, labelled, nameOf, suits, ZONE } from "./node-labels";
+import { enlarged } from "./cluster-size";
+import { listOf, PIPED, readManifests } from "../input/manifests";
+import { parseTryOptions } from "../input/options";
+import { tried } from "../program";
+import { tableOf, type Report } from "../reporters/report";
+
+const folder = mkdtempSync(path.join(tmpdir(), "install-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function tryThem(flags: string, ...objects: readonly Fields[]): Promise<Report> {
+  const { place, text } = listOf(path.join(folder, "all.json"), objects);
+  writeFileSync(place, text);
+  const options = parseTryOptions([place, ...flags.split(" ")]);
+  if (!options.ok || options.value === "help") throw new Error("wrong flags");
+  return tried(options.value, 0, () => undefined);
+}
+
+const of = (apiVersion: string, kind: string, name: string, rest: Fields = {}): Fields => ({
+  apiVersion,
+  kind,
+  metadata: { name },
+  ...rest,
+});
+const main = { name: "main", image: "nginx:1.27" };
+const on = (nodeSelector: Labels): PodSpec => ({ containers: [main], nodeSelector });
+const taking = (cpu: string): PodSpec => ({ containers: [{ ...main, resources: { limits: { cpu } } }] });
+const workload = (app: string, spec: PodSpec): Fields =>
+  of("apps/v1", "Deployment", app, {
+    spec: { selector: { matchLabels: { app } }, template: { metadata: { labels: { app } }, spec } },
+  });
+const service = (name: string, selector: Labels, more: Fields = {}): Fields =>
+  of("v1", "Service", name, { spec: { selector, ports: [{ port: 80 }], ...more } });
+
+describe("workers", () => {
+  const usual = [1, 2, 3].map((n) => ({ labels: { [HOSTNAME]: `worker-${n}`, [ZONE]: `z${n}` }, made: {} }));
+
+  it.each<[readonly Labels[], boolean, readonly number[], number]>([
+    [[{ pool: "a" }, { disk: "ssd" }], true, [3, 3], 3],
+    [[{ pool: "a" }, { pool: "b" }], true, [3, 3], 6],
+    [[{ pool: "a" }, { pool: "b" }], false, [1, 1], 3],
+    [[{ [ZONE]: "north" }], true, [3], 5],
+    [[{ [HOSTNAME]: "nas" }, { [HOSTNAME]: "worker-1" }], true, [1, 1], 3],
+    [[{ "kubernetes.io/os": "windows" }], true, [0], 3],
+  ])("are labelled for %j; more may come: %s", (selectors, mayGrow, homes, all) => {
+    const specs = selectors.map(on);
+    const workers = labelled(usual, specs, mayGrow);
+    expect(specs.map((spec) => workers.filter((one) => suits(spec, one)).length)).toEqual(homes);
+    expect(new Set(workers.map(nameOf)).size).toBe(all);
+  });
+
+  it("are as many as the pods need with one away", () => {
+    const count = (copies: number, spec: PodSpec): number =>
+      enlarged(usual, [{ spec, copies, labels: {} }], [3900, 8e9, 110]).length;
+    expect([6, 9, 10].map((copies) => count(copies, taking("1")))).toEqual([3, 4, 5]);
+    expect(count(1, taking("6"))).toBe(3);
+    const alone = { containers: [{ ...main, ports: [{ containerPort: 80, hostPort: 80 }] }] };
+    expect([count(3, alone), count(5, alone)]).toEqual([3, 6]);
+  });
+});
+
+it("tries what works for its owner, beside what works for nobody", async () => {
+  const rbac = "rbac.authorization.k8s.io";
+  const resources = { requests: { storage: "1Gi" } };
+  const report = await tryThem(
+    "--drain nas --restart big",
+    workload(
+      "web",
+      on({ "node-role.kubernetes.io/web": "", "kubernetes.io/arch": "arm64", [ZONE]: "north" }),
+    ),
+    workload("big", taking("6")),
+    workload("db", {
+      ...on({ [HOSTNAME]: "nas" }),
+      containers: [{ ...main, volumeMounts: [{ name: "data", mountPath: "/data" }] }],
+      serviceAccountName: "db",
+      volumes: [{ name: "data", persistentVolumeClaim: { claimName: "data" } }],
+    }),
+    of("v1", "PersistentVolumeClaim", "data", {
+      spec: { accessModes: ["ReadWriteOnce"], resources, volumeName: "old" },
+    }),
+    of(`${rbac}/v1`, "RoleBinding", "db", {
+      roleRef: { apiGroup: rbac, kind: "ClusterRole", name: "edit" },
+      subjects: [{ kind: "ServiceAccount", name: "db", namespace: "default" }],
+    }),
+    service("leader", { app: "db", role: "primary" }),
+    service("wrong", { app: "web", role: "primary" }),
+    service("names", { app: "web" }, { clusterIP: "None", ports: [{ port: 1234 }] }),
+    service("both", { app: "web" }, { ipFamilyPolicy: "RequireDualStack", ipFamilies: ["IPv6", "IPv4"] }),
+    of("v1", "ConfigMap", "large", { data: { page: "a ".repeat(150_000) } }),
+  );
+  expect(report.troubles).toMatchObject([{ id: "Deployment/default/big" }, { id: "Service/default/wrong" }]);
+  expect(report.madeUp).toEqual(expect.arrayContaining(["PersistentVolume old", `node label ${ZONE}=north`]));
+  expect(tableOf(report)).toMatch(/on 5 workers.*IPv4 alone: Service both.*Not tried: Service leader/s);
+  expect(report.futures).toMatchObject([{ what: "nas drained", least: { "Deployment/default/db": 0 } }]);
+});
+
+it("lives no future without a pod", async () => {
+  const report = await tryThem("--workers=1", of("v1", "ConfigMap", "alone"));
+  expect(report).toMatchObject({ holds: true, futures: [] });
+  expect(tableOf(report)).toMatch(/^Nothing can be tried/);
+});
+
+it("refuses in terms of the user's own files and flags", async () => {
+  const refused = tryThem("--workers=1", of("v1", "Namespace", "_"), of("v1", "Namespace", "a", { odd: 1 }));
+  await expect(refused).rejects.toThrow(/^(?!.*(?:made-up|--validate)).*all\.json/s);
+  const chart = path.join(folder, "shop");
+  mkdirSync(path.join(chart, "templates"), { recursive: true });
+  writeFileSync(path.join(chart, "Chart.yaml"), "name: shop");
+  for (const place of [folder, chart, path.join(chart, "templates")])
+    await expect(readManifests([place])).rejects.toThrow(`helm template ${chart} |`);
+});
+
+it("finds where each object was written", () => {
+  const text = "---\n# Source: shop/a.yaml\nkind: A\n---\nkind: List\nitems:\n- kind: B\n\n- kind: C\n";
+  expect([...locationsOf([{ place: "a.yaml", text }]).values()].map(({ line }) => line)).toEqual([3, 7, 9]);
+  expect([...locationsOf([{ place: PIPED, text }]).values()]).toEqual([{ file: "shop/a.yaml" }]);
+});

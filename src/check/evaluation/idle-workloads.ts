@@ -1,0 +1,59 @@
+/** What has no pod here: no future says anything of it. */
+import { because } from "../../scene/why/reasons";
+import { workloadOf } from "../../scene/workload-views";
+import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
+import type { StoredObject } from "../../sim/api/types";
+import type { Fields } from "../../twin/reading/objects";
+import type { Cluster } from "../../twin/repair/cluster";
+import { templateOf } from "../../twin/repair/templates";
+import { compileLabelSelector } from "../../sim/api/requests/selector";
+import type { Recorded } from "../../sim/cluster/recorded";
+import { reasonText } from "../../ui/i18n/why";
+import type { Trouble } from "./readiness";
+import { orderOf } from "./operators";
+
+/** Kinds whose pods are there all the time. */
+const KEEPERS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController)\//;
+const ERRANDS = /^(?:Pod|Job|CronJob)\//;
+
+/** @returns those of the workloads that keep no pod, and whether anything else has one */
+export function idleOf(
+  recorded: Recorded,
+  ids: readonly string[],
+): { readonly idle: readonly string[]; readonly isEmpty: boolean } {
+  const busy = new Set([...recorded.pods.values()].map((pod) => workloadOf(recorded, pod)));
+  return {
+    idle: ids.filter((id) => KEEPERS.test(id) && !busy.has(id)),
+    isEmpty: !ids.some((id) => busy.has(id) || ERRANDS.test(id)),
+  };
+}
+
+/** Budgets whose pods may come and go unseen: a template describes them, or an operator may make them. */
+export function awaitedBudgets(manifests: readonly Fields[], cluster: Cluster): ReadonlySet<string> {
+  const operated = new Set(manifests.flatMap(orderOf).map(({ namespace }) => namespace));
+  const awaited = cluster.of(podDisruptionBudgets).filter(({ metadata: { namespace }, spec }) => {
+    const selects = compileLabelSelector(spec.selector ?? {});
+    const isMeant = (one: StoredObject): boolean => {
+      const template = one.metadata.namespace === namespace ? templateOf(one) : undefined;
+      return template !== undefined && selects.matches(template.metadata?.labels);
+    };
+    return operated.has(namespace) || cluster.all.some(isMeant);
+  });
+  return new Set(awaited.map(({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}`));
+}
+
+/** Those of these budgets that have found no pod. */
+export const vainBudgets = (
+  { podDisruptionBudgets: budgets, pods }: Recorded,
+  ids: readonly string[],
+): readonly Trouble[] =>
+  [...budgets.values()].flatMap(({ kind, metadata: { namespace, name }, spec }) => {
+    const id = `${kind}/${namespace}/${name}`;
+    const selects = compileLabelSelector(spec.selector ?? {});
+    const selector = selects.toString();
+    if (selector === "" || !ids.includes(id)) return [];
+    const hasPod = [...pods.values()].some(
+      ({ metadata }) => metadata.namespace === namespace && selects.matches(metadata.labels),
+    );
+    return hasPod ? [] : [{ id, reasons: [reasonText(because("selects-none", { selector }))] }];
+  });

@@ -1,0 +1,193 @@
+/** Is all that manifests declare there, and does it answer? */
+import { reasonText } from "../../ui/i18n/why";
+import type { Reason, ReasonKey } from "../../scene/why/reasons";
+import { sourceOf, subjectOf } from "../../scene/source";
+import { deadEnds } from "../../scene/why/ingress";
+import { whyService } from "../../scene/why/service";
+import { whyWorkload } from "../../scene/why/workload";
+import { fatalProbe, unproven } from "../../scene/why/probes";
+import { workloadOf } from "../../scene/workload-views";
+import { whyPod } from "../../scene/why/pod";
+import { findCondition, isPodReady } from "../../sim/api/objects/meta";
+import { isHeard, whyUnheard } from "./service-reachability";
+import { asSentence } from "./evaluate";
+import { neverScales, rests } from "./autoscalers";
+import type { Pod } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { MINUTE, SECOND } from "../../sim/kernel/time";
+
+/** Who is not ready by then never will be. */
+const PATIENCE = 10 * MINUTE;
+/** All has to be well for so long, and until each liveness probe has passed once. */
+const STEADY = 60 * SECOND;
+const EVERY = SECOND;
+
+/** Something that does not work. */
+export interface Trouble {
+  /** As `Deployment/default/web`. */
+  readonly id: string;
+  readonly reasons: readonly string[];
+}
+
+/** They say how it stands, not why. */
+const NO_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling", "selects-unready"]);
+
+/** Lets time pass until all of these work, or it is in vain. @returns what does not */
+export function arrival(
+  cluster: Cluster,
+  ids: readonly string[],
+  unknown: (pod: Pod) => boolean,
+): readonly Trouble[] {
+  const { kernel, recorded } = cluster;
+  const end = kernel.now + PATIENCE;
+  let since: number | undefined;
+  for (;;) {
+    recorded.refresh();
+    const late = ids.filter((id) => !works(cluster, id, unknown));
+    since = late.length > 0 ? undefined : (since ?? kernel.now);
+    if (since !== undefined && kernel.now - since >= STEADY && onTrial(cluster, ids).length === 0) return [];
+    if (kernel.now >= end) {
+      const ended = endedByProbes(cluster, ids);
+      const others = late.filter((id) => !isBusy(cluster, id) && !ended.some((one) => one.id === id));
+      return [...ended, ...troublesOf(cluster, others, unknown)];
+    }
+    kernel.runUntil(kernel.now + EVERY);
+  }
+}
+
+/** A container that its liveness probe may still end. */
+interface OnTrial {
+  readonly id: string;
+  readonly pod: Pod;
+  readonly container: string;
+}
+
+const onTrial = (cluster: Cluster, ids: readonly string[]): readonly OnTrial[] =>
+  [...cluster.recorded.pods.values()].flatMap((pod) => {
+    const id = workloadOf(cluster.recorded, pod);
+    return ids.includes(id) ? unproven(cluster, pod).map((container) => ({ id, pod, container })) : [];
+  });
+
+/** Those that look well until their probe begins, and again after it has ended them. */
+function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Trouble[] {
+  const source = sourceOf(cluster, undefined);
+  const found = new Map<string, string>();
+  for (const { id, pod, container } of onTrial(cluster, ids)) {
+    const said = source && isPodReady(pod) && fatalProbe(source, pod, container);
+    if (said) found.set(id, said);
+  }
+  return [...found].map(([id, said]) => ({
+    id,
+    reasons: [asSentence(`It is ended again and again. ${said}`)],
+  }));
+}
+
+/** Who leads to a workload that does not work has no trouble of its own. */
+function troublesOf(
+  cluster: Cluster,
+  ids: readonly string[],
+  unknown: (pod: Pod) => boolean,
+): readonly Trouble[] {
+  const all = ids.map((id) => ({ id, reasons: reasonsFor(cluster, id, unknown) }));
+  const leads = (id: string): boolean => /^(?:Service|Ingress)\//.test(id);
+  const known = new Set(all.flatMap(({ id, reasons }) => (leads(id) ? [] : reasons)));
+  return all.filter(({ id, reasons }) => !leads(id) || !reasons.some((one) => known.has(one)));
+}
+
+/** An autoscaler that only has more to do is no trouble. */
+function isBusy({ recorded }: Cluster, id: string): boolean {
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const scaler = recorded.horizontalPodAutoscalers.get(`${namespace}/${name}`);
+  return kind === "HorizontalPodAutoscaler" && scaler !== undefined && neverScales(scaler) === undefined;
+}
+
+function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): boolean {
+  const { recorded } = cluster;
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const key = `${namespace}/${name}`;
+  switch (kind) {
+    case "Deployment": {
+      const { metadata, spec, status } = recorded.deployments.get(key) ?? {};
+      const want = spec?.replicas ?? 1;
+      const isSeen = (status?.observedGeneration ?? 0) >= (metadata?.generation ?? 0);
+      return isSeen && (status?.updatedReplicas ?? 0) >= want && (status?.availableReplicas ?? 0) >= want;
+    }
+    case "StatefulSet": {
+      const { spec, status } = recorded.statefulSets.get(key) ?? {};
+      return (status?.readyReplicas ?? 0) >= (spec?.replicas ?? 1);
+    }
+    case "ReplicaSet": {
+      const { spec, status } = recorded.replicaSets.get(key) ?? {};
+      return (status?.readyReplicas ?? 0) >= (spec?.replicas ?? 1);
+    }
+    case "ReplicationController": {
+      const { spec, status } = recorded.replicationControllers.get(key) ?? {};
+      return (status?.readyReplicas ?? 0) >= (spec?.replicas ?? 1);
+    }
+    case "DaemonSet": {
+      const { status } = recorded.daemonSets.get(key) ?? {};
+      return (
+        status?.observedGeneration !== undefined && (status.numberReady ?? 0) >= status.desiredNumberScheduled
+      );
+    }
+    case "Job": {
+      const job = recorded.jobs.get(key);
+      // One that is done may be gone already.
+      return (
+        job === undefined ||
+        findCondition(job.status.conditions, "Complete")?.status === "True" ||
+        job.spec.suspend === true
+      );
+    }
+    case "Pod": {
+      const pod = recorded.pods.get(key);
+      return pod !== undefined && (isPodReady(pod) || pod.status.phase === "Succeeded");
+    }
+    case "Service": {
+      const service = recorded.services.get(key);
+      return service === undefined || isHeard(cluster, service, unknown);
+    }
+    case "HorizontalPodAutoscaler": {
+      const scaler = recorded.horizontalPodAutoscalers.get(key);
+      return scaler === undefined || rests(scaler);
+    }
+    case "Ingress": {
+      const ingress = recorded.ingresses.get(key);
+      const source = sourceOf(cluster, undefined);
+      return ingress === undefined || source === undefined || deadEnds(source, ingress).length === 0;
+    }
+    default:
+      return true;
+  }
+}
+
+function reasonsFor(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): readonly string[] {
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const key = `${namespace}/${name}`;
+  const scaler = kind === "HorizontalPodAutoscaler" && cluster.recorded.horizontalPodAutoscalers.get(key);
+  if (scaler) return [asSentence(`It cannot scale: ${neverScales(scaler)}`)];
+  const reasons = reasonsIn(cluster, id);
+  if (reasons === undefined) return ["It is not there."];
+  const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
+  if (service !== undefined && reasons.some((one) => one.key === "serves"))
+    return [whyUnheard(cluster, service, unknown)];
+  const telling = reasons.filter(({ key }) => !NO_REASONS.has(key));
+  return [
+    ...new Set((telling.length > 0 ? telling : reasons).map((reason) => asSentence(reasonText(reason)))),
+  ];
+}
+
+function reasonsIn(cluster: Cluster, id: string): readonly Reason[] | undefined {
+  const source = sourceOf(cluster, undefined);
+  if (source === undefined) return [];
+  const [kind = "", namespace = "", name = ""] = id.split("/");
+  const key = `${namespace}/${name}`;
+  const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
+  if (service !== undefined) return whyService(source, service).reasons;
+  const ingress = kind === "Ingress" ? cluster.recorded.ingresses.get(key) : undefined;
+  if (ingress !== undefined) return deadEnds(source, ingress);
+  const pod = kind === "Pod" ? cluster.recorded.pods.get(key) : undefined;
+  if (pod !== undefined) return whyPod(source, pod).reasons;
+  const keeper = source.get(subjectOf(kind, namespace, name));
+  return keeper && whyWorkload(source, keeper).reasons;
+}

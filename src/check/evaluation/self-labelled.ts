@@ -1,0 +1,54 @@
+/** Services that select by a label which a program puts on its own pod, as on a leader. Nobody does that here. */
+import { shellWord } from "../../shared/shell-word";
+import { compileLabelMap } from "../../sim/api/requests/selector";
+import type { Service } from "../../sim/api/types";
+import type { Cluster } from "../../sim/cluster/cluster";
+import { templateOf } from "../../twin/repair/templates";
+import { backendsOf } from "./operators";
+import { typed } from "../environment/run-shell";
+
+/** Labels that the controllers of Kubernetes put on pods. */
+const OF_CONTROLLERS = /^(?:statefulset|apps|batch)\.kubernetes\.io\//;
+
+/** @returns those of the ids that are such Services, or Ingresses that lead to one */
+export function selfLabelled(cluster: Cluster, ids: readonly string[]): readonly string[] {
+  const { recorded } = cluster;
+  recorded.refresh();
+  const services = ids.filter((id) => {
+    const service = recorded.services.get(id.replace(/^Service\//, ""));
+    return service !== undefined && awaitsLabel(cluster, service);
+  });
+  const ingresses = ids.filter((id) => {
+    const ingress = recorded.ingresses.get(id.replace(/^Ingress\//, ""));
+    const isOne = (name: string): boolean =>
+      services.includes(`Service/${ingress?.metadata.namespace}/${name}`);
+    return ingress !== undefined && backendsOf(ingress).some(isOne);
+  });
+  return [...services, ...ingresses];
+}
+
+function awaitsLabel(
+  cluster: Cluster,
+  { metadata: { namespace, name }, spec: { selector = {} } }: Service,
+): boolean {
+  const { deployments, statefulSets, daemonSets } = cluster.recorded;
+  const keys = Object.keys(selector);
+  const templates = [...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].flatMap(
+    (one) =>
+      one.metadata.namespace === namespace
+        ? [{ ...templateOf(one), fixed: one.spec.selector?.matchLabels ?? {} }]
+        : [],
+  );
+  if (keys.some((key) => OF_CONTROLLERS.test(key))) return false;
+  if (templates.some(({ metadata }) => compileLabelMap(selector).matches(metadata?.labels))) return false;
+  return templates.some(({ metadata, spec, fixed }, i) => {
+    const lacking = keys.filter((key) => metadata?.labels?.[key] !== selector[key]);
+    // No program changes a label by which its workload knows it.
+    if (lacking.length === keys.length || lacking.some((key) => Object.hasOwn(fixed, key))) return false;
+    const user = shellWord(`system:serviceaccount:${namespace}:${spec?.serviceAccountName || "default"}`);
+    return ["patch", "update"].some((verb) => {
+      const line = `kubectl auth can-i ${verb} pods -n ${namespace} --as ${user}`;
+      return typed(cluster, `${verb}-${namespace}-${name}-${i}`, line).code === 0;
+    });
+  });
+}

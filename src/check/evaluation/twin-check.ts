@@ -1,0 +1,23 @@
+/** A twin's self-check, for the terminal. */
+import { setImmediate } from "node:timers/promises";
+import { Cluster } from "../../late/whole";
+import { twinFaultsOf } from "../../scene/twin-check";
+import type { TwinFault } from "../../scene/twin-faults";
+import type { Twin } from "../../shared/twin";
+import { twinWords } from "../../ui/i18n/twin";
+import { faultText } from "../../ui/i18n/twin-faults";
+import { reportFault } from "../../worker/report-fault";
+import { configOf } from "../environment/cluster-config";
+
+/** Starts a twin as the page does, and says what does not work in it. A server goes on answering meanwhile. */
+export async function selfCheck(twin: Twin): Promise<readonly string[]> {
+  const cluster = new Cluster(configOf(twin, [], 1), { onFault: reportFault });
+  for (const _ of cluster.booting()) await setImmediate();
+  const faults = twinFaultsOf(cluster);
+  return faults.length === 0 ? [twinWords().works] : faultLines(faults);
+}
+
+export const faultLines = (faults: readonly TwinFault[]): readonly string[] => [
+  `${twinWords().faultTitle}:`,
+  ...faults.map((fault) => `  ${faultText(fault)}`),
+];

@@ -1,0 +1,68 @@
+/** Findings that a repository has accepted: only what is new or worse fails. */
+import { existsSync } from "node:fs";
+import { compareText } from "../../shared/compare";
+import { isRecord } from "../../shared/record";
+import { printableJson } from "../../server/printable";
+import { FINDING_KINDS, FUTURE_KINDS, keyOf, type Harm, type WorkloadFinding } from "../evaluation/findings";
+import { readVersioned } from "./versioned-file";
+
+const FORMAT = "kubarium-baseline";
+const VERSION = 1;
+const MARK = new RegExp(`^(?: {0,4}"format"|format): "?${FORMAT}\\b`, "m");
+
+export const isBaseline = (text: string): boolean => MARK.test(text) && !text.includes("apiVersion");
+
+/** Sorted, so that a change of it is easy to review. */
+export function baselineOf(all: readonly WorkloadFinding[]): string {
+  const findings = all
+    .filter(({ status }) => status !== "excused")
+    .sort((a, b) => compareText(keyOf(a), keyOf(b)))
+    .map(({ workload, future, kind, least, endless }) => ({ workload, future, kind, least, endless }));
+  return `${printableJson({ format: FORMAT, version: VERSION, findings })}\n`;
+}
+
+const isKeyOf = <T extends object>(table: T, key: unknown): key is keyof T =>
+  typeof key === "string" && Object.hasOwn(table, key);
+
+/** @throws what is wrong with it */
+export function readBaseline(file: string): readonly Harm[] {
+  const advice = "Write one with --write-baseline.";
+  if (!existsSync(file)) throw new Error(`there is no baseline ${file}. ${advice}`);
+  const { format, findings } = readVersioned(file, VERSION);
+  if (format !== FORMAT || !Array.isArray(findings))
+    throw new Error(
+      `${file} is no baseline: it needs "format": "${FORMAT}" and a list "findings". ${advice}`,
+    );
+  return findings.map((entry: unknown, i): Harm => {
+    const wrong = (text: string): Error => new Error(`${file}, finding ${i + 1}: ${text}`);
+    const { workload, future, kind, least, endless } = isRecord(entry) ? entry : {};
+    if (typeof workload !== "string" || workload.split("/").length !== 3)
+      throw wrong("workload must be like Deployment/default/web");
+    if (!isKeyOf(FUTURE_KINDS, future))
+      throw wrong(`future must be one of ${Object.keys(FUTURE_KINDS).join(", ")}`);
+    if (!isKeyOf(FINDING_KINDS, kind))
+      throw wrong(`kind must be one of ${Object.keys(FINDING_KINDS).join(", ")}`);
+    if (typeof endless !== "boolean") throw wrong("endless must be true or false");
+    if (least === undefined) return { workload, future, kind, endless };
+    if (typeof least !== "number" || !Number.isInteger(least) || least < 0)
+      throw wrong("least must be a whole number");
+    return { workload, future, kind, least, endless };
+  });
+}
+
+/** Too few copies for good are worse than one that is not replaced: who improves that stays green. */
+const isAbout = (known: Harm, found: Harm): boolean =>
+  keyOf(known) === keyOf(found) ||
+  (found.kind === "not-replaced" && keyOf(known) === keyOf({ ...found, kind: "too-few-replicas" }));
+
+export function statusIn(baseline: readonly Harm[], found: Harm): "new" | "worse" | "known" {
+  const same = baseline.filter((known) => isAbout(known, found));
+  if (same.length === 0) return "new";
+  const covers = ({ least = 0, endless }: Harm): boolean =>
+    least <= (found.least ?? least) && (endless || !found.endless);
+  return same.some(covers) ? "known" : "worse";
+}
+
+/** What the baseline has, and was not found. */
+export const unmatchedIn = (baseline: readonly Harm[], all: readonly Harm[]): readonly Harm[] =>
+  baseline.filter((known) => !all.some((found) => isAbout(known, found)));

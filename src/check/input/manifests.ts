@@ -1,0 +1,102 @@
+/** The files that are tried, as they were written. */
+import { existsSync, statSync } from "node:fs";
+import path from "node:path";
+import process from "node:process";
+import { buffer } from "node:stream/consumers";
+import { compareText } from "../../shared/compare";
+import { firstPart } from "../../shared/path";
+import { isRecord } from "../../shared/record";
+import { shellWord } from "../../shared/shell-word";
+import { findByName, findKind } from "../../sim/api/registry";
+import { itemsOf, valuesIn } from "../../sim/api/text/manifest";
+import type { Fields } from "../../twin/reading/objects";
+import { textOf } from "../../twin/reading/text";
+import { filesAt } from "../../server/twin/files";
+
+/** Stands for what another program writes. */
+const STANDARD_INPUT: ReadonlySet<string> = new Set(["-", "/dev/stdin", "/dev/fd/0"]);
+
+/** The place of what came that way. */
+export const PIPED = "standard-input.yaml";
+
+export interface Manifest {
+  /** Where it was read. */
+  readonly place: string;
+  readonly text: string;
+}
+
+/** With it, a folder is for kustomize, and the manifests in it are parts. */
+const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
+
+const CHART = "Chart.yaml";
+
+/** The folder of the topmost chart among these files, or of the one whose templates they are. */
+function chartAt(place: string, files: readonly string[]): string | undefined {
+  const above = path.join(place, "..");
+  if (["templates", CHART].includes(path.basename(place)) && existsSync(path.join(above, CHART)))
+    return above;
+  const [top] = files.filter((file) => path.basename(file) === CHART).toSorted((a, b) => a.length - b.length);
+  return top === undefined ? undefined : path.join(place, path.dirname(top));
+}
+
+function manifestIn(place: string, bytes: Uint8Array): Manifest {
+  const text = textOf(bytes);
+  if (text === undefined) throw new Error(`${place} is no text`);
+  return { place, text: text.includes("\n") ? text : text.replaceAll("\r", "\n") };
+}
+
+/** All files at these places; of folders those that kubectl would take. @throws when one cannot be read */
+export async function readManifests(
+  places: readonly string[],
+  command = "kubarium try",
+): Promise<readonly Manifest[]> {
+  const found: Manifest[] = [];
+  for (const place of places) {
+    if (STANDARD_INPUT.has(place)) {
+      found.push(manifestIn(PIPED, await buffer(process.stdin)));
+      continue;
+    }
+    const kind = statSync(place, { throwIfNoEntry: false });
+    if (kind === undefined) throw new Error(`there is no file or folder ${place}`);
+    const isFolder = kind.isDirectory();
+    const all = filesAt([place]);
+    if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
+      throw new Error(
+        `${place} is for kustomize. Try what it makes: kubectl kustomize ${shellWord(place)} | ${command} -`,
+      );
+    const chart = chartAt(place, isFolder ? all.map((file) => file.path) : []);
+    if (chart !== undefined)
+      throw new Error(
+        `${chart} is a Helm chart. Try what it makes: helm template ${shellWord(chart)} | ${command} -`,
+      );
+    const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
+    if (files.length === 0) throw new Error(`there are no manifests in ${place}`);
+    for (const file of files.toSorted((a, b) => compareText(a.path, b.path)))
+      found.push(manifestIn(isFolder ? path.join(place, file.path) : place, await file.bytes()));
+  }
+  return found;
+}
+
+/** The objects in them. What cannot be read is left out: kubectl says what is wrong with it. */
+export const objectsIn = (manifests: readonly Manifest[]): readonly Fields[] =>
+  manifests
+    .flatMap(({ text }) => valuesIn(text))
+    .flatMap((read) => (read.ok && isRecord(read.value) ? itemsOf(read.value) : []));
+
+/** Names an object among all: `Deployment/shop/web`. A namesake says its group: `Job.batch.volcano.sh/a/b`. */
+export function idOf({ apiVersion, kind, metadata }: Fields): string {
+  const { namespace, name } = isRecord(metadata) ? metadata : {};
+  const isNamesake = findByName(String(kind).toLowerCase()) && !findKind(String(apiVersion), String(kind));
+  const group = isNamesake ? `.${firstPart(String(apiVersion))}` : "";
+  const place = typeof namespace === "string" && namespace !== "" ? namespace : "default";
+  return `${String(kind)}${group}/${place}/${String(name)}`;
+}
+
+/** Is nothing lost when its objects are written anew? */
+export const isReadable = ({ text }: Manifest): boolean =>
+  valuesIn(text).every((read) => read.ok && isRecord(read.value ?? {}));
+
+export const listOf = (place: string, items: readonly Fields[]): Manifest => ({
+  place,
+  text: JSON.stringify({ apiVersion: "v1", kind: "List", items }, null, 2),
+});

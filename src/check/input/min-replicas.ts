@@ -1,0 +1,77 @@
+/** How many copies of each workload have to work. */
+import { at, isRecord } from "../../shared/record";
+import type { Fields } from "../../twin/reading/objects";
+import { numberIn } from "../../server/options";
+import { idOf } from "./manifests";
+
+export const AT_LEAST_ANNOTATION = "kubarium/at-least";
+/** Stands for all workloads that are not named. */
+const EACH = "each";
+
+/** Numbers of copies by the names of workloads. */
+export type Minimums = ReadonlyMap<string, number>;
+
+function wholeNumber(text: string, of: string): number {
+  const number = numberIn(text.trim());
+  if (!Number.isInteger(number)) throw new Error(`${of} must be a whole number, not "${text}"`);
+  return number;
+}
+
+/** @param given each `N` or `NAME=N` @throws where N is no number */
+export const parseMinimums = (given: readonly string[], of: string): Minimums =>
+  new Map(
+    given.map((text) => {
+      const sign = text.indexOf("=");
+      if (sign < 0) return [EACH, wholeNumber(text, of)];
+      const name = text.slice(0, sign).trim();
+      return [name.toLowerCase(), wholeNumber(text.slice(sign + 1), `${of} of ${name}`)];
+    }),
+  );
+
+/** Many charts let their users annotate only the pods. @throws where an annotation is no number */
+export const annotatedMinimums = (objects: readonly Fields[]): Minimums =>
+  new Map(
+    objects.flatMap((object) =>
+      ["spec.template.metadata.annotations", "metadata.annotations"].flatMap((path): [string, number][] => {
+        const annotations = at(object, path);
+        const value = isRecord(annotations) ? annotations[AT_LEAST_ANNOTATION] : undefined;
+        if (value === undefined) return [];
+        const id = idOf(object);
+        const of = `${id}: ${AT_LEAST_ANNOTATION}`;
+        if (typeof value !== "string") throw new Error(`${of} must be a number in quotes, such as "0"`);
+        return [[id.toLowerCase(), wholeNumber(value, of)]];
+      }),
+    ),
+  );
+
+/** What a workload can be called, the most exact first. */
+function namesOf(id: string): readonly string[] {
+  const [kind, namespace, name = ""] = id.toLowerCase().split("/");
+  return [id.toLowerCase(), `${namespace}/${name}`, `${kind}/${name}`, name, EACH];
+}
+
+export interface Minimum {
+  readonly copies: number;
+  /** It is named with 0. */
+  readonly isExcused: boolean;
+}
+
+/** @param sources the first that has a number for it decides */
+export function minimumOf(id: string, sources: readonly Minimums[]): Minimum {
+  for (const source of sources)
+    for (const name of namesOf(id)) {
+      const copies = source.get(name);
+      if (copies !== undefined) return { copies, isExcused: copies === 0 && name !== EACH };
+    }
+  return { copies: 1, isExcused: false };
+}
+
+/** For those that have no number of their own. */
+export const usualMinimum = (sources: readonly Minimums[]): number =>
+  sources.find((source) => source.has(EACH))?.get(EACH) ?? 1;
+
+/** The names that fit none of these. */
+export function unknownNames(source: Minimums, ids: readonly string[]): readonly string[] {
+  const known = new Set([EACH, ...ids.flatMap(namesOf)]);
+  return [...source.keys()].filter((name) => !known.has(name));
+}

@@ -1,0 +1,175 @@
+/** `kubarium try`: do manifests hold when machines fail? */
+import { availableParallelism } from "node:os";
+import process from "node:process";
+import type { History } from "../sim/cluster/commands";
+import { sessionOf, writeSession } from "../sim/cluster/saved";
+import { SECOND } from "../sim/kernel/time";
+import { faultText } from "../ui/i18n/twin-faults";
+import { printableJson, printableLines } from "../server/printable";
+import { annotatedMinimums, minimumOf, unknownNames, usualMinimum } from "./input/min-replicas";
+import { baselineOf, readBaseline, unmatchedIn } from "./input/baseline";
+import { chartPaths } from "./input/chart-paths";
+import { fails, merged, type WorkloadFinding } from "./evaluation/findings";
+import { install } from "./environment/install";
+import { byVerdict, judgedFuture, judgedTrouble, type Judged, type Policy } from "./evaluation/evaluate";
+import { liveAll } from "./evaluation/scenario-pool";
+import { locationsOf } from "./input/locations";
+import { idOf, objectsIn, readManifests, type Manifest } from "./input/manifests";
+import { parseTryOptions, usage, type TryOptions } from "./input/options";
+import { isOwnFile, writeOutput, writeReports } from "./reporters/outputs";
+import { progressLine } from "./reporters/progress";
+import { aboutFiles, tableOf, type Report } from "./reporters/report";
+import type { Arrived } from "./environment/deploy";
+import { variationsOf } from "./evaluation/select-scenarios";
+
+/** @param command the words that run it */
+export async function tryProgram(args: readonly string[], command: string): Promise<void> {
+  const options = parseTryOptions(args);
+  if (!options.ok) return refuse(`${options.error}\n\n${command} --help lists all flags.`);
+  if (options.value === "help") {
+    console.log(usage(command));
+    return;
+  }
+  const show = progressLine();
+  try {
+    const report = await tried(options.value, availableParallelism(), writeOutput, command, show).finally(
+      () => show(""),
+    );
+    console.log(
+      options.value.json ? printableJson({ ...report, notes: aboutFiles(report) }) : tableOf(report),
+    );
+    writeReports(report, options.value);
+    process.exitCode = report.holds ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    refuse(error.message);
+  }
+}
+
+function refuse(text: string): void {
+  console.error(printableLines(text));
+  process.exitCode = 2;
+}
+
+/** @throws in a sentence, when a file cannot be read or the API server refuses it */
+export async function tried(
+  { files, lose, drain, restart, atLeast, baseline, writeBaseline, ...cluster }: TryOptions,
+  threads: number,
+  keep: (file: string, text: string) => void,
+  command?: string,
+  show: (progress: string) => void = () => undefined,
+): Promise<Report> {
+  const known = baseline === undefined || writeBaseline !== undefined ? [] : readBaseline(baseline);
+  const written = await manifestsAt(files, command);
+  const objects = objectsIn(written);
+  const minimums = [atLeast.flags, atLeast.file, annotatedMinimums(objects)];
+  const policy: Policy = {
+    minimumOf: (id) => minimumOf(id, minimums),
+    baseline: writeBaseline === undefined ? known : "all",
+  };
+  show("Applying the manifests, and waiting until they work…");
+  const chosen = await install(written, cluster);
+  if (!chosen.ok) throw new Error(chosen.error);
+  const { arrived, secrets, censor } = chosen.value;
+  const save: Save = secrets === "real" ? () => ({}) : saving(keep);
+  const { past, copies, idle, isEmpty, madeUp, remarks, untried, unlabelled, unjudged, down } = arrived;
+  const twinFaults = arrived.faults.map(faultText).map(censor);
+  const troubles = arrived.troubles.map((one) => ({ ...one, reasons: one.reasons.map(censor) }));
+  const ids = [...objects.map(idOf), ...copies.keys(), ...down, ...unjudged];
+  const [unknown] = unknownNames(atLeast.flags, ids);
+  if (unknown !== undefined) throw new Error(`--at-least ${unknown}: there is no such workload`);
+  const broken = troubles.map((trouble) => judgedTrouble(trouble, policy));
+  const atFirst = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
+
+  const variations = variationsOf(arrived, { lose, drain, restart });
+  if (!variations.ok) throw new Error(variations.error);
+  const lives = await liveAll(past, variations.value, threads, (n) =>
+    show(`Future ${n} of ${variations.value.length}…`),
+  );
+  const judged = variations.value.flatMap((variation, i) => {
+    const future = lives[i];
+    return future === undefined ? [] : [judgedFuture(variation, future, copies, policy)];
+  });
+  const { futures, found } = reported(judged, past, save, censor);
+  const findings = located(merged([...broken.map((one) => ({ ...one, ...atFirst })), ...found]), written);
+  if (writeBaseline !== undefined) keep(writeBaseline, baselineOf(findings));
+  const file = writeBaseline ?? baseline;
+  const usual = usualMinimum(minimums);
+  const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
+  return {
+    holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
+    madeUp,
+    remarks,
+    untried,
+    unlabelled,
+    idle,
+    isEmpty,
+    atLeast: usual,
+    atLeastOf: Object.fromEntries(numbers.filter(([, number]) => number !== usual)),
+    unknownNames: unknownNames(atLeast.file, ids),
+    secrets,
+    findings,
+    futures,
+    troubles,
+    twinFaults,
+    unjudged,
+    down,
+    ...atFirst,
+    ...(file !== undefined && {
+      baseline: { file, isWritten: writeBaseline !== undefined, unmatched: unmatchedIn(known, findings) },
+    }),
+  };
+}
+
+async function manifestsAt(files: readonly string[], command?: string): Promise<readonly Manifest[]> {
+  const found = (await readManifests(files, command)).filter((one) => !isOwnFile(one));
+  if (files.length > 0 && found.length === 0)
+    throw new Error(`there are no manifests in ${files.join(", ")}`);
+  return found;
+}
+
+/** Keeps what opens in the page at this time. */
+type Save = (what: string, history: History, time: number) => Pick<Report, "session">;
+
+const saving =
+  (keep: (file: string, text: string) => void): Save =>
+  (what, history, time) => {
+    const session = `try-${what.replaceAll(/[^\w.-]+/g, "-")}.kubarium.json`;
+    keep(session, writeSession(sessionOf(history, time)));
+    return { session };
+  };
+
+/** The worst first, without secrets, and with a file for each that fails. */
+function reported(
+  judged: readonly Judged[],
+  past: Arrived["past"],
+  save: Save,
+  censor: (text: string) => string,
+): Pick<Report, "futures"> & { readonly found: readonly WorkloadFinding[] } {
+  const found: WorkloadFinding[] = [];
+  const futures = judged.toSorted(byVerdict).map(({ what, future, holds, sentences, findings }) => {
+    const history = { ...past.history, entries: future.entries };
+    const saved = holds
+      ? {}
+      : save(future.id, history, past.time + future.begins + (future.worstAt || 60 * SECOND));
+    found.push(...findings.map((one) => ({ ...one, sentences: one.sentences.map(censor), ...saved })));
+    return { what, holds, sentences: sentences.map(censor), least: future.least, ...saved };
+  });
+  return { futures, found };
+}
+
+function located(
+  findings: readonly WorkloadFinding[],
+  manifests: readonly Manifest[],
+): readonly WorkloadFinding[] {
+  if (findings.length === 0) return findings;
+  const locations = locationsOf(manifests);
+  const inChart = chartPaths(".");
+  return findings.map((finding) => {
+    const location = locations.get(finding.workload);
+    return { ...finding, ...(location && { ...location, file: inChart(location.file) }) };
+  });
+}
+
+/** `kubarium twin` checks a twin as `try --twin` does. */
+export { selfCheck } from "./evaluation/twin-check";

@@ -1,0 +1,43 @@
+/** A report as GitHub's Markdown, for the summary of a job. */
+import { Buffer } from "node:buffer";
+import { printable } from "../../server/printable";
+import { aboutFiles, acceptedLines, failingWorkloads, setupLines, verdictText, type Report } from "./report";
+
+/** GitHub shows no summary of more than 1 MiB. */
+const MAX_BYTES = 1_000_000;
+
+/** Only in code does GitHub make no link, mention, emoji or formula of users' text. */
+function code(given: string): string {
+  const text = printable(given);
+  const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
+  const fence = "`".repeat(longest + 1);
+  return longest === 0 ? `\`${text}\`` : `${fence} ${text} ${fence}`;
+}
+
+function section(title: string, lines: readonly string[]): readonly string[] {
+  const items = lines.filter((line) => line !== "").map((line) => `- ${code(line.trim())}`);
+  return items.length === 0 ? [] : [`### ${title}`, items.join("\n")];
+}
+
+export function markdownOf(report: Report): string {
+  const blocks = [
+    `## Kubarium: ${report.holds ? "passed" : "failed"}`,
+    verdictText(report),
+    ...failingWorkloads(report).map(({ title, place, lines, fixes, sessions }) =>
+      [
+        `### ${code(title)}${place === "" ? "" : ` in ${code(place)}`}`,
+        "",
+        ...lines.map((line) => `- ${code(line)}`),
+        ...fixes.map((fix) => `- **Usual fix:** ${fix}`),
+        ...(sessions.length > 0 ? [`- **See it:** ${sessions.map(code).join(", ")}`] : []),
+      ].join("\n"),
+    ),
+    ...section("Accepted", acceptedLines(report)),
+    ...section("About this run", setupLines(report)),
+    aboutFiles(report).join(" "),
+  ].filter((block) => block !== "");
+  let bytes = 0;
+  const fitting = blocks.filter((block) => (bytes += Buffer.byteLength(block) + 2) <= MAX_BYTES);
+  if (fitting.length < blocks.length) fitting.push("The rest does not fit here. It is in the log.");
+  return `${fitting.join("\n\n")}\n\n`;
+}

@@ -1,0 +1,42 @@
+/** Keys and certificates made anew: with the same names and times, and what belonged together still does. */
+import { utf8 } from "../../sim/api/notation/base64";
+import { writeCertificate } from "../../sim/api/pki/certificate";
+import { keyText, newKey, type PrivateKey } from "../../sim/api/pki/keys";
+import { pemText } from "../../sim/api/pki/pem";
+import { isSignedBy, readCertificate } from "../../sim/api/pki/read-certificate";
+import { readKey } from "../../sim/api/pki/read-key";
+
+/** For `split`: each second part is a block. */
+export const PEM_BLOCK = /(-----BEGIN [A-Z\d ]+-----[^-]*(?:-[^-]+)*-----END [A-Z\d ]+-----)/;
+
+export const blocksIn = (text: string): readonly string[] =>
+  text.split(PEM_BLOCK).filter((_, i) => i % 2 === 1);
+
+/** Inside JSON, its lines end with two letters. */
+const unescaped = (block: string): string => block.replaceAll(/\\[rn]/g, "\n");
+
+/** @param blocks all that the manifests have @returns what gives the new block for an old one */
+export function reissuer(blocks: readonly string[]): (block: string) => string {
+  const certificates = blocks.flatMap((block) => readCertificate(unescaped(block)) ?? []);
+  const keys = new Map<string, PrivateKey>();
+  function keyFor(old: unknown): PrivateKey {
+    const key = keys.get(String(old)) ?? newKey("rsa:2048", `replaced/${keys.size}`);
+    keys.set(String(old), key);
+    return key;
+  }
+  function anew(block: string): string {
+    const key = readKey(block);
+    if (key !== undefined) return keyText(keyFor(key.publicKey));
+    const old = readCertificate(block);
+    if (old === undefined) return pemText(/BEGIN ([^-]+)/.exec(block)?.[1] ?? "", utf8("replaced"));
+    const named = [old, ...certificates].filter(({ subject }) => subject.join() === old.issuer.join());
+    const signer = named.find(({ publicKey }) => isSignedBy(block, publicKey)) ?? named[0];
+    const { publicKey } = keyFor(old.publicKey);
+    return writeCertificate({ ...old, publicKey }, keyFor(signer?.publicKey ?? old.issuer).publicKey);
+  }
+  return (block) => {
+    // With the indentation of the file in which it stands.
+    const [, lineEnd = "\n"] = /-----((?:\s|\\[rn])+)/.exec(block) ?? [];
+    return anew(unescaped(block)).trimEnd().replaceAll("\n", lineEnd);
+  };
+}
