@@ -5,10 +5,10 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { annotatedMinimums, minimumOf } from "./input/min-replicas";
 import { baselineOf, readBaseline, statusIn } from "./input/baseline";
 import { chartPaths } from "./input/chart-paths";
-import { FINDING_KINDS, FUTURE_KINDS, merged, type WorkloadFinding } from "./evaluation/findings";
+import { FINDING_KINDS, SCENARIO_KINDS, mergeFindings, type WorkloadFinding } from "./evaluation/findings";
 import { markdownOf } from "./reporters/markdown";
 import { parseTryOptions, type TryOptions } from "./input/options";
-import { tried } from "./program";
+import { runCheck } from "./program";
 import { progressLine } from "./reporters/progress";
 import { junitOf, tableOf, type Report } from "./reporters/report";
 import { sarifOf } from "./reporters/sarif";
@@ -108,14 +108,14 @@ describe("a baseline", () => {
 
   it("has its names in the manual", () => {
     const manual = readFileSync(new URL("../server/README.md", import.meta.url), "utf8");
-    for (const kinds of [FINDING_KINDS, FUTURE_KINDS])
+    for (const kinds of [FINDING_KINDS, SCENARIO_KINDS])
       expect(manual).toContain(Object.keys(kinds).join("`, `"));
   });
 });
 
 it("tells each finding once, and what never ends first", () => {
   const hangs: WorkloadFinding = { ...AWAY, future: "restart", kind: "rollout-hangs", endless: true };
-  expect(merged([AWAY, { ...AWAY, least: 0, futures: ["b drained"] }, hangs])).toEqual([
+  expect(mergeFindings([AWAY, { ...AWAY, least: 0, futures: ["b drained"] }, hangs])).toEqual([
     hangs,
     { ...AWAY, least: 0, futures: ["b drained", "a drained"] },
   ]);
@@ -151,7 +151,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
   const run = (text: string, flag: string): Promise<Report> => {
     const place = path.dirname(written("repo/my app.yaml", text));
     const settings = "{workers: 1, drain: each, at-least: {toolbox: 0}}";
-    return tried(optionsOf(settings, place, flag, path.join(place, "known.json")), 0, written);
+    return runCheck(optionsOf(settings, place, flag, path.join(place, "known.json")), 0, written);
   };
   let green: Report;
   let red: Report;

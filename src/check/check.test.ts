@@ -4,10 +4,10 @@ import path from "node:path";
 import process from "node:process";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
 import { readSession } from "../sim/cluster/read-session";
-import { madeUpFor } from "./environment/generated-objects";
+import { generateMissing } from "./environment/generated-objects";
 import { objectsIn, readManifests } from "./input/manifests";
 import { parseTryOptions } from "./input/options";
-import { tried, tryProgram } from "./program";
+import { runCheck, tryProgram } from "./program";
 import { junitOf, tableOf, type Report } from "./reporters/report";
 
 const folder = mkdtempSync(path.join(tmpdir(), "try-"));
@@ -99,7 +99,7 @@ async function tryThem(
   const options = parseTryOptions([written(...objects), "--workers=2", ...flags.split(" ").filter(Boolean)]);
   if (!options.ok || options.value === "help") throw new Error("wrong flags");
   const kept = new Map<string, string>();
-  const report = await tried(options.value, 0, (file, text) => void kept.set(file, text));
+  const report = await runCheck(options.value, 0, (file, text) => void kept.set(file, text));
   return { report, kept };
 }
 
@@ -115,7 +115,7 @@ it("makes up what lives elsewhere, and not what was mistyped", () => {
     site("web", 1, { ...nginx, envFrom: names.map((name) => ({ secretRef: { name } })) });
   const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
   const made = (...manifests: readonly Parts[]): readonly string[] =>
-    madeUpFor(manifests, twin).told.filter((title) => title.startsWith("Secret"));
+    generateMissing(manifests, twin).told.filter((title) => title.startsWith("Secret"));
   expect(made(keys("db-key", "default"), ...reads("db-keys", "mail"))).toEqual(["Secret default/mail"]);
   expect(made(keys("mail", "shop"), ...reads("mail"))).toEqual([]);
   // Somebody's operator copies it.
@@ -135,7 +135,7 @@ it("excuses budgets of pods that come and go, and no slip in a group of Kubernet
     kind: "Ingress",
     metadata: { name: "a", namespace: "kube-system" },
   };
-  const { excused, told } = madeUpFor([job, budget("night", {}), budget("day", {}), slip], twin);
+  const { excused, told } = generateMissing([job, budget("night", {}), budget("day", {}), slip], twin);
   expect([...excused]).toEqual(["PodDisruptionBudget/default/night"]);
   expect(told.filter((title) => title.startsWith("Custom"))).toEqual([]);
 });
@@ -146,7 +146,7 @@ describe("claims", () => {
     const spec = { storageClassName, accessModes: [mode], resources: { requests } };
     const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name: "data" }, spec };
     const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
-    return madeUpFor([claim, ...more], twin).told.filter((title) => !title.startsWith("Namespace"));
+    return generateMissing([claim, ...more], twin).told.filter((title) => !title.startsWith("Namespace"));
   };
 
   it("of a pod's own get their class, too", () => {

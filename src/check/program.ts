@@ -6,21 +6,27 @@ import { sessionOf, writeSession } from "../sim/cluster/saved";
 import { SECOND } from "../sim/kernel/time";
 import { faultText } from "../ui/i18n/twin-faults";
 import { printableJson, printableLines } from "../server/printable";
-import { annotatedMinimums, minimumOf, unknownNames, usualMinimum } from "./input/min-replicas";
+import { annotatedMinimums, minimumOf, unknownNames, defaultMinimum } from "./input/min-replicas";
 import { baselineOf, readBaseline, unmatchedIn } from "./input/baseline";
 import { chartPaths } from "./input/chart-paths";
-import { fails, merged, type WorkloadFinding } from "./evaluation/findings";
+import { fails, mergeFindings, type WorkloadFinding } from "./evaluation/findings";
 import { install } from "./environment/install";
-import { byVerdict, judgedFuture, judgedTrouble, type Judged, type Policy } from "./evaluation/evaluate";
-import { liveAll } from "./evaluation/scenario-pool";
+import {
+  byVerdict,
+  evaluateScenario,
+  evaluateStartupFailure,
+  type EvaluatedScenario,
+  type Policy,
+} from "./evaluation/evaluate";
+import { runScenarios } from "./evaluation/scenario-pool";
 import { locationsOf } from "./input/locations";
 import { idOf, objectsIn, readManifests, type Manifest } from "./input/manifests";
 import { parseTryOptions, usage, type TryOptions } from "./input/options";
 import { isOwnFile, writeOutput, writeReports } from "./reporters/outputs";
 import { progressLine } from "./reporters/progress";
 import { aboutFiles, tableOf, type Report } from "./reporters/report";
-import type { Arrived } from "./environment/deploy";
-import { variationsOf } from "./evaluation/select-scenarios";
+import type { Deployed } from "./environment/deploy";
+import { selectScenarios } from "./evaluation/select-scenarios";
 
 /** @param command the words that run it */
 export async function tryProgram(args: readonly string[], command: string): Promise<void> {
@@ -32,7 +38,7 @@ export async function tryProgram(args: readonly string[], command: string): Prom
   }
   const show = progressLine();
   try {
-    const report = await tried(options.value, availableParallelism(), writeOutput, command, show).finally(
+    const report = await runCheck(options.value, availableParallelism(), writeOutput, command, show).finally(
       () => show(""),
     );
     console.log(
@@ -52,7 +58,7 @@ function refuse(text: string): void {
 }
 
 /** @throws in a sentence, when a file cannot be read or the API server refuses it */
-export async function tried(
+export async function runCheck(
   { files, lose, drain, restart, atLeast, baseline, writeBaseline, ...cluster }: TryOptions,
   threads: number,
   keep: (file: string, text: string) => void,
@@ -78,23 +84,26 @@ export async function tried(
   const ids = [...objects.map(idOf), ...copies.keys(), ...down, ...unjudged];
   const [unknown] = unknownNames(atLeast.flags, ids);
   if (unknown !== undefined) throw new Error(`--at-least ${unknown}: there is no such workload`);
-  const broken = troubles.map((trouble) => judgedTrouble(trouble, policy));
+  const broken = troubles.map((trouble) => evaluateStartupFailure(trouble, policy));
   const atFirst = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
 
-  const variations = variationsOf(arrived, { lose, drain, restart });
+  const variations = selectScenarios(arrived, { lose, drain, restart });
   if (!variations.ok) throw new Error(variations.error);
-  const lives = await liveAll(past, variations.value, threads, (n) =>
+  const results = await runScenarios(past, variations.value, threads, (n) =>
     show(`Future ${n} of ${variations.value.length}…`),
   );
   const judged = variations.value.flatMap((variation, i) => {
-    const future = lives[i];
-    return future === undefined ? [] : [judgedFuture(variation, future, copies, policy)];
+    const future = results[i];
+    return future === undefined ? [] : [evaluateScenario(variation, future, copies, policy)];
   });
   const { futures, found } = reported(judged, past, save, censor);
-  const findings = located(merged([...broken.map((one) => ({ ...one, ...atFirst })), ...found]), written);
+  const findings = located(
+    mergeFindings([...broken.map((one) => ({ ...one, ...atFirst })), ...found]),
+    written,
+  );
   if (writeBaseline !== undefined) keep(writeBaseline, baselineOf(findings));
   const file = writeBaseline ?? baseline;
-  const usual = usualMinimum(minimums);
+  const usual = defaultMinimum(minimums);
   const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
   return {
     holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
@@ -141,8 +150,8 @@ const saving =
 
 /** The worst first, without secrets, and with a file for each that fails. */
 function reported(
-  judged: readonly Judged[],
-  past: Arrived["past"],
+  judged: readonly EvaluatedScenario[],
+  past: Deployed["past"],
   save: Save,
   censor: (text: string) => string,
 ): Pick<Report, "futures"> & { readonly found: readonly WorkloadFinding[] } {

@@ -31,7 +31,7 @@ function unfitIn(one: Fields): readonly string[] {
   ];
 }
 
-export function adapted(manifest: Manifest): Manifest {
+export function adaptManifest(manifest: Manifest): Manifest {
   const objects = objectsIn([manifest]);
   if (objects.every((one) => unfitIn(one).length === 0) || !isReadable(manifest)) return manifest;
   const items = objects.map((one) => {

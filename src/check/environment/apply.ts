@@ -3,13 +3,17 @@ import { err, ok, type Result } from "../../shared/result";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Fields } from "../../twin/reading/objects";
 import { isReadable, objectsIn, type Manifest } from "../input/manifests";
-import { typed } from "./run-shell";
+import { runShell } from "./run-shell";
 
 /** `kubectl apply` copies an object into an annotation of 256 KiB at most, where a character takes up to 6 bytes. */
 const LARGE = 40_000;
 
 /** Large objects are applied on the server's side. @returns in `Err` what is refused, in kubectl's words */
-export function applied(cluster: Cluster, id: string, manifests: readonly Manifest[]): Result<void, string> {
+export function applyManifests(
+  cluster: Cluster,
+  id: string,
+  manifests: readonly Manifest[],
+): Result<void, string> {
   const small: Manifest[] = [];
   const large: Manifest[] = [];
   for (const manifest of manifests) {
@@ -41,7 +45,7 @@ function handed(
     places.set(path, place);
   }
   const files = [...places.keys()].map((path) => `-f ${path}`);
-  const { code, err: said } = typed(cluster, id, `${command} ${files.join(" ")}`);
+  const { code, err: said } = runShell(cluster, id, `${command} ${files.join(" ")}`);
   if (code === 0) return ok(undefined);
   // People know their files by their own names.
   const named = [...places].reduce((text, [path, place]) => text.replaceAll(path, place), said.trim());

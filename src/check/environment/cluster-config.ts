@@ -9,7 +9,7 @@ import type { DumpObject } from "../../twin/reading/objects";
 import { readDump } from "../../twin/reading/read-dump";
 import { twinOf } from "../../twin/read-twin";
 import { reportFault } from "../../worker/report-fault";
-import { typed } from "./run-shell";
+import { runShell } from "./run-shell";
 
 /**
  * A cluster as flags describe it, as a twin: a twin can say of images that nobody knows here what they do, and a
@@ -20,7 +20,7 @@ import { typed } from "./run-shell";
 export async function emptyCluster(config: ClusterConfig, managed: boolean): Promise<Twin> {
   const cluster = new Cluster({ ...config, workload: "none", traffic: 0 }, { onFault: reportFault });
   cluster.boot();
-  const { code, out, err } = typed(cluster, "dump", `kubectl ${DUMP_REQUEST.join(" ")}`);
+  const { code, out, err } = runShell(cluster, "dump", `kubectl ${DUMP_REQUEST.join(" ")}`);
   if (code !== 0) throw new Error(err);
   const bytes = new TextEncoder().encode(out);
   const dump = await readDump([{ path: "cluster.json", bytes: () => bytes }]);

@@ -5,10 +5,10 @@ import type { Container, Labels, PodSpec } from "../../sim/api/types";
 import { another, HOSTNAME, suits, type Worker } from "./node-labels";
 
 /** Each worker adds two futures: who needs more has to say so. */
-const MOST_WORKERS = 30;
+const MAX_WORKERS = 30;
 
 /** Thousandths of a CPU, bytes of memory, and pods. */
-export type Room = readonly [cpu: number, memory: number, pods: number];
+export type Capacity = readonly [cpu: number, memory: number, pods: number];
 
 /** The pods of a workload. */
 export interface Demand {
@@ -23,7 +23,7 @@ const requesting = (one: Container): Container => ({
   resources: { requests: { ...one.resources?.limits, ...one.resources?.requests } },
 });
 
-export function needOf(spec: PodSpec): Room {
+export function needOf(spec: PodSpec): Capacity {
   const { cpuMilli, memoryBytes } = specRequests({
     ...spec,
     containers: spec.containers.map(requesting),
@@ -32,7 +32,7 @@ export function needOf(spec: PodSpec): Room {
   return [cpuMilli, memoryBytes, 1];
 }
 
-export const less = (room: Room, need: Room): Room => [
+export const less = (room: Capacity, need: Capacity): Capacity => [
   room[0] - need[0],
   room[1] - need[1],
   room[2] - need[2],
@@ -52,16 +52,16 @@ const standsAlone = ({ spec, labels }: Demand): boolean =>
 export function enlarged(
   given: readonly Worker[],
   demands: readonly Demand[],
-  room: Room,
+  room: Capacity,
 ): readonly Worker[] {
   const workers = [...given];
   const homesOf = ({ spec }: Demand): readonly Worker[] => workers.filter((one) => suits(spec, one));
   const nextFor = (demand: Demand): Worker | undefined => {
     const kinds = given.map((like) => another(like, workers)).filter((one) => suits(demand.spec, one));
-    return workers.length < MOST_WORKERS ? kinds[homesOf(demand).length % kinds.length] : undefined;
+    return workers.length < MAX_WORKERS ? kinds[homesOf(demand).length % kinds.length] : undefined;
   };
   /** The share that is left of what is scarcest. */
-  const left = (free: Room): number => Math.min(free[0] / room[0], free[1] / room[1], free[2] / room[2]);
+  const left = (free: Capacity): number => Math.min(free[0] / room[0], free[1] / room[1], free[2] / room[2]);
   // No number of machines helps a pod that is larger than one. The large ones come last, as they may after a loss.
   const sized = demands
     .map((demand) => ({ ...demand, need: needOf(demand.spec) }))
@@ -75,7 +75,7 @@ export function enlarged(
     const places = workers.filter((one) => one !== lost).map((worker) => ({ worker, free: room }));
     for (const demand of sized) {
       const homes = places.filter(({ worker }) => suits(demand.spec, worker));
-      const after = (free: Room): number => left(less(free, demand.need));
+      const after = (free: Capacity): number => left(less(free, demand.need));
       for (let i = 0; i < demand.copies; i++) {
         const [best] = homes.sort((a, b) => after(b.free) - after(a.free));
         if (best === undefined || after(best.free) < 0) {

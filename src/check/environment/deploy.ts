@@ -12,20 +12,20 @@ import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { reportFault } from "../../worker/report-fault";
 import type { Fields } from "../../twin/reading/objects";
-import { applied } from "./apply";
-import { arrival, type Trouble } from "../evaluation/readiness";
-import { idleOf, vainBudgets } from "../evaluation/idle-workloads";
+import { applyManifests } from "./apply";
+import { waitUntilReady, type StartupFailure } from "../evaluation/readiness";
+import { idleOf, budgetsWithoutPods } from "../evaluation/idle-workloads";
 import { containerKey, lackingIn } from "./stubs";
 import { idOf, listOf, objectsIn, type Manifest } from "../input/manifests";
 import { selfLabelled } from "../evaluation/self-labelled";
 import { faultLines } from "../evaluation/twin-check";
-import { typed } from "./run-shell";
+import { runShell } from "./run-shell";
 
 /** How things stand when the futures part. */
-export interface Arrived {
+export interface Deployed {
   readonly past: Past;
   /** What does not work, and never will. */
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly StartupFailure[];
   /** Working copies of each workload that is judged. */
   readonly copies: ReadonlyMap<string, number>;
   /** Is this workload judged? */
@@ -51,21 +51,21 @@ export interface Arrived {
  * @param excused what is not judged
  * @returns in `Err` what the API server refuses, in its words, or why the control plane does not work
  */
-export function arrive(
+export function deploy(
   config: ClusterConfig,
   manifests: readonly Manifest[],
   first: readonly Fields[],
-  deeds: readonly TwinDeed[],
+  stubs: readonly TwinDeed[],
   excused: ReadonlySet<string>,
-): Result<Arrived, string> {
+): Result<Deployed, string> {
   const cluster = new Cluster(config, { onFault: reportFault });
   cluster.boot();
   const atBoot = twinFaultsOf(cluster);
   if (atBoot.some(({ key }) => key === "no-leader"))
     return err([...faultLines(atBoot), "No verdict: the control plane does not work."].join("\n"));
-  const made = applied(cluster, "made-up", first.length > 0 ? [listOf("made-up.json", first)] : []);
+  const made = applyManifests(cluster, "made-up", first.length > 0 ? [listOf("made-up.json", first)] : []);
   if (first.length > 0) cluster.kernel.runUntil(cluster.kernel.now + 2_000_000);
-  const done = applied(cluster, "apply", manifests);
+  const done = applyManifests(cluster, "apply", manifests);
   // What is wrong with the first comes from the manifests: it is best told of them.
   if (!done.ok) return done;
   if (!made.ok) return made;
@@ -73,22 +73,22 @@ export function arrive(
   const unlabelled = selfLabelled(cluster, all);
   const ids = all.filter((id) => !unlabelled.includes(id));
   const unknown = new Set(
-    deeds.map(({ namespace, container, image }) => containerKey(namespace, container, image)),
+    stubs.map(({ namespace, container, image }) => containerKey(namespace, container, image)),
   );
   const isUnknown = ({ metadata, spec }: Pod): boolean =>
     spec.containers.some(
       ({ name, image, ports = [] }) =>
         ports.length === 0 && unknown.has(containerKey(metadata.namespace, name, image)),
     );
-  let troubles = arrival(cluster, ids, isUnknown);
+  let troubles = waitUntilReady(cluster, ids, isUnknown);
   // Nobody waits for the night: what is scheduled is done once, as soon as all else works.
-  const errands = troubles.length > 0 ? new Map<string, string>() : onceEach(cluster, ids);
-  if (errands.size > 0)
-    troubles = arrival(cluster, [...errands.keys()], isUnknown).map(({ id, reasons }) => ({
-      id: errands.get(id) ?? id,
+  const cronJobRuns = troubles.length > 0 ? new Map<string, string>() : onceEach(cluster, ids);
+  if (cronJobRuns.size > 0)
+    troubles = waitUntilReady(cluster, [...cronJobRuns.keys()], isUnknown).map(({ id, reasons }) => ({
+      id: cronJobRuns.get(id) ?? id,
       reasons,
     }));
-  troubles = [...troubles, ...vainBudgets(cluster.recorded, ids)];
+  troubles = [...troubles, ...budgetsWithoutPods(cluster.recorded, ids)];
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
@@ -121,7 +121,11 @@ function onceEach(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string,
     const [kind, namespace = "", name = ""] = id.split("/");
     if (kind !== "CronJob") continue;
     const job = `once-${jobs.size + 1}`;
-    const { code } = typed(cluster, job, `kubectl create job ${job} --from=cronjob/${name} -n ${namespace}`);
+    const { code } = runShell(
+      cluster,
+      job,
+      `kubectl create job ${job} --from=cronjob/${name} -n ${namespace}`,
+    );
     // A quota may have no room for it: that is told where it lacks pods.
     if (code === 0) jobs.set(`Job/${namespace}/${job}`, id);
   }

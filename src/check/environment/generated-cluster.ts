@@ -13,12 +13,12 @@ import type { Fields } from "../../twin/reading/objects";
 import { Cluster } from "../../twin/repair/cluster";
 import { templateOf } from "../../twin/repair/templates";
 import { labelled, nameOf, suits, ZONE, type Worker } from "./node-labels";
-import { enlarged, less, needOf, type Demand, type Room } from "./cluster-size";
+import { enlarged, less, needOf, type Demand, type Capacity } from "./cluster-size";
 import { storedOf } from "./generated-objects";
 import type { TryOptions } from "../input/options";
 import { emptyCluster } from "./cluster-config";
 
-export interface MadeCluster {
+export interface GeneratedCluster {
   readonly twin: Twin;
   /** What was made up, as `node label pool=web`. */
   readonly told: readonly string[];
@@ -28,7 +28,7 @@ export interface MadeCluster {
 export async function clusterFor(
   manifests: readonly Fields[],
   { config, managed, mayGrow }: Pick<TryOptions, "config" | "managed" | "mayGrow">,
-): Promise<MadeCluster> {
+): Promise<GeneratedCluster> {
   const usual = await emptyCluster(config, managed);
   const asItIs = { twin: usual, told: [], remarks: [] };
   // Who describes machines has said what they have.
@@ -69,7 +69,7 @@ function workersFor(own: Cluster, twin: Twin, mayGrow: boolean): readonly Worker
     ...there.of(pods).filter(({ spec }) => spec.nodeName === node.metadata.name),
     ...demands.filter(({ isDaemon }) => isDaemon),
   ];
-  const whole: Room = [milliValue(cpu), value(memory), value(most)];
+  const whole: Capacity = [milliValue(cpu), value(memory), value(most)];
   const room = residents.reduce((free, { spec }) => less(free, needOf(spec)), whole);
   const movable = demands.filter(({ isDaemon }) => !isDaemon);
   return enlarged(workers, movable, room);

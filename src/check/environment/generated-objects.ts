@@ -20,7 +20,7 @@ import { disksFor } from "./generated-volumes";
 import { idOf } from "../input/manifests";
 import { operated } from "../evaluation/operators";
 
-export interface MadeUp {
+export interface Generated {
   /** To be applied before the manifests. Some of it they bring themselves, and need it early. */
   readonly first: readonly Fields[];
   /** What nobody has brought, as `Secret/default/db`. */
@@ -38,7 +38,7 @@ export interface MadeUp {
 /** What others may need as soon as they come. */
 const EARLY: ReadonlySet<unknown> = new Set(["Namespace", "CustomResourceDefinition"]);
 
-export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
+export function generateMissing(manifests: readonly Fields[], twin: Twin): Generated {
   const brought = new Set([...manifests, ...twin.objects].map(idOf));
   const own = storedOf(manifests);
   const cluster = new Cluster([...storedOf(twin.objects), ...own]);
@@ -59,8 +59,8 @@ export function madeUpFor(manifests: readonly Fields[], twin: Twin): MadeUp {
       (a, b) => Number(EARLY.has(b["kind"])) - Number(EARLY.has(a["kind"])),
     ),
     told: made.map(titleOf),
-    deeds: own.flatMap((object) => deedsOf(object, (...one) => !runsAsItIs(object, ...one, strange))),
-    modelled: own.flatMap((object) => deedsOf(object, (...one) => runsAsItIs(object, ...one, strange))),
+    deeds: own.flatMap((object) => stubsOf(object, (...one) => !runsAsItIs(object, ...one, strange))),
+    modelled: own.flatMap((object) => stubsOf(object, (...one) => runsAsItIs(object, ...one, strange))),
     operated: ofOperators,
     excused: new Set([...ofOperators.keys(), ...awaitedBudgets(manifests, cluster)]),
   };
@@ -136,7 +136,7 @@ function asWritten(object: StoredObject): Fields {
 }
 
 /** Of containers of which `isMeant` it is taken that they work. */
-function deedsOf(
+function stubsOf(
   object: StoredObject,
   isMeant: (spec: PodSpec, container: Container) => boolean,
 ): readonly TwinDeed[] {

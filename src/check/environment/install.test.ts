@@ -9,7 +9,7 @@ import { HOSTNAME, labelled, nameOf, suits, ZONE } from "./node-labels";
 import { enlarged } from "./cluster-size";
 import { listOf, PIPED, readManifests } from "../input/manifests";
 import { parseTryOptions } from "../input/options";
-import { tried } from "../program";
+import { runCheck } from "../program";
 import { tableOf, type Report } from "../reporters/report";
 
 const folder = mkdtempSync(path.join(tmpdir(), "install-"));
@@ -20,7 +20,7 @@ function tryThem(flags: string, ...objects: readonly Fields[]): Promise<Report> 
   writeFileSync(place, text);
   const options = parseTryOptions([place, ...flags.split(" ")]);
   if (!options.ok || options.value === "help") throw new Error("wrong flags");
-  return tried(options.value, 0, () => undefined);
+  return runCheck(options.value, 0, () => undefined);
 }
 
 const of = (apiVersion: string, kind: string, name: string, rest: Fields = {}): Fields => ({

@@ -1,17 +1,17 @@
 /** All that comes before the futures: a cluster, what is made up, and the manifests on it. */
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
-import { adapted, needsIpv6 } from "./adapt-manifests";
+import { adaptManifest, needsIpv6 } from "./adapt-manifests";
 import { containerKey } from "./stubs";
-import { clusterFor, type MadeCluster } from "./generated-cluster";
-import { madeUpFor, titleOf, withDisks } from "./generated-objects";
+import { clusterFor, type GeneratedCluster } from "./generated-cluster";
+import { generateMissing, titleOf, withDisks } from "./generated-objects";
 import { objectsIn, type Manifest } from "../input/manifests";
 import type { TryOptions } from "../input/options";
 import { configOf } from "./cluster-config";
-import { arriveSafely, type Chosen } from "../secrets/choose";
-import { arrive, type Arrived } from "./deploy";
+import { deployRedacted, type Chosen } from "../secrets/choose";
+import { deploy, type Deployed } from "./deploy";
 
-interface Installed extends Arrived {
+interface Installed extends Deployed {
   readonly madeUp: readonly string[];
   readonly untried: readonly { readonly id: string; readonly order: string }[];
   readonly remarks: readonly string[];
@@ -29,21 +29,21 @@ export async function install(
       : { twin: await fromFiles([options.twin]), told: [], remarks: [] };
   const dual = objects.filter(needsIpv6).map(titleOf).join(", ");
   const remarks = [...cluster.remarks, ...(dual === "" ? [] : [`Tried with IPv4 alone: ${dual}.`])];
-  return arriveSafely(manifests.map(adapted), (some) =>
-    arriveOn({ ...cluster, remarks }, some, options.config.seed),
+  return deployRedacted(manifests.map(adaptManifest), (some) =>
+    deployOn({ ...cluster, remarks }, some, options.config.seed),
   );
 }
 
 /** Applies manifests, with all that has to be made up for them. */
-function arriveOn(
-  cluster: MadeCluster,
+function deployOn(
+  cluster: GeneratedCluster,
   manifests: readonly Manifest[],
   seed: number,
 ): Result<Installed, string> {
   const { twin, remarks } = cluster;
-  const { first, told, deeds, modelled, operated, excused } = madeUpFor(objectsIn(manifests), twin);
-  const arriveWith = (known: typeof deeds): ReturnType<typeof arrive> =>
-    arrive(configOf(withDisks(twin, first), known, seed), manifests, first, known, excused);
+  const { first, told, deeds, modelled, operated, excused } = generateMissing(objectsIn(manifests), twin);
+  const arriveWith = (known: typeof deeds): ReturnType<typeof deploy> =>
+    deploy(configOf(withDisks(twin, first), known, seed), manifests, first, known, excused);
   let arrived = arriveWith(deeds);
   const lacking = arrived.ok ? arrived.value.lacking : new Set();
   const strange = modelled.filter(({ namespace, container, image }) =>

@@ -3,17 +3,17 @@ import { MINUTE, SECOND } from "../../sim/kernel/time";
 
 /** Columns of the terminal: kubectl's messages are not to be cut. */
 const WIDTH = 400;
-const PATIENCE = 5 * MINUTE;
+const TIMEOUT = 5 * MINUTE;
 
 /** What came of a line. */
-export interface Typed {
+export interface ShellResult {
   readonly code: number;
   readonly out: string;
   readonly err: string;
 }
 
 /** Types a line on the operator's workstation, and lets time pass until it has ended. */
-export function typed(cluster: Cluster, id: string, line: string): Typed {
+export function runShell(cluster: Cluster, id: string, line: string): ShellResult {
   const { kernel, machines } = cluster;
   const said = { out: "", err: "" };
   let code: number | undefined;
@@ -24,7 +24,7 @@ export function typed(cluster: Cluster, id: string, line: string): Typed {
   });
   const begun = cluster.apply({ type: "shell", id, session: "try", line, width: WIDTH });
   if (!begun.ok) throw new Error(begun.error);
-  const end = kernel.now + PATIENCE;
+  const end = kernel.now + TIMEOUT;
   while (code === undefined && kernel.now < end) kernel.runUntil(kernel.now + SECOND / 10);
   return {
     code: code ?? 1,

@@ -6,7 +6,7 @@ import type { HorizontalPodAutoscaler } from "../../sim/api/types";
 const MEASURED: ReadonlySet<string | undefined> = new Set(["Resource", "ContainerResource"]);
 
 /** An autoscaler takes its time: until it rests, there are more copies than there will be. */
-export function rests({ spec, status }: HorizontalPodAutoscaler): boolean {
+export function isStable({ spec, status }: HorizontalPodAutoscaler): boolean {
   if (spec.scaleTargetRef.apiVersion !== "apps/v1") return true;
   if (spec.metrics?.some(({ type }) => !MEASURED.has(type)) === true) return true;
   const { conditions, currentReplicas, desiredReplicas } = status;

@@ -4,20 +4,20 @@ import { isRefused } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
 import { groupBy } from "../../shared/group-by";
 import { findingText, groundText } from "../../ui/i18n/futures";
-import type { Trouble } from "./readiness";
+import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
 import { statusIn } from "../input/baseline";
-import { fails, type FutureKind, type Harm, type WorkloadFinding } from "./findings";
+import { fails, type ScenarioKind, type Violation, type WorkloadFinding } from "./findings";
 import { fixFor } from "./fixes";
 
 /** What a repository asks for. */
 export interface Policy {
   readonly minimumOf: (id: string) => Minimum;
   /** "all" while one is written. */
-  readonly baseline: readonly Harm[] | "all";
+  readonly baseline: readonly Violation[] | "all";
 }
 
-export interface Judged {
+export interface EvaluatedScenario {
   readonly what: string;
   readonly future: Future;
   readonly holds: boolean;
@@ -26,38 +26,38 @@ export interface Judged {
   readonly findings: readonly WorkloadFinding[];
 }
 
-const statusOf = (harm: Harm, { baseline }: Policy): WorkloadFinding["status"] =>
-  baseline === "all" ? "known" : statusIn(baseline, harm);
+const statusOf = (violation: Violation, { baseline }: Policy): WorkloadFinding["status"] =>
+  baseline === "all" ? "known" : statusIn(baseline, violation);
 
-export function judgedTrouble({ id, reasons }: Trouble, policy: Policy): WorkloadFinding {
-  const harm: Harm = { workload: id, future: "apply", kind: "never-works", endless: true };
+export function evaluateStartupFailure({ id, reasons }: StartupFailure, policy: Policy): WorkloadFinding {
+  const violation: Violation = { workload: id, future: "apply", kind: "never-works", endless: true };
   return {
-    ...harm,
-    status: statusOf(harm, policy),
+    ...violation,
+    status: statusOf(violation, policy),
     futures: [],
     sentences: reasons,
-    fix: fixFor(harm, [], false),
+    fix: fixFor(violation, [], false),
   };
 }
 
-function kindOf(what: What): FutureKind {
+function kindOf(what: What): ScenarioKind {
   if (what.key === "drain" || what.key === "restart" || what.key === "lose-pod") return what.key;
   return what.key === "lose" && what.zone !== undefined ? "lose-zone" : "lose";
 }
 
 /** A harm, with what there is to say of it. */
-interface Told extends Omit<Harm, "future"> {
+interface ExplainedViolation extends Omit<Violation, "future"> {
   /** None where nothing happened to it: it had too few copies before. */
   readonly finding?: Finding;
   readonly grounds: readonly Ground[];
 }
 
-function* harmsIn(
+function* violationsIn(
   what: What,
   future: Future,
   copies: ReadonlyMap<string, number>,
   policy: Policy,
-): Generator<Told> {
+): Generator<ExplainedViolation> {
   if (future.undone) yield* blocking(what, future);
   for (const [workload, ready] of copies) {
     const least = Math.min(ready, future.least[workload] ?? ready);
@@ -68,15 +68,15 @@ function* harmsIn(
       yield {
         ...told,
         kind: "too-few-replicas",
-        endless: copiesAtEnd(ready, own?.finding) < Math.max(1, needed),
+        endless: replicasAtEnd(ready, own?.finding) < Math.max(1, needed),
       };
     // One that has too few to the end is told once.
-    if (own !== undefined && lacksRoom(own) && copiesAtEnd(ready, own.finding) >= needed)
+    if (own !== undefined && lacksCapacity(own) && replicasAtEnd(ready, own.finding) >= needed)
       yield { ...told, kind: "not-replaced", endless: true };
   }
 }
 
-function copiesAtEnd(ready: number, finding: Finding | undefined): number {
+function replicasAtEnd(ready: number, finding: Finding | undefined): number {
   if (finding?.key === "gone-for-good") return 0;
   return finding?.key === "short-for-good" ? ready - finding.values.missing : ready;
 }
@@ -84,7 +84,7 @@ function copiesAtEnd(ready: number, finding: Finding | undefined): number {
 /** Stands for a workload where no pod is to blame, as when the API is gone. */
 const CLUSTER = "Cluster/kube-system/control-plane";
 
-function* blocking(what: What, future: Future): Generator<Told> {
+function* blocking(what: What, future: Future): Generator<ExplainedViolation> {
   const isRollout = what.key === "restart";
   const key = isRollout ? "halted" : future.finding.key === "refused" ? "refused" : "stuck";
   const blockers = Object.entries(future.blockers ?? {});
@@ -99,27 +99,27 @@ function* blocking(what: What, future: Future): Generator<Told> {
     };
 }
 
-export function judgedFuture(
+export function evaluateScenario(
   { what }: Variation,
   future: Future,
   copies: ReadonlyMap<string, number>,
   policy: Policy,
-): Judged {
-  const findings = [...harmsIn(what, future, copies, policy)].map(
+): EvaluatedScenario {
+  const findings = [...violationsIn(what, future, copies, policy)].map(
     ({ finding, grounds, ...rest }): WorkloadFinding => {
-      const harm = { ...rest, future: kindOf(what) };
-      const { copies: needed, isExcused } = policy.minimumOf(harm.workload);
-      const ready = copies.get(harm.workload) ?? 0;
-      const isBelow = harm.kind === "too-few-replicas" && needed > 1;
+      const violation = { ...rest, future: kindOf(what) };
+      const { copies: needed, isExcused } = policy.minimumOf(violation.workload);
+      const ready = copies.get(violation.workload) ?? 0;
+      const isBelow = violation.kind === "too-few-replicas" && needed > 1;
       return {
-        ...harm,
-        status: isExcused && harm.least !== undefined ? "excused" : statusOf(harm, policy),
-        futures: [whatText(what)],
+        ...violation,
+        status: isExcused && violation.least !== undefined ? "excused" : statusOf(violation, policy),
+        futures: [scenarioTitle(what)],
         sentences: [
           ...(finding === undefined ? [] : sentencesOf(finding, grounds)),
-          ...(isBelow ? [`It needs ${needed} working replicas, and has ${harm.least} at worst.`] : []),
+          ...(isBelow ? [`It needs ${needed} working replicas, and has ${violation.least} at worst.`] : []),
         ],
-        fix: fixFor(harm, grounds, ready > Math.max(1, needed)),
+        fix: fixFor(violation, grounds, ready > Math.max(1, needed)),
       };
     },
   );
@@ -132,7 +132,7 @@ export function judgedFuture(
   );
   const affected = Object.keys(future.least).map((id) => id.slice(id.indexOf("/") + 1));
   return {
-    what: whatText(what),
+    what: scenarioTitle(what),
     future,
     holds: future.finding.key !== "no-verdict" && !findings.some(fails),
     sentences: [
@@ -148,7 +148,7 @@ export function judgedFuture(
 const sentencesOf = (finding: Finding, grounds: readonly Ground[]): readonly string[] =>
   [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(groundText)].map(asSentence);
 
-function whatText(what: What): string {
+function scenarioTitle(what: What): string {
   switch (what.key) {
     case "lose":
       return `without ${what.zone ?? what.hosts.join(", ")}`;
@@ -169,10 +169,10 @@ function whatText(what: What): string {
 
 export const asSentence = (text: string): string => (/[.!?”]$/.test(text) ? text : `${text}.`);
 
-const lacksRoom = ({ finding, grounds }: Pick<Future, "finding" | "grounds">): boolean =>
+const lacksCapacity = ({ finding, grounds }: Pick<Future, "finding" | "grounds">): boolean =>
   finding.key === "short-for-good" &&
   grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason));
 
 /** For `sort`: what does not hold comes first, then the worst. */
-export const byVerdict = (a: Judged, b: Judged): number =>
+export const byVerdict = (a: EvaluatedScenario, b: EvaluatedScenario): number =>
   Number(a.holds) - Number(b.holds) || byHarm(a.future, b.future);

@@ -3,7 +3,7 @@ import { compareText } from "../../shared/compare";
 import { groupBy } from "../../shared/group-by";
 
 /** Baselines hold these names. `apply`: nothing has happened yet. */
-export const FUTURE_KINDS = {
+export const SCENARIO_KINDS = {
   apply: "when it is applied",
   lose: "when a machine is lost",
   "lose-zone": "when a zone is lost",
@@ -11,7 +11,7 @@ export const FUTURE_KINDS = {
   drain: "when a machine is drained",
   restart: "when it is rolled out anew",
 } as const;
-export type FutureKind = keyof typeof FUTURE_KINDS;
+export type ScenarioKind = keyof typeof SCENARIO_KINDS;
 
 /** The worst first. Baselines hold these names. */
 export const FINDING_KINDS = {
@@ -24,9 +24,9 @@ export const FINDING_KINDS = {
 export type FindingKind = keyof typeof FINDING_KINDS;
 
 /** As much of a finding as a baseline keeps. */
-export interface Harm {
+export interface Violation {
   readonly workload: string;
-  readonly future: FutureKind;
+  readonly future: ScenarioKind;
   readonly kind: FindingKind;
   /** The fewest copies that worked, where it is about copies. */
   readonly least?: number;
@@ -34,7 +34,7 @@ export interface Harm {
   readonly endless: boolean;
 }
 
-export interface WorkloadFinding extends Harm {
+export interface WorkloadFinding extends Violation {
   /** `known`: the baseline has it; `worse`: it has a milder one. */
   readonly status: "new" | "worse" | "known" | "excused";
   /** In which it was found, the worst first. */
@@ -49,15 +49,15 @@ export interface WorkloadFinding extends Harm {
   readonly session?: string;
 }
 
-export const keyOf = ({ workload, future, kind }: Harm): string => `${workload} ${future} ${kind}`;
+export const keyOf = ({ workload, future, kind }: Violation): string => `${workload} ${future} ${kind}`;
 
 export const fails = ({ status }: WorkloadFinding): boolean => status === "new" || status === "worse";
 
 const KINDS = Object.keys(FINDING_KINDS);
-const FUTURES = Object.keys(FUTURE_KINDS);
+const FUTURES = Object.keys(SCENARIO_KINDS);
 
 /** For `sort`: what never ends stands above what passes. */
-const bySeverity = (a: Harm, b: Harm): number =>
+const bySeverity = (a: Violation, b: Violation): number =>
   Number(b.endless) - Number(a.endless) ||
   KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
   (a.least ?? 0) - (b.least ?? 0) ||
@@ -65,7 +65,7 @@ const bySeverity = (a: Harm, b: Harm): number =>
   compareText(a.workload, b.workload);
 
 /** Each once, the worst first. Where some futures of a kind fail and others are accepted, those that fail count. */
-export const merged = (all: readonly WorkloadFinding[]): readonly WorkloadFinding[] =>
+export const mergeFindings = (all: readonly WorkloadFinding[]): readonly WorkloadFinding[] =>
   [...groupBy(all.toSorted(bySeverity), keyOf).values()]
     .map((same) => (same.some(fails) ? same.filter(fails) : same))
     .flatMap((same) =>

@@ -1,7 +1,7 @@
 /** What usually mends a finding. None of it has users' text. */
 import type { Ground } from "../../futures/experiment";
 import type { ReasonKey } from "../../scene/why/reasons";
-import type { Harm } from "./findings";
+import type { Violation } from "./findings";
 
 const BY_REASON: Readonly<Partial<Record<ReasonKey, string>>> = {
   "too-big": "Lower its requests, or keep room for its pods on the other machines.",
@@ -29,7 +29,7 @@ const BUDGET =
 
 /** @param hasSpare it has more copies than have to work */
 export function fixFor(
-  { workload, future, kind }: Harm,
+  { workload, future, kind }: Violation,
   grounds: readonly Ground[],
   hasSpare: boolean,
 ): string {

@@ -9,12 +9,12 @@ import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { reasonText } from "../../ui/i18n/why";
-import type { Trouble } from "./readiness";
+import type { StartupFailure } from "./readiness";
 import { orderOf } from "./operators";
 
 /** Kinds whose pods are there all the time. */
-const KEEPERS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController)\//;
-const ERRANDS = /^(?:Pod|Job|CronJob)\//;
+const WORKLOAD_KINDS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController)\//;
+const RUN_ONCE_KINDS = /^(?:Pod|Job|CronJob)\//;
 
 /** @returns those of the workloads that keep no pod, and whether anything else has one */
 export function idleOf(
@@ -23,8 +23,8 @@ export function idleOf(
 ): { readonly idle: readonly string[]; readonly isEmpty: boolean } {
   const busy = new Set([...recorded.pods.values()].map((pod) => workloadOf(recorded, pod)));
   return {
-    idle: ids.filter((id) => KEEPERS.test(id) && !busy.has(id)),
-    isEmpty: !ids.some((id) => busy.has(id) || ERRANDS.test(id)),
+    idle: ids.filter((id) => WORKLOAD_KINDS.test(id) && !busy.has(id)),
+    isEmpty: !ids.some((id) => busy.has(id) || RUN_ONCE_KINDS.test(id)),
   };
 }
 
@@ -43,10 +43,10 @@ export function awaitedBudgets(manifests: readonly Fields[], cluster: Cluster): 
 }
 
 /** Those of these budgets that have found no pod. */
-export const vainBudgets = (
+export const budgetsWithoutPods = (
   { podDisruptionBudgets: budgets, pods }: Recorded,
   ids: readonly string[],
-): readonly Trouble[] =>
+): readonly StartupFailure[] =>
   [...budgets.values()].flatMap(({ kind, metadata: { namespace, name }, spec }) => {
     const id = `${kind}/${namespace}/${name}`;
     const selects = compileLabelSelector(spec.selector ?? {});

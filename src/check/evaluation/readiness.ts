@@ -9,21 +9,21 @@ import { fatalProbe, unproven } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
-import { isHeard, whyUnheard } from "./service-reachability";
+import { isReachable, whyUnreachable } from "./service-reachability";
 import { asSentence } from "./evaluate";
-import { neverScales, rests } from "./autoscalers";
+import { neverScales, isStable } from "./autoscalers";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 
 /** Who is not ready by then never will be. */
-const PATIENCE = 10 * MINUTE;
+const READINESS_TIMEOUT = 10 * MINUTE;
 /** All has to be well for so long, and until each liveness probe has passed once. */
-const STEADY = 60 * SECOND;
-const EVERY = SECOND;
+const STABLE_PERIOD = 60 * SECOND;
+const POLL_INTERVAL = SECOND;
 
 /** Something that does not work. */
-export interface Trouble {
+export interface StartupFailure {
   /** As `Deployment/default/web`. */
   readonly id: string;
   readonly reasons: readonly string[];
@@ -33,61 +33,66 @@ export interface Trouble {
 const NO_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling", "selects-unready"]);
 
 /** Lets time pass until all of these work, or it is in vain. @returns what does not */
-export function arrival(
+export function waitUntilReady(
   cluster: Cluster,
   ids: readonly string[],
   unknown: (pod: Pod) => boolean,
-): readonly Trouble[] {
+): readonly StartupFailure[] {
   const { kernel, recorded } = cluster;
-  const end = kernel.now + PATIENCE;
+  const end = kernel.now + READINESS_TIMEOUT;
   let since: number | undefined;
   for (;;) {
     recorded.refresh();
-    const late = ids.filter((id) => !works(cluster, id, unknown));
-    since = late.length > 0 ? undefined : (since ?? kernel.now);
-    if (since !== undefined && kernel.now - since >= STEADY && onTrial(cluster, ids).length === 0) return [];
+    const unready = ids.filter((id) => !works(cluster, id, unknown));
+    since = unready.length > 0 ? undefined : (since ?? kernel.now);
+    if (
+      since !== undefined &&
+      kernel.now - since >= STABLE_PERIOD &&
+      unprobedContainers(cluster, ids).length === 0
+    )
+      return [];
     if (kernel.now >= end) {
       const ended = endedByProbes(cluster, ids);
-      const others = late.filter((id) => !isBusy(cluster, id) && !ended.some((one) => one.id === id));
-      return [...ended, ...troublesOf(cluster, others, unknown)];
+      const others = unready.filter((id) => !isBusy(cluster, id) && !ended.some((one) => one.id === id));
+      return [...ended, ...failuresOf(cluster, others, unknown)];
     }
-    kernel.runUntil(kernel.now + EVERY);
+    kernel.runUntil(kernel.now + POLL_INTERVAL);
   }
 }
 
 /** A container that its liveness probe may still end. */
-interface OnTrial {
+interface UnprobedContainer {
   readonly id: string;
   readonly pod: Pod;
   readonly container: string;
 }
 
-const onTrial = (cluster: Cluster, ids: readonly string[]): readonly OnTrial[] =>
+const unprobedContainers = (cluster: Cluster, ids: readonly string[]): readonly UnprobedContainer[] =>
   [...cluster.recorded.pods.values()].flatMap((pod) => {
     const id = workloadOf(cluster.recorded, pod);
     return ids.includes(id) ? unproven(cluster, pod).map((container) => ({ id, pod, container })) : [];
   });
 
 /** Those that look well until their probe begins, and again after it has ended them. */
-function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Trouble[] {
+function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly StartupFailure[] {
   const source = sourceOf(cluster, undefined);
   const found = new Map<string, string>();
-  for (const { id, pod, container } of onTrial(cluster, ids)) {
-    const said = source && isPodReady(pod) && fatalProbe(source, pod, container);
-    if (said) found.set(id, said);
+  for (const { id, pod, container } of unprobedContainers(cluster, ids)) {
+    const message = source && isPodReady(pod) && fatalProbe(source, pod, container);
+    if (message) found.set(id, message);
   }
-  return [...found].map(([id, said]) => ({
+  return [...found].map(([id, message]) => ({
     id,
-    reasons: [asSentence(`It is ended again and again. ${said}`)],
+    reasons: [asSentence(`It is ended again and again. ${message}`)],
   }));
 }
 
 /** Who leads to a workload that does not work has no trouble of its own. */
-function troublesOf(
+function failuresOf(
   cluster: Cluster,
   ids: readonly string[],
   unknown: (pod: Pod) => boolean,
-): readonly Trouble[] {
+): readonly StartupFailure[] {
   const all = ids.map((id) => ({ id, reasons: reasonsFor(cluster, id, unknown) }));
   const leads = (id: string): boolean => /^(?:Service|Ingress)\//.test(id);
   const known = new Set(all.flatMap(({ id, reasons }) => (leads(id) ? [] : reasons)));
@@ -145,11 +150,11 @@ function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): bo
     }
     case "Service": {
       const service = recorded.services.get(key);
-      return service === undefined || isHeard(cluster, service, unknown);
+      return service === undefined || isReachable(cluster, service, unknown);
     }
     case "HorizontalPodAutoscaler": {
       const scaler = recorded.horizontalPodAutoscalers.get(key);
-      return scaler === undefined || rests(scaler);
+      return scaler === undefined || isStable(scaler);
     }
     case "Ingress": {
       const ingress = recorded.ingresses.get(key);
@@ -170,7 +175,7 @@ function reasonsFor(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean
   if (reasons === undefined) return ["It is not there."];
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
   if (service !== undefined && reasons.some((one) => one.key === "serves"))
-    return [whyUnheard(cluster, service, unknown)];
+    return [whyUnreachable(cluster, service, unknown)];
   const telling = reasons.filter(({ key }) => !NO_REASONS.has(key));
   return [
     ...new Set((telling.length > 0 ? telling : reasons).map((reason) => asSentence(reasonText(reason)))),

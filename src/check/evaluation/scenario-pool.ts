@@ -25,7 +25,7 @@ interface Task {
 }
 
 /** What a thread tells of a future that it has lived. */
-interface Told {
+interface ThreadMessage {
   readonly i: number;
   readonly future: Future;
 }
@@ -46,7 +46,7 @@ const batchesOf = (variations: readonly Variation[]): readonly (readonly Variati
   );
 
 /** Takes one after the other until none is left; when one fails, nobody waits for the others any more. */
-function liveSome({ past, variations, taken }: Task, tell: (told: Told) => void): void {
+function runBatches({ past, variations, taken }: Task, tell: (told: ThreadMessage) => void): void {
   const batches = batchesOf(variations);
   const options = { onFault: reportFault };
   const done = (future: Future, variation: Variation): void => {
@@ -72,14 +72,14 @@ function liveSome({ past, variations, taken }: Task, tell: (told: Told) => void)
  * @param threads so many at most, this one among them
  * @returns them in the order of the variations
  */
-export async function liveAll(
+export async function runScenarios(
   past: Past,
   variations: readonly Variation[],
   threads: number,
   onProgress?: (begun: number) => void,
 ): Promise<readonly Future[]> {
   const futures: Future[] = [];
-  const hear = ({ i, future }: Told): void => void (futures[i] = future);
+  const hear = ({ i, future }: ThreadMessage): void => void (futures[i] = future);
   const taken = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
   const task: Task = { task: TASK, past, variations, taken, twin: twinNamed(past.history.config.twin ?? "") };
   const helpers = Math.min(threads, Math.floor(batchesOf(variations).length / WORTH_IT)) - 1;
@@ -91,7 +91,7 @@ export async function liveAll(
   // Other threads are not heard while this one works: only their count is seen.
   const report = (): void => onProgress?.(Math.min(Atomics.load(taken, 1) + 1, variations.length));
   report();
-  liveSome(task, (told) => {
+  runBatches(task, (told) => {
     hear(told);
     report();
   });
@@ -104,7 +104,7 @@ const isTask = (given: unknown): given is Task => isRecord(given) && given["task
 function serve(given: unknown): void {
   if (isMainThread || !isTask(given)) return;
   keepTwin(given.twin);
-  liveSome(given, (told) => parentPort?.postMessage(told));
+  runBatches(given, (told) => parentPort?.postMessage(told));
 }
 
 serve(workerData);

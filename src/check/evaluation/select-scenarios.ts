@@ -3,7 +3,7 @@ import type { Variation } from "../../futures/experiment";
 import { draining, losing, variationsFor, type Question } from "../../futures/questions";
 import { err, ok, type Result } from "../../shared/result";
 import type { TryOptions } from "../input/options";
-import type { Arrived } from "../environment/deploy";
+import type { Deployed } from "../environment/deploy";
 
 const LOSSES: Readonly<Record<string, Question>> = {
   each: "lose worker",
@@ -13,8 +13,8 @@ const LOSSES: Readonly<Record<string, Question>> = {
 };
 
 /** The futures that flags ask for. @returns in `Err` what there is not */
-export function variationsOf(
-  { scene, copies, isTried, unjudged, troubles, isEmpty }: Arrived,
+export function selectScenarios(
+  { scene, copies, isTried, unjudged, troubles, isEmpty }: Deployed,
   { lose, drain, restart }: Pick<TryOptions, "lose" | "drain" | "restart">,
 ): Result<readonly Variation[], string> {
   if (isEmpty || (copies.size === 0 && troubles.length > 0)) return ok([]);

@@ -5,7 +5,7 @@ import type { Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { templateOf } from "../../twin/repair/templates";
 import { backendsOf } from "./operators";
-import { typed } from "../environment/run-shell";
+import { runShell } from "../environment/run-shell";
 
 /** Labels that the controllers of Kubernetes put on pods. */
 const OF_CONTROLLERS = /^(?:statefulset|apps|batch)\.kubernetes\.io\//;
@@ -48,7 +48,7 @@ function awaitsLabel(
     const user = shellWord(`system:serviceaccount:${namespace}:${spec?.serviceAccountName || "default"}`);
     return ["patch", "update"].some((verb) => {
       const line = `kubectl auth can-i ${verb} pods -n ${namespace} --as ${user}`;
-      return typed(cluster, `${verb}-${namespace}-${name}-${i}`, line).code === 0;
+      return runShell(cluster, `${verb}-${namespace}-${name}-${i}`, line).code === 0;
     });
   });
 }

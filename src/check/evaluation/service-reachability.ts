@@ -9,8 +9,8 @@ import type { NetworkPolicy, Pod, Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 
 /** @param unknown pods of which it is taken that they listen */
-export function isHeard(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): boolean {
-  if (isMeantForNobody(cluster, service)) return true;
+export function isReachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): boolean {
+  if (expectsNoEndpoints(cluster, service)) return true;
   const all = ends(cluster, service);
   const isAnswered = all.some(({ pod, ports }) => {
     // A headless Service sends no requests: it gives names, whatever ports it lists.
@@ -26,11 +26,11 @@ export function isHeard(cluster: Cluster, service: Service, unknown: (pod: Pod) 
           sealedBy(cluster, pod, port).length === 0,
     );
   });
-  return isAnswered && deafEnds(cluster, service, unknown).length === 0;
+  return isAnswered && closedEndpoints(cluster, service, unknown).length === 0;
 }
 
 /** Pods that do not listen where others do to which it sends the same requests. */
-function deafEnds(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly Pod[] {
+function closedEndpoints(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly Pod[] {
   // Whoever looks up a headless Service chooses a pod on purpose.
   if (service.spec.clusterIP === "None") return [];
   const all = ends(cluster, service);
@@ -51,8 +51,8 @@ function deafEnds(cluster: Cluster, service: Service, unknown: (pod: Pod) => boo
 }
 
 /** Of a Service whose pods are ready, and which nobody hears, or not all of them. */
-export function whyUnheard(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): string {
-  const deaf = deafEnds(cluster, service, unknown).map((pod) => workloadOf(cluster.recorded, pod));
+export function whyUnreachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): string {
+  const deaf = closedEndpoints(cluster, service, unknown).map((pod) => workloadOf(cluster.recorded, pod));
   const names = [...new Set(deaf)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
     return `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`;
@@ -68,7 +68,7 @@ export function whyUnheard(cluster: Cluster, service: Service, unknown: (pod: Po
 }
 
 /** Who sleeps on purpose is not to answer, nor is anybody whom others look after. */
-function isMeantForNobody({ recorded }: Cluster, { metadata, spec }: Service): boolean {
+function expectsNoEndpoints({ recorded }: Cluster, { metadata, spec }: Service): boolean {
   if (spec.selector === undefined || spec.type === "ExternalName") return true;
   const selects = compileLabelMap(spec.selector);
   return [...recorded.deployments.values(), ...recorded.statefulSets.values()].some(
@@ -79,13 +79,13 @@ function isMeantForNobody({ recorded }: Cluster, { metadata, spec }: Service): b
   );
 }
 
-interface End {
+interface Endpoint {
   readonly pod: Pod;
   readonly ports: readonly { readonly name?: string; readonly port?: number; readonly protocol?: string }[];
 }
 
 /** Where it sends requests now. */
-function ends({ recorded }: Cluster, { metadata }: Service): readonly End[] {
+function ends({ recorded }: Cluster, { metadata }: Service): readonly Endpoint[] {
   const key = `${metadata.namespace}/${metadata.name}`;
   return [...recorded.endpointSlices.values()]
     .filter((slice) => serviceOfSlice(slice) === key)

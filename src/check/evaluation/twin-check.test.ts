@@ -14,10 +14,10 @@ import { SECOND } from "../../sim/kernel/time";
 import { readTwin } from "../../twin/read-twin";
 import { parseTryOptions } from "../input/options";
 import { configOf } from "../environment/cluster-config";
-import { tried } from "../program";
+import { runCheck } from "../program";
 import { junitOf, tableOf } from "../reporters/report";
 import { selfCheck } from "./twin-check";
-import { typed } from "../environment/run-shell";
+import { runShell } from "../environment/run-shell";
 
 const RBAC = "rbac.authorization.k8s.io/v1";
 const PAST = "2025-01-01T00:00:00Z";
@@ -155,7 +155,7 @@ it.each(Object.entries(BROUGHT))("a twin comes to life with %s", async (_, items
   const cluster = booted(await twinOf(node("a"), pod("shop"), ...items));
   expect(twinFaultsOf(cluster)).toEqual([]);
   const line = "kubectl create deploy new --image=nginx && kubectl rollout status deploy/new --timeout=60s";
-  expect(typed(cluster, "new", line)).toMatchObject({ code: 0 });
+  expect(runShell(cluster, "new", line)).toMatchObject({ code: 0 });
 });
 
 describe("a twin whose scheduler does not lead", () => {
@@ -166,7 +166,7 @@ describe("a twin whose scheduler does not lead", () => {
     expect((await selfCheck(twin))[1]).toMatch(/kube-scheduler does not lead\. .*forbidden/);
     const cluster = booted(twin);
     expect(without("a", cluster)).toMatchObject({ finding: { key: "no-verdict" }, strip: [] });
-    typed(
+    runShell(
       cluster,
       "mend",
       "kubectl create clusterrolebinding all --clusterrole=cluster-admin --user=system:kube-scheduler; sleep 90",
@@ -204,7 +204,7 @@ describe("what did not run", () => {
     writeFileSync(file, listOf([node("a"), node("b"), pod("shop"), STALLED, UNREADY]));
     const options = parseTryOptions(["--twin", file, "--lose", "b"]);
     if (!options.ok || options.value === "help") throw new Error("these are options");
-    const report = await tried(options.value, 1, () => undefined);
+    const report = await runCheck(options.value, 1, () => undefined);
     expect(report).toMatchObject({ holds: false, unjudged: ["Pod/shop/db"], down: ["Pod/shop/broken"] });
     expect(tableOf(report)).toMatch(/shop\/db.*password.*Not tried: Pod shop\/broken.*No verdict: /s);
     expect(tableOf(report)).not.toContain("Nothing is missed");

@@ -3,7 +3,13 @@ import { existsSync } from "node:fs";
 import { compareText } from "../../shared/compare";
 import { isRecord } from "../../shared/record";
 import { printableJson } from "../../server/printable";
-import { FINDING_KINDS, FUTURE_KINDS, keyOf, type Harm, type WorkloadFinding } from "../evaluation/findings";
+import {
+  FINDING_KINDS,
+  SCENARIO_KINDS,
+  keyOf,
+  type Violation,
+  type WorkloadFinding,
+} from "../evaluation/findings";
 import { readVersioned } from "./versioned-file";
 
 const FORMAT = "kubarium-baseline";
@@ -25,7 +31,7 @@ const isKeyOf = <T extends object>(table: T, key: unknown): key is keyof T =>
   typeof key === "string" && Object.hasOwn(table, key);
 
 /** @throws what is wrong with it */
-export function readBaseline(file: string): readonly Harm[] {
+export function readBaseline(file: string): readonly Violation[] {
   const advice = "Write one with --write-baseline.";
   if (!existsSync(file)) throw new Error(`there is no baseline ${file}. ${advice}`);
   const { format, findings } = readVersioned(file, VERSION);
@@ -33,13 +39,13 @@ export function readBaseline(file: string): readonly Harm[] {
     throw new Error(
       `${file} is no baseline: it needs "format": "${FORMAT}" and a list "findings". ${advice}`,
     );
-  return findings.map((entry: unknown, i): Harm => {
+  return findings.map((entry: unknown, i): Violation => {
     const wrong = (text: string): Error => new Error(`${file}, finding ${i + 1}: ${text}`);
     const { workload, future, kind, least, endless } = isRecord(entry) ? entry : {};
     if (typeof workload !== "string" || workload.split("/").length !== 3)
       throw wrong("workload must be like Deployment/default/web");
-    if (!isKeyOf(FUTURE_KINDS, future))
-      throw wrong(`future must be one of ${Object.keys(FUTURE_KINDS).join(", ")}`);
+    if (!isKeyOf(SCENARIO_KINDS, future))
+      throw wrong(`future must be one of ${Object.keys(SCENARIO_KINDS).join(", ")}`);
     if (!isKeyOf(FINDING_KINDS, kind))
       throw wrong(`kind must be one of ${Object.keys(FINDING_KINDS).join(", ")}`);
     if (typeof endless !== "boolean") throw wrong("endless must be true or false");
@@ -51,18 +57,20 @@ export function readBaseline(file: string): readonly Harm[] {
 }
 
 /** Too few copies for good are worse than one that is not replaced: who improves that stays green. */
-const isAbout = (known: Harm, found: Harm): boolean =>
+const isAbout = (known: Violation, found: Violation): boolean =>
   keyOf(known) === keyOf(found) ||
   (found.kind === "not-replaced" && keyOf(known) === keyOf({ ...found, kind: "too-few-replicas" }));
 
-export function statusIn(baseline: readonly Harm[], found: Harm): "new" | "worse" | "known" {
+export function statusIn(baseline: readonly Violation[], found: Violation): "new" | "worse" | "known" {
   const same = baseline.filter((known) => isAbout(known, found));
   if (same.length === 0) return "new";
-  const covers = ({ least = 0, endless }: Harm): boolean =>
+  const covers = ({ least = 0, endless }: Violation): boolean =>
     least <= (found.least ?? least) && (endless || !found.endless);
   return same.some(covers) ? "known" : "worse";
 }
 
 /** What the baseline has, and was not found. */
-export const unmatchedIn = (baseline: readonly Harm[], all: readonly Harm[]): readonly Harm[] =>
-  baseline.filter((known) => !all.some((found) => isAbout(known, found)));
+export const unmatchedIn = (
+  baseline: readonly Violation[],
+  all: readonly Violation[],
+): readonly Violation[] => baseline.filter((known) => !all.some((found) => isAbout(known, found)));

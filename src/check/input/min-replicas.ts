@@ -67,7 +67,7 @@ export function minimumOf(id: string, sources: readonly Minimums[]): Minimum {
 }
 
 /** For those that have no number of their own. */
-export const usualMinimum = (sources: readonly Minimums[]): number =>
+export const defaultMinimum = (sources: readonly Minimums[]): number =>
   sources.find((source) => source.has(EACH))?.get(EACH) ?? 1;
 
 /** The names that fit none of these. */

@@ -85,7 +85,7 @@ export function parseTryOptions(
   }
 }
 
-type Given = ReturnType<typeof parse>;
+type FlagValues = ReturnType<typeof parse>;
 
 /** Keys of the file that would undo a flag. */
 const OVERRULED = [
@@ -95,7 +95,7 @@ const OVERRULED = [
   ["workers", ["twin"]],
 ] as const;
 
-function optionsOf(flags: Given, file: Given, settings: string): Result<TryOptions, string> {
+function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Result<TryOptions, string> {
   const kept = { ...file.values };
   for (const [flag, keys] of OVERRULED) if (flag in flags.values) for (const key of keys) delete kept[key];
   const values = { ...kept, ...flags.values };

@@ -4,8 +4,8 @@ import { escapedMarkup } from "../../shared/markup";
 import { plural } from "../../ui/i18n/en/plural";
 import { twinWords } from "../../ui/i18n/twin";
 import { printable } from "../../server/printable";
-import type { Trouble } from "../evaluation/readiness";
-import { fails, type Harm, type WorkloadFinding } from "../evaluation/findings";
+import type { StartupFailure } from "../evaluation/readiness";
+import { fails, type Violation, type WorkloadFinding } from "../evaluation/findings";
 import type { SecretsUsed } from "../secrets/choose";
 import { SETTINGS_FILE } from "../input/settings";
 
@@ -23,7 +23,7 @@ export interface Report {
   readonly baseline?: {
     readonly file: string;
     readonly isWritten: boolean;
-    readonly unmatched: readonly Harm[];
+    readonly unmatched: readonly Violation[];
   };
   /** What manifests name and do not bring. */
   readonly madeUp: readonly string[];
@@ -46,7 +46,7 @@ export interface Report {
   /** With which values of their secrets the manifests were tried. */
   readonly secrets: SecretsUsed;
   /** What never works. */
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly StartupFailure[];
   /** Opens in the page, where something never works. */
   readonly session?: string;
   /** The worst first. */

@@ -4,7 +4,7 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { groupBy } from "../../shared/group-by";
 import { printable, printableJson } from "../../server/printable";
-import { fails, FINDING_KINDS, FUTURE_KINDS, keyOf, type WorkloadFinding } from "../evaluation/findings";
+import { fails, FINDING_KINDS, SCENARIO_KINDS, keyOf, type WorkloadFinding } from "../evaluation/findings";
 import { findingLine, fullTitleOf, verdictText, type Report } from "./report";
 
 const ruleOf = ({ future, kind }: WorkloadFinding): string => `${future}/${kind}`;
@@ -56,7 +56,7 @@ function resultOf(finding: WorkloadFinding, root: string, input: string): object
 export function sarifOf(report: Report, root: string, input: string): string {
   const rules = [...groupBy(report.findings, ruleOf)].flatMap(([id, same]) =>
     same.slice(0, 1).map(({ kind, future }) => {
-      const text = `${FINDING_KINDS[kind]} ${FUTURE_KINDS[future]}`;
+      const text = `${FINDING_KINDS[kind]} ${SCENARIO_KINDS[future]}`;
       return {
         id,
         shortDescription: { text },

@@ -1,7 +1,7 @@
 /** Which values are tried: placeholders, unless the manifests behave differently with them. */
 import { compareText } from "../../shared/compare";
 import type { Manifest } from "../input/manifests";
-import type { Arrived } from "../environment/deploy";
+import type { Deployed } from "../environment/deploy";
 import { err, ok, type Result } from "../../shared/result";
 import { redacted } from "./redact";
 
@@ -21,7 +21,7 @@ const OUTPUT = /(log ends with|probe (?:failed|errored):(?! (?:HTTP probe|Get "|
 const asItIs = (sentence: string): string => sentence;
 
 /** @returns in `Err` what the API server refuses, without secrets */
-export function arriveSafely<T extends Arrived>(
+export function deployRedacted<T extends Deployed>(
   manifests: readonly Manifest[],
   arrive: (manifests: readonly Manifest[]) => Result<T, string>,
 ): Result<Chosen<T>, string> {
@@ -33,7 +33,7 @@ export function arriveSafely<T extends Arrived>(
   const other = arrive(safe.manifests);
   // Times, addresses and the names of pods differ between any two runs.
   const gist = (sentence: string): string => safe.replace(sentence).replaceAll(/\S*[\d-]\S*/g, "");
-  const outcome = ({ troubles, copies, idle }: Arrived): string =>
+  const outcome = ({ troubles, copies, idle }: Deployed): string =>
     JSON.stringify([
       troubles.map(({ id, reasons }) => [id, reasons.map(gist)]),
       [...copies].map(String).sort(compareText),
