@@ -107,6 +107,11 @@ export async function runCheck(
   const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
   return {
     holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
+    assumptions: arrived.assumptions.map((item) => ({
+      ...item,
+      subject: censor(item.subject),
+      message: censor(item.message),
+    })),
     madeUp,
     remarks,
     untried,

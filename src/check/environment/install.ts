@@ -1,4 +1,5 @@
 /** All that comes before the futures: a cluster, what is made up, and the manifests on it. */
+import type { Assumption } from "../assumptions";
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
 import { adaptManifest, needsIpv6 } from "./adapt-manifests";
@@ -12,6 +13,7 @@ import { deployRedacted, type Chosen } from "../secrets/choose";
 import { deploy, type Deployed } from "./deploy";
 
 interface Installed extends Deployed {
+  readonly assumptions: readonly Assumption[];
   readonly madeUp: readonly string[];
   readonly untried: readonly { readonly id: string; readonly order: string }[];
   readonly remarks: readonly string[];
@@ -50,8 +52,9 @@ function deployOn(
     lacking.has(containerKey(namespace, container, image)),
   );
   if (strange.length > 0) arrived = arriveWith([...deeds, ...strange]);
+  const assumptions: Assumption[] = [];
   const untried = [...operated].map(([id, order]) => ({ id, order }));
   return arrived.ok
-    ? ok({ ...arrived.value, madeUp: [...told, ...cluster.told], untried, remarks })
+    ? ok({ ...arrived.value, madeUp: [...told, ...cluster.told], untried, remarks, assumptions })
     : arrived;
 }

@@ -1,4 +1,5 @@
 /** What came of a trial, for people and for machines. */
+import type { Assumption } from "../assumptions";
 import { groupBy } from "../../shared/group-by";
 import { escapedMarkup } from "../../shared/markup";
 import { plural } from "../../ui/i18n/en/plural";
@@ -11,6 +12,7 @@ import { SETTINGS_FILE } from "../input/settings";
 
 export interface Report {
   readonly holds: boolean;
+  readonly assumptions: readonly Assumption[];
   /** For workloads that have no number of their own. */
   readonly atLeast: number;
   /** The numbers of those that have another one. */
