@@ -8,7 +8,8 @@ import type {
 import { compileLabelMap, compileLabelSelector } from "../sim/api/requests/selector";
 import { SITE } from "../sim/cluster/published";
 import type { Recorded } from "../sim/cluster/recorded";
-import type { Given } from "./types";
+import { noExecuteToleration } from "./effective-timers";
+import type { Given, PodView } from "./types";
 
 /** What of a workload's object says them. */
 interface Keeper {
@@ -56,7 +57,7 @@ const periodOf = ({ readinessProbe, livenessProbe }: Container): number | undefi
 const USUAL_TOLERATION = 300;
 const UNREACHABLE = "node.kubernetes.io/unreachable";
 
-export function givenOf(recorded: Recorded, keeper: Keeper): Given {
+export function givenOf(recorded: Recorded, keeper: Keeper, replicas: readonly PodView[] = []): Given {
   const {
     containers = [],
     tolerations = [],
@@ -66,9 +67,9 @@ export function givenOf(recorded: Recorded, keeper: Keeper): Given {
   const isRestarted = containers.some(({ livenessProbe }) => livenessProbe !== undefined);
   const budget = budgetOf(recorded, keeper);
   const minAvailable = budget === undefined ? 0 : budget.spec.minAvailable;
-  const bears = tolerations.find(
-    ({ key = UNREACHABLE, effect }) => key === UNREACHABLE && effect !== "NoSchedule",
-  );
+  // A pod has the default of the API server that admitted it.
+  const admitted = recorded.podByUid(replicas.at(-1)?.uid ?? "")?.spec.tolerations;
+  const bears = noExecuteToleration(UNREACHABLE, tolerations) ?? noExecuteToleration(UNREACHABLE, admitted);
   const tolerationSeconds = bears === undefined ? USUAL_TOLERATION : bears.tolerationSeconds;
   const averageUtilization = cpuTarget(autoscalerOf(recorded, keeper));
   return {

@@ -1,8 +1,8 @@
 import { VERY_SLOW_DISK } from "../shared/faults";
 import type { Cluster } from "../sim/cluster/cluster";
-import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
 import type { Host } from "../sim/kernel/host";
 import { SECOND, type Micros } from "../sim/kernel/time";
+import { nodeMonitorGrace } from "./effective-timers";
 import { isKeptFromApi, hasQuorum, isEtcdFull, works, type Standing } from "./standing";
 import { renewedAt } from "./true-time";
 import type { PodView, TimerView, WorkloadView } from "./types";
@@ -26,9 +26,10 @@ export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): 
   if (ready?.status !== "True" || lease?.spec.renewTime === undefined) return undefined;
   const speaks =
     host.powered && works(host, "kubelet") && !standing.cutOff.has(host.name) && !isKeptFromApi(host);
-  if (speaks) return undefined;
+  const grace = speaks ? undefined : nodeMonitorGrace(cluster);
+  if (grace === undefined) return undefined;
   const start = renewedAt(lease, host);
-  return { name: "node-monitor-grace-period", start, end: start + MONITOR_GRACE };
+  return { name: "node-monitor-grace-period", start, end: start + grace };
 }
 
 /** When others may take over from a leader that is gone. */
@@ -63,7 +64,7 @@ export function outlookOf(
     const timer = host.kind === "worker" ? silenceTimer(cluster, host, standing) : undefined;
     if (timer === undefined) continue;
     ends.push(timer.end);
-    // The controller looks every five seconds, and counts from when it saw the last sign of life.
+    // The controller looks once per monitor period, and counts from when it saw the last sign of life.
     unsettled = true;
   }
   for (const { system, timers, look } of pods) {

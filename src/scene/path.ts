@@ -1,10 +1,16 @@
 import { firstPart } from "../shared/path";
+import { isRecord } from "../shared/record";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Fact } from "../sim/kernel/trace";
 import type { WriteView } from "./types";
 
-/** The host whose process of this name leads, by its lease; undefined when none does. */
-export function leaderOf({ recorded }: Cluster, process: string): string | undefined {
+/** The host whose process of this name leads, by its lease or without election; undefined when none does. */
+export function leaderOf({ recorded, kernel }: Cluster, process: string): string | undefined {
+  for (const host of kernel.network.hosts.values()) {
+    const view = host.processes.get(process)?.view;
+    if (isRecord(view) && view["leading"] === true && view["leader"] === "" && host.kind === "master")
+      return `${host.name}/${process}`;
+  }
   const holder = recorded.leases.get(`kube-system/${process}`)?.spec.holderIdentity?.split("_", 1)[0];
   return holder === undefined || holder === "" ? undefined : `${holder}/${process}`;
 }

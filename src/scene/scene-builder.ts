@@ -6,6 +6,7 @@ import { Aftermath } from "./aftermath";
 import { Narrator } from "./beats";
 import { asSeen, tellsHowItStands } from "./as-seen";
 import { captionOf } from "./captions";
+import { withToleration } from "./effective-timers";
 import { say, type Sentence } from "./captions/say";
 import type { Doors } from "./doors";
 import { Endings } from "./gap/endings";
@@ -302,7 +303,8 @@ export class SceneBuilder {
       news.push(...this.#endings.before(f.id));
       if (f.kind === "firewall") rules = f;
       this.#volumes.hear(f);
-      const told = this.#served(inStanding(refusalOf(trace, f) ?? captionOf(f), this.#standing));
+      const base = refusalOf(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
+      const told = this.#served(inStanding(base, this.#standing));
       const caption =
         told && this.#volumes.told(this.#endings.timed(this.#aftermath.told(told)), this.#cluster.recorded);
       const cause = this.#toldBy.get(f.cause) ?? 0;

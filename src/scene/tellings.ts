@@ -124,7 +124,8 @@ export interface Tellings {
   "disk-pressure": OfHost & { readonly on: boolean };
   "node-cordoned": OfHost;
   "node-uncordoned": OfHost;
-  "node-tainted": OfHost;
+  /** `seconds`: the shortest toleration of its pods. */
+  "node-tainted": OfHost & { readonly seconds?: number };
   "node-untainted": OfHost;
 
   // Pods.

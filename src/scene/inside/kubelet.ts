@@ -4,7 +4,6 @@ import type { Pod } from "../../sim/api/types";
 import type { Host } from "../../sim/kernel/host";
 import type { Round } from "../../sim/kernel/round";
 import { SECOND } from "../../sim/kernel/time";
-import { LEASE_RENEW } from "../../sim/node/kubelet/defaults";
 import { PodRound, podRounds } from "../../sim/node/kubelet/pod-round";
 import { newest } from "../../sim/node/kubelet/status/container-statuses";
 import { isOver } from "../../sim/node/kubelet/status/status-patch";
@@ -119,7 +118,10 @@ function picture(visit: Visit): KubeletPicture {
       }))
       .toSorted(peoplesFirst),
     isRuntimeDown: host?.powered === true && !host.processes.has("containerd"),
-    lease: age === undefined ? undefined : { age: Math.floor(age / SECOND), isLate: age > 1.5 * LEASE_RENEW },
+    lease:
+      age === undefined
+        ? undefined
+        : { age: Math.floor(age / SECOND), isLate: age > 1.5 * (own?.leaseInterval ?? 0) },
     rounds: rounds.map((one) => ({
       id: one.id,
       at: one.at,

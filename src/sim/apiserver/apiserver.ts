@@ -16,6 +16,7 @@ import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import { MS, SECOND } from "../kernel/time";
 import { AdmissionChain, PLUGINS } from "./admission/chain";
+import { tolerationPlugin } from "./admission/default-toleration-seconds";
 import { Authenticator, type StaticToken } from "./auth/authenticator";
 import { Authorizer } from "./auth/authorizer";
 import { ServiceAccountTokens } from "./auth/service-account-tokens";
@@ -134,6 +135,8 @@ function inBackground(process: Process, name: string, task: Task): void {
 function buildServer(process: Process, options: ApiServerOptions): Server {
   const { kernel } = process;
   const { extras = {} } = options;
+  const tolerations = tolerationPlugin(extras.tolerationSeconds ?? {});
+  const plugins = PLUGINS.map((plugin) => (plugin.name === tolerations.name ? tolerations : plugin));
   const client =
     options.etcd?.(process) ??
     new EtcdClient(process, options.etcdIp ?? "127.0.0.1", {
@@ -164,7 +167,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
     clock: new WatchClock(process, () => feed.revision),
     admission: new AdmissionChain(
       { caches, storage, rng, process, served },
-      extras.plugins?.(PLUGINS, () => server),
+      extras.plugins?.(plugins, () => server) ?? plugins,
     ),
     authenticator: new Authenticator(
       caches,
@@ -174,6 +177,7 @@ function buildServer(process: Process, options: ApiServerOptions): Server {
     ),
     requests: new RequestCounts(),
     audit: extras.audit,
+    eventTtl: extras.eventTtl,
     unsimulated: extras.unsimulated,
     authorizer,
     tokens,

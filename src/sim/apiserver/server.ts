@@ -45,6 +45,7 @@ export interface Server {
   readonly audit: Extras["audit"];
   readonly unsimulated: Extras["unsimulated"];
   readonly tokens: ServiceAccountTokens;
+  readonly eventTtl?: Extras["eventTtl"];
   readonly eventLeases: EventLeases;
   readonly services: ServiceAllocator;
   /** For waits: names and uids follow from what they name (`identity`). */

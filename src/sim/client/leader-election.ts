@@ -9,24 +9,35 @@ import { klogS } from "../api/klog";
 import { formatMicroTime } from "../api/notation/time";
 import type { Draft, Lease } from "../api/types";
 import type { Process } from "../kernel/process";
-import type { Task } from "../kernel/task";
+import { Signal, type Task } from "../kernel/task";
 import { SECOND, type Micros } from "../kernel/time";
 import type { EventRecorder } from "./event-recorder";
 import type { RestClient } from "./rest-client";
 import { isNotFound } from "./transport-error";
 
-export interface LeaderElectionOptions {
-  readonly namespace: string;
-  /** Name of the Lease. */
-  readonly name: string;
-  /** Unique among the candidates, e.g. `master-1_4f0c…`. */
-  readonly identity: string;
+export const DEFAULT_ELECTION = {
+  leaseDuration: 15 * SECOND,
+  renewDeadline: 10 * SECOND,
+  retryPeriod: 2 * SECOND,
+};
+
+export interface ElectionConfig {
+  /** False: the process leads at once, without a Lease. */
+  readonly enabled?: boolean | undefined;
   /** A lease that nobody has renewed for this long may be taken; default 15 s. */
   readonly leaseDuration?: Micros;
   /** The holder gives up when it could not renew for this long; default 10 s. */
   readonly renewDeadline?: Micros;
   /** Time between tries; default 2 s. */
   readonly retryPeriod?: Micros;
+}
+
+export interface LeaderElectionOptions extends ElectionConfig {
+  readonly namespace: string;
+  /** Name of the Lease. */
+  readonly name: string;
+  /** Unique among the candidates, e.g. `master-1_4f0c…`. */
+  readonly identity: string;
   readonly recorder?: EventRecorder | undefined;
   /** Called once, when the lease has been won. */
   readonly onStartedLeading: () => void;
@@ -59,9 +70,9 @@ export class LeaderElector {
     this.#process = process;
     this.#client = client;
     this.#options = options;
-    this.#leaseDuration = options.leaseDuration ?? 15 * SECOND;
-    this.#renewDeadline = options.renewDeadline ?? 10 * SECOND;
-    this.#retryPeriod = options.retryPeriod ?? 2 * SECOND;
+    this.#leaseDuration = options.leaseDuration ?? DEFAULT_ELECTION.leaseDuration;
+    this.#renewDeadline = options.renewDeadline ?? DEFAULT_ELECTION.renewDeadline;
+    this.#retryPeriod = options.retryPeriod ?? DEFAULT_ELECTION.retryPeriod;
   }
 
   get leading(): boolean {
@@ -75,9 +86,15 @@ export class LeaderElector {
 
   /** Waits to lead, leads, and returns when the lease is lost. The caller then ends its process. */
   *run(): Task {
+    if (this.#options.enabled === false) {
+      this.#leading = true;
+      this.#options.onStartedLeading();
+      // Never notified: there is no lease to lose.
+      yield* new Signal(this.#process.kernel).wait();
+    }
     const rng = this.#process.kernel.rng(`leader/${this.#process.id}`);
     this.#log("I", 258, "Attempting to acquire leader lease...");
-    while (!(yield* this.#tryAcquireOrRenew(this.#renewDeadline / 2))) {
+    while (!(yield* this.#tryAcquireOrRenew(Math.ceil(this.#renewDeadline / 2)))) {
       yield rng.jitter(this.#retryPeriod, 120);
     }
     this.#leading = true;
@@ -98,7 +115,7 @@ export class LeaderElector {
       for (;;) {
         const left = deadline - this.#process.now;
         if (left <= 0) return;
-        if (yield* this.#tryAcquireOrRenew(Math.min(left, this.#renewDeadline / 2))) break;
+        if (yield* this.#tryAcquireOrRenew(Math.min(left, Math.ceil(this.#renewDeadline / 2)))) break;
         yield Math.max(0, Math.min(this.#retryPeriod, deadline - this.#process.now));
       }
     }
@@ -124,7 +141,8 @@ export class LeaderElector {
   }
 
   #valid(): boolean {
-    return this.#observedAt + this.#leaseDuration > this.#process.now;
+    // The duration is the holder's, which may differ from this candidate's.
+    return this.#observedAt + (this.#observed?.spec.leaseDurationSeconds ?? 0) * SECOND > this.#process.now;
   }
 
   #observe(lease: Lease): void {
@@ -163,7 +181,7 @@ export class LeaderElector {
     const transitions = prev?.leaseTransitions ?? 0;
     return {
       holderIdentity: identity,
-      leaseDurationSeconds: this.#leaseDuration / SECOND,
+      leaseDurationSeconds: Math.floor(this.#leaseDuration / SECOND),
       acquireTime: ours && prev.acquireTime !== undefined ? prev.acquireTime : now,
       renewTime: now,
       leaseTransitions: prev === undefined || ours ? transitions : transitions + 1,

@@ -6,7 +6,7 @@ import { services } from "../api/kinds/service";
 import { versionOf } from "../api/version";
 import { EventRecorder } from "../client/event-recorder";
 import { InformerFactory } from "../client/informer-factory";
-import { candidateName, LeaderElector } from "../client/leader-election";
+import { candidateName, LeaderElector, type ElectionConfig } from "../client/leader-election";
 import { RestClient } from "../client/rest-client";
 import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -25,6 +25,7 @@ export interface CloudControllerManagerOptions {
   readonly port?: number;
   /** Address of the cloud's API. */
   readonly cloudIp: string;
+  readonly election?: ElectionConfig | undefined;
   readonly identity?: ClientCertificate;
 }
 
@@ -71,6 +72,7 @@ export function cloudControllerManagerProgram(options: CloudControllerManagerOpt
     const queues: { readonly name: string; readonly length: number }[] = [];
     const electing = client.sibling({ userAgent: `${NAME}/leader-election`, timeout: 5 * SECOND });
     const elector = new LeaderElector(process, electing, {
+      ...options.election,
       namespace: "kube-system",
       name: NAME,
       identity: candidateName(process),

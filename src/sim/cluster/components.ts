@@ -18,6 +18,7 @@ import { etcdContainer } from "./etcd-container";
 import { proxyOptions } from "./proxy-addon";
 import { apiServerKeys, controllerManagerKey } from "./service-account-keys";
 import { ADDRESSES, type ClusterNetwork } from "./topology";
+import { withTuning, type TunedComponent, type TunedProgram, type Tuning } from "./tuning";
 
 const REGISTRY = "registry.k8s.io";
 
@@ -37,7 +38,12 @@ function secondScheduler({ container, files }: ContainerContext): SchedulerOptio
   };
 }
 
-function apiServerContainer(context: ContainerContext, serviceCidr: string, isRestored: boolean): Program {
+function apiServerContainer(
+  context: ContainerContext,
+  serviceCidr: string,
+  isRestored: boolean,
+  tuning: Tuning,
+): Program {
   const extras: Result<Extras, string> = isRestored ? ok({}) : extrasOf(context);
   if (!extras.ok) return failing(extras.error);
   const keys = isRestored ? ok(undefined) : apiServerKeys(context);
@@ -54,7 +60,7 @@ function apiServerContainer(context: ContainerContext, serviceCidr: string, isRe
     certificateNames,
     commandLine,
     tokenKeys: keys.value,
-    extras: extras.value,
+    extras: { ...extras.value, ...tuning.apiServer },
   };
   if (findEtcd === undefined) return apiserverProgram(options);
   return function* main(process) {
@@ -67,6 +73,8 @@ function apiServerContainer(context: ContainerContext, serviceCidr: string, isRe
 export function componentPrograms(network: ClusterNetwork, host: Host, isRestored: boolean): ImagePrograms {
   // Command lines of a dump are of programs that are not ours.
   const checked = (program: ImageProgram): ImageProgram => (isRestored ? program : withFlags(host, program));
+  const tuned = (component: TunedComponent, program: TunedProgram): ImageProgram =>
+    isRestored ? (context) => program(context, {}) : withTuning(component, program);
   const range = (context: ContainerContext, flag: string, usual: string): string => {
     const told = isRestored ? undefined : flagOf(context, flag);
     return told !== undefined && parseCidr(told) !== undefined ? told : usual;
@@ -78,30 +86,45 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
   const inside = { ip: network.api, port: 443 };
   return {
     [`${REGISTRY}/etcd`]: (context) => etcdContainer(context, isRestored),
-    [`${REGISTRY}/kube-apiserver`]: checked((context) =>
-      apiServerContainer(context, range(context, "service-cluster-ip-range", network.services), isRestored),
+    [`${REGISTRY}/kube-apiserver`]: checked(
+      tuned("apiServer", (context, tuning) =>
+        apiServerContainer(
+          context,
+          range(context, "service-cluster-ip-range", network.services),
+          isRestored,
+          tuning,
+        ),
+      ),
     ),
-    [`${REGISTRY}/kube-controller-manager`]: checked((context) => {
-      const key = isRestored ? ok(undefined) : controllerManagerKey(context);
-      if (!key.ok) return failing(key.error);
-      return controllerManagerProgram({
-        tokenKey: key.value,
-        apiIp: api.ip,
-        apiPort: api.port,
-        clusterCidr: range(context, "cluster-cidr", network.pods),
-        signingDuration: flagOf(context, "cluster-signing-duration"),
-        controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
-        isLocal: isLocal(context),
-      });
-    }),
-    [`${REGISTRY}/kube-scheduler`]: checked((context) =>
-      schedulerProgram({
-        ...(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),
-        isLocal: isLocal(context),
+    [`${REGISTRY}/kube-controller-manager`]: checked(
+      tuned("manager", (context, { election, manager }) => {
+        const key = isRestored ? ok(undefined) : controllerManagerKey(context);
+        if (!key.ok) return failing(key.error);
+        return controllerManagerProgram({
+          tokenKey: key.value,
+          apiIp: api.ip,
+          apiPort: api.port,
+          clusterCidr: range(context, "cluster-cidr", network.pods),
+          signingDuration: flagOf(context, "cluster-signing-duration"),
+          controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
+          ...manager,
+          election,
+          isLocal: isLocal(context),
+        });
       }),
     ),
-    [`${REGISTRY}/cloud-controller-manager`]: () =>
-      cloudControllerManagerProgram({ ...api, cloudIp: ADDRESSES.cloud }),
+    [`${REGISTRY}/kube-scheduler`]: checked(
+      tuned("scheduler", (context, { election }) =>
+        schedulerProgram({
+          ...(context.sandbox.hostNetwork ? api : { ...inside, ...secondScheduler(context) }),
+          election,
+          isLocal: isLocal(context),
+        }),
+      ),
+    ),
+    [`${REGISTRY}/cloud-controller-manager`]: tuned("cloudManager", (_, { election }) =>
+      cloudControllerManagerProgram({ ...api, cloudIp: ADDRESSES.cloud, election }),
+    ),
     [`${REGISTRY}/coredns/coredns`]: ({ files }) =>
       corednsProgram({ apiServer: inside, corefile: () => files.read("/etc/coredns/Corefile") }),
     [`${REGISTRY}/metrics-server/metrics-server`]: ({ container: { args } }) => {

@@ -5,7 +5,7 @@ import { klog, klogS } from "../api/klog";
 import type { Process } from "../kernel/process";
 import { MINUTE } from "../kernel/time";
 import { loginsFrom, providersIn, type PluginPlace } from "../node/kubelet/containers/credential-providers";
-import type { Extras, LastWords } from "../node/kubelet/extras";
+import { commandFailed, type Extras, type LastWords } from "../node/kubelet/extras";
 import { startMemoryManager } from "../node/kubelet/memory-manager";
 import type { KubeletOptions } from "../node/kubelet/options";
 import { flagFiles } from "../node/kubelet/reserved";
@@ -13,6 +13,7 @@ import { diskUsageOf } from "../node/runtime/disk-usage";
 import { machineSystem } from "../terminal/machine-system";
 import { endingWith, runUnattended } from "../terminal/programs/own-units";
 import { programs } from "../userland/programs";
+import { parseHeartbeat } from "./kubelet-heartbeat";
 import { machineOf } from "./node-disk";
 
 /** Of a flag that stands for no field of the configuration. */
@@ -47,7 +48,9 @@ function gated(process: Process, { written }: KubeletOptions): Extras {
 }
 
 export function startExtras(process: Process, options: KubeletOptions): Result<Extras, LastWords> {
-  const extras = gated(process, options);
+  const heartbeat = parseHeartbeat(options.written, flagOf(process, "node-status-update-frequency"));
+  if (!heartbeat.ok) return err(commandFailed(heartbeat.error));
+  const extras: Extras = { ...gated(process, options), heartbeat: heartbeat.value };
   // Thresholds of its own may be met by a disk that is nearly empty.
   if (Object.keys(options.written ?? {}).some((name) => /^(?:eviction(?:Hard|Soft)|imageGC)/.test(name)))
     diskUsageOf(process.host);

@@ -8,13 +8,14 @@ import { SELF_SIGNED, type ApiResponse, type ClientCertificate } from "../api/re
 import { klogS, klogServing } from "../api/klog";
 import { versionOf } from "../api/version";
 import { EventRecorder } from "../client/event-recorder";
-import { candidateName, LeaderElector } from "../client/leader-election";
+import { candidateName, LeaderElector, type ElectionConfig } from "../client/leader-election";
 import { RestClient } from "../client/rest-client";
 import type { Exchange } from "../kernel/connection";
 import type { Process, Program } from "../kernel/process";
-import { SECOND } from "../kernel/time";
+import { SECOND, type Micros } from "../kernel/time";
 import { CONTROLLER_BURST, CONTROLLER_QPS, makeContext, type ContextOptions } from "./framework/context";
 import type { ControllerView } from "./framework/engine";
+import { MONITOR_GRACE } from "./nodes/node-health";
 import { CONTROLLERS, type Controller, type ControllerEntry } from "./table";
 
 const { port: MANAGER_PORT } = PORTS.controllerManager;
@@ -28,6 +29,7 @@ export interface ControllerManagerOptions extends ContextOptions {
   readonly apiPort?: number | undefined;
   /** The controllers to run; default: all. */
   readonly controllers?: readonly ControllerEntry[] | undefined;
+  readonly election?: ElectionConfig | undefined;
   readonly identity?: ClientCertificate | undefined;
   /** Does it answer health checks at 127.0.0.1 alone? */
   readonly isLocal?: boolean;
@@ -39,8 +41,17 @@ export class ControllerManagerView {
   readonly #running: readonly Controller[];
   /** Its name among the candidates. */
   readonly identity: string;
+  /** Undefined: it runs no node lifecycle controller. */
+  readonly nodeMonitorGrace: Micros | undefined;
 
-  constructor(identity: string, elector: LeaderElector, running: readonly Controller[]) {
+  constructor(
+    identity: string,
+    elector: LeaderElector,
+    running: readonly Controller[],
+    { controllers = CONTROLLERS, nodeConfig }: ControllerManagerOptions,
+  ) {
+    const monitorsNodes = controllers.some(({ name }) => name === "node-lifecycle-controller");
+    this.nodeMonitorGrace = monitorsNodes ? (nodeConfig?.monitorGrace ?? MONITOR_GRACE) : undefined;
     this.identity = identity;
     this.#elector = elector;
     this.#running = running;
@@ -84,13 +95,14 @@ export function controllerManagerProgram(options: ControllerManagerOptions = {})
     const electing = base.sibling({ userAgent: `${AGENT}/leader-election`, timeout: 5 * SECOND });
     const running: Controller[] = [];
     const elector = new LeaderElector(process, electing, {
+      ...options.election,
       namespace: "kube-system",
       name: AGENT,
       identity,
       recorder: new EventRecorder(electing, AGENT),
       onStartedLeading: () => run(process, base, options, running),
     });
-    process.view = new ControllerManagerView(identity, elector, running);
+    process.view = new ControllerManagerView(identity, elector, running, options);
     yield* elector.run();
     klogS(process, "E", "controllermanager.go:336", "leaderelection lost");
     process.exit(1, "Error");

@@ -7,7 +7,7 @@ import { objectKey } from "../api/objects/meta";
 import { versionOf } from "../api/version";
 import { EventRecorder } from "../client/event-recorder";
 import { InformerFactory } from "../client/informer-factory";
-import { candidateName, LeaderElector } from "../client/leader-election";
+import { candidateName, LeaderElector, type ElectionConfig } from "../client/leader-election";
 import { RestClient } from "../client/rest-client";
 import type { Process, Program } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -43,6 +43,7 @@ export interface SchedulerOptions {
   /** Address of the API server; default: the process's own, port 6443. */
   readonly ip?: string;
   readonly port?: number;
+  readonly election?: ElectionConfig | undefined;
   readonly identity?: ClientCertificate;
   /** What a pod shows in place of a certificate. */
   readonly token?: () => string | undefined;
@@ -87,7 +88,7 @@ export function schedulerProgram(options: SchedulerOptions = {}): Program {
     const healthy = { status: 200, headers: {}, body: "ok" };
     process.listen(HEALTH_PORT, (exchange) => exchange.respond(healthy), SELF_SIGNED, options.isLocal);
     klogServing(process, HEALTH_PORT, options.isLocal);
-    yield* made.run(options.leaderElect ?? true);
+    yield* made.run();
     klogS(process, "E", "server.go:301", "Leaderelection lost");
     process.exit(1, "Error");
   };
@@ -159,6 +160,8 @@ class Scheduler {
       process,
       client.sibling({ userAgent: "kube-scheduler/leader-election" }),
       {
+        ...options.election,
+        enabled: options.election?.enabled ?? options.leaderElect,
         namespace: "kube-system",
         name: options.leaseName ?? "kube-scheduler",
         identity: candidateName(process),
@@ -189,14 +192,14 @@ class Scheduler {
   }
 
   /** Follows the cluster, waits to lead, leads; returns when the lease is lost. */
-  *run(leaderElect: boolean): Task {
+  *run(): Task {
     this.#watcher.connect({ cache: this.#cache, nominator: this.#nominator, queue: this.#queue });
     this.#informers.start(this.#process);
     // Followers keep their queues in order as well, so that whoever takes over can begin at once.
     this.#process.spawn("flush back-off", this.#flush(BACKOFF_FLUSH_PERIOD));
     this.#process.spawn("flush unschedulable", this.#flush(UNSCHEDULABLE_FLUSH_PERIOD));
     yield* this.#informers.waitForSync();
-    yield* leaderElect ? this.#elector.run() : this.#schedule();
+    yield* this.#elector.run();
   }
 
   #lead(): void {

@@ -1,5 +1,5 @@
 /**
- * Pods stay 300 s on a node that is not ready or not reachable, unless they say something else
+ * By default pods stay 300 s on a node that is not ready or not reachable, unless they say something else
  * (`plugin/pkg/admission/defaulttolerationseconds/admission.go`).
  */
 import { copyWith } from "../../api/copy";
@@ -8,27 +8,38 @@ import type { Pod, Toleration } from "../../api/types";
 import type { AdmissionPlugin } from "./plugin";
 
 const SECONDS = 300;
-const KEYS = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"] as const;
-const DEFAULTS: readonly Toleration[] = KEYS.map((key) => ({
-  key,
+
+/** `--default-not-ready-toleration-seconds` and `--default-unreachable-toleration-seconds` */
+export interface TolerationSeconds {
+  readonly notReady?: number | undefined;
+  readonly unreachable?: number | undefined;
+}
+
+const tolerate = (taint: string, tolerationSeconds: number = SECONDS): Toleration => ({
+  key: `node.kubernetes.io/${taint}`,
   operator: "Exists",
   effect: "NoExecute",
-  tolerationSeconds: SECONDS,
-}));
+  tolerationSeconds,
+});
 
-export const defaultTolerationSeconds: AdmissionPlugin = {
+export const tolerationPlugin = ({ notReady, unreachable }: TolerationSeconds): AdmissionPlugin =>
+  pluginAdding([tolerate("not-ready", notReady), tolerate("unreachable", unreachable)]);
+
+const pluginAdding = (defaults: readonly Toleration[]): AdmissionPlugin => ({
   name: "DefaultTolerationSeconds",
   handles: (def, subresource, operation) => def === pods && subresource === "" && operation !== "DELETE",
   admit(attributes) {
     const pod = attributes.object as Pod;
     const given = pod.spec.tolerations ?? [];
-    const missing = DEFAULTS.filter((toleration) => !given.some((t) => covers(t, toleration.key)));
+    const missing = defaults.filter((toleration) => !given.some((t) => covers(t, toleration.key)));
     if (missing.length === 0) return undefined;
     const tolerations = [...given, ...missing];
     attributes.object = copyWith(pod, { spec: copyWith(pod.spec, { tolerations }) });
     return undefined;
   },
-};
+});
+
+export const defaultTolerationSeconds: AdmissionPlugin = tolerationPlugin({});
 
 function covers(toleration: Toleration, key: string | undefined): boolean {
   const { key: own, effect } = toleration;

@@ -10,6 +10,7 @@ import type { ResourceDefinition } from "../../api/resource";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
+import type { TolerationSeconds } from "../admission/default-toleration-seconds";
 import type { AdmissionPlugin } from "../admission/plugin";
 import type { StaticToken } from "../auth/authenticator";
 import type { User } from "../auth/user";
@@ -44,6 +45,9 @@ export interface Extras {
   readonly refusesOldTls?: boolean;
   /** `--service-node-port-range` */
   readonly nodePorts?: { readonly first: number; readonly count: number };
+  /** `--event-ttl` in seconds; zero keeps events for ever. */
+  readonly eventTtl?: number | undefined;
+  readonly tolerationSeconds?: TolerationSeconds;
   /** `--token-auth-file` */
   readonly tokens?: readonly StaticToken[];
   /** `--anonymous-auth=false` */

@@ -169,8 +169,9 @@ function* store(
 ): Task<Result<ApiObject | undefined, Status>> {
   if (scope.hub === services) return yield* storeService(server, scope, object as Service);
   let extras = NO_EXTRAS;
-  if (scope.hub === events) {
-    const lease = yield* server.eventLeases.leaseFor(EVENT_TTL);
+  const { eventTtl = EVENT_TTL } = server;
+  if (scope.hub === events && eventTtl > 0) {
+    const lease = yield* server.eventLeases.leaseFor(eventTtl);
     if (!lease.ok) return err(storageFailure(lease.error));
     extras = { lease: lease.value };
   }

@@ -3,11 +3,22 @@ import { EventRecorder } from "../../client/event-recorder";
 import { InformerFactory } from "../../client/informer-factory";
 import type { RestClient } from "../../client/rest-client";
 import type { Process } from "../../kernel/process";
+import type { Micros } from "../../kernel/time";
 import { ServedKinds } from "./served-kinds";
 
 /** Requests a second and at once that each controller's client may send. */
 export const CONTROLLER_QPS = 20;
 export const CONTROLLER_BURST = 30;
+
+/** Settings of the controllers in `nodes/`. */
+interface NodeConfig {
+  /** `--node-monitor-grace-period` */
+  readonly monitorGrace: Micros | undefined;
+  /** `--node-monitor-period` */
+  readonly monitorPeriod: Micros | undefined;
+  /** `--terminated-pod-gc-threshold`; zero or less keeps all pods. */
+  readonly terminatedPodThreshold: number | undefined;
+}
 
 /** What a controller gets to work with. */
 export interface ControllerContext {
@@ -28,10 +39,12 @@ export interface ControllerContext {
   readonly tokenKey?: string | undefined;
   /** `--cluster-signing-duration` */
   readonly signingDuration?: string | undefined;
+  readonly nodeConfig?: NodeConfig | undefined;
 }
 
 export interface ContextOptions {
   readonly tokenKey?: string | undefined;
+  readonly nodeConfig?: NodeConfig | undefined;
   readonly rootCa?: string | undefined;
   readonly clusterCidr?: string | undefined;
   readonly signingDuration?: string | undefined;
@@ -58,6 +71,7 @@ export function makeContext(
     recorder: (component) => new EventRecorder(base.sibling(limits(component, 1, 1)), component),
     signingDuration: options.signingDuration,
     tokenKey: options.tokenKey,
+    nodeConfig: options.nodeConfig,
     rootCa: options.rootCa ?? CLUSTER_CA,
     clusterCidr: options.clusterCidr ?? "10.244.0.0/16",
   };

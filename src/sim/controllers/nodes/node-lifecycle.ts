@@ -58,7 +58,8 @@ class NodeLifecycle {
   /** Heartbeats by node. */
   readonly #heartbeats = new Map<string, Lease>();
   readonly #pods: Informer<Pod>;
-  readonly #healths = new NodeHealths();
+  readonly #healths: NodeHealths;
+  readonly #config: ControllerContext["nodeConfig"];
   /** Nodes that have been welcomed. */
   readonly #known = new Map<string, Node>();
   /** Nodes whose pods could not all be marked: next time again. */
@@ -72,6 +73,8 @@ class NodeLifecycle {
   constructor(context: ControllerContext) {
     const { process, informers } = context;
     this.#process = process;
+    this.#healths = new NodeHealths(context.nodeConfig?.monitorGrace);
+    this.#config = context.nodeConfig;
     this.#client = context.client(NAME);
     this.#recorder = context.recorder("node-controller");
     this.#queued = new Signal(process.kernel);
@@ -146,7 +149,7 @@ class NodeLifecycle {
       actByTimeAlone(this.#process.kernel);
       yield* this.#monitor();
       actByTimeAlone(this.#process.kernel);
-      yield MONITOR_PERIOD;
+      yield this.#config?.monitorPeriod ?? MONITOR_PERIOD;
     }
   }
 

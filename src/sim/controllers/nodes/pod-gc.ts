@@ -29,6 +29,7 @@ const NODE_GONE = "PodGC: node no longer exists";
 
 export function podGarbageCollector(context: ControllerContext): Controller {
   const { process } = context;
+  const threshold = context.nodeConfig?.terminatedPodThreshold ?? TERMINATED_THRESHOLD;
   const client = context.client(NAME);
   const podInformer = context.informers.informer(pods);
   const nodeInformer = context.informers.informer(nodes);
@@ -45,7 +46,7 @@ export function podGarbageCollector(context: ControllerContext): Controller {
   function* sync(key: string): Task<SyncError> {
     actByTimeAlone(process.kernel);
     engine.queue.addAfter(key, CHECK_PERIOD);
-    for (const pod of excess([...podInformer.values()])) yield* remove(pod);
+    for (const pod of excess([...podInformer.values()], threshold)) yield* remove(pod);
     for (const pod of podInformer.list()) {
       actByTimeAlone(process.kernel);
       if (podInformer.get(`${pod.metadata.namespace}/${pod.metadata.name}`) !== pod) continue;
@@ -93,11 +94,11 @@ export function podGarbageCollector(context: ControllerContext): Controller {
 }
 
 /** The oldest of the pods that have ended, as many as there are beyond the threshold. */
-function excess(all: readonly Pod[]): Pod[] {
+function excess(all: readonly Pod[], threshold: number): Pod[] {
   const ended = all.filter((p) => isPodTerminal(p) && p.metadata.deletionTimestamp === undefined);
-  if (ended.length <= TERMINATED_THRESHOLD) return [];
+  if (threshold <= 0 || ended.length <= threshold) return [];
   const age = (p: Pod): string => `${p.metadata.creationTimestamp} ${p.metadata.name}`;
-  return ended.sort((a, b) => compareText(age(a), age(b))).slice(0, ended.length - TERMINATED_THRESHOLD);
+  return ended.sort((a, b) => compareText(age(a), age(b))).slice(0, ended.length - threshold);
 }
 
 function outOfService(node: Node): boolean {

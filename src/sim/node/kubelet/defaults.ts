@@ -15,12 +15,20 @@ export const BACKOFF_INITIAL: Micros = 10 * SECOND;
 export const BACKOFF_MAX: Micros = 300 * SECOND;
 /** pkg/kubelet/status/status_manager.go: syncPeriod. */
 export const STATUS_RESYNC: Micros = 10 * SECOND;
-/** pkg/kubelet/apis/config/v1beta1/defaults.go: NodeStatusUpdateFrequency, NodeStatusReportFrequency. */
-export const NODE_STATUS_PERIOD: Micros = 10 * SECOND;
-export const NODE_STATUS_REPORT: Micros = 5 * MINUTE;
-/** pkg/kubelet/apis/config/v1beta1/defaults.go: NodeLeaseDurationSeconds; renewed after a quarter of it. */
-export const LEASE_DURATION_SECONDS = 40;
-export const LEASE_RENEW: Micros = 10 * SECOND;
+export interface HeartbeatConfig {
+  /** NodeLeaseDurationSeconds; the Lease is renewed after a quarter of it. */
+  readonly leaseSeconds: number;
+  /** NodeStatusUpdateFrequency */
+  readonly statusPeriod: Micros;
+  /** NodeStatusReportFrequency */
+  readonly reportPeriod: Micros;
+}
+/** pkg/kubelet/apis/config/v1beta1/defaults.go */
+export const DEFAULT_HEARTBEAT: HeartbeatConfig = {
+  leaseSeconds: 40,
+  statusPeriod: 10 * SECOND,
+  reportPeriod: 5 * MINUTE,
+};
 /** staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go: maxUpdateRetries, maxBackoff. */
 export const LEASE_UPDATE_RETRIES = 5;
 export const LEASE_BACKOFF_MAX: Micros = 7 * SECOND;

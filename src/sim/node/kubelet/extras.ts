@@ -7,10 +7,12 @@ import type { Host } from "../../kernel/host";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import type { RegistryLogin } from "../runtime/cri/types";
+import type { HeartbeatConfig } from "./defaults";
 import type { KubeletOptions } from "./options";
 import { flagFiles } from "./reserved";
 
 export interface Extras {
+  readonly heartbeat?: HeartbeatConfig;
   /** What its credential providers have for an image. */
   readonly logins?: (image: string) => Task<readonly RegistryLogin[]>;
   /** With the gate `EventedPLEG`: is told of each pod that the runtime has news of. */

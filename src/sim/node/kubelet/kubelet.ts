@@ -68,7 +68,9 @@ export function kubeletProgram(options: KubeletOptions): Program {
     const told = typeof found === "string" ? found : configured(process, found);
     if (typeof told === "string") return giveUp(process, commandFailed(told));
     const extras = extrasOf(process, told);
-    return extras.ok ? yield* new Kubelet(process, told, extras.value).run() : giveUp(process, extras.error);
+    return extras.ok
+      ? yield* new Kubelet(process, told, extras.value).run(extras.value)
+      : giveUp(process, extras.error);
   };
 }
 
@@ -180,7 +182,7 @@ class Kubelet {
     if (rounds) rounds.wanted = this.#podManager.pods;
   }
 
-  *run(): Task {
+  *run({ heartbeat }: Extras): Task {
     const process = this.#process;
     kubeletControls.set(process, this.#control);
     this.#nodeAgent.event("Normal", "Starting", "Starting kubelet.");
@@ -205,7 +207,7 @@ class Kubelet {
       this.#eviction.check();
       this.#runtimeState.check(this.#control, () => this.#runtimeReached(true));
     };
-    if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run());
+    if (this.#options.standalone !== true) process.spawn("node status", this.#nodeAgent.run(heartbeat));
     this.#watchNode();
     watchNetwork(process, () => process.spawn("runtime config", this.#configureNetwork()));
     this.#watchPods();
@@ -213,7 +215,7 @@ class Kubelet {
     if (this.#options.asksForCertificate === true)
       process.spawn("certificate", servingCertificate.get()(process, this.#client, this.#nodeName));
     this.#nodeAgent.event("Normal", "NodeAllocatableEnforced", "Updated Node Allocatable limit across pods");
-    yield* new NodeLease(process, this.#client.sibling({ qps: API_QPS }), this.#nodeName).run(uid);
+    yield* new NodeLease(process, this.#client.sibling({ qps: API_QPS }), this.#nodeName, heartbeat).run(uid);
   }
 
   #watchNode(): void {

@@ -60,6 +60,7 @@ class PodRounds {
   readonly seen = new Map<string, CriPod | undefined>();
   wanted: ReadonlyMap<string, Pod> | undefined;
   leaseRenewedAt: Micros | undefined;
+  leaseInterval: Micros = 0;
   readonly #process: Process;
   readonly #log: RoundLog;
 

@@ -158,7 +158,7 @@ export const glossary: Glossary = {
     name: "Heartbeat",
     as: "Heartbeat|Lebenszeichen",
     says:
-      "Das Lebenszeichen eines Nodes: Sein Kubelet erneuert alle 10 Sekunden einen Lease. Nach 50 Sekunden " +
+      "Das Lebenszeichen eines Nodes: Sein Kubelet erneuert normalerweise alle 10 Sekunden einen Lease. Nach 50 Sekunden " +
       "Schweigen gilt der Node als NotReady.",
   },
   image: {

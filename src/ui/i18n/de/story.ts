@@ -276,9 +276,9 @@ const tellings: Story["tellings"] = {
       : `${host} meldet kein DiskPressure mehr.`,
   "node-cordoned": ({ host }) => `${host} ist gesperrt (cordon): Keine neuen Pods kommen dorthin.`,
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
-  "node-tainted": ({ host }) => [
+  "node-tainted": ({ host, seconds }) => [
     `${host} hat einen Taint: NoExecute.`,
-    "Seine Pods werden entfernt, wenn ihre Toleration abläuft, normalerweise nach 5 Minuten. " +
+    `Seine Pods werden entfernt, wenn ihre Toleration abläuft${seconds === undefined ? "" : `, die ersten nach ${patience(seconds)}`}. ` +
       "Bis dahin kann der Node zurückkommen.",
   ],
   "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,

@@ -153,7 +153,7 @@ export const glossary = {
   heartbeat: {
     name: "heartbeat",
     says:
-      "A node’s sign of life: its kubelet renews a lease every 10 seconds. After 50 seconds of silence the node " +
+      "A node’s sign of life: by default its kubelet renews a lease every 10 seconds. After 50 seconds of silence the node " +
       "counts as NotReady.",
   },
   image: {

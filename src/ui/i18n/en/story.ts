@@ -256,9 +256,9 @@ const tellings: Story["tellings"] = {
       : `${host} no longer reports DiskPressure.`,
   "node-cordoned": ({ host }) => `${host} is cordoned: no new pods go there.`,
   "node-uncordoned": ({ host }) => `${host} takes new pods again.`,
-  "node-tainted": ({ host }) => [
+  "node-tainted": ({ host, seconds }) => [
     `${host} is tainted: NoExecute.`,
-    "Its pods may stay until their toleration ends: 5 minutes by default. After that they are evicted.",
+    `Its pods are evicted when their toleration ends${seconds === undefined ? "" : `, the first after ${patience(seconds)}`}.`,
   ],
   "node-untainted": ({ host }) => `${host} lost its NoExecute taint: its pods may stay.`,
 

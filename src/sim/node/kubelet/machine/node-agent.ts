@@ -11,12 +11,7 @@ import type { Process } from "../../../kernel/process";
 import { Signal, within, type Task } from "../../../kernel/task";
 import type { Micros } from "../../../kernel/time";
 import type { keepClientCertificate } from "../certificates";
-import {
-  NODE_STATUS_PERIOD,
-  NODE_STATUS_REPORT,
-  REGISTER_BACKOFF_INITIAL,
-  REGISTER_BACKOFF_MAX,
-} from "../defaults";
+import { DEFAULT_HEARTBEAT, REGISTER_BACKOFF_INITIAL, REGISTER_BACKOFF_MAX } from "../defaults";
 import { KUBELET_PAIR } from "../launch";
 import { initialNode, nodeStatus, sameConditions, type NodeFacts, type NodeHealth } from "./node-object";
 
@@ -72,22 +67,32 @@ export class NodeAgent {
     if (node === undefined) this.#reported = undefined;
   }
 
-  *run(): Task {
+  *run({ statusPeriod, reportPeriod } = DEFAULT_HEARTBEAT): Task {
     const { host, nodeName, rotatesCertificate = false } = this.#facts;
     // The one that a cluster begins with is no text yet, and lasts a year.
     if (typeof host.disk.read(KUBELET_PAIR) === "string")
       this.#process.spawn("rotation", clientCertificate.get()(this.#client, nodeName, rotatesCertificate));
     yield* this.#register();
+    if (statusPeriod > DEFAULT_HEARTBEAT.statusPeriod) this.#process.spawn("node checks", this.#tick());
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
     for (;;) {
       this.#tellCordon();
-      yield* this.#report();
+      yield* this.#report(reportPeriod);
       if (!this.#poked) {
         // Up to 4 % of jitter, so that the nodes of a cluster spread over time.
-        yield* within(this.#poke.wait(), rng.jitter(NODE_STATUS_PERIOD, 4));
+        yield* within(this.#poke.wait(), rng.jitter(statusPeriod, 4));
       }
       this.#process.kernel.setQuiet(!this.#poked);
       this.#poked = false;
+      this.onTick?.();
+    }
+  }
+
+  /** Keeps the checks of `onTick` at their own period when the status loop is slower. */
+  *#tick(): Task {
+    for (;;) {
+      yield DEFAULT_HEARTBEAT.statusPeriod;
+      this.#process.kernel.setQuiet(true);
       this.onTick?.();
     }
   }
@@ -146,11 +151,11 @@ export class NodeAgent {
     return true;
   }
 
-  /** Reports the status if it has changed, or has not been reported for five minutes. */
-  *#report(): Task {
+  /** Reports the status if it has changed, or has not been reported for `period`. */
+  *#report(period: Micros): Task {
     const { now } = this.#process;
     const before = this.#node?.status;
-    const due = now - this.#reportedAt >= NODE_STATUS_REPORT + this.#jitter;
+    const due = now - this.#reportedAt >= period + this.#jitter;
     const health = this.#health();
     if (!due && this.#reported !== undefined && this.#seen(health)) return;
     const status = withOthers(
@@ -186,7 +191,7 @@ export class NodeAgent {
     this.#reportedAt = now;
     const rng = this.#process.kernel.rng(`kubelet/${this.#process.host.name}`);
     // After a change the next report is shifted by up to half of the time, either way.
-    this.#jitter = changed ? rng.below(NODE_STATUS_REPORT) - NODE_STATUS_REPORT / 2 : 0;
+    this.#jitter = changed ? rng.below(period) - period / 2 : 0;
   }
 
   /** Is everything that a status is made from as it was when one was made last? Saves making it. */

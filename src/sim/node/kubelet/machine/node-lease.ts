@@ -8,14 +8,11 @@ import type { RestClient } from "../../../client/rest-client";
 import { isConflict, isNotFound } from "../../../client/transport-error";
 import type { Process } from "../../../kernel/process";
 import type { Task } from "../../../kernel/task";
-import { MS, SECOND } from "../../../kernel/time";
-import { LEASE_BACKOFF_MAX, LEASE_DURATION_SECONDS, LEASE_RENEW, LEASE_UPDATE_RETRIES } from "../defaults";
+import { MS, SECOND, type Micros } from "../../../kernel/time";
+import { DEFAULT_HEARTBEAT, LEASE_BACKOFF_MAX, LEASE_UPDATE_RETRIES } from "../defaults";
 import { podRounds } from "../pod-round";
 
 const NAMESPACE = "kube-node-lease";
-
-/** A renewal gives up after this long (`leaseController` uses the renew interval as its client's timeout). */
-const TIMEOUT = LEASE_RENEW;
 
 /**
  * Renews the node's Lease: the heartbeat (`staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go`).
@@ -24,9 +21,14 @@ export class NodeLease {
   readonly #process: Process;
   readonly #client: RestClient;
   readonly #nodeName: string;
+  readonly #seconds: number;
+  /** Time between renewals, and the timeout of each. */
+  readonly #interval: Micros;
   #lease: Lease | undefined;
 
-  constructor(process: Process, client: RestClient, nodeName: string) {
+  constructor(process: Process, client: RestClient, nodeName: string, { leaseSeconds } = DEFAULT_HEARTBEAT) {
+    this.#seconds = leaseSeconds;
+    this.#interval = (leaseSeconds * SECOND) / 4;
     this.#process = process;
     this.#client = client;
     this.#nodeName = nodeName;
@@ -38,7 +40,7 @@ export class NodeLease {
     for (;;) {
       this.#process.kernel.setQuiet(true);
       yield* this.#renewOnce(nodeUid);
-      yield rng.jitter(LEASE_RENEW, 4);
+      yield rng.jitter(this.#interval, 4);
     }
   }
 
@@ -53,13 +55,19 @@ export class NodeLease {
     for (let attempt = 0; attempt < LEASE_UPDATE_RETRIES; attempt++) {
       const lease = this.#lease;
       if (lease === undefined) return false;
-      const spec = copyWith(lease.spec, { renewTime: formatMicroTime(this.#process.wallTime) });
-      const options = { quiet: true, timeout: TIMEOUT };
+      const spec = copyWith(lease.spec, {
+        leaseDurationSeconds: this.#seconds,
+        renewTime: formatMicroTime(this.#process.wallTime),
+      });
+      const options = { quiet: true, timeout: this.#interval };
       const updated = yield* this.#client.update<Lease>(leases, copyWith(lease, { spec }), options);
       if (updated.ok) {
         this.#lease = updated.value;
         const rounds = podRounds(this.#process);
-        if (rounds) rounds.leaseRenewedAt = this.#process.now;
+        if (rounds) {
+          rounds.leaseRenewedAt = this.#process.now;
+          rounds.leaseInterval = this.#interval;
+        }
         return true;
       }
       if (isNotFound(updated.error)) {
@@ -74,7 +82,7 @@ export class NodeLease {
   }
 
   *#get(): Task<Lease | undefined> {
-    const options = { quiet: true, timeout: TIMEOUT };
+    const options = { quiet: true, timeout: this.#interval };
     const found = yield* this.#client.get<Lease>(leases, NAMESPACE, this.#nodeName, options);
     return found.ok ? found.value : undefined;
   }
@@ -112,7 +120,7 @@ export class NodeLease {
       },
       spec: {
         holderIdentity: this.#nodeName,
-        leaseDurationSeconds: LEASE_DURATION_SECONDS,
+        leaseDurationSeconds: this.#seconds,
         renewTime: formatMicroTime(this.#process.wallTime),
       },
     };

@@ -1,0 +1,41 @@
+/** The failover timers that are in force, which flags of the control plane can change. */
+import type { Toleration } from "../sim/api/types";
+import type { Cluster } from "../sim/cluster/cluster";
+import type { Recorded } from "../sim/cluster/recorded";
+import { ControllerManagerView } from "../sim/controllers/manager";
+import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
+import type { Micros } from "../sim/kernel/time";
+import type { CaptionView } from "./types";
+
+/** The grace period of the leading manager, else of a standby. Undefined: its node controller is disabled. */
+export function nodeMonitorGrace({ kernel }: Cluster): Micros | undefined {
+  let manager: ControllerManagerView | undefined;
+  for (const host of kernel.network.hosts.values()) {
+    const view = host.processes.get("kube-controller-manager")?.view;
+    if (view instanceof ControllerManagerView && manager?.leading !== true) manager = view;
+  }
+  return manager === undefined ? MONITOR_GRACE : manager.nodeMonitorGrace;
+}
+
+export const noExecuteToleration = (
+  taint: string,
+  tolerations: readonly Toleration[] = [],
+): Toleration | undefined =>
+  tolerations.find(({ key = taint, effect }) => key === taint && effect !== "NoSchedule");
+
+/** Adds the shortest toleration of a node's pods to the caption about its NoExecute taint. */
+export function withToleration(
+  caption: CaptionView | undefined,
+  { nodes, pods }: Recorded,
+): CaptionView | undefined {
+  if (caption?.key !== "node-tainted") return caption;
+  const { host } = caption.values;
+  const taint = nodes.get(host)?.spec.taints?.find(({ effect }) => effect === "NoExecute");
+  if (taint === undefined) return caption;
+  const limits = [...pods.values()]
+    .filter(({ spec }) => spec.nodeName === host)
+    .flatMap(({ spec }) => noExecuteToleration(taint.key, spec.tolerations)?.tolerationSeconds ?? []);
+  return limits.length === 0
+    ? caption
+    : { ...caption, values: { host, seconds: Math.max(0, Math.min(...limits)) } };
+}
