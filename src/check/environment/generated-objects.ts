@@ -1,19 +1,16 @@
 /** What manifests name and do not bring, as it lives elsewhere: it is made up, so that they can run. */
 import { at, isRecord, textIn } from "../../shared/record";
-import type { Twin, TwinDeed } from "../../shared/twin";
+import type { Twin } from "../../shared/twin";
 import { configMaps } from "../../sim/api/kinds/config-map";
 import { secrets } from "../../sim/api/kinds/secret";
 import { serviceAccounts } from "../../sim/api/kinds/service-account";
 import { formatTime } from "../../sim/api/notation/time";
 import { editDistance } from "../../shared/edit-distance";
-import type { Container, PodSpec, StoredObject } from "../../sim/api/types";
-import { imageOf } from "../../sim/node/runtime/image-catalog";
+import type { StoredObject } from "../../sim/api/types";
 import { ObjectsFound, type Fields } from "../../twin/reading/objects";
 import { Cluster } from "../../twin/repair/cluster";
-import { isModelled } from "../../twin/repair/models";
 import { makeNamed } from "../../twin/repair/named";
 import { served } from "../../twin/repair/served";
-import { containersOf, templateOf } from "../../twin/repair/templates";
 import { awaitedBudgets } from "../evaluation/idle-workloads";
 import { definitionsFor } from "./generated-crds";
 import { disksFor } from "./generated-volumes";
@@ -25,10 +22,6 @@ export interface Generated {
   readonly first: readonly Fields[];
   /** What nobody has brought, as `Secret/default/db`. */
   readonly told: readonly string[];
-  /** What containers do of whose images nobody knows what is in them. */
-  readonly deeds: readonly TwinDeed[];
-  /** The same of those that run as they are: for when they call a program that nobody knows here. */
-  readonly modelled: readonly TwinDeed[];
   /** What leads to pods of an operator, by id, with the custom object that stands for them. */
   readonly operated: ReadonlyMap<string, string>;
   /** What is not judged: those, and budgets whose pods need not be there. */
@@ -53,14 +46,11 @@ export function generateMissing(manifests: readonly Fields[], twin: Twin): Gener
     .concat(definitionsFor(manifests));
   const early = manifests.filter(({ kind }) => EARLY.has(kind));
   const ofOperators = operated(manifests, cluster);
-  const strange = new Set(made.map(idOf));
   return {
     first: [...made, ...early].toSorted(
       (a, b) => Number(EARLY.has(b["kind"])) - Number(EARLY.has(a["kind"])),
     ),
     told: made.map(titleOf),
-    deeds: own.flatMap((object) => stubsOf(object, (...one) => !runsAsItIs(object, ...one, strange))),
-    modelled: own.flatMap((object) => stubsOf(object, (...one) => runsAsItIs(object, ...one, strange))),
     operated: ofOperators,
     excused: new Set([...ofOperators.keys(), ...awaitedBudgets(manifests, cluster)]),
   };
@@ -133,42 +123,4 @@ function asWritten(object: StoredObject): Fields {
   const { status: _, ...rest }: StoredObject & { readonly status?: unknown } = object;
   const { name, namespace } = object.metadata;
   return { ...rest, metadata: { name, ...(namespace !== undefined && { namespace }) } };
-}
-
-/** Of containers of which `isMeant` it is taken that they work. */
-function stubsOf(
-  object: StoredObject,
-  isMeant: (spec: PodSpec, container: Container) => boolean,
-): readonly TwinDeed[] {
-  const spec = templateOf(object)?.spec;
-  const { namespace = "default" } = object.metadata;
-  return containersOf(spec).flatMap((container) => {
-    if (spec === undefined || !isMeant(spec, container)) return [];
-    const { name, image = "", restartPolicy } = container;
-    const ends = restartPolicy !== "Always" && spec.initContainers?.includes(container) === true;
-    const told = { namespace, container: name, image };
-    return [ends ? { ...told, does: "ends", exitCode: 0 } : { ...told, does: "runs" }];
-  });
-}
-
-/** A program that is modelled here, and reads nothing that was made up. */
-function runsAsItIs(
-  { metadata: { namespace = "default" } }: StoredObject,
-  spec: PodSpec,
-  container: Container,
-  made: ReadonlySet<string>,
-): boolean {
-  if (!isKnown(container, spec)) return false;
-  if (imageOf({ image: container.image ?? "" })?.isPrivate === true) return false;
-  const mounted = new Set(container.volumeMounts?.map(({ name }) => name));
-  return !spec.volumes?.some(
-    ({ name, configMap }) => mounted.has(name) && made.has(`ConfigMap/${namespace}/${configMap?.name}`),
-  );
-}
-
-/** Something that an image which is modelled can do: a program of its own, or a script. */
-function isKnown(container: Container, spec: PodSpec): boolean {
-  const isErrand =
-    spec.initContainers?.includes(container) === true || (spec.restartPolicy ?? "Always") !== "Always";
-  return isModelled({ ...container, command: [] }, isErrand ? { ...spec, initContainers: [] } : spec);
 }

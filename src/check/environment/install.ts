@@ -3,7 +3,7 @@ import type { Assumption } from "../assumptions";
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
 import { adaptManifest, needsIpv6 } from "./adapt-manifests";
-import { containerKey } from "./stubs";
+import { containerKey, planStubs } from "./stubs";
 import { clusterFor, type GeneratedCluster } from "./generated-cluster";
 import { generateMissing, titleOf, withDisks } from "./generated-objects";
 import { objectsIn, type Manifest } from "../input/manifests";
@@ -43,7 +43,8 @@ function deployOn(
   seed: number,
 ): Result<Installed, string> {
   const { twin, remarks } = cluster;
-  const { first, told, deeds, modelled, operated, excused } = generateMissing(objectsIn(manifests), twin);
+  const { first, told, operated, excused } = generateMissing(objectsIn(manifests), twin);
+  const { deeds, modelled } = planStubs(objectsIn(manifests), first);
   const arriveWith = (known: typeof deeds): ReturnType<typeof deploy> =>
     deploy(configOf(withDisks(twin, first), known, seed), manifests, first, known, excused);
   let arrived = arriveWith(deeds);

@@ -3,8 +3,15 @@ import { whyPod } from "../../scene/why/pod";
 import { sourceOf, type Source } from "../../scene/source";
 import { conditionHolds, controllerOf } from "../../sim/api/objects/meta";
 import { selectsPod } from "../../sim/api/objects/policy-selection";
-import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
+import type { Container, ContainerStatus, Pod, PodSpec, StoredObject } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
+import type { TwinDeed } from "../../shared/twin";
+import { imageOf } from "../../sim/node/runtime/image-catalog";
+import type { Fields } from "../../twin/reading/objects";
+import { isModelled } from "../../twin/repair/models";
+import { containersOf, templateOf } from "../../twin/repair/templates";
+import { idOf } from "../input/manifests";
+import { storedOf } from "./generated-objects";
 
 /** Names a container of a manifest, in whatever pod it is. */
 export const containerKey = (namespace: string, name: string, image = ""): string =>
@@ -98,3 +105,54 @@ const isWalledIn = ({ cluster }: Source, pod: Pod): boolean =>
   [...cluster.recorded.networkPolicies.values()].some(
     (policy) => policy.spec.policyTypes?.includes("Egress") === true && selectsPod(policy, pod),
   );
+
+/** Stubs for the containers without a model, and fallback stubs for those with one. */
+export function planStubs(
+  manifests: readonly Fields[],
+  generated: readonly Fields[],
+): Record<"deeds" | "modelled", readonly TwinDeed[]> {
+  const own = storedOf(manifests);
+  const ids = new Set(generated.map(idOf));
+  return {
+    deeds: own.flatMap((object) => stubsOf(object, (...one) => !runsAsItIs(object, ...one, ids))),
+    modelled: own.flatMap((object) => stubsOf(object, (...one) => runsAsItIs(object, ...one, ids))),
+  };
+}
+
+/** Of containers of which `isMeant` it is taken that they work. */
+function stubsOf(
+  object: StoredObject,
+  isMeant: (spec: PodSpec, container: Container) => boolean,
+): readonly TwinDeed[] {
+  const spec = templateOf(object)?.spec;
+  const { namespace = "default" } = object.metadata;
+  return containersOf(spec).flatMap((container) => {
+    if (spec === undefined || !isMeant(spec, container)) return [];
+    const { name, image = "", restartPolicy } = container;
+    const ends = restartPolicy !== "Always" && spec.initContainers?.includes(container) === true;
+    const told = { namespace, container: name, image };
+    return [ends ? { ...told, does: "ends", exitCode: 0 } : { ...told, does: "runs" }];
+  });
+}
+
+/** A program that is modelled here, and reads nothing that was made up. */
+function runsAsItIs(
+  { metadata: { namespace = "default" } }: StoredObject,
+  spec: PodSpec,
+  container: Container,
+  made: ReadonlySet<string>,
+): boolean {
+  if (!isKnown(container, spec)) return false;
+  if (imageOf({ image: container.image ?? "" })?.isPrivate === true) return false;
+  const mounted = new Set(container.volumeMounts?.map(({ name }) => name));
+  return !spec.volumes?.some(
+    ({ name, configMap }) => mounted.has(name) && made.has(`ConfigMap/${namespace}/${configMap?.name}`),
+  );
+}
+
+/** Something that an image which is modelled can do: a program of its own, or a script. */
+function isKnown(container: Container, spec: PodSpec): boolean {
+  const isErrand =
+    spec.initContainers?.includes(container) === true || (spec.restartPolicy ?? "Always") !== "Always";
+  return isModelled({ ...container, command: [] }, isErrand ? { ...spec, initContainers: [] } : spec);
+}
