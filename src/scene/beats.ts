@@ -70,6 +70,7 @@ const BEATS: Names = {
   "cloud-back": always,
   "leases-taken": ({ processes }) => processes.join(),
   "etcd-leads": ({ term }) => `${term}`,
+  "settings-unsimulated": ({ process, settings }) => `${process} ${settings.join()}`,
   "etcd-restored": host,
   "quorum-lost": always,
   "quorum-back": always,

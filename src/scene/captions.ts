@@ -41,6 +41,8 @@ function sentenceOf(fact: Fact): Sentence | undefined {
       const { revision } = fact.data;
       return say("etcd-restored", { host, revision }, 2, [`${host}/etcd`]);
     }
+    case "settings-unsimulated":
+      return say(fact.kind, { host, ...fact.data }, 2, [`${host}/${fact.data.process}`, host]);
     case "link":
       return link(fact);
     case "fault":

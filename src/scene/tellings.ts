@@ -106,6 +106,7 @@ export interface Tellings {
   "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
   /** `votes` of `members`; 0 where nobody had to be asked. */
   "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
+  "settings-unsimulated": OfHost & { readonly process: string; readonly settings: readonly string[] };
   "etcd-restored": OfHost & { readonly revision: number };
   "quorum-lost": { readonly alive: number; readonly members: number };
   "quorum-back": { readonly alive: number; readonly members: number };

@@ -135,6 +135,7 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
       return process(seen, host, name)?.role === "leading";
     }),
   "etcd-leads": ({ host }, { hosts }) => hosts.get(host)?.etcd?.role === "leader",
+  "settings-unsimulated": ({ host }, { hosts }) => hosts.has(host),
   "etcd-restored": ({ host }, { hosts }) => hosts.has(host),
   "quorum-lost": ({ alive }, { health }) => alive === health.etcdUp && 2 * alive <= health.etcdTotal,
   "quorum-back": ({ alive }, { health }) => alive === health.etcdUp && 2 * alive > health.etcdTotal,

@@ -1,6 +1,7 @@
 /** What administrators use on the machines of a cluster, and beginners to have one. */
-import { knownFlags } from "../../sim/cluster/component-flags";
-import { isFlag } from "../../sim/cluster/flags";
+import { checkCommandLine } from "../../sim/cluster/settings/check-command-line";
+import { settingsChecker } from "../../sim/cluster/settings/startup";
+import { isFlag } from "../../sim/cluster/settings/tables";
 import { init, validate } from "../../sim/cluster/kubeadm/init";
 import { join } from "../../sim/cluster/kubeadm/join";
 import { reset } from "../../sim/cluster/kubeadm/reset";
@@ -72,6 +73,6 @@ machinePrograms.provide(
 );
 servingCertificate.provide(requestServingCertificate);
 manifestAt.provide(fetchManifest);
-knownFlags.provide(isFlag);
+settingsChecker.provide({ isFlag, checkCommandLine });
 componentHelp.provide(helpOf);
 tuningParser.provide(parseTuning);

@@ -1,5 +1,4 @@
 /** Why a component of the control plane does not start with the command line that somebody has written for it. */
-import { Late } from "../../shared/late";
 import { ok, type Result } from "../../shared/result";
 import { klogS } from "../api/klog";
 import { readExtras, type Extras } from "../apiserver/extras/extras";
@@ -9,14 +8,14 @@ import type { ContainerContext, ImageProgram } from "../node/runtime/container-c
 import { programs } from "../userland/programs";
 import { USUAL_FLAGS } from "./manifests";
 
-/** Is there a flag of this name? */
-export const knownFlags = new Late<(name: string) => boolean>("the flags of components");
-
 /** Not those of which a flag takes two at once (`--tls-sni-cert-key`). */
 const IS_FILE = /^\/[^,]+\.(?:conf|crt|key|pem|pub|ya?ml)$/;
 
 /** Differ from cluster to cluster, and are heeded elsewhere. */
 const OWN = new Set("advertise-address cloud-provider cluster-cidr service-cluster-ip-range".split(" "));
+
+/** Repeating one of these flags appends to its list. */
+const LIST_FLAG = /-admission-plugins$|^(?:authorization-mode|etcd-servers|runtime-config)$/;
 
 interface Flag {
   readonly name: string;
@@ -25,11 +24,20 @@ interface Flag {
   readonly usual: boolean;
 }
 
+export type FlagEntry = readonly [name: string, value: string];
+
+/** Parses `--name=value` and `--name value`. A flag without a value has the empty string. */
+export const parseFlags = (words: readonly string[]): readonly FlagEntry[] =>
+  words.flatMap((word, i): FlagEntry[] => {
+    const [, name, value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    const next = words[i + 1] ?? "";
+    return name === undefined ? [] : [[name, value ?? (next.startsWith("-") ? "" : next)]];
+  });
+
 function flagsOf({ container: { command, args } }: ContainerContext): readonly Flag[] {
-  const words = [...command, ...args].filter((word) => word.startsWith("--"));
-  return words.map((word) => {
-    const [name = "", value = ""] = word.slice(2).split(/=(.*)/s);
-    return { name, value, usual: USUAL_FLAGS.has(word) || OWN.has(name) };
+  return parseFlags([...command, ...args]).map(([spelled, value]) => {
+    const name = spelled.replaceAll("_", "-");
+    return { name, value, usual: USUAL_FLAGS.has(`--${name}=${value}`) || OWN.has(name) };
   });
 }
 
@@ -56,7 +64,7 @@ export const withFlags =
   (host: Host, program: ImageProgram): ImageProgram =>
   (context) => {
     const { files } = context;
-    for (const { name, value, usual } of flagsOf(context)) {
+    for (const { value, usual } of flagsOf(context)) {
       const isFile = IS_FILE.test(value);
       if (
         isFile &&
@@ -66,11 +74,6 @@ export const withFlags =
         return failing(`stat ${value}: no such file or directory`);
       if (isFile && value.endsWith(".conf") && !usual && files.read(value) === "")
         return failing("invalid configuration: no configuration has been provided");
-      if (usual || knownFlags.get()(name)) continue;
-      return function* refuse(process) {
-        process.print(() => `Error: unknown flag: --${name}`);
-        process.exit(1, "Error");
-      };
     }
     return program(context);
   };
@@ -80,7 +83,10 @@ export function extrasOf(context: ContainerContext): Result<Extras, string> {
   const flags = flagsOf(context).filter(({ usual }) => !usual);
   if (flags.length === 0) return ok({});
   const { files } = context;
-  return readExtras.get()(new Map(flags.map(({ name, value }) => [name, value])), {
+  const values = new Map<string, string>();
+  for (const { name, value } of flags)
+    values.set(name, LIST_FLAG.test(name) && values.has(name) ? `${values.get(name)},${value}` : value);
+  return readExtras.get()(values, {
     read: (path) => files.read(path),
     content: (path) => files.content(path),
     put: (path, content) => files.put(path, content),

@@ -1,8 +1,8 @@
-/** `kube-apiserver --help`: all flags by name, and words for those that exercises look up. */
+/** A component's `--help`: all flags by name, and words for those that exercises look up. */
 import { compareText } from "../../shared/compare";
 import { own } from "../../shared/own";
 import { ON_BY_DEFAULT, ORDER } from "../apiserver/extras/plugin-names";
-import { flagsOf } from "./flags";
+import { flagsOf } from "./settings/tables";
 
 const CIPHERS = ["AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "CHACHA20_POLY1305_SHA256"]
   .flatMap((cipher) =>
@@ -22,6 +22,6 @@ const ABOUT: Readonly<Record<string, string>> = {
 export function helpOf(component: string): string | undefined {
   const lines = flagsOf(component)
     ?.toSorted(compareText)
-    .map((flag) => `      --${flag} ${own(ABOUT, flag) ?? ""}`.trimEnd());
+    .map((flag) => `      --${flag} ${(component !== "etcd" && own(ABOUT, flag)) || ""}`.trimEnd());
   return lines && `Usage:\n  ${component} [flags]\n\nFlags:\n${lines.join("\n")}\n`;
 }

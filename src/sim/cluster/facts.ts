@@ -24,6 +24,8 @@ declare module "../kernel/trace" {
       readonly members: number;
     };
     readonly "etcd-restored": { readonly revision: number };
+    /** A component started with settings that are not simulated. */
+    readonly "settings-unsimulated": { readonly process: string; readonly settings: readonly string[] };
     /** Load balancers: the one before the API servers, and those of Services. */
     readonly backend: { readonly healthy: boolean; readonly left: number };
     readonly "load-balancer": { readonly name: string; readonly ip: string };

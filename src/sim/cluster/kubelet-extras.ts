@@ -1,5 +1,5 @@
 /** Gives a kubelet what its files ask for beyond the usual: a manager of memory, plugins for logins, gates. */
-import { at, isRecord, textsIn } from "../../shared/record";
+import { at, isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { klog, klogS } from "../api/klog";
 import type { Process } from "../kernel/process";
@@ -8,23 +8,17 @@ import { loginsFrom, providersIn, type PluginPlace } from "../node/kubelet/conta
 import { commandFailed, type Extras, type LastWords } from "../node/kubelet/extras";
 import { startMemoryManager } from "../node/kubelet/memory-manager";
 import type { KubeletOptions } from "../node/kubelet/options";
-import { flagFiles } from "../node/kubelet/reserved";
+import { editedFlags } from "../node/kubelet/reserved";
 import { diskUsageOf } from "../node/runtime/disk-usage";
 import { machineSystem } from "../terminal/machine-system";
 import { endingWith, runUnattended } from "../terminal/programs/own-units";
 import { programs } from "../userland/programs";
 import { parseHeartbeat } from "./kubelet-heartbeat";
 import { machineOf } from "./node-disk";
+import { checkKubelet } from "./settings/check-kubelet";
 
 /** Of a flag that stands for no field of the configuration. */
-function flagOf({ host }: Process, name: string): string {
-  const text = textsIn(flagFiles(host.disk)).join("\n").replaceAll(/^#.*/gm, "");
-  return (
-    [...text.matchAll(/(?<![\w-])--?([\w-]+)[= ]["']?([^\s"'-][^\s"']*)/g)].findLast(
-      ([, one]) => one === name,
-    )?.[2] ?? ""
-  );
-}
+const flagOf = ({ host }: Process, name: string): string => editedFlags(host.disk).get(name) ?? "";
 
 function pluginPlace(process: Process): PluginPlace {
   const system = endingWith(process, machineSystem(machineOf(process.host)));
@@ -51,6 +45,7 @@ export function startExtras(process: Process, options: KubeletOptions): Result<E
   const heartbeat = parseHeartbeat(options.written, flagOf(process, "node-status-update-frequency"));
   if (!heartbeat.ok) return err(commandFailed(heartbeat.error));
   const extras: Extras = { ...gated(process, options), heartbeat: heartbeat.value };
+  checkKubelet(process, options);
   // Thresholds of its own may be met by a disk that is nearly empty.
   if (Object.keys(options.written ?? {}).some((name) => /^(?:eviction(?:Hard|Soft)|imageGC)/.test(name)))
     diskUsageOf(process.host);

@@ -15,7 +15,7 @@ import { kubeProxyProgram } from "../node/kube-proxy/kube-proxy";
 import { policyAgentProgram } from "../node/policy/policy-agent";
 import type { KubeletOptions } from "../node/kubelet/options";
 import type { ClusterConfig } from "./commands";
-import { knownFlags } from "./component-flags";
+import { settingsChecker, withSettingsCheck } from "./settings/startup";
 import { componentPrograms } from "./components";
 import { MAX_WORKERS } from "./config";
 import { COMPONENT_IMAGES } from "./images";
@@ -194,6 +194,7 @@ export class Machines {
     this.#zones.set(host.name, spec?.zone ?? usual);
     const zone = spec?.zone ?? (usual || ONLY_ZONE);
     const { taints = [] } = options;
+    const components = componentPrograms(this.#network, host, this.restored !== undefined);
     host.addUnit({
       name: "containerd",
       program: containerdProgram({
@@ -201,7 +202,8 @@ export class Machines {
           ...Object.values(COMPONENT_IMAGES),
           ...(this.restored?.casting.imagesOn(host.name) ?? []),
         ],
-        programs: componentPrograms(this.#network, host, this.restored !== undefined),
+        programs:
+          this.restored === undefined ? withSettingsCheck(components, host, this.#network) : components,
         announcesRoutes: !cloud,
         needsNetworkFile: true,
         ...(this.restored !== undefined && { cast: this.restored.casting }),
@@ -219,7 +221,7 @@ export class Machines {
       externalCloudProvider: cloud,
       manifestDirectory: MANIFEST_DIRECTORY,
       configFile: CONFIG_FILE,
-      isFlag: (name) => knownFlags.get()(name),
+      isFlag: (name) => settingsChecker.get().isFlag("kubelet", name),
       readYaml: (text) => programs.get().yaml.read(text),
     };
     host.disk.provision(CONFIG_FILE, configurationOf(kubelet));

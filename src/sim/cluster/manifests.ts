@@ -1,5 +1,6 @@
 import type { Pod } from "kubernetes-types/core/v1";
 import { compareText } from "../../shared/compare";
+import type { ComponentName } from "../../shared/simulated-settings";
 import { COMPONENT_IMAGES } from "./images";
 import type { ClusterNetwork } from "./topology";
 
@@ -30,7 +31,7 @@ export interface MasterPlan {
 }
 
 interface Component {
-  readonly name: keyof typeof COMPONENT_IMAGES;
+  readonly name: Exclude<ComponentName, "kubelet">;
   readonly cpu: string;
   readonly memory?: string;
   readonly args: readonly string[];
@@ -107,7 +108,7 @@ export const USUAL_FLAGS: ReadonlySet<string> = new Set([
 const sorted = (flags: readonly string[]): readonly string[] => flags.toSorted(compareText);
 
 /** Models cmd/kubeadm/app/phases/controlplane/manifests.go and .../etcd/local.go: names, requests, probes. */
-function controlPlane(master: MasterPlan): readonly Component[] {
+export function controlPlane(master: MasterPlan): readonly Component[] {
   const { name, ip, cloud, network, masters } = master;
   const components: Component[] = [
     {

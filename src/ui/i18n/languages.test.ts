@@ -93,6 +93,7 @@ const ONE: Values<Tellings> = {
   votes: 0,
   members: 3,
   revision: 7,
+  settings: ["--profiling"],
   alive: 1,
   pods: ["web-a"],
   owner: "",

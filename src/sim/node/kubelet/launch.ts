@@ -3,11 +3,11 @@ import { machinePath } from "../../../shared/path";
 import { isRecord, textsIn } from "../../../shared/record";
 import type { Disk } from "../../kernel/disk";
 import type { KubeletOptions } from "./options";
-import { DROP_IN, flagFiles } from "./reserved";
+import { DROP_IN, editedFlags, flagFiles } from "./reserved";
 
 export const KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 export const KUBELET_PAIR = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-const BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
+export const BOOTSTRAP = "/etc/kubernetes/bootstrap-kubelet.conf";
 const PROGRAM = "/usr/bin/kubelet";
 
 export const noRuntimeAt = (endpoint = "/run/containerd/containerd.sock"): string =>
@@ -25,18 +25,14 @@ export function missingProgram(disk: Disk): string | undefined {
 /** Options as the files have them; a text: why nothing starts. As kubeadm has written them they are no texts yet. */
 export function launched(disk: Disk, options: KubeletOptions): KubeletOptions | string {
   if (disk.read(DROP_IN) === undefined) return options;
-  const flags = textsIn(flagFiles(disk)).flatMap(flagsIn);
-  const unknown = flags
-    .map((flag) => flag.replace(/=.*/, ""))
-    .find((flag) => options.isFlag?.(flag.slice(2)) === false);
-  if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: ${unknown}`;
-  const valueOf = (name: string): string | undefined =>
-    flags.findLast((flag) => flag.startsWith(`--${name}=`))?.split("=")[1];
-  const runtime = valueOf("container-runtime-endpoint");
+  const flags = editedFlags(disk);
+  const unknown = [...flags.keys()].find((name) => options.isFlag?.(name) === false);
+  if (unknown !== undefined) return `failed to parse kubelet flag: unknown flag: --${unknown}`;
+  const runtime = flags.get("container-runtime-endpoint");
   if (runtime !== undefined && !/^(?:unix:\/\/)?(?:\/var)?\/run\/containerd\/containerd\.sock$/.test(runtime))
     return `failed to run Kubelet: validate service connection: ${noRuntimeAt(runtime)}`;
-  const path = valueOf("kubeconfig") ?? KUBECONFIG;
-  const configFile = valueOf("config") ?? options.configFile;
+  const path = flags.get("kubeconfig") ?? KUBECONFIG;
+  const configFile = flags.get("config") ?? options.configFile;
   const kubeconfig = disk.read(path);
   // A kubelet that lacks both complains of its configuration.
   if (!isUsable(disk, kubeconfig) && disk.read(configFile ?? DROP_IN) !== undefined)

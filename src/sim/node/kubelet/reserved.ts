@@ -1,5 +1,5 @@
 /** What a kubelet keeps from its pods: for the system, for itself, and so that memory never runs out. */
-import { isRecord } from "../../../shared/record";
+import { isRecord, textsIn } from "../../../shared/record";
 import { milliValue, quantityProblem, value } from "../../api/notation/quantity";
 import type { Disk } from "../../kernel/disk";
 import type { Host } from "../../kernel/host";
@@ -70,15 +70,21 @@ export const flagFiles = (disk: Disk): readonly unknown[] =>
     "/etc/default/kubelet",
   ].map((path) => disk.read(path));
 
+/** The flags in the files that a user has edited, by name. The last value wins. */
+export function editedFlags(disk: Disk): ReadonlyMap<string, string> {
+  const text = textsIn(flagFiles(disk))
+    .join("\n")
+    .replaceAll(/^\s*#.*/gm, "");
+  const found = text.matchAll(/(?<![\w-])(?:--|-(?=v\b))([^\s"'=]+)(?:[= ]["']?(?!--|-v|[$\\])([^\s"']+))?/g);
+  return new Map(Array.from(found, ([, name = "", given = ""]) => [name.replaceAll("_", "-"), given]));
+}
+
 /** What somebody has written into the files of flags, as the fields that it stands for. */
 export function flagged(disk: Disk): Settings {
   const found: Record<string, unknown> = {};
-  for (const text of flagFiles(disk)) {
-    if (typeof text !== "string") continue;
-    for (const [, name = "", list = ""] of text.matchAll(/--([\w-]+)(?:[= ]["']?(?!--)([^\s"']+))?/g)) {
-      const [field, read] = FLAGS.get(name) ?? [];
-      if (field !== undefined) found[field] = read?.(list);
-    }
+  for (const [name, text] of editedFlags(disk)) {
+    const [field, read] = FLAGS.get(name) ?? [];
+    if (field !== undefined) found[field] = read?.(text);
   }
   return found;
 }

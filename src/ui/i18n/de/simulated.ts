@@ -1,4 +1,5 @@
 /** What is simulated, in German: as many points as in English, in the same order. */
+import { describeSettings } from "../../../shared/simulated-settings";
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 import type { Words } from "../text";
@@ -60,6 +61,13 @@ export const simulated: Words["simulated"] = {
         Downward API, Tokens, Besitzer und Rechte, Variablen von Services; was fehlt, hält einen Pod auf, was sich
         ändert, sieht er erst später.`,
       `Objekte dieser und eigener Arten: ${KINDS.join(", ")}.`,
+    ],
+    "Flags und Einstellungen der Komponenten": [
+      `Nur die folgenden Einstellungen sind simuliert; wo Werte stehen, nur diese. Jede andere Änderung ergibt eine
+        Warnung im Log der Komponente, und ihr Wert wird nicht geprüft. Mit einem unbekannten Flag startet sie nicht.`,
+      `Nur ein zweiter Scheduler liest --config: seinen Namen, leaderElect und resourceName. etcd liest keine
+        Variablen. In einem Zwilling werden die Flags der Control Plane nicht geprüft, und die meisten wirken nicht.`,
+      ...describeSettings(),
     ],
     "Grenzen der API": [
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
@@ -129,8 +137,8 @@ export const simulated: Words["simulated"] = {
         keine Konfiguration, Taints, Teile und Admin-Zugriffe. ResourceSlices und DeviceClasses prüft die API nicht.`,
       `Eigene CPUs (cpuManagerPolicy: static) machen einen Container nicht schneller. Die Policies für Topologie tun
         nichts. Der Memory Manager kennt einen NUMA-Knoten und keine Huge Pages und führt nur seine Datei.`,
-      `Credential Provider des Kubelets sind eigene Skripte und bekommen keine Tokens. Von seinen Feature Gates ändert
-        nur EventedPLEG etwas. Maschinen zeigen den pause-Prozess jedes Pods, aber keine Shims.`,
+      `Credential Provider des Kubelets sind eigene Skripte und bekommen keine Tokens.
+        Maschinen zeigen den pause-Prozess jedes Pods, aber keine Shims.`,
       `Beim Ändern der Größe laufender Pods fehlen Ressourcen für Pods als Ganzes und Swap, und Control Groups nehmen
         jede Menge, wie sie ist.`,
       `Vom Log eines Containers bleiben die neuesten 1000 Zeilen, und es zählt für kein Limit. Dateien im Speicher

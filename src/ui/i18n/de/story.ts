@@ -234,6 +234,9 @@ const tellings: Story["tellings"] = {
       : `${host} ist der neue Leader von etcd.`,
     "Ohne Leader konnte nichts geschrieben werden; was lief, lief weiter.",
   ],
+  "settings-unsimulated": ({ host, process, settings }) =>
+    `Kubarium simuliert diese Änderung an ${process} auf ${host} nicht: ` +
+    `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
   "etcd-restored": ({ host, revision }) =>
     `Die Daten von etcd auf ${host} wurden aus einem Snapshot der Revision ${revision} wiederhergestellt.`,
   "quorum-lost": ({ alive, members }) => [

@@ -1,4 +1,5 @@
 /** What is simulated, and where it differs from a real cluster of Kubernetes v1.36. Kept true with every change. */
+import { describeSettings } from "../../../shared/simulated-settings";
 import { UNHEEDED_NAMES } from "../../../shared/unheeded";
 import { KINDS } from "../kinds";
 
@@ -44,6 +45,13 @@ const topics: Sections = {
       volumes, tokens, owners and modes, variables of Services. A pod waits for what is missing, and sees changes
       late.`,
     `Objects of these kinds, and of custom ones: ${KINDS.join(", ")}.`,
+  ],
+  "Flags and settings of the components": [
+    `Only the settings below are simulated; where values are listed, only those. Any other change gives a warning in
+      the component’s log, and its value is not checked. With an unknown flag, the component does not start.`,
+    `Only a second scheduler reads --config: its name, leaderElect and resourceName. etcd reads no variables. In a
+      twin, the flags of the control plane are not checked, and most do nothing.`,
+    ...describeSettings(),
   ],
   "Limits of the API": [
     `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
@@ -109,8 +117,8 @@ const topics: Sections = {
       configuration, taints, parts or admin access. The API checks no ResourceSlices and DeviceClasses.`,
     `CPUs that a container has to itself (cpuManagerPolicy: static) make it no faster. The policies for topology do
       nothing. The memory manager knows one NUMA node and no huge pages, and only keeps its file.`,
-    `Credential providers of the kubelet are your own scripts, and get no tokens. Of its feature gates only
-      EventedPLEG changes anything. Machines list each pod’s pause process, but no shims.`,
+    `Credential providers of the kubelet are your own scripts, and get no tokens.
+      Machines list each pod’s pause process, but no shims.`,
     `Resizing pods in place does not know resources of pods as a whole, nor swap, and control groups take any amount
       as it is.`,
     `A container’s log keeps its newest 1000 lines, and counts for no limit. Files in memory do not count as a pod’s

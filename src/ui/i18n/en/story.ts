@@ -216,6 +216,9 @@ const tellings: Story["tellings"] = {
       : `${host} is etcd’s new leader.`,
     "Without a leader nobody could write anything. Running programs kept running.",
   ],
+  "settings-unsimulated": ({ host, process, settings }) =>
+    `Kubarium does not simulate this change to ${process} on ${host}: ` +
+    `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
   "etcd-restored": ({ host, revision }) =>
     `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
   "quorum-lost": ({ alive, members }) => [

@@ -25,6 +25,6 @@ export const SETTINGS: ReadonlySet<string> = new Set(
     "staticPodURL staticPodURLHeader streamingConnectionIdleTimeout syncFrequency systemCgroups " +
     "systemReserved systemReservedCgroup tlsCertFile tlsCipherSuites tlsMinVersion tlsPrivateKeyFile " +
     "topologyManagerPolicy topologyManagerPolicyOptions topologyManagerScope tracing userNamespaces " +
-    "volumePluginDir volumeStatsAggPeriod"
+    "volumePluginDir volumeStatsAggPeriod memoryReservationPolicy tlsCurvePreferences"
   ).split(" "),
 );
