@@ -24,6 +24,8 @@ export interface TryOptions {
   readonly atLeast: { readonly flags: Minimums; readonly file: Minimums };
   readonly baseline: string | undefined;
   readonly writeBaseline: string | undefined;
+  /** Fail for missing objects that are not declared as external, and for scenarios that cannot be run. */
+  readonly strict: boolean;
   readonly json: boolean;
   readonly junit: string | undefined;
   readonly sarif: string | undefined;
@@ -66,6 +68,7 @@ const FLAGS = {
   "at-least": { type: "string", multiple: true },
   baseline: { type: "string" },
   "write-baseline": { type: "string" },
+  strict: { type: "boolean" },
   json: { type: "boolean" },
   junit: { type: "string" },
   sarif: { type: "string" },
@@ -134,6 +137,7 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
     drain: isNothingAsked ? ["each"] : drain,
     restart: isNothingAsked ? ["each"] : restart,
     atLeast,
+    strict: values.strict ?? false,
     json,
     baseline,
     writeBaseline: values["write-baseline"],
