@@ -112,6 +112,7 @@ export async function runCheck(
       subject: censor(item.subject),
       message: censor(item.message),
     })),
+    notTried: [],
     madeUp,
     remarks,
     untried,

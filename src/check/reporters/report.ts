@@ -13,6 +13,8 @@ import { SETTINGS_FILE } from "../input/settings";
 export interface Report {
   readonly holds: boolean;
   readonly assumptions: readonly Assumption[];
+  /** Scenarios that were selected and could not be run. They are not in `futures`. */
+  readonly notTried: readonly { readonly what: string; readonly reason: string }[];
   /** For workloads that have no number of their own. */
   readonly atLeast: number;
   /** The numbers of those that have another one. */
