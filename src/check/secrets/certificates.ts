@@ -1,4 +1,4 @@
-/** Keys and certificates made anew: with the same names and times, and what belonged together still does. */
+/** Reissues keys and certificates, preserving names, validity periods, key pairs and chains. */
 import { utf8 } from "../../sim/api/notation/base64";
 import { writeCertificate } from "../../sim/api/pki/certificate";
 import { keyText, newKey, type PrivateKey } from "../../sim/api/pki/keys";
@@ -12,10 +12,10 @@ export const PEM_BLOCK = /(-----BEGIN [A-Z\d ]+-----[^-]*(?:-[^-]+)*-----END [A-
 export const blocksIn = (text: string): readonly string[] =>
   text.split(PEM_BLOCK).filter((_, i) => i % 2 === 1);
 
-/** Inside JSON, its lines end with two letters. */
+/** Inside JSON, line breaks are escaped. */
 const unescaped = (block: string): string => block.replaceAll(/\\[rn]/g, "\n");
 
-/** @param blocks all that the manifests have @returns what gives the new block for an old one */
+/** @param blocks all PEM blocks of the manifests @returns a function that maps a block to its replacement */
 export function reissuer(blocks: readonly string[]): (block: string) => string {
   const certificates = blocks.flatMap((block) => readCertificate(unescaped(block)) ?? []);
   const keys = new Map<string, PrivateKey>();
@@ -24,7 +24,7 @@ export function reissuer(blocks: readonly string[]): (block: string) => string {
     keys.set(String(old), key);
     return key;
   }
-  function anew(block: string): string {
+  function reissue(block: string): string {
     const key = readKey(block);
     if (key !== undefined) return keyText(keyFor(key.publicKey));
     const old = readCertificate(block);
@@ -35,8 +35,8 @@ export function reissuer(blocks: readonly string[]): (block: string) => string {
     return writeCertificate({ ...old, publicKey }, keyFor(signer?.publicKey ?? old.issuer).publicKey);
   }
   return (block) => {
-    // With the indentation of the file in which it stands.
+    // Preserve the original indentation.
     const [, lineEnd = "\n"] = /-----((?:\s|\\[rn])+)/.exec(block) ?? [];
-    return anew(unescaped(block)).trimEnd().replaceAll("\n", lineEnd);
+    return reissue(unescaped(block)).trimEnd().replaceAll("\n", lineEnd);
   };
 }

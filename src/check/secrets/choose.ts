@@ -1,4 +1,4 @@
-/** Which values are tried: placeholders, unless the manifests behave differently with them. */
+/** Runs with placeholders for secrets, unless the manifests behave differently with them. */
 import { compareText } from "../../shared/compare";
 import type { Manifest } from "../input/manifests";
 import type { Deployed } from "../environment/deploy";
@@ -11,37 +11,37 @@ export type SecretsUsed = "none" | "replaced" | "real";
 export interface Chosen<T> {
   readonly arrived: T;
   readonly secrets: SecretsUsed;
-  /** A sentence about that run, as it may be printed. */
+  /** Removes secrets from a message about the run. */
   readonly censor: (sentence: string) => string;
 }
 
-/** Where a sentence quotes what a program printed. That can be any piece of a secret, in any encoding. */
+/** Quoted program output, which may contain any part of a secret in any encoding. */
 const OUTPUT = /(log ends with|probe (?:failed|errored):(?! (?:HTTP probe|Get "|dial tcp))|HookError:).*/s;
 
-const asItIs = (sentence: string): string => sentence;
+const unchanged = (sentence: string): string => sentence;
 
-/** @returns in `Err` what the API server refuses, without secrets */
+/** @returns the API server's rejection as `Err`, with secrets replaced */
 export function deployRedacted<T extends Deployed>(
   manifests: readonly Manifest[],
-  arrive: (manifests: readonly Manifest[]) => Result<T, string>,
+  deploy: (manifests: readonly Manifest[]) => Result<T, string>,
 ): Result<Chosen<T>, string> {
-  // Placeholders can hide a fault as well as cause one: only the real values tell.
-  const real = arrive(manifests);
+  // Placeholders can hide a failure as well as cause one, so the real values are the reference.
+  const real = deploy(manifests);
   const safe = redacted(manifests);
   if (!real.ok) return err(safe?.replace(real.error) ?? real.error);
-  if (safe === undefined) return ok({ arrived: real.value, secrets: "none", censor: asItIs });
-  const other = arrive(safe.manifests);
+  if (safe === undefined) return ok({ arrived: real.value, secrets: "none", censor: unchanged });
+  const other = deploy(safe.manifests);
   // Times, addresses and the names of pods differ between any two runs.
-  const gist = (sentence: string): string => safe.replace(sentence).replaceAll(/\S*[\d-]\S*/g, "");
+  const normalize = (sentence: string): string => safe.replace(sentence).replaceAll(/\S*[\d-]\S*/g, "");
   const outcome = ({ troubles, copies, idle }: Deployed): string =>
     JSON.stringify([
-      troubles.map(({ id, reasons }) => [id, reasons.map(gist)]),
+      troubles.map(({ id, reasons }) => [id, reasons.map(normalize)]),
       [...copies].map(String).sort(compareText),
       idle,
     ]);
   if (other.ok && outcome(other.value) === outcome(real.value))
-    return ok({ arrived: other.value, secrets: "replaced", censor: asItIs });
-  // What was also said without the real values has none of them.
+    return ok({ arrived: other.value, secrets: "replaced", censor: unchanged });
+  // A message that the redacted run also produced contains no secret.
   const harmless = new Set(other.ok ? other.value.troubles.flatMap(({ reasons }) => reasons) : []);
   const censor = (sentence: string): string => {
     const replaced = safe.replace(sentence);

@@ -1,4 +1,4 @@
-/** Which values of manifests are secret. */
+/** Finds the secret values in manifests. */
 import { isRecord, textIn } from "../../shared/record";
 import { decodeBase64 } from "../../sim/api/notation/base64";
 import { readJson } from "../../shared/read-json";
@@ -8,9 +8,9 @@ const SECRET_NAME = new RegExp(
     "|(?:pass|pwd|keys?|salt|pepper|auth|dsn|creds|jwt)(?![a-z])|(?<![a-z])(?:pw|pat|psk)(?![a-z])",
   "i",
 );
-/** These say where a secret is, or how it is used. */
+/** Suffixes of names that describe a secret's location or use, not its value. */
 const ABOUT_A_SECRET = /(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|host|port)$/i;
-/** Of fields and settings, where `key` and `secret` mostly name something. A checksum lets one test guesses. */
+/** Stricter, since in fields `key` and `secret` are usually references. A checksum would allow guessing. */
 const SECRET_FIELD =
   /(?:password|passwd|passphrase|token|(?:api|access|private)[_-]?key|client[_-]?secret)$|^checksum\//i;
 
@@ -19,12 +19,12 @@ const looksSecret = (name: string): boolean => SECRET_NAME.test(name) && !ABOUT_
 /** `--password=x`, `token: "x"`. */
 const SETTING =
   /(?<![\w.-])([\w.-]+)["']?[ \t]*[=:][ \t]*(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'&;,]{1,4096})))/g;
-/** Names of settings and flags alone: as fields, these name a Secret or its key. */
+/** For settings and flags only: as fields, these refer to a Secret or its key. */
 const SECRET_SETTING =
   /(?:pwd|(?:secret|account|encryption|license)[._-]?key|(?:cookie|jwt|session)[._-]?secret)$/i;
 /** `--token x`. */
 const FLAG = /(?<![\w.-])--?([\w.-]+) +(?=(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'-][^\s"']{0,4096})))/g;
-/** The password in an address, after a short flag of a client, and the token in a header. */
+/** A password in a URL or after a client's short flag, or a token in a header. */
 const CREDENTIAL = new RegExp(
   String.raw`:\/\/[^\s/:@]*:([^\s/]+)@|:([^\s:]+)@tcp\(` +
     String.raw`|(?:(?:requirepass|masterauth|Authorization: (?:Bearer|Basic)|redis-cli[^\n;|&]{0,200}? -a) +` +
@@ -32,6 +32,9 @@ const CREDENTIAL = new RegExp(
     String.raw`["']?([^\s"'-][^\s"']*)`,
   "g",
 );
+/** A token in place of a URL's user name: alone, or with a dummy password. In ssh or SQL URLs that is a real name. */
+const URL_TOKEN =
+  /(?:https?|wss?|nats|rediss?):\/\/(?!git@)([^\s/:@?#"',]+)(?::(?:x|x-oauth-basic|api_token)?)?@/gi;
 /** Filled in later, by the kubelet, a shell or a template. */
 const PLACEHOLDER = /^(?:\$[({]|\$\w+$|[{[|>`<])/;
 
@@ -45,7 +48,7 @@ export const decodedData = (encoded: string): string =>
 const textsOf = (record: unknown): readonly (readonly [string, string])[] =>
   Object.keys(isRecord(record) ? record : {}).map((key) => [key, textIn(record, key)]);
 
-/** All texts in a value, however deep. */
+/** All strings in a value, recursively. */
 export function stringsIn(value: unknown): readonly string[] {
   if (typeof value === "string") return [value];
   return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(stringsIn) : [];
@@ -70,7 +73,7 @@ export function* secretsIn(value: unknown): Generator<string> {
   if (looksSecret(textIn(value, "name"))) yield* inVariable(textIn(value, "value"));
   for (const [key, member] of Object.entries(value)) {
     if (typeof member === "string" && SECRET_FIELD.test(key)) yield member;
-    // The schema of a custom kind only speaks of passwords.
+    // A CRD's schema describes password fields, but contains no passwords.
     if (key !== "openAPIV3Schema") yield* secretsIn(member);
   }
 }
@@ -80,7 +83,7 @@ function inSecret(key: string, text: string): readonly string[] {
   return isRecord(logins) ? stringsIn(logins) : [text, ...inText(text)];
 }
 
-/** What stands round references to other variables. */
+/** The literal parts around `$(VAR)` references. */
 function inVariable(text: string): readonly string[] {
   const parts = text.split(/\$\([A-Za-z_]\w*\)/);
   return parts.length === 1 ? parts : parts.filter((part) => /\w{4}/.test(part) && !/:\/\/|^@/.test(part));
@@ -95,7 +98,7 @@ const settingsIn = (text: string, pattern: RegExp): readonly string[] =>
     .filter((one) => !PLACEHOLDER.test(one));
 
 const credentialsIn = (text: string): readonly string[] =>
-  [...text.matchAll(CREDENTIAL)]
+  [...text.matchAll(CREDENTIAL), ...text.matchAll(URL_TOKEN)]
     .map((found) => found.slice(1).join(""))
     .filter((one) => !PLACEHOLDER.test(one))
     .concat(settingsIn(text, FLAG));

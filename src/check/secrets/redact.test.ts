@@ -32,6 +32,11 @@ it.each<object>([
   ...["PGPASSWORD", "STRIPE_KEY", "apiToken", "MYSQL_PWD", "Authorization"].map((name) =>
     variable(name, "zqx"),
   ),
+  ...[
+    "https://zqx1@git.example/a.git",
+    "git+https://zqx1:x-oauth-basic@git.example",
+    "get http://zqx1:@api/",
+  ].map((url) => variable("SOURCE", url)),
   variable("DATABASE_URL", "mysql://me:zqx@db/shop"),
   ...[
     ["--token", "zqx"],
@@ -102,6 +107,8 @@ it("keeps flags that only speak of secrets", () => {
     "--port",
     "mkdir -pv a",
     "id -u a:b",
+    "ssh://deploy@git.example/a.git",
+    "https://example.org?to=me@example.org",
   ];
   expect(after({ kind: "Any", args })).toEqual([{ kind: "Any", args }]);
 });

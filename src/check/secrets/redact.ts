@@ -10,7 +10,7 @@ import { SecretTable } from "./table";
 
 export interface Redacted {
   readonly manifests: readonly Manifest[];
-  /** Any other text, with the same placeholders. */
+  /** Applies the same placeholders to any other text. */
   readonly replace: Replace;
 }
 
@@ -26,7 +26,7 @@ const KEYWORD_FIELD = new RegExp(
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
 
-/** @returns undefined where they have no secret */
+/** @returns undefined if the manifests contain no secret */
 export function redacted(manifests: readonly Manifest[]): Redacted | undefined {
   const files = manifests.map((one) => ({ place: one.place, objects: objectsIn([one]) }));
   const all = files.flatMap(({ objects }) => objects);
@@ -42,8 +42,8 @@ export function redacted(manifests: readonly Manifest[]): Redacted | undefined {
   const inBase64 = (encoded: string): string => {
     const text = decodeBase64(encoded) ?? "";
     // Some words read as base64 by chance.
-    const made = replace(text, !/^[ -~\s]+$/.test(text));
-    return made === text ? encoded : encodeBase64(made);
+    const result = replace(text, !/^[ -~\s]+$/.test(text));
+    return result === text ? encoded : encodeBase64(result);
   };
   const replace: Replace = (text, isKeyword) =>
     text
@@ -54,7 +54,7 @@ export function redacted(manifests: readonly Manifest[]): Redacted | undefined {
       .join("");
   return {
     replace,
-    // Written anew, as YAML spells one value in many ways, and comments have secrets, too.
+    // Serialize again: YAML has many spellings for one value, and comments may contain secrets.
     manifests: files.map(({ place, objects }) => ({
       place,
       text: objects.map((one) => JSON.stringify(rewritten(one, replace), null, 1)).join("\n---\n"),
@@ -70,7 +70,7 @@ function rewritten(value: unknown, replace: Replace, field = "", isKeyword = fal
   if (Array.isArray(value)) return value.map((item) => rewritten(item, replace, field, isKeyword));
   if (!isRecord(value)) return value;
   const isSecret = value["kind"] === "Secret";
-  // That annotation has the values of an earlier day, and kubectl writes it anew.
+  // This annotation may contain earlier values, and kubectl recreates it.
   const members = Object.entries(value).filter(([key]) => key !== LAST_APPLIED);
   return Object.fromEntries(
     members.map(([key, member]) => {

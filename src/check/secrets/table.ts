@@ -1,4 +1,4 @@
-/** One placeholder for each secret value. Placeholders are counted: they tell nothing of what they stand for. */
+/** One placeholder for each secret value. Placeholders are sequential, so they reveal nothing about the value. */
 import { decoded } from "../../shared/decoded";
 
 const NUMBER_OR_BOOLEAN = /^(?:-?\d{1,15}(?:\.\d{1,15})?|true|false|yes|no|on|off|)$/i;
@@ -43,22 +43,22 @@ export class SecretTable {
         if (!isCommon(value) || (!isKeyword && standsAlone(text, from, to)))
           hits.push({ from, to, placeholder });
       }
-    let made = "";
+    let result = "";
     let done = 0;
     for (const { from, to, placeholder } of hits.sort((a, b) => a.from - b.from || b.to - a.to)) {
       if (to <= done) continue;
-      made += text.slice(done, from) + placeholder;
+      result += text.slice(done, from) + placeholder;
       done = to;
     }
-    return made + text.slice(done);
+    return result + text.slice(done);
   }
 
-  /** @returns what stands for it */
+  /** @returns the value's placeholder */
   #add(value: string): string {
     const known = this.#stays(value) ? value : this.#placeholders.get(value);
     if (known !== undefined) return known;
     const placeholder = this.#forUrl(value) ?? this.#next(HOST.test(value) ? ".example.org" : "");
-    // Through UTF-8, as half a letter cannot be put into an address.
+    // The UTF-8 round trip removes lone surrogates, on which encodeURIComponent throws.
     const inUrl = encodeURIComponent(Buffer.from(value).toString());
     for (const form of [value, inUrl, decoded(value), JSON.stringify(value).slice(1, -1)])
       if (!this.#placeholders.has(form)) this.#placeholders.set(form, placeholder);
@@ -75,7 +75,7 @@ export class SecretTable {
     return NUMBER_OR_BOOLEAN.test(value) || isName(value) || labels?.every(isName) === true;
   }
 
-  /** Part by part, so that a client still finds its server, and is let in. */
+  /** Replaces each component separately, so that a client can still connect and authenticate. */
   #forUrl(value: string): string | undefined {
     const [, scheme, user, password, host, port = "", path, query] = URL_PARTS.exec(value) ?? [];
     if (scheme === undefined) return undefined;
