@@ -10,7 +10,9 @@ import { markdownOf } from "./reporters/markdown";
 import { parseTryOptions, type TryOptions } from "./input/options";
 import { runCheck } from "./program";
 import { progressLine } from "./reporters/progress";
-import { junitOf, tableOf, type Report } from "./reporters/report";
+import { junitOf } from "./reporters/junit";
+import type { Report } from "./reporters/report";
+import { tableOf } from "./reporters/text";
 import { sarifOf } from "./reporters/sarif";
 
 const folder = mkdtempSync(path.join(tmpdir(), "accepting-"));
@@ -60,6 +62,12 @@ describe("settings", () => {
     });
   });
 
+  it("treat an empty key as absent", () => {
+    expect(optionsOf("files:\nlose:\nbaseline:\nat-least:\n  # toolbox: 0\n", "-")).toEqual(
+      optionsOf("", "-"),
+    );
+  });
+
   it("beat annotations", () => {
     const { atLeast } = optionsOf("at-least: {a: 2, b: 5, default/b: 2}", "-", "--at-least=deployment/a=3");
     const annotations = { "kubarium/at-least": "0" };
@@ -79,6 +87,7 @@ describe("settings", () => {
     ["atLeast: 2", 'no key "atLeast"'],
     ["at-least: {web: -1}", "at-least of web must be a whole number"],
     ["workers: many", ".kubarium.yaml: workers must be"],
+    ["at-least:\n\tweb: 1", "line 2: it is indented with a tab"],
     ["json: 1", "true or false"],
     ["seed: 1\n---\nworkers: 2", "several documents"],
     ["seed: 1\nseed: 2", "twice"],
@@ -101,6 +110,8 @@ describe("a baseline", () => {
 
   it.each([
     ["", "is no baseline"],
+    [`// accepted\n${baselineOf([AWAY])}`, "line 1: comments with //"],
+    [baselineOf([AWAY]).replace('"drain",', '"drain", // for now'), "line 7: comments with //"],
     [baselineOf([AWAY]).replace("drain", "rain"), "finding 1: future must be"],
   ])("is refused where it is broken: %#", (text, said) =>
     expect(() => readBaseline(written("b.json", text))).toThrow(said),
@@ -162,6 +173,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
 
   it("begins green, and still shows what is accepted", () => {
     expect(green.holds).toBe(true);
+    expect(sarifOf(green, folder, "-")).toContain('"results": []');
     expect(junitOf(green)).toContain('failures="0"');
     expect(tableOf(green).match(/^.*toolbox.*$/gm)).toEqual([expect.stringMatching(/^excused/)]);
     expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It never works/m);
@@ -177,7 +189,25 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
       expect.stringContaining("drain/blocks-drain"),
     ]);
     expect(sarifOf(red, folder, "-")).toContain('"uri": "repo/my%20app.yaml"');
+    // The `minAvailable` of the added budget.
+    expect(sarifOf(red, folder, "-")).toContain('"startLine": 32');
   });
+
+  it("lists a stale baseline entry only if all scenarios of its kind ran", async () => {
+    const workload = "Deployment/default/removed";
+    const entries = (["lose", "drain", "restart"] as const).map((future) => ({ ...AWAY, workload, future }));
+    const files = [
+      written("stale.yaml", deployment("web")),
+      "--baseline",
+      written("b.json", baselineOf(entries)),
+    ];
+    const report = await runCheck(
+      optionsOf("{workers: 2, lose: worker-1, restart: each}", ...files),
+      0,
+      written,
+    );
+    expect(report.baseline?.unmatched).toMatchObject([{ future: "restart" }]);
+  }, 120_000);
 
   it("has users' text as text in SARIF and Markdown", () => {
     const report = { ...red, findings: [{ ...AWAY, sentences: ["`[a](1)` {0}\n# <b>"] }] };

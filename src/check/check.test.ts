@@ -8,7 +8,9 @@ import { generateMissing } from "./environment/generated-objects";
 import { objectsIn, readManifests } from "./input/manifests";
 import { parseTryOptions } from "./input/options";
 import { runCheck, tryProgram } from "./program";
-import { junitOf, tableOf, type Report } from "./reporters/report";
+import { junitOf } from "./reporters/junit";
+import type { Report } from "./reporters/report";
+import { tableOf } from "./reporters/text";
 
 const folder = mkdtempSync(path.join(tmpdir(), "try-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,8 @@
 /** `kubarium try`: do manifests hold when machines fail? */
 import { availableParallelism } from "node:os";
 import process from "node:process";
+import { inspect } from "node:util";
+import { isUserError, UserError } from "../shared/user-error";
 import type { History } from "../sim/cluster/commands";
 import { sessionOf, writeSession } from "../sim/cluster/saved";
 import { SECOND } from "../sim/kernel/time";
@@ -8,9 +10,9 @@ import { faultText } from "../ui/i18n/twin-faults";
 import { printableJson, printableLines } from "../server/printable";
 import { annotatedMinimums, minimumOf, unknownNames, defaultMinimum } from "./input/min-replicas";
 import { baselineOf, readBaseline, unmatchedIn } from "./input/baseline";
-import { chartPaths } from "./input/chart-paths";
+import { coveredEntries } from "./evaluation/coverage";
 import { fails, mergeFindings, type WorkloadFinding } from "./evaluation/findings";
-import { install } from "./environment/install";
+import { install, type Installed } from "./environment/install";
 import {
   byVerdict,
   evaluateScenario,
@@ -19,45 +21,45 @@ import {
   type Policy,
 } from "./evaluation/evaluate";
 import { runScenarios } from "./evaluation/scenario-pool";
-import { locationsOf } from "./input/locations";
+import { withLocations } from "./input/locations";
 import { idOf, objectsIn, readManifests, type Manifest } from "./input/manifests";
 import { parseTryOptions, usage, type TryOptions } from "./input/options";
 import { isOwnFile, writeOutput, writeReports } from "./reporters/outputs";
 import { progressLine } from "./reporters/progress";
-import { aboutFiles, tableOf, type Report } from "./reporters/report";
+import type { Report } from "./reporters/report";
+import { tableOf } from "./reporters/text";
+import { aboutFiles } from "./reporters/verdict";
 import type { Deployed } from "./environment/deploy";
 import { selectScenarios } from "./evaluation/select-scenarios";
 
-/** @param command the words that run it */
+/** @param command the command line that starts this program, for messages */
 export async function tryProgram(args: readonly string[], command: string): Promise<void> {
+  try {
+    await runCommand(args, command);
+  } catch (error) {
+    const bug = "This is a bug in Kubarium, and there is no verdict. Please report it with this stack:";
+    console.error(printableLines(isUserError(error) ? error.message : `${bug}\n${inspect(error)}`));
+    process.exitCode = 2;
+  }
+}
+
+async function runCommand(args: readonly string[], command: string): Promise<void> {
   const options = parseTryOptions(args);
-  if (!options.ok) return refuse(`${options.error}\n\n${command} --help lists all flags.`);
+  if (!options.ok) throw new UserError(`${options.error}\n\n${command} --help lists all flags.`);
   if (options.value === "help") {
     console.log(usage(command));
     return;
   }
   const show = progressLine();
-  try {
-    const report = await runCheck(options.value, availableParallelism(), writeOutput, command, show).finally(
-      () => show(""),
-    );
-    console.log(
-      options.value.json ? printableJson({ ...report, notes: aboutFiles(report) }) : tableOf(report),
-    );
-    writeReports(report, options.value);
-    process.exitCode = report.holds ? 0 : 1;
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    refuse(error.message);
-  }
+  const report = await runCheck(options.value, availableParallelism(), writeOutput, command, show).finally(
+    () => show(""),
+  );
+  console.log(options.value.json ? printableJson({ ...report, notes: aboutFiles(report) }) : tableOf(report));
+  writeReports(report, options.value);
+  process.exitCode = report.holds ? 0 : 1;
 }
 
-function refuse(text: string): void {
-  console.error(printableLines(text));
-  process.exitCode = 2;
-}
-
-/** @throws in a sentence, when a file cannot be read or the API server refuses it */
+/** @throws a `UserError` if an input is invalid or the API server rejects it */
 export async function runCheck(
   { files, lose, drain, restart, atLeast, baseline, writeBaseline, ...cluster }: TryOptions,
   threads: number,
@@ -75,20 +77,19 @@ export async function runCheck(
   };
   show("Applying the manifests, and waiting until they work…");
   const chosen = await install(written, cluster);
-  if (!chosen.ok) throw new Error(chosen.error);
+  if (!chosen.ok) throw new UserError(chosen.error);
   const { arrived, secrets, censor } = chosen.value;
   const save: Save = secrets === "real" ? () => ({}) : saving(keep);
-  const { past, copies, idle, isEmpty, madeUp, remarks, untried, unlabelled, unjudged, down } = arrived;
-  const twinFaults = arrived.faults.map(faultText).map(censor);
+  const { past, copies, unjudged, down } = arrived;
   const troubles = arrived.troubles.map((one) => ({ ...one, reasons: one.reasons.map(censor) }));
   const ids = [...objects.map(idOf), ...copies.keys(), ...down, ...unjudged];
   const [unknown] = unknownNames(atLeast.flags, ids);
-  if (unknown !== undefined) throw new Error(`--at-least ${unknown}: there is no such workload`);
+  if (unknown !== undefined) throw new UserError(`--at-least ${unknown}: there is no such workload`);
   const broken = troubles.map((trouble) => evaluateStartupFailure(trouble, policy));
   const atFirst = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
 
   const variations = selectScenarios(arrived, { lose, drain, restart });
-  if (!variations.ok) throw new Error(variations.error);
+  if (!variations.ok) throw new UserError(variations.error);
   const results = await runScenarios(past, variations.value, threads, (n) =>
     show(`Future ${n} of ${variations.value.length}…`),
   );
@@ -97,28 +98,21 @@ export async function runCheck(
     return future === undefined ? [] : [evaluateScenario(variation, future, copies, policy)];
   });
   const { futures, found } = reported(judged, past, save, censor);
-  const findings = located(
+  const findings = withLocations(
     mergeFindings([...broken.map((one) => ({ ...one, ...atFirst })), ...found]),
     written,
   );
   if (writeBaseline !== undefined) keep(writeBaseline, baselineOf(findings));
   const file = writeBaseline ?? baseline;
+  const ran = judged.map(({ future }) => future.id);
+  const covered = coveredEntries(known, arrived.scene, ran, [...unjudged, ...troubles.map(({ id }) => id)]);
   const usual = defaultMinimum(minimums);
   const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
   return {
     holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
-    assumptions: arrived.assumptions.map((item) => ({
-      ...item,
-      subject: censor(item.subject),
-      message: censor(item.message),
-    })),
     notTried: [],
-    madeUp,
-    remarks,
-    untried,
-    unlabelled,
-    idle,
-    isEmpty,
+    ...environmentSummary(arrived, censor),
+    strict: cluster.strict,
     atLeast: usual,
     atLeastOf: Object.fromEntries(numbers.filter(([, number]) => number !== usual)),
     unknownNames: unknownNames(atLeast.file, ids),
@@ -126,24 +120,34 @@ export async function runCheck(
     findings,
     futures,
     troubles,
-    twinFaults,
-    unjudged,
-    down,
     ...atFirst,
     ...(file !== undefined && {
-      baseline: { file, isWritten: writeBaseline !== undefined, unmatched: unmatchedIn(known, findings) },
+      baseline: { file, isWritten: writeBaseline !== undefined, unmatched: unmatchedIn(covered, findings) },
     }),
   };
+}
+
+type EnvironmentSummary = Pick<Report, Exclude<keyof Installed & keyof Report, "troubles"> | "twinFaults">;
+
+function environmentSummary(installed: Installed, censor: (text: string) => string): EnvironmentSummary {
+  const { madeUp, remarks, untried, unlabelled, idle, isEmpty, unjudged, down } = installed;
+  const twinFaults = installed.faults.map(faultText).map(censor);
+  const assumptions = installed.assumptions.map((item) => ({
+    ...item,
+    subject: censor(item.subject),
+    message: censor(item.message),
+  }));
+  return { assumptions, madeUp, remarks, untried, unlabelled, idle, isEmpty, twinFaults, unjudged, down };
 }
 
 async function manifestsAt(files: readonly string[], command?: string): Promise<readonly Manifest[]> {
   const found = (await readManifests(files, command)).filter((one) => !isOwnFile(one));
   if (files.length > 0 && found.length === 0)
-    throw new Error(`there are no manifests in ${files.join(", ")}`);
+    throw new UserError(`there are no manifests in ${files.join(", ")}`);
   return found;
 }
 
-/** Keeps what opens in the page at this time. */
+/** Writes a session file that opens in the page at `time`. */
 type Save = (what: string, history: History, time: number) => Pick<Report, "session">;
 
 const saving =
@@ -154,7 +158,7 @@ const saving =
     return { session };
   };
 
-/** The worst first, without secrets, and with a file for each that fails. */
+/** Sorts the scenarios worst first, removes secrets, and saves a session for each failure. */
 function reported(
   judged: readonly EvaluatedScenario[],
   past: Deployed["past"],
@@ -171,19 +175,6 @@ function reported(
     return { what, holds, sentences: sentences.map(censor), least: future.least, ...saved };
   });
   return { futures, found };
-}
-
-function located(
-  findings: readonly WorkloadFinding[],
-  manifests: readonly Manifest[],
-): readonly WorkloadFinding[] {
-  if (findings.length === 0) return findings;
-  const locations = locationsOf(manifests);
-  const inChart = chartPaths(".");
-  return findings.map((finding) => {
-    const location = locations.get(finding.workload);
-    return { ...finding, ...(location && { ...location, file: inChart(location.file) }) };
-  });
 }
 
 /** `kubarium twin` checks a twin as `try --twin` does. */

@@ -1,4 +1,5 @@
 /** From the files of a dump to a twin. */
+import { UserError } from "../shared/user-error";
 import { GUESS_KEYS, type Guess, type Twin } from "../shared/twin";
 import { formatTime } from "../sim/api/notation/time";
 import { readDump, type Dump, type DumpFile, type Progress } from "./reading/read-dump";
@@ -85,7 +86,7 @@ export function twinOf(dump: Dump, name: string): Twin {
     return object ?? [];
   });
   if (usable.length === 0)
-    throw new Error(problems.map(told).join("\n") || "there are no objects of a cluster in it");
+    throw new UserError(problems.map(told).join("\n") || "there are no objects of a cluster in it");
   guesses.add("filesSkipped", problems.map(told));
   guesses.add("kindsLeftOut", [...leftOut.keys()]);
   guesses.add("nodesRenamed", renamed);

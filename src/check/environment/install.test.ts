@@ -10,7 +10,8 @@ import { enlarged } from "./cluster-size";
 import { listOf, PIPED, readManifests } from "../input/manifests";
 import { parseTryOptions } from "../input/options";
 import { runCheck } from "../program";
-import { tableOf, type Report } from "../reporters/report";
+import type { Report } from "../reporters/report";
+import { tableOf } from "../reporters/text";
 
 const folder = mkdtempSync(path.join(tmpdir(), "install-"));
 afterAll(() => rmSync(folder, { recursive: true }));

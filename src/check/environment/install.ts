@@ -12,7 +12,7 @@ import { configOf } from "./cluster-config";
 import { deployRedacted, type Chosen } from "../secrets/choose";
 import { deploy, type Deployed } from "./deploy";
 
-interface Installed extends Deployed {
+export interface Installed extends Deployed {
   readonly assumptions: readonly Assumption[];
   readonly madeUp: readonly string[];
   readonly untried: readonly { readonly id: string; readonly order: string }[];

@@ -36,7 +36,7 @@ export function evaluateStartupFailure({ id, reasons }: StartupFailure, policy: 
     status: statusOf(violation, policy),
     futures: [],
     sentences: reasons,
-    fix: fixFor(violation, [], false),
+    ...fixFor(violation, [], false),
   };
 }
 
@@ -119,7 +119,7 @@ export function evaluateScenario(
           ...(finding === undefined ? [] : sentencesOf(finding, grounds)),
           ...(isBelow ? [`It needs ${needed} working replicas, and has ${violation.least} at worst.`] : []),
         ],
-        fix: fixFor(violation, grounds, ready > Math.max(1, needed)),
+        ...fixFor(violation, grounds, ready > Math.max(1, needed)),
       };
     },
   );

@@ -1,8 +1,8 @@
-/** What is wrong with a workload, once for all futures of a kind. */
+/** Findings: one for each workload, kind of scenario and kind of problem. */
 import { compareText } from "../../shared/compare";
 import { groupBy } from "../../shared/group-by";
 
-/** Baselines hold these names. `apply`: nothing has happened yet. */
+/** Baselines store these keys. `apply` is the startup, before any fault is injected. */
 export const SCENARIO_KINDS = {
   apply: "when it is applied",
   lose: "when a machine is lost",
@@ -13,7 +13,7 @@ export const SCENARIO_KINDS = {
 } as const;
 export type ScenarioKind = keyof typeof SCENARIO_KINDS;
 
-/** The worst first. Baselines hold these names. */
+/** Worst first. Baselines store these keys. */
 export const FINDING_KINDS = {
   "never-works": "An object never works",
   "blocks-drain": "A workload cannot be moved",
@@ -23,29 +23,33 @@ export const FINDING_KINDS = {
 } as const;
 export type FindingKind = keyof typeof FINDING_KINDS;
 
-/** As much of a finding as a baseline keeps. */
+/** The part of a finding that a baseline stores. */
 export interface Violation {
   readonly workload: string;
   readonly future: ScenarioKind;
   readonly kind: FindingKind;
-  /** The fewest copies that worked, where it is about copies. */
+  /** The lowest number of working replicas, for findings about replicas. */
   readonly least?: number;
-  /** It is still so when the future ends. */
+  /** The problem persists at the end of the scenario. */
   readonly endless: boolean;
 }
 
 export interface WorkloadFinding extends Violation {
   /** `known`: the baseline has it; `worse`: it has a milder one. */
   readonly status: "new" | "worse" | "known" | "excused";
-  /** In which it was found, the worst first. */
+  /** Titles of the scenarios with this finding, worst first. */
   readonly futures: readonly string[];
-  /** What follows in the worst of them, and why. */
+  /** Effect and cause in the worst scenario. */
   readonly sentences: readonly string[];
-  /** What usually mends it. */
   readonly fix: string;
+  /** Paths of the fields that the fix changes, without list indices, the most likely first. */
+  readonly fixFields?: readonly string[];
+  /** The first of these fields in the object, its disruption budget or its autoscaler. */
+  readonly fixAt?: { readonly file: string; readonly line?: number };
+  /** With `line`, the start of the object's manifest. */
   readonly file?: string;
   readonly line?: number;
-  /** Opens in the page. */
+  /** The session file that shows the finding in the page. */
   readonly session?: string;
 }
 
@@ -54,17 +58,17 @@ export const keyOf = ({ workload, future, kind }: Violation): string => `${workl
 export const fails = ({ status }: WorkloadFinding): boolean => status === "new" || status === "worse";
 
 const KINDS = Object.keys(FINDING_KINDS);
-const FUTURES = Object.keys(SCENARIO_KINDS);
+const SCENARIOS = Object.keys(SCENARIO_KINDS);
 
-/** For `sort`: what never ends stands above what passes. */
+/** Sorts permanent problems before temporary ones. */
 const bySeverity = (a: Violation, b: Violation): number =>
   Number(b.endless) - Number(a.endless) ||
   KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
   (a.least ?? 0) - (b.least ?? 0) ||
-  FUTURES.indexOf(a.future) - FUTURES.indexOf(b.future) ||
+  SCENARIOS.indexOf(a.future) - SCENARIOS.indexOf(b.future) ||
   compareText(a.workload, b.workload);
 
-/** Each once, the worst first. Where some futures of a kind fail and others are accepted, those that fail count. */
+/** Deduplicates and sorts, worst first. Failing occurrences of a finding take precedence over accepted ones. */
 export const mergeFindings = (all: readonly WorkloadFinding[]): readonly WorkloadFinding[] =>
   [...groupBy(all.toSorted(bySeverity), keyOf).values()]
     .map((same) => (same.some(fails) ? same.filter(fails) : same))

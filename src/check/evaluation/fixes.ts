@@ -1,64 +1,129 @@
-/** What usually mends a finding. None of it has users' text. */
+/** The usual fix for each finding, and the fields that it changes. The texts contain no user input. */
 import type { Ground } from "../../futures/experiment";
 import type { ReasonKey } from "../../scene/why/reasons";
-import type { Violation } from "./findings";
+import type { Violation, WorkloadFinding } from "./findings";
 
-const BY_REASON: Readonly<Partial<Record<ReasonKey, string>>> = {
-  "too-big": "Lower its requests, or keep room for its pods on the other machines.",
-  "fits-nowhere":
-    "Loosen its affinity, spread constraints or node selector, or add a machine that fits its pods and disks.",
-  "not-made": "Leave room for one more pod in the quota, or change the rule that refuses the pod.",
-  "attached-elsewhere": "Run two replicas or more, each with its own disk, or use a ReadWriteMany volume.",
-};
+type Fix = Pick<WorkloadFinding, "fix" | "fixFields">;
 
-const OF_ROLLOUT: Readonly<Partial<Record<ReasonKey, string>>> = {
-  "attached-elsewhere": "Use the strategy Recreate, a StatefulSet, or a ReadWriteMany volume.",
-  paused: "Resume the rollout.",
-};
+const fix = (text: string, ...fixFields: readonly string[]): Fix => ({ fix: text, fixFields });
 
-const OF_KIND: ReadonlyMap<string, string> = new Map([
-  ["Service", "Match its selector and targetPort to the labels and ports of its pods."],
-  ["Ingress", "Name a class, a Service and a port that exist."],
-  ["PodDisruptionBudget", "Match its selector and namespace to those of the pods."],
-  ["HorizontalPodAutoscaler", "Name a workload that exists, and give its containers requests."],
-  ["PersistentVolumeClaim", "Ask for a class, a size and an access mode that a volume has."],
+const POD = "spec.template.spec";
+const REQUESTS = `${POD}.containers.resources.requests`;
+const READINESS = `${POD}.containers.readinessProbe`;
+const FINALIZERS = "spec.template.metadata.finalizers";
+const PLACEMENT = [`${POD}.topologySpreadConstraints`, `${POD}.affinity`, `${POD}.nodeSelector`];
+/** An autoscaler's minimum overrides the workload's own count. */
+const REPLICAS = ["spec.minReplicas", "spec.replicas"];
+const BUDGET_LIMITS = ["spec.minAvailable", "spec.maxUnavailable"];
+const STRATEGY = ["spec.strategy", "spec.updateStrategy"].flatMap((path) => [
+  `${path}.rollingUpdate.maxUnavailable`,
+  `${path}.type`,
+  path,
 ]);
 
-const BUDGET =
-  "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. Keep one budget per pod.";
+const BY_REASON: Readonly<Partial<Record<ReasonKey, Fix>>> = {
+  "too-big": fix("Lower its requests, or keep room for its pods on the other machines.", REQUESTS),
+  "fits-nowhere": fix(
+    "Loosen its affinity, spread constraints or node selector, or add a machine that fits its pods and disks.",
+    ...PLACEMENT,
+  ),
+  "not-made": fix(
+    "Leave room for one more pod in the quota, or change the rule that refuses the pod.",
+    ...REPLICAS,
+  ),
+  "attached-elsewhere": fix(
+    "Run two replicas or more, each with its own disk, or use a ReadWriteMany volume.",
+    ...REPLICAS,
+  ),
+};
 
-/** @param hasSpare it has more copies than have to work */
+const OF_ROLLOUT: Readonly<Partial<Record<ReasonKey, Fix>>> = {
+  "attached-elsewhere": fix(
+    "Use the strategy Recreate, a StatefulSet, or a ReadWriteMany volume.",
+    ...STRATEGY,
+    `${POD}.volumes`,
+  ),
+  paused: fix("Resume the rollout.", "spec.paused"),
+};
+
+const OF_KIND: ReadonlyMap<string, Fix> = new Map([
+  ["Service", fix("Match its selector and targetPort to the labels and ports of its pods.", "spec.selector")],
+  ["Ingress", fix("Name a class, a Service and a port that exist.", "spec.rules", "spec.defaultBackend")],
+  ["PodDisruptionBudget", fix("Match its selector and namespace to those of the pods.", "spec.selector")],
+  [
+    "HorizontalPodAutoscaler",
+    fix("Name a workload that exists, and give its containers requests.", "spec.scaleTargetRef"),
+  ],
+  [
+    "PersistentVolumeClaim",
+    fix(
+      "Ask for a class, a size and an access mode that a volume has.",
+      "spec.storageClassName",
+      "spec.accessModes",
+    ),
+  ],
+]);
+
+const BUDGET = fix(
+  "Let its PodDisruptionBudget allow one eviction: add a replica, or set maxUnavailable: 1. Keep one budget per pod.",
+  ...BUDGET_LIMITS,
+  ...REPLICAS,
+);
+
+/** @param hasSpare the workload has more replicas than its minimum */
 export function fixFor(
   { workload, future, kind }: Violation,
-  grounds: readonly Ground[],
+  causes: readonly Ground[],
   hasSpare: boolean,
-): string {
+): Fix {
   const [type = ""] = workload.split("/");
-  const [reason] = grounds.flatMap((ground) => (ground.key === "why" ? ground.values.reason.key : []));
+  const [reason] = causes.flatMap((cause) => (cause.key === "why" ? cause.values.reason.key : []));
   if (kind === "never-works")
-    return OF_KIND.get(type) ?? "Correct what the reason names: often a probe, a name or a request.";
-  if (type === "Cluster") return "Keep the control plane working while a machine is drained.";
-  if (type === "Pod") return "Let a Deployment or a StatefulSet keep this pod.";
+    return OF_KIND.get(type) ?? fix("Correct what the reason names: often a probe, a name or a request.");
+  if (type === "Cluster") return fix("Keep the control plane working while a machine is drained.");
+  if (type === "Pod") return fix("Let a Deployment or a StatefulSet keep this pod.", "kind");
   if (kind === "blocks-drain")
     return reason === undefined
       ? BUDGET
-      : "Let its pods end: check their finalizers and terminationGracePeriodSeconds.";
+      : fix(
+          "Let its pods end: check their finalizers and terminationGracePeriodSeconds.",
+          FINALIZERS,
+          `${POD}.terminationGracePeriodSeconds`,
+        );
   if (kind === "rollout-hangs" && type === "StatefulSet")
     return (
       (reason && BY_REASON[reason]) ??
-      "Let its old pod end and its new pod become ready: check finalizers and probes."
+      fix(
+        "Let its old pod end and its new pod become ready: check finalizers and probes.",
+        FINALIZERS,
+        READINESS,
+      )
     );
   if (kind === "rollout-hangs")
     return (
-      (reason && OF_ROLLOUT[reason]) ?? "Make room for the new pod: set maxSurge: 0 and maxUnavailable: 1."
+      (reason && OF_ROLLOUT[reason]) ??
+      fix(
+        "Make room for the new pod: set maxSurge: 0 and maxUnavailable: 1.",
+        "spec.strategy.rollingUpdate.maxSurge",
+        ...STRATEGY,
+      )
     );
   const known = reason && BY_REASON[reason];
   if (known !== undefined) return known;
-  if (kind === "not-replaced") return "Keep room for one more of its pods on the other machines.";
-  if (!hasSpare) return "Add a replica. If it may be away, set its at-least to 0.";
+  if (kind === "not-replaced")
+    return fix("Keep room for one more of its pods on the other machines.", REQUESTS);
+  if (!hasSpare) return fix("Add a replica. If it may be away, set its at-least to 0.", ...REPLICAS);
   if (future === "restart")
-    return "Use the strategy RollingUpdate with a lower maxUnavailable, and a readiness probe.";
+    return fix(
+      "Use the strategy RollingUpdate with a lower maxUnavailable, and a readiness probe.",
+      ...STRATEGY,
+      READINESS,
+    );
   if (future === "drain")
-    return "Add a PodDisruptionBudget that keeps enough replicas, and a readiness probe.";
-  return "Spread its replicas with topologySpreadConstraints or pod anti-affinity.";
+    return fix(
+      "Add a PodDisruptionBudget that keeps enough replicas, and a readiness probe.",
+      ...BUDGET_LIMITS,
+      READINESS,
+    );
+  return fix("Spread its replicas with topologySpreadConstraints or pod anti-affinity.", ...PLACEMENT);
 }

@@ -15,7 +15,8 @@ import { readTwin } from "../../twin/read-twin";
 import { parseTryOptions } from "../input/options";
 import { configOf } from "../environment/cluster-config";
 import { runCheck } from "../program";
-import { junitOf, tableOf } from "../reporters/report";
+import { junitOf } from "../reporters/junit";
+import { tableOf } from "../reporters/text";
 import { selfCheck } from "./twin-check";
 import { runShell } from "../environment/run-shell";
 

@@ -1,5 +1,6 @@
 /** Findings that a repository has accepted: only what is new or worse fails. */
 import { existsSync } from "node:fs";
+import { UserError } from "../../shared/user-error";
 import { compareText } from "../../shared/compare";
 import { isRecord } from "../../shared/record";
 import { printableJson } from "../../server/printable";
@@ -14,7 +15,7 @@ import { readVersioned } from "./versioned-file";
 
 const FORMAT = "kubarium-baseline";
 const VERSION = 1;
-const MARK = new RegExp(`^(?: {0,4}"format"|format): "?${FORMAT}\\b`, "m");
+const MARK = new RegExp(`^(?:\\{?[ \\t]{0,4}"format"|format): ?"?${FORMAT}\\b`, "m");
 
 export const isBaseline = (text: string): boolean => MARK.test(text) && !text.includes("apiVersion");
 
@@ -30,17 +31,18 @@ export function baselineOf(all: readonly WorkloadFinding[]): string {
 const isKeyOf = <T extends object>(table: T, key: unknown): key is keyof T =>
   typeof key === "string" && Object.hasOwn(table, key);
 
-/** @throws what is wrong with it */
+/** @throws a `UserError` if the file is missing or invalid */
 export function readBaseline(file: string): readonly Violation[] {
   const advice = "Write one with --write-baseline.";
-  if (!existsSync(file)) throw new Error(`there is no baseline ${file}. ${advice}`);
-  const { format, findings } = readVersioned(file, VERSION);
+  if (!existsSync(file)) throw new UserError(`there is no baseline ${file}. ${advice}`);
+  const { format, findings: entries } = readVersioned(file, VERSION);
+  const findings = entries === null ? [] : entries;
   if (format !== FORMAT || !Array.isArray(findings))
-    throw new Error(
+    throw new UserError(
       `${file} is no baseline: it needs "format": "${FORMAT}" and a list "findings". ${advice}`,
     );
   return findings.map((entry: unknown, i): Violation => {
-    const wrong = (text: string): Error => new Error(`${file}, finding ${i + 1}: ${text}`);
+    const wrong = (text: string): Error => new UserError(`${file}, finding ${i + 1}: ${text}`);
     const { workload, future, kind, least, endless } = isRecord(entry) ? entry : {};
     if (typeof workload !== "string" || workload.split("/").length !== 3)
       throw wrong("workload must be like Deployment/default/web");
@@ -56,7 +58,7 @@ export function readBaseline(file: string): readonly Violation[] {
   });
 }
 
-/** Too few copies for good are worse than one that is not replaced: who improves that stays green. */
+/** An accepted `too-few-replicas` covers the milder `not-replaced`, so that an improvement does not fail. */
 const isAbout = (known: Violation, found: Violation): boolean =>
   keyOf(known) === keyOf(found) ||
   (found.kind === "not-replaced" && keyOf(known) === keyOf({ ...found, kind: "too-few-replicas" }));
@@ -69,7 +71,7 @@ export function statusIn(baseline: readonly Violation[], found: Violation): "new
   return same.some(covers) ? "known" : "worse";
 }
 
-/** What the baseline has, and was not found. */
+/** The baseline entries that match no finding. */
 export const unmatchedIn = (
   baseline: readonly Violation[],
   all: readonly Violation[],

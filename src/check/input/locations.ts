@@ -1,36 +1,87 @@
-/** Where each object was written. */
-import { idOf, objectsIn, PIPED, type Manifest } from "./manifests";
+/** Maps findings to files and lines. */
+import { readFileSync, statSync } from "node:fs";
+import { at, isRecord } from "../../shared/record";
+import { sourceObjects, type SourceObject } from "../../sim/api/text/source-lines";
+import type { Fields } from "../../twin/reading/objects";
+import type { WorkloadFinding } from "../evaluation/findings";
+import { chartPaths } from "./chart-paths";
+import { idOf, PIPED, type Manifest } from "./manifests";
 
-export interface Location {
+interface Source extends SourceObject {
   readonly file: string;
-  /** From 1. Helm does not say in which line of a template an object begins. */
-  readonly line?: number;
+  /** `file` is a Helm template, so the lines of the rendered object do not apply to it. */
+  readonly isTemplate: boolean;
 }
 
-/** Where each object of a document begins: at its item of a list, or else where the document does. */
-function startsIn(lines: readonly string[], count: number): readonly number[] {
-  const [item] = lines.flatMap((line) => /^(?: *- | +\{)/.exec(line)?.[0] ?? []);
-  const items = lines.flatMap((line, i) => (item !== undefined && line.startsWith(item) ? [i] : []));
-  const top = lines.findIndex((line) => !/^(?:---)?\s*(?:#|$)/.test(line));
-  return count > 1 && items.length === count ? items : Array.from({ length: count }, () => top);
-}
-
-/** @returns by the ids of the objects; of a pipe only those whose template Helm names */
-export function locationsOf(manifests: readonly Manifest[]): ReadonlyMap<string, Location> {
-  const found = new Map<string, Location>();
-  for (const { place, text } of manifests) {
-    let first = 1;
-    for (const document of text.split(/^(?=---(?:\s|$))/m)) {
-      const lines = document.split("\n");
-      const [, template] = /^# Source: (.*\S)/m.exec(document) ?? [];
-      const objects = objectsIn([{ place, text: document }]);
-      const starts = startsIn(lines, objects.length);
-      for (const [i, object] of objects.entries()) {
-        if (place !== PIPED) found.set(idOf(object), { file: place, line: first + (starts[i] ?? 0) });
-        else if (template !== undefined) found.set(idOf(object), { file: template });
-      }
-      first += lines.length - 1;
+/** By object id. Piped objects have a source only if Helm names their template. */
+function sourcesOf(manifests: readonly Manifest[], root: string): ReadonlyMap<string, Source> {
+  const resolve = chartPaths(root);
+  const sources = new Map<string, Source>();
+  for (const { place, text } of manifests)
+    for (const source of sourceObjects(text)) {
+      const isTemplate = place === PIPED;
+      const [, template] = /^# Source: (.*\S)/m.exec(source.document) ?? [];
+      const file = isTemplate ? template && resolve(template) : place;
+      if (file !== undefined) sources.set(idOf(source.object), { ...source, file, isTemplate });
     }
+  return sources;
+}
+
+function isBudgetOrAutoscalerOf(workload: Fields, other: Fields): boolean {
+  const [kind, namespace, name] = idOf(workload).split("/");
+  if (idOf(other).split("/")[1] !== namespace) return false;
+  if (other["kind"] === "HorizontalPodAutoscaler")
+    return at(other, "spec.scaleTargetRef.kind") === kind && at(other, "spec.scaleTargetRef.name") === name;
+  const selector = at(other, "spec.selector.matchLabels");
+  const labels = at(workload, "spec.template.metadata.labels");
+  return (
+    other["kind"] === "PodDisruptionBudget" &&
+    at(other, "spec.selector.matchExpressions") === undefined &&
+    isRecord(selector) &&
+    isRecord(labels) &&
+    Object.entries(selector).every(([key, value]) => labels[key] === value)
+  );
+}
+
+/** A template is not YAML and cannot be parsed. Returns a line only if the field's key occurs exactly once. */
+function lineInTemplate(file: string, field: string): number | undefined {
+  if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return undefined;
+  const key = `${field.split(".").at(-1)}:`;
+  const lines = readFileSync(file, "utf8")
+    .split("\n")
+    .flatMap((text, i) => (text.trimStart().startsWith(key) ? [i + 1] : []));
+  return lines.length === 1 ? lines[0] : undefined;
+}
+
+function fixLocation(paths: readonly string[], sources: readonly Source[]): Pick<WorkloadFinding, "fixAt"> {
+  for (const path of paths) {
+    const source = sources.find(({ fields }) => fields.has(path));
+    if (source === undefined) continue;
+    const line = source.isTemplate ? lineInTemplate(source.file, path) : source.fields.get(path);
+    return { fixAt: { file: source.file, ...(line !== undefined && { line }) } };
   }
-  return found;
+  return {};
+}
+
+/** @param root Helm charts are searched below this folder */
+export function withLocations(
+  findings: readonly WorkloadFinding[],
+  manifests: readonly Manifest[],
+  root = ".",
+): readonly WorkloadFinding[] {
+  if (findings.length === 0) return findings;
+  const sources = sourcesOf(manifests, root);
+  return findings.map((finding) => {
+    const source = sources.get(finding.workload);
+    if (source === undefined) return finding;
+    const related = [...sources.values()].filter(({ object }) =>
+      isBudgetOrAutoscalerOf(source.object, object),
+    );
+    return {
+      ...finding,
+      file: source.file,
+      ...(!source.isTemplate && { line: source.line }),
+      ...fixLocation(finding.fixFields ?? [], [source, ...related]),
+    };
+  });
 }

@@ -3,6 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
+import { UserError } from "../../shared/user-error";
 import { compareText } from "../../shared/compare";
 import { firstPart } from "../../shared/path";
 import { isRecord } from "../../shared/record";
@@ -41,7 +42,7 @@ function chartAt(place: string, files: readonly string[]): string | undefined {
 
 function manifestIn(place: string, bytes: Uint8Array): Manifest {
   const text = textOf(bytes);
-  if (text === undefined) throw new Error(`${place} is no text`);
+  if (text === undefined) throw new UserError(`${place} is no text`);
   return { place, text: text.includes("\n") ? text : text.replaceAll("\r", "\n") };
 }
 
@@ -57,20 +58,20 @@ export async function readManifests(
       continue;
     }
     const kind = statSync(place, { throwIfNoEntry: false });
-    if (kind === undefined) throw new Error(`there is no file or folder ${place}`);
+    if (kind === undefined) throw new UserError(`there is no file or folder ${place}`);
     const isFolder = kind.isDirectory();
     const all = filesAt([place]);
     if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
-      throw new Error(
+      throw new UserError(
         `${place} is for kustomize. Try what it makes: kubectl kustomize ${shellWord(place)} | ${command} -`,
       );
     const chart = chartAt(place, isFolder ? all.map((file) => file.path) : []);
     if (chart !== undefined)
-      throw new Error(
+      throw new UserError(
         `${chart} is a Helm chart. Try what it makes: helm template ${shellWord(chart)} | ${command} -`,
       );
     const files = all.filter((file) => !isFolder || /\.(?:ya?ml|json)$/i.test(file.path));
-    if (files.length === 0) throw new Error(`there are no manifests in ${place}`);
+    if (files.length === 0) throw new UserError(`there are no manifests in ${place}`);
     for (const file of files.toSorted((a, b) => compareText(a.path, b.path)))
       found.push(manifestIn(isFolder ? path.join(place, file.path) : place, await file.bytes()));
   }

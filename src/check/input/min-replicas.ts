@@ -1,26 +1,27 @@
-/** How many copies of each workload have to work. */
+/** The minimum number of working replicas for each workload. */
+import { UserError } from "../../shared/user-error";
 import { at, isRecord } from "../../shared/record";
 import type { Fields } from "../../twin/reading/objects";
 import { numberIn } from "../../server/options";
 import { idOf } from "./manifests";
 
 export const AT_LEAST_ANNOTATION = "kubarium/at-least";
-/** Stands for all workloads that are not named. */
+/** The key for all workloads that are not named. */
 const EACH = "each";
 
-/** Numbers of copies by the names of workloads. */
+/** Replica counts by workload name. */
 export type Minimums = ReadonlyMap<string, number>;
 
 function wholeNumber(text: string, of: string): number {
   const number = numberIn(text.trim());
-  if (!Number.isInteger(number)) throw new Error(`${of} must be a whole number, not "${text}"`);
+  if (!Number.isInteger(number)) throw new UserError(`${of} must be a whole number, not "${text}"`);
   return number;
 }
 
-/** @param given each `N` or `NAME=N` @throws where N is no number */
-export const parseMinimums = (given: readonly string[], of: string): Minimums =>
+/** @param args each `N` or `NAME=N` @throws where N is no number */
+export const parseMinimums = (args: readonly string[], of: string): Minimums =>
   new Map(
-    given.map((text) => {
+    args.map((text) => {
       const sign = text.indexOf("=");
       if (sign < 0) return [EACH, wholeNumber(text, of)];
       const name = text.slice(0, sign).trim();
@@ -38,13 +39,13 @@ export const annotatedMinimums = (objects: readonly Fields[]): Minimums =>
         if (value === undefined) return [];
         const id = idOf(object);
         const of = `${id}: ${AT_LEAST_ANNOTATION}`;
-        if (typeof value !== "string") throw new Error(`${of} must be a number in quotes, such as "0"`);
+        if (typeof value !== "string") throw new UserError(`${of} must be a number in quotes, such as "0"`);
         return [[id.toLowerCase(), wholeNumber(value, of)]];
       }),
     ),
   );
 
-/** What a workload can be called, the most exact first. */
+/** The names that refer to a workload, most specific first. */
 function namesOf(id: string): readonly string[] {
   const [kind, namespace, name = ""] = id.toLowerCase().split("/");
   return [id.toLowerCase(), `${namespace}/${name}`, `${kind}/${name}`, name, EACH];
@@ -52,11 +53,11 @@ function namesOf(id: string): readonly string[] {
 
 export interface Minimum {
   readonly copies: number;
-  /** It is named with 0. */
+  /** The workload's own minimum is 0. */
   readonly isExcused: boolean;
 }
 
-/** @param sources the first that has a number for it decides */
+/** @param sources in order of precedence */
 export function minimumOf(id: string, sources: readonly Minimums[]): Minimum {
   for (const source of sources)
     for (const name of namesOf(id)) {
@@ -66,11 +67,10 @@ export function minimumOf(id: string, sources: readonly Minimums[]): Minimum {
   return { copies: 1, isExcused: false };
 }
 
-/** For those that have no number of their own. */
 export const defaultMinimum = (sources: readonly Minimums[]): number =>
   sources.find((source) => source.has(EACH))?.get(EACH) ?? 1;
 
-/** The names that fit none of these. */
+/** The names in `source` that match none of the ids. */
 export function unknownNames(source: Minimums, ids: readonly string[]): readonly string[] {
   const known = new Set([EACH, ...ids.flatMap(namesOf)]);
   return [...source.keys()].filter((name) => !known.has(name));

@@ -1,4 +1,5 @@
 import { parseArgs } from "node:util";
+import { isUserError } from "../../shared/user-error";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { CLUSTER_FLAGS, CLUSTER_USAGE, describedCluster } from "../../server/options";
@@ -84,7 +85,8 @@ export function parseTryOptions(
     const flags = parse(args);
     return flags.values.help ? ok("help") : optionsOf(flags, parse(argumentsIn(settings, FLAGS)), settings);
   } catch (e) {
-    return err(e instanceof Error ? e.message : String(e));
+    if (!isUserError(e)) throw e;
+    return err(e.message);
   }
 }
 

@@ -1,5 +1,6 @@
 /** `.kubarium.yaml`: the flags of a repository. */
 import { existsSync } from "node:fs";
+import { UserError } from "../../shared/user-error";
 import { isRecord } from "../../shared/record";
 import { readVersioned } from "./versioned-file";
 
@@ -15,15 +16,15 @@ interface Flag {
 export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>): readonly string[] {
   if (!existsSync(file)) {
     const misnamed = file.replace(/\.yaml$/, ".yml");
-    if (existsSync(misnamed)) throw new Error(`${misnamed} is not read. Rename it to ${file}.`);
+    if (existsSync(misnamed)) throw new UserError(`${misnamed} is not read. Rename it to ${file}.`);
     return [];
   }
   const word = (key: string, value: unknown): string => {
     if (typeof value === "number" || (typeof value === "string" && value !== "")) return String(value);
-    throw new Error(`${file}: ${key} must be a text or a number, not ${JSON.stringify(value)}`);
+    throw new UserError(`${file}: ${key} must be a text or a number, not ${JSON.stringify(value)}`);
   };
   const words = (key: string, value: unknown): readonly string[] =>
-    [value]
+    [value ?? []]
       .flat()
       .flatMap((one) =>
         key === "at-least" && isRecord(one)
@@ -34,12 +35,15 @@ export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>)
   const args = Object.entries(settings).flatMap(([key, value]) => {
     const flag = Object.hasOwn(flags, key) ? flags[key] : undefined;
     if (flag === undefined)
-      throw new Error(
+      throw new UserError(
         `${file}: there is no key "${key}", only version, files, ${Object.keys(flags).join(", ")}`,
       );
+    // A key whose entries are all commented out.
+    if (value === null) return [];
     if (flag.type === "string")
       return (flag.multiple ? words(key, value) : [word(key, value)]).map((one) => `--${key}=${one}`);
-    if (typeof value !== "boolean") throw new Error(`${file}: ${key} must be true or false, without quotes`);
+    if (typeof value !== "boolean")
+      throw new UserError(`${file}: ${key} must be true or false, without quotes`);
     return value ? [`--${key}`] : [];
   });
   return [...args, "--", ...words("files", files)];

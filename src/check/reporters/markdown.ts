@@ -1,15 +1,17 @@
 /** A report as GitHub's Markdown, for the summary of a job. */
 import { Buffer } from "node:buffer";
 import { printable } from "../../server/printable";
-import { aboutFiles, acceptedLines, failingWorkloads, setupLines, verdictText, type Report } from "./report";
+import type { Report } from "./report";
+import { acceptedLines, assumptionLines, notTriedLines, failingWorkloads, setupLines } from "./sections";
+import { aboutFiles, verdictText } from "./verdict";
 
 /** GitHub shows no summary of more than 1 MiB. */
 const MAX_BYTES = 1_000_000;
 
 /** Only in code does GitHub make no link, mention, emoji or formula of users' text. */
-function code(given: string): string {
-  const text = printable(given);
-  const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
+function code(input: string): string {
+  const text = printable(input);
+  const longest = (text.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
   const fence = "`".repeat(longest + 1);
   return longest === 0 ? `\`${text}\`` : `${fence} ${text} ${fence}`;
 }
@@ -33,6 +35,8 @@ export function markdownOf(report: Report): string {
       ].join("\n"),
     ),
     ...section("Accepted", acceptedLines(report)),
+    ...section("Not tried", notTriedLines(report)),
+    ...section("Assumptions", assumptionLines(report)),
     ...section("About this run", setupLines(report)),
     aboutFiles(report).join(" "),
   ].filter((block) => block !== "");

@@ -1,4 +1,4 @@
-/** The files that flags ask for. */
+/** Writes the report files. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
@@ -6,7 +6,8 @@ import { isBaseline } from "../input/baseline";
 import { PIPED, type Manifest } from "../input/manifests";
 import { markdownOf } from "./markdown";
 import type { TryOptions } from "../input/options";
-import { junitOf, type Report } from "./report";
+import { junitOf } from "./junit";
+import type { Report } from "./report";
 import { sarifOf } from "./sarif";
 
 export function writeOutput(file: string, text: string): void {
@@ -22,6 +23,6 @@ export function writeReports(report: Report, { junit, sarif, markdown, twin }: T
   if (markdown !== undefined) writeOutput(markdown, markdownOf(report));
 }
 
-/** Settings, baselines and what an earlier run wrote may lie among the manifests. */
+/** Settings, baselines and the output of earlier runs may be in the same folder as the manifests. */
 export const isOwnFile = ({ place, text }: Manifest): boolean =>
   /(?:^|[\\/])\.kubarium\.yaml$|\.(?:kubarium|sarif)\.json$/.test(place) || isBaseline(text);

@@ -1,4 +1,4 @@
-/** One line on a terminal that says how far a trial is. Logs and pipes get none. */
+/** A progress line for terminals. Logs and pipes get none. */
 import process from "node:process";
 
 /** @returns a function that shows a text in place of the last one; "" clears the line */

@@ -5,7 +5,9 @@ import { pathToFileURL } from "node:url";
 import { groupBy } from "../../shared/group-by";
 import { printable, printableJson } from "../../server/printable";
 import { fails, FINDING_KINDS, SCENARIO_KINDS, keyOf, type WorkloadFinding } from "../evaluation/findings";
-import { findingLine, fullTitleOf, verdictText, type Report } from "./report";
+import type { Report } from "./report";
+import { findingLine, fullTitleOf } from "./sections";
+import { verdictText } from "./verdict";
 
 const ruleOf = ({ future, kind }: WorkloadFinding): string => `${future}/${kind}`;
 
@@ -24,37 +26,35 @@ function uriOf(file: string, root: string): string {
 }
 
 function resultOf(finding: WorkloadFinding, root: string, input: string): object {
-  const { workload, file = input, line, fix, status } = finding;
+  const { workload, fix } = finding;
+  const { file = input, line = 1 } = finding.fixAt ?? finding;
   const hash = createHash("sha256").update(keyOf(finding)).digest("hex").slice(0, 16);
-  const justification = status === "known" ? "It is in the baseline." : "Its at-least is 0.";
   return {
     ruleId: ruleOf(finding),
-    level: fails(finding) ? "error" : "note",
+    level: "error",
     message: message(`${fullTitleOf(workload)}: ${findingLine(finding)} Usual fix: ${fix}`),
     locations: [
       {
         physicalLocation: {
           artifactLocation: { uri: uriOf(file, root) },
-          region: { startLine: line ?? 1, endLine: line ?? 1, startColumn: 1, endColumn: 2 },
+          region: { startLine: line, endLine: line, startColumn: 1, endColumn: 2 },
         },
         logicalLocations: [{ fullyQualifiedName: workload, kind: "resource" }],
       },
     ],
-    // GitHub reads only the hash of the line, and its action computes that where there is a line.
-    partialFingerprints: {
-      "finding/v1": hash,
-      ...(line === undefined && { primaryLocationLineHash: `${hash}:1` }),
-    },
-    ...(!fails(finding) && { suppressions: [{ kind: "external", justification }] }),
+    // upload-sarif computes primaryLocationLineHash itself, and warns if a different one is present.
+    partialFingerprints: { "finding/v1": hash },
   };
 }
 
 /**
- * @param root paths are told from this folder
- * @param input the file for findings that have none: GitHub takes no result without one
+ * @param root paths are relative to this folder
+ * @param input the file for findings that have none: GitHub accepts no result without one
  */
 export function sarifOf(report: Report, root: string, input: string): string {
-  const rules = [...groupBy(report.findings, ruleOf)].flatMap(([id, same]) =>
+  // GitHub ignores `suppressions`, and would open an alert for each accepted finding.
+  const failing = report.findings.filter(fails);
+  const rules = [...groupBy(failing, ruleOf)].flatMap(([id, same]) =>
     same.slice(0, 1).map(({ kind, future }) => {
       const text = `${FINDING_KINDS[kind]} ${SCENARIO_KINDS[future]}`;
       return {
@@ -75,7 +75,7 @@ export function sarifOf(report: Report, root: string, input: string): string {
         toolExecutionNotifications: [{ level: "note", message: message(verdictText(report)) }],
       },
     ],
-    results: report.findings.map((finding) => resultOf(finding, root, input)),
+    results: failing.map((finding) => resultOf(finding, root, input)),
   };
   const $schema = "https://json.schemastore.org/sarif-2.1.0.json";
   return `${printableJson({ $schema, version: "2.1.0", runs: [run] })}\n`;

@@ -1,5 +1,6 @@
 /** A twin from files, or from a cluster that the user's own kubectl reads. */
 import path from "node:path";
+import { UserError } from "../../shared/user-error";
 import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
 import "../../late/whole";
 import { judged } from "../../twin/judge";
@@ -16,7 +17,7 @@ export async function fromFiles(places: readonly string[]): Promise<Twin> {
 
 export async function fromContext(context: string): Promise<Twin> {
   const listed = await listCluster(context);
-  if (!listed.ok) throw new Error(listed.error);
+  if (!listed.ok) throw new UserError(listed.error);
   const { json, forbidden } = listed.value;
   const guesses: Guess[] = forbidden.length === 0 ? [] : [{ key: "kindsForbidden", subjects: forbidden }];
   return read([{ path: "cluster.json", bytes: () => json }], context, guesses);
@@ -25,9 +26,9 @@ export async function fromContext(context: string): Promise<Twin> {
 async function read(files: readonly DumpFile[], name: string, guesses: readonly Guess[]): Promise<Twin> {
   const dump = await readDump(files);
   if (judged(dump.objects) === "manifests" && dump.problems.length > 0)
-    throw new Error(dump.problems.map(told).join("\n"));
+    throw new UserError(dump.problems.map(told).join("\n"));
   if (judged(dump.objects) === "manifests")
-    throw new Error(
+    throw new UserError(
       `${name}: this is no cluster, as no machines are in it. Manifests can be dropped on the page.`,
     );
   const twin = twinOf(dump, name);

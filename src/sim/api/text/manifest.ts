@@ -39,7 +39,7 @@ function jsonValues(text: string): readonly Value[] {
 }
 
 /** Where the first value of a text ends: after the bracket that closes its first one. */
-function endOfJson(text: string): number {
+export function endOfJson(text: string): number {
   let depth = 0;
   let quoted = false;
   for (let i = 0; i < text.length; i++) {

@@ -29,7 +29,7 @@ export type Read =
 /** The first document of a text. Errors in go-yaml's words, lines counted from its beginning. */
 export function readYaml(text: string): Read {
   try {
-    const { doc, text: read } = parse(text);
+    const { doc, text: read } = parseYaml(text);
     const problem = yamlProblem(text, doc.errors);
     if (problem !== undefined) return { ok: false, error: `yaml: ${problem}` };
     const duplicates = new Set<string>();
@@ -64,7 +64,7 @@ const TOO_FAR_LEFT = /^Missing closing (["'])quote|^Flow .* sufficiently indente
 const QUOTED_OR_BRACKET = /"(?:\\.|[^"\\])*"|'[^']*'|[{}[\]]/gs;
 
 /** What is quoted or in brackets may go on in any column: the parser reads lines that stand too far left moved in. */
-function parse(text: string): Pick<Reading, "doc" | "text"> {
+export function parseYaml(text: string): Pick<Reading, "doc" | "text"> {
   const first = { doc: firstDocument(text), text };
   let { doc } = first;
   let moved = text;

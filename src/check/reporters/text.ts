@@ -1,0 +1,41 @@
+/** The report as plain text, for a terminal or a log. */
+import { printable } from "../../server/printable";
+import type { Report } from "./report";
+import { acceptedLines, assumptionLines, failingWorkloads, notTriedLines, setupLines } from "./sections";
+import { aboutFiles, verdictText } from "./verdict";
+
+function scenariosWithoutFindings({ futures, findings }: Report): readonly string[] {
+  const mentioned = new Set(findings.flatMap((finding) => finding.futures));
+  const others = futures.filter(({ what }) => !mentioned.has(what));
+  const width = Math.max(0, ...others.map(({ what }) => what.length));
+  return others.map(
+    ({ what, holds, sentences }) =>
+      `${holds ? "holds" : "FAILS"}  ${what.padEnd(width)}  ${sentences.join(" ")}`,
+  );
+}
+
+export function tableOf(report: Report): string {
+  const failing = failingWorkloads(report).map(({ title, place, lines, fixes, sessions }) => [
+    `FAILS  ${title}  ${place}`.trimEnd(),
+    ...[
+      ...lines,
+      ...fixes.map((fix) => `Usual fix: ${fix}`),
+      ...(sessions.length > 0 ? [`See it: ${sessions.join(", ")}`] : []),
+    ].map((line) => `       ${line}`),
+  ]);
+  const blocks = [
+    ...failing,
+    acceptedLines(report),
+    scenariosWithoutFindings(report),
+    notTriedLines(report).map((line) => `not tried  ${line}`),
+    assumptionLines(report).map((line) => `assumed  ${line}`),
+  ].filter((lines) => lines.length > 0);
+  return [
+    ...setupLines(report),
+    ...blocks.flatMap((lines) => [...lines, ""]),
+    ...aboutFiles(report),
+    verdictText(report),
+  ]
+    .map(printable)
+    .join("\n");
+}
