@@ -117,7 +117,7 @@ it("makes up what lives elsewhere, and not what was mistyped", () => {
     site("web", 1, { ...nginx, envFrom: names.map((name) => ({ secretRef: { name } })) });
   const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
   const made = (...manifests: readonly Parts[]): readonly string[] =>
-    generateMissing(manifests, twin).told.filter((title) => title.startsWith("Secret"));
+    generateMissing(manifests, twin).titles.filter((title) => title.startsWith("Secret"));
   expect(made(keys("db-key", "default"), ...reads("db-keys", "mail"))).toEqual(["Secret default/mail"]);
   expect(made(keys("mail", "shop"), ...reads("mail"))).toEqual([]);
   // Somebody's operator copies it.
@@ -137,9 +137,9 @@ it("excuses budgets of pods that come and go, and no slip in a group of Kubernet
     kind: "Ingress",
     metadata: { name: "a", namespace: "kube-system" },
   };
-  const { excused, told } = generateMissing([job, budget("night", {}), budget("day", {}), slip], twin);
+  const { excused, titles } = generateMissing([job, budget("night", {}), budget("day", {}), slip], twin);
   expect([...excused]).toEqual(["PodDisruptionBudget/default/night"]);
-  expect(told.filter((title) => title.startsWith("Custom"))).toEqual([]);
+  expect(titles.filter((title) => title.startsWith("Custom"))).toEqual([]);
 });
 
 describe("claims", () => {
@@ -148,7 +148,7 @@ describe("claims", () => {
     const spec = { storageClassName, accessModes: [mode], resources: { requests } };
     const claim = { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: { name: "data" }, spec };
     const twin = { name: "", machines: [], objects: [], deeds: [], guesses: [] };
-    return generateMissing([claim, ...more], twin).told.filter((title) => !title.startsWith("Namespace"));
+    return generateMissing([claim, ...more], twin).titles.filter((title) => !title.startsWith("Namespace"));
   };
 
   it("of a pod's own get their class, too", () => {

@@ -1,5 +1,5 @@
-/** What the owner's cluster takes and this one does not is changed, so that the rest can be tried. */
-import { at, isRecord } from "../../shared/record";
+/** Removes fields that the simulated cluster does not support, and Helm hooks that an install does not run. */
+import { at, isRecord, textIn } from "../../shared/record";
 import type { Fields } from "../../twin/reading/objects";
 import { isReadable, listOf, objectsIn, type Manifest } from "../input/manifests";
 
@@ -9,7 +9,7 @@ export function needsIpv6({ apiVersion, kind, spec }: Fields): boolean {
   if (apiVersion !== "v1" || kind !== "Service" || !isRecord(spec)) return false;
   const { ipFamilyPolicy, ipFamilies, clusterIP, clusterIPs } = spec;
   const families = [ipFamilies].flat();
-  // No cluster takes two families for a single stack.
+  // Two families with a single stack are invalid in any cluster.
   if (families.length > 1 && (ipFamilyPolicy ?? "SingleStack") === "SingleStack") return false;
   return (
     ipFamilyPolicy === "RequireDualStack" ||
@@ -18,26 +18,39 @@ export function needsIpv6({ apiVersion, kind, spec }: Fields): boolean {
   );
 }
 
-/** The fields of its spec that are left out. */
-function unfitIn(one: Fields): readonly string[] {
-  // Nobody runs operators, so nobody is asked to convert their kinds.
-  if (one["kind"] === "CustomResourceDefinition" && at(one, "spec.conversion.strategy") === "Webhook")
+/** The fields to remove from the object's spec. */
+function unsupportedFields(object: Fields): readonly string[] {
+  // Operators do not run here, so no conversion webhook would respond.
+  if (object["kind"] === "CustomResourceDefinition" && at(object, "spec.conversion.strategy") === "Webhook")
     return ["conversion"];
-  if (!needsIpv6(one)) return [];
+  if (!needsIpv6(object)) return [];
   return [
     "ipFamilyPolicy",
     "ipFamilies",
-    ...(at(one, "spec.clusterIP") === "None" ? [] : ["clusterIP", "clusterIPs"]),
+    ...(at(object, "spec.clusterIP") === "None" ? [] : ["clusterIP", "clusterIPs"]),
   ];
 }
 
+/** `test-success` and `test-failure` are the names of Helm 2. */
+const SKIPPED_EVENTS = /^(?:(?:pre|post)-(?:delete|rollback)|test(?:-success|-failure)?)$/;
+
+/** Whether the object is a Helm hook that runs neither on install nor on upgrade. */
+export const isSkippedHook = (object: Fields): boolean =>
+  textIn(at(object, "metadata.annotations"), "helm.sh/hook")
+    .split(",")
+    .every((event) => SKIPPED_EVENTS.test(event.trim().toLowerCase()));
+
 export function adaptManifest(manifest: Manifest): Manifest {
   const objects = objectsIn([manifest]);
-  if (objects.every((one) => unfitIn(one).length === 0) || !isReadable(manifest)) return manifest;
-  const items = objects.map((one) => {
-    const { spec } = one;
-    const gone = Object.fromEntries(unfitIn(one).map((field) => [field, undefined]));
-    return isRecord(spec) ? { ...one, spec: { ...spec, ...gone } } : one;
+  const isUnchanged = objects.every(
+    (object) => unsupportedFields(object).length === 0 && !isSkippedHook(object),
+  );
+  if (isUnchanged || !isReadable(manifest)) return manifest;
+  const installed = objects.filter((object) => !isSkippedHook(object));
+  const items = installed.map((object) => {
+    const { spec } = object;
+    const removed = Object.fromEntries(unsupportedFields(object).map((field) => [field, undefined]));
+    return isRecord(spec) ? { ...object, spec: { ...spec, ...removed } } : object;
   });
   return listOf(manifest.place, items);
 }

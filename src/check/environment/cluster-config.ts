@@ -1,4 +1,4 @@
-/** The cluster on which manifests are tried: as flags describe it, or somebody's own. */
+/** Builds the twin and the configuration that a check starts from. */
 import { Cluster } from "../../late/whole";
 import { DUMP_REQUEST, type Twin, type TwinDeed } from "../../shared/twin";
 import type { ClusterConfig } from "../../sim/cluster/commands";
@@ -11,12 +11,7 @@ import { twinOf } from "../../twin/read-twin";
 import { reportFault } from "../../worker/report-fault";
 import { runShell } from "./run-shell";
 
-/**
- * A cluster as flags describe it, as a twin: a twin can say of images that nobody knows here what they do, and a
- * session that is kept carries it.
- *
- * @param managed its masters have no Nodes
- */
+/** Returns a twin, because a twin carries stubs into saved sessions. @param managed omit the masters' Nodes */
 export async function emptyCluster(config: ClusterConfig, managed: boolean): Promise<Twin> {
   const cluster = new Cluster({ ...config, workload: "none", traffic: 0 }, { onFault: reportFault });
   cluster.boot();
@@ -29,7 +24,7 @@ export async function emptyCluster(config: ClusterConfig, managed: boolean): Pro
   return { ...twin, machines: twin.machines.map((machine) => ({ ...machine, bare: true })) };
 }
 
-/** As clouds show a cluster, who keep the Nodes of masters to themselves. */
+/** Managed clusters do not expose the Nodes and pods of their control plane. */
 function withoutMasters({ machines }: Cluster, objects: readonly DumpObject[]): readonly DumpObject[] {
   const masters = new Set(machines.masters.map(({ name }) => name));
   return objects.filter(
@@ -37,10 +32,10 @@ function withoutMasters({ machines }: Cluster, objects: readonly DumpObject[]): 
   );
 }
 
-/** Where it begins, with what is known of the images that manifests name. */
+/** The configuration that boots the twin with these stubs. */
 export function configOf(twin: Twin, deeds: readonly TwinDeed[], seed: number): ClusterConfig {
-  const whole: Twin = { ...twin, deeds: [...twin.deeds, ...deeds] };
-  const hash = keepTwin(whole);
+  const stubbed: Twin = { ...twin, deeds: [...twin.deeds, ...deeds] };
+  const hash = keepTwin(stubbed);
   if (!hash.ok) throw new Error(hash.error);
-  return { ...twinConfig(whole, hash.value), seed };
+  return { ...twinConfig(stubbed, hash.value), seed };
 }

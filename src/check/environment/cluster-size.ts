@@ -1,94 +1,151 @@
-/** Enough workers for all pods, also while one worker is away. */
-import { specRequests } from "../../sim/api/objects/pod-requests";
-import { compileLabelSelector } from "../../sim/api/requests/selector";
-import type { Container, Labels, PodSpec } from "../../sim/api/types";
-import { another, HOSTNAME, suits, type Worker } from "./node-labels";
+/** Chooses the number of workers and zones, so that every pod can be scheduled while one worker is unavailable. */
+import { sumOf, type Amounts, type Demand } from "./demands";
+import { cloneWorker, isEligible, requiredLabels, withLabels, type Worker } from "./node-labels";
+import {
+  affinityTerms,
+  conflictKeys,
+  conflicts,
+  hardSpreads,
+  HOSTNAME,
+  REGION,
+  selects,
+  ZONE,
+  type Spread,
+} from "./placement-rules";
 
-/** Each worker adds two futures: who needs more has to say so. */
-const MAX_WORKERS = 30;
+/** Each worker adds two scenarios, so a larger cluster has to be requested with `--workers`. */
+export const MAX_WORKERS = 60;
+/** Beyond this number, resource requests get larger machines instead of more. */
+const MAX_WORKERS_FOR_REQUESTS = 30;
 
-/** Thousandths of a CPU, bytes of memory, and pods. */
-export type Capacity = readonly [cpu: number, memory: number, pods: number];
-
-/** The pods of a workload. */
-export interface Demand {
-  readonly spec: PodSpec;
-  readonly labels: Labels | undefined;
-  readonly copies: number;
+/** The workloads that can be scheduled on one of the same workers, including this one. */
+export function competitorsOf(
+  demand: Demand,
+  demands: readonly Demand[],
+  workers: readonly Worker[],
+): readonly Demand[] {
+  const eligible = eligibleFor(demand, workers);
+  return demands.filter((other) => !other.isDaemon && eligibleFor(other, eligible).length > 0);
 }
 
-/** A limit stands for a request that is left out. */
-const requesting = (one: Container): Container => ({
-  ...one,
-  resources: { requests: { ...one.resources?.limits, ...one.resources?.requests } },
-});
+export const eligibleFor = ({ spec }: Demand, workers: readonly Worker[]): readonly Worker[] =>
+  workers.filter((worker) => isEligible(spec, worker));
 
-export function needOf(spec: PodSpec): Capacity {
-  const { cpuMilli, memoryBytes } = specRequests({
-    ...spec,
-    containers: spec.containers.map(requesting),
-    initContainers: (spec.initContainers ?? []).map(requesting),
-  });
-  return [cpuMilli, memoryBytes, 1];
-}
-
-export const less = (room: Capacity, need: Capacity): Capacity => [
-  room[0] - need[0],
-  room[1] - need[1],
-  room[2] - need[2],
+const domainsOf = (demand: Demand, workers: readonly Worker[], key: string): readonly string[] => [
+  ...new Set(eligibleFor(demand, workers).flatMap(({ labels }) => labels[key] ?? [])),
 ];
 
-/** No two of its pods stand on one machine. */
-const standsAlone = ({ spec, labels }: Demand): boolean =>
-  spec.containers.some(({ ports }) => ports?.some(({ hostPort }) => Boolean(hostPort) || spec.hostNetwork)) ||
-  (spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).some(
-    ({ topologyKey, labelSelector }) =>
-      topologyKey === HOSTNAME &&
-      labelSelector !== undefined &&
-      compileLabelSelector(labelSelector).matches(labels),
-  );
-
-/** @param room what is free on each worker */
-export function enlarged(
-  given: readonly Worker[],
+/** @param free the resources of a default worker that are left beside its system pods and DaemonSets */
+export function addWorkers(
+  initial: readonly Worker[],
   demands: readonly Demand[],
-  room: Capacity,
+  free: Amounts,
 ): readonly Worker[] {
-  const workers = [...given];
-  const homesOf = ({ spec }: Demand): readonly Worker[] => workers.filter((one) => suits(spec, one));
-  const nextFor = (demand: Demand): Worker | undefined => {
-    const kinds = given.map((like) => another(like, workers)).filter((one) => suits(demand.spec, one));
-    return workers.length < MAX_WORKERS ? kinds[homesOf(demand).length % kinds.length] : undefined;
-  };
-  /** The share that is left of what is scarcest. */
-  const left = (free: Capacity): number => Math.min(free[0] / room[0], free[1] / room[1], free[2] / room[2]);
-  // No number of machines helps a pod that is larger than one. The large ones come last, as they may after a loss.
-  const sized = demands
-    .map((demand) => ({ ...demand, need: needOf(demand.spec) }))
-    .filter(({ need }) => less(room, need).every((amount) => amount >= 0))
-    .toSorted((a, b) => left(less(room, b.need)) - left(less(room, a.need)));
-  for (const demand of sized.filter((one) => standsAlone(one) && one.copies > homesOf(one).length))
-    for (let next = nextFor(demand); next && homesOf(demand).length <= demand.copies; next = nextFor(demand))
-      workers.push(next);
-  /** Spreads all pods over the others. @returns a worker for the first that finds no room */
-  const lackingWithout = (lost: Worker): Worker | undefined => {
-    const places = workers.filter((one) => one !== lost).map((worker) => ({ worker, free: room }));
-    for (const demand of sized) {
-      const homes = places.filter(({ worker }) => suits(demand.spec, worker));
-      const after = (free: Capacity): number => left(less(free, demand.need));
-      for (let i = 0; i < demand.copies; i++) {
-        const [best] = homes.sort((a, b) => after(b.free) - after(a.free));
-        if (best === undefined || after(best.free) < 0) {
-          const next = best && nextFor(demand);
-          if (next !== undefined) return next;
-          break;
-        }
-        best.free = less(best.free, demand.need);
-      }
+  const workers = [...initial];
+  const groups = demands
+    .filter(({ isDaemon }) => !isDaemon)
+    .map((demand) => ({ demand, competitors: competitorsOf(demand, demands, initial) }));
+  // Zones come first: their workers also count towards the later steps.
+  for (const { demand, competitors } of groups)
+    for (const key of topologyKeys(demand, competitors))
+      addDomains(workers, demand, key, domainsNeeded(demand, competitors, key));
+  for (const { demand, competitors } of groups)
+    for (const key of topologyKeys(demand, competitors)) {
+      const domains = domainsOf(demand, workers, key);
+      const count = workersPerDomain(demand, competitors, key, domains.length);
+      for (const domain of domains) fill(workers, demand, count, ({ labels }) => labels[key] === domain);
     }
-    return undefined;
-  };
-  for (const lost of given)
-    for (let next = lackingWithout(lost); next; next = lackingWithout(lost)) workers.push(next);
+  for (const { demand, competitors } of groups) {
+    const pool = eligibleFor(demand, initial);
+    const confined = competitors.filter((other) =>
+      eligibleFor(other, initial).every((worker) => pool.includes(worker)),
+    );
+    const forRequests = Math.ceil(sumOf(confined, (other) => workersFilledBy(other, free))) + 1;
+    fill(workers, demand, domainsNeeded(demand, competitors, HOSTNAME));
+    fill(workers, demand, Math.min(forRequests, MAX_WORKERS_FOR_REQUESTS));
+  }
   return workers;
+}
+
+/** The keys, other than the hostname, that can restrict a workload's placement. */
+function topologyKeys({ spec }: Demand, competitors: readonly Demand[]): readonly string[] {
+  const own = [...hardSpreads(spec), ...affinityTerms(spec)].map(({ topologyKey }) => topologyKey);
+  return [...new Set([...own, ...conflictKeys(competitors)])].filter((key) => key !== HOSTNAME);
+}
+
+const spreadsBy = ({ spec }: Demand, key: string): readonly Spread[] =>
+  hardSpreads(spec).filter(({ topologyKey }) => topologyKey === key);
+
+/** An unavailable domain still counts as empty, which limits every other domain to `maxSkew` pods. */
+function domainsForSkew(spread: Spread, demand: Demand, competitors: readonly Demand[]): number {
+  if (spread.nodeTaintsPolicy === "Honor") return (spread.minDomains ?? 0) + 1;
+  const pods = sumOf(competitors, (other) => (selects(spread, demand, other) ? other.replicas : 0));
+  return Math.ceil(pods / (spread.maxSkew || 1)) + 1;
+}
+
+/** One domain for each conflicting pod, one for the pod itself, and a spare for a replacement or a surge pod. */
+function domainsNeeded(demand: Demand, competitors: readonly Demand[], key: string): number {
+  const conflicting = competitors.filter((other) => conflicts(demand, other, key));
+  const occupied = sumOf(conflicting, (other) => other.replicas - Number(other === demand));
+  const forSpreads = spreadsBy(demand, key).map((spread) =>
+    key === HOSTNAME ? domainsForSkew(spread, demand, competitors) : (spread.minDomains ?? 0),
+  );
+  return Math.max(conflicting.length > 0 ? occupied + 2 : 0, ...forSpreads);
+}
+
+/** A pod that has to stay in its zone needs a spare worker in that zone. */
+function workersPerDomain(
+  demand: Demand,
+  competitors: readonly Demand[],
+  key: string,
+  domains: number,
+): number {
+  const hosts = Math.max(2, domainsNeeded(demand, competitors, HOSTNAME));
+  if (affinityTerms(demand.spec).some(({ topologyKey }) => topologyKey === key)) return hosts;
+  const isConfined =
+    domains < domainsNeeded(demand, competitors, key) ||
+    spreadsBy(demand, key).some(
+      (spread) => domains < Math.max(hosts, domainsForSkew(spread, demand, competitors)),
+    );
+  return isConfined ? Math.ceil((hosts - 1) / domains) + 1 : 1;
+}
+
+/** Zero for pods that exceed a default worker: only larger machines help them. */
+function workersFilledBy({ requests, replicas }: Demand, free: Amounts): number {
+  const fits = [...requests].flatMap(([name, amount]) => (amount > 0 ? (free.get(name) ?? 0) / amount : []));
+  const podsPerWorker = Math.floor(Math.min(...fits));
+  return podsPerWorker > 0 ? replicas / podsPerWorker : 0;
+}
+
+/** Clones the eligible workers in turn until there are `count`. Pods that are pinned by name gain none. */
+function fill(
+  workers: Worker[],
+  demand: Demand,
+  count: number,
+  isInScope: (worker: Worker) => boolean = () => true,
+): void {
+  const models = eligibleFor(demand, workers).filter(isInScope);
+  for (let i = models.length; i < count && workers.length < MAX_WORKERS; i++) {
+    const model = models[i % models.length];
+    const added = model && cloneWorker(model, workers);
+    if (added === undefined || !isEligible(demand.spec, added)) return;
+    workers.push(added);
+  }
+}
+
+/** Adds zones, regions or custom domains, with one worker each, as far as the node affinity allows. */
+function addDomains(workers: Worker[], demand: Demand, key: string, count: number): void {
+  const [model] = eligibleFor(demand, workers);
+  if (model?.labels[key] === undefined || !(key === ZONE || key === REGION || key in model.generated)) return;
+  const prefix = key.split("/").at(-1);
+  const names = Array.from(
+    { length: MAX_WORKERS },
+    (_, i) => `${prefix}-${i < 26 ? (i + 10).toString(36) : i + 1}`,
+  );
+  for (const name of [...(requiredLabels(demand.spec).get(key) ?? []), ...names]) {
+    const domains = domainsOf(demand, workers, key);
+    if (domains.length >= count || workers.length >= MAX_WORKERS) return;
+    const added = withLabels(cloneWorker(model, workers), { [key]: name });
+    if (!domains.includes(name) && isEligible(demand.spec, added)) workers.push(added);
+  }
 }

@@ -69,7 +69,7 @@ export function deploy(
   // What is wrong with the first comes from the manifests: it is best told of them.
   if (!done.ok) return done;
   if (!made.ok) return made;
-  const all = [...new Set(objectsIn(manifests).filter(isJudged).map(idOf))].filter((id) => !excused.has(id));
+  const all = [...new Set(objectsIn(manifests).map(idOf))].filter((id) => !excused.has(id));
   const unlabelled = selfLabelled(cluster, all);
   const ids = all.filter((id) => !unlabelled.includes(id));
   const unknown = new Set(
@@ -131,7 +131,3 @@ function onceEach(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string,
   }
   return jobs;
 }
-
-/** Helm runs its tests when somebody asks for them. */
-const isJudged = ({ metadata }: Fields): boolean =>
-  !JSON.stringify(metadata ?? {}).includes('"helm.sh/hook":"test');

@@ -1,99 +1,137 @@
-/** A cluster as the owner of manifests must have one: with the nodes that their pods ask for. */
-import { at } from "../../shared/record";
+/** Generates a cluster with the node labels, the number of workers and the machine size that the manifests need. */
 import type { Twin } from "../../shared/twin";
-import { horizontalPodAutoscalers } from "../../sim/api/kinds/horizontal-pod-autoscaler";
 import { nodes } from "../../sim/api/kinds/node";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
 import { pods } from "../../sim/api/kinds/pod";
-import { milliValue, value } from "../../sim/api/notation/quantity";
-import type { Labels, PodSpec } from "../../sim/api/types";
+import { formatBytes, formatMilli } from "../../sim/api/notation/quantity";
+import { controllerOf } from "../../sim/api/objects/meta";
+import { toResources } from "../../sim/api/objects/pod-requests";
+import type { Node, PodSpec } from "../../sim/api/types";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { configError } from "../../sim/cluster/config";
 import type { Fields } from "../../twin/reading/objects";
 import { Cluster } from "../../twin/repair/cluster";
-import { templateOf } from "../../twin/repair/templates";
-import { labelled, nameOf, suits, ZONE, type Worker } from "./node-labels";
-import { enlarged, less, needOf, type Demand, type Capacity } from "./cluster-size";
-import { storedOf } from "./generated-objects";
+import type { Assumption } from "../assumptions";
 import type { TryOptions } from "../input/options";
 import { emptyCluster } from "./cluster-config";
+import { addWorkers, eligibleFor, MAX_WORKERS } from "./cluster-size";
+import { amountsOf, demandsIn, requestsOf, type Amounts, type Demand } from "./demands";
+import { storedOf } from "./generated-objects";
+import { fitsLargestMachine, growMachines, type MachineSize } from "./machine-size";
+import { labelWorkers, nameOf, requiredLabels, type Worker } from "./node-labels";
+import { ZONE } from "./placement-rules";
 
 export interface GeneratedCluster {
   readonly twin: Twin;
-  /** What was made up, as `node label pool=web`. */
-  readonly told: readonly string[];
+  /** The generated labels, as `node label pool=web`. */
+  readonly titles: readonly string[];
   readonly remarks: readonly string[];
+  readonly assumptions: readonly Assumption[];
 }
+
+/** The machines of one role. */
+interface Pool {
+  readonly role: "master" | "worker";
+  readonly machines: readonly Worker[];
+  /** The capacities that exceed the default. */
+  readonly grown: Amounts;
+}
+
+export const unchangedCluster = (twin: Twin): GeneratedCluster => ({
+  twin,
+  titles: [],
+  remarks: [],
+  assumptions: [],
+});
 
 export async function clusterFor(
   manifests: readonly Fields[],
   { config, managed, mayGrow }: Pick<TryOptions, "config" | "managed" | "mayGrow">,
 ): Promise<GeneratedCluster> {
-  const usual = await emptyCluster(config, managed);
-  const asItIs = { twin: usual, told: [], remarks: [] };
-  // Who describes machines has said what they have.
-  if (config.machines !== undefined) return asItIs;
-  const workers = workersFor(new Cluster(storedOf(manifests)), usual, mayGrow);
-  const labels = workers.flatMap(({ made }) =>
-    Object.entries(made).map((pair) => `node label ${pair.join("=")}`),
-  );
-  const hasGrown = workers.length > config.workers;
-  const described: ClusterConfig = {
+  const base = await emptyCluster(config, managed);
+  if (config.machines !== undefined) return unchangedCluster(base);
+  const objects = new Cluster(storedOf(manifests));
+  const demands = demandsIn(objects);
+  const pools = planPools(base, demands, volumeAffinities(objects), mayGrow);
+  const [{ machines: workers }] = pools;
+  const labels = workers.flatMap(({ generated }) => Object.entries(generated).map((pair) => pair.join("=")));
+  const distinct = [...new Set(labels)];
+  const counts = workers.length > config.workers ? [countAssumption(workers.length)] : [];
+  const assumptions = [
+    ...distinct.flatMap((label) => labelAssumptions(label, demands)),
+    ...counts,
+    ...pools.flatMap(sizeAssumptions),
+  ];
+  const planned: ClusterConfig = {
     ...config,
     workers: workers.length,
-    machines: workers.map((one) => ({ name: nameOf(one), role: "worker", zone: one.labels[ZONE] ?? "" })),
+    machines: workers.map((worker) => ({
+      name: nameOf(worker),
+      role: "worker",
+      zone: worker.labels[ZONE] ?? "",
+    })),
   };
-  if ((!hasGrown && labels.length === 0) || configError(described) !== undefined) return asItIs;
-  const remark = `Tried on ${workers.length} workers, so that the pods fit with one away. --workers sets the number.`;
+  if (assumptions.length === 0 || configError(planned) !== undefined) return unchangedCluster(base);
+  const twin = counts.length + labels.length > 0 ? await emptyCluster(planned, managed) : base;
   return {
-    twin: withLabels(await emptyCluster(described, managed), workers),
-    told: [...new Set(labels)],
-    remarks: hasGrown ? [remark] : [],
+    twin: pools.reduce(applyPool, twin),
+    titles: distinct.map((label) => `node label ${label}`),
+    remarks: counts.map(({ message }) => message),
+    assumptions,
   };
 }
 
-function workersFor(own: Cluster, twin: Twin, mayGrow: boolean): readonly Worker[] {
-  const there = new Cluster(storedOf(twin.objects));
-  const names = new Set(twin.machines.flatMap(({ name, role }) => (role === "worker" ? [name] : [])));
-  const all = there.of(nodes).map(({ metadata: { labels = {} } }) => ({ labels, made: {} }));
-  const usual = all.filter((one) => names.has(nameOf(one)));
-  const isForMasters = (spec: PodSpec): boolean =>
-    all.some((one) => suits(spec, one)) && !usual.some((one) => suits(spec, one));
-  const demands = demandsIn(own).filter(({ spec }) => !isForMasters(spec));
-  const specs = [...demands.map(({ spec }) => spec), ...placesOfVolumes(own)];
-  const workers = labelled(usual, specs, mayGrow);
-  const node = there.of(nodes).find(({ metadata }) => names.has(metadata.name));
-  if (!mayGrow || node === undefined) return workers;
-  const { cpu = "0", memory = "0", pods: most = "0" } = node.status.allocatable ?? {};
-  const residents = [
-    ...there.of(pods).filter(({ spec }) => spec.nodeName === node.metadata.name),
-    ...demands.filter(({ isDaemon }) => isDaemon),
-  ];
-  const whole: Capacity = [milliValue(cpu), value(memory), value(most)];
-  const room = residents.reduce((free, { spec }) => less(free, needOf(spec)), whole);
-  const movable = demands.filter(({ isDaemon }) => !isDaemon);
-  return enlarged(workers, movable, room);
+function planPools(
+  base: Twin,
+  demands: readonly Demand[],
+  volumes: readonly PodSpec[],
+  mayGrow: boolean,
+): readonly [workers: Pool, masters: Pool] {
+  const system = new Cluster(storedOf(base.objects));
+  const machinesOf = (role: Pool["role"]): readonly Worker[] =>
+    base.machines
+      .flatMap((machine) =>
+        machine.role === role ? (system.find(nodes, undefined, machine.name) ?? []) : [],
+      )
+      .map(({ metadata: { labels = {} } }) => ({ labels, generated: {} }));
+  const [defaults, masters] = [machinesOf("worker"), machinesOf("master")];
+  const needsMaster = (demand: Demand): boolean =>
+    eligibleFor(demand, masters).length > 0 && eligibleFor(demand, defaults).length === 0;
+  const onWorkers = demands.filter((demand) => !needsMaster(demand));
+  const onMasters = demands.filter(
+    (demand) => needsMaster(demand) || (demand.isDaemon && demand.spec.tolerations !== undefined),
+  );
+  const plan = (role: Pool["role"], initial: readonly Worker[], all: readonly Demand[]): Pool => {
+    const [model] = machinesOf(role);
+    const node = model && system.find(nodes, undefined, nameOf(model));
+    if (!mayGrow || node === undefined) return { role, machines: initial, grown: new Map() };
+    const feasible = all.filter(
+      (demand) => fitsLargestMachine(demand) && eligibleFor(demand, initial).length > 0,
+    );
+    const size = sizeOf(node, system, feasible);
+    const machines = role === "worker" ? addWorkers(initial, feasible, size.free) : initial;
+    return { role, machines, grown: growMachines(machines, feasible, size) };
+  };
+  const labelled = labelWorkers(defaults, [...onWorkers.map(({ spec }) => spec), ...volumes], mayGrow);
+  return [plan("worker", labelled, onWorkers), plan("master", masters, onMasters)];
 }
 
-const demandsIn = (own: Cluster): readonly (Demand & { readonly isDaemon: boolean })[] =>
-  own.all.flatMap((object) => {
-    const { kind, metadata } = object;
-    const template = templateOf(object);
-    const declared = Number(at(object, "spec.replicas") ?? 1);
-    if (template?.spec === undefined || declared === 0) return [];
-    const scaler = own
-      .of(horizontalPodAutoscalers)
-      .filter((one) => one.metadata.namespace === metadata.namespace)
-      .find(({ spec }) => spec.scaleTargetRef?.kind === kind && spec.scaleTargetRef.name === metadata.name);
-    const copies = Math.max(declared, scaler?.spec.minReplicas ?? 0);
-    return [
-      { spec: template.spec, labels: template.metadata?.labels, copies, isDaemon: kind === "DaemonSet" },
-    ];
-  });
+function sizeOf({ metadata, status }: Node, system: Cluster, demands: readonly Demand[]): MachineSize {
+  const free = new Map(amountsOf(toResources(status.allocatable)));
+  const reserve = (requests: Amounts, count: number): void => {
+    for (const [name, amount] of requests) free.set(name, (free.get(name) ?? 0) - count * amount);
+  };
+  // Pods of system Deployments, such as CoreDNS, can move to any node.
+  for (const pod of system.of(pods))
+    if (pod.spec.nodeName === metadata.name || controllerOf(pod)?.kind === "ReplicaSet")
+      reserve(requestsOf(pod.spec), 1);
+  for (const { isDaemon, requests, surge } of demands) if (isDaemon) reserve(requests, 1 + surge);
+  return { capacity: amountsOf(toResources(status.capacity)), free };
+}
 
-/** A volume asks for nodes as a pod does. */
-const placesOfVolumes = (own: Cluster): readonly PodSpec[] =>
-  own
+/** The node affinity of each PersistentVolume, in the form of a pod's. */
+const volumeAffinities = (objects: Cluster): readonly PodSpec[] =>
+  objects
     .of(persistentVolumes)
     .flatMap(({ spec }) => spec.nodeAffinity?.required ?? [])
     .map((required) => ({
@@ -101,15 +139,69 @@ const placesOfVolumes = (own: Cluster): readonly PodSpec[] =>
       affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
     }));
 
-/** They are put on the Nodes, as a kubelet may not give itself every label. */
-function withLabels(twin: Twin, workers: readonly Worker[]): Twin {
-  const labels = new Map<string, Labels>(workers.map((one) => [nameOf(one), one.labels]));
+function quantitiesOf(amounts: Iterable<readonly [string, number]>): Readonly<Record<string, string>> {
+  const format = (name: string, amount: number): string =>
+    name === "cpu" ? formatMilli(amount) : formatBytes(amount);
+  return Object.fromEntries([...amounts].map(([name, amount]) => [name, format(name, amount)]));
+}
+
+/** Edits the Nodes directly: a kubelet may not give itself every label, and a configuration has no disk size. */
+function applyPool(twin: Twin, { role, machines, grown }: Pool): Twin {
+  const sizes = quantitiesOf(grown);
+  const { cpu, memory } = sizes;
+  const stored = new Cluster(storedOf(twin.objects.filter(({ kind }) => kind === "Node")));
+  const objects = twin.objects.map((object) => {
+    const machine = machines.find((candidate) => nameOf(candidate) === object.metadata.name);
+    const status = stored.find(nodes, undefined, object.metadata.name)?.status;
+    if (object.kind !== "Node" || machine === undefined || status === undefined) return object;
+    const capacity = amountsOf(toResources(status.capacity));
+    const allocatable = amountsOf(toResources(status.allocatable));
+    const usable = quantitiesOf(
+      [...grown].map(([name, amount]): [string, number] => [
+        name,
+        amount - (capacity.get(name) ?? 0) + (allocatable.get(name) ?? 0),
+      ]),
+    );
+    return {
+      ...object,
+      metadata: { ...object.metadata, ...(role === "worker" && { labels: machine.labels }) },
+      status: {
+        ...status,
+        capacity: { ...status.capacity, ...sizes },
+        allocatable: { ...status.allocatable, ...usable },
+      },
+    };
+  });
+  const hardware = { ...(cpu !== undefined && { cpu }), ...(memory !== undefined && { memory }) };
   return {
     ...twin,
-    objects: twin.objects.map((one) =>
-      one.kind === "Node" && labels.has(one.metadata.name)
-        ? { ...one, metadata: { ...one.metadata, labels: labels.get(one.metadata.name) } }
-        : one,
-    ),
+    objects,
+    machines: twin.machines.map((machine) => (machine.role === role ? { ...machine, ...hardware } : machine)),
   };
+}
+
+function labelAssumptions(label: string, demands: readonly Demand[]): readonly Assumption[] {
+  const [key = "", value = ""] = label.split("=");
+  const message = `Nodes with the label ${label} are assumed to exist.`;
+  const assumption: Assumption = { kind: "node-label", subject: label, message };
+  const users = demands.filter(({ spec }) => {
+    const values = requiredLabels(spec).get(key);
+    return values !== undefined && (values.length === 0 || values.includes(value));
+  });
+  return users.length > 0 ? users.map(({ id }) => ({ ...assumption, workload: id })) : [assumption];
+}
+
+function countAssumption(count: number): Assumption {
+  const reason =
+    count < MAX_WORKERS ? "so that the pods fit with one away" : "the default limit, which may be too few";
+  const message = `Tried on ${count} workers, ${reason}. --workers sets the number.`;
+  return { kind: "cluster-size", subject: `${count} workers`, message };
+}
+
+function sizeAssumptions({ role, grown }: Pool): readonly Assumption[] {
+  const subject = Object.entries(quantitiesOf(grown))
+    .map(([name, quantity]) => `${quantity} ${name === "cpu" ? "CPUs" : name}`)
+    .join(", ");
+  const message = `Each ${role} is assumed to have ${subject}, so that the pods fit; --config sets the machines.`;
+  return grown.size === 0 ? [] : [{ kind: "cluster-size", subject, message }];
 }

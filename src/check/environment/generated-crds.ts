@@ -1,15 +1,18 @@
-/** Definitions for the kinds of other people's operators. Those of Kubernetes itself are known or wrong. */
+/** Generates CustomResourceDefinitions for the custom resources in the manifests. */
 import { isRecord, textIn } from "../../shared/record";
 import { APPROVAL } from "../../sim/api/custom/validate-definition";
 import { resources } from "../../sim/api/registry";
 import type { Fields } from "../../twin/reading/objects";
 
-/** What these groups do not serve was mistyped, has been removed, or is for kustomize. */
-const OWN: ReadonlySet<string> = new Set([...resources.map(({ group }) => group), "kustomize.config.k8s.io"]);
+/** An unknown kind in these groups is a typo, a removed API or a kustomize file. */
+const BUILT_IN_GROUPS: ReadonlySet<string> = new Set([
+  ...resources.map(({ group }) => group),
+  "kustomize.config.k8s.io",
+]);
 
-const ANYTHING = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
+const OPEN_SCHEMA = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
 
-interface Wanted {
+interface CustomKind {
   readonly group: string;
   readonly kind: string;
   readonly versions: Set<string>;
@@ -17,12 +20,12 @@ interface Wanted {
 }
 
 export function definitionsFor(manifests: readonly Fields[]): readonly Fields[] {
-  const wanted = new Map<string, Wanted>();
+  const wanted = new Map<string, CustomKind>();
   for (const { apiVersion, kind, metadata } of manifests) {
     if (typeof apiVersion !== "string" || typeof kind !== "string" || !isRecord(metadata)) continue;
     const [group = "", version = ""] = apiVersion.split("/");
-    if (!group.includes(".") || OWN.has(group) || version === "") continue;
-    // `network.k8s.io` has no Ingress: that is a slip, and no operator's.
+    if (!group.includes(".") || BUILT_IN_GROUPS.has(group) || version === "") continue;
+    // A built-in kind in a group such as `network.k8s.io` is a typo.
     if (/(?:^|\.)k8s\.io$/.test(group) && resources.some((known) => known.kind === kind)) continue;
     const scope =
       kind.startsWith("Cluster") && metadata["namespace"] === undefined ? "Cluster" : "Namespaced";
@@ -36,7 +39,7 @@ export function definitionsFor(manifests: readonly Fields[]): readonly Fields[] 
   return [...wanted.values()].map(definitionOf);
 }
 
-function definitionOf({ group, kind, versions, scope }: Wanted): Fields {
+function definitionOf({ group, kind, versions, scope }: CustomKind): Fields {
   const singular = kind.toLowerCase();
   const plural = `${singular.replace(/(?<=[^aeiou])y$/, "ie").replace(/s$/, "se")}s`;
   return {
@@ -48,7 +51,12 @@ function definitionOf({ group, kind, versions, scope }: Wanted): Fields {
       group,
       scope,
       names: { kind, plural, singular },
-      versions: [...versions].map((name, i) => ({ name, served: true, storage: i === 0, schema: ANYTHING })),
+      versions: [...versions].map((name, i) => ({
+        name,
+        served: true,
+        storage: i === 0,
+        schema: OPEN_SCHEMA,
+      })),
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Classes and volumes for claims that nobody here would serve. */
+/** Generates StorageClasses and PersistentVolumes for claims that would otherwise stay pending. */
 import { isRecord } from "../../shared/record";
 import { persistentVolumeClaims } from "../../sim/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../sim/api/kinds/persistent-volume";
@@ -12,7 +12,7 @@ import { templateOf } from "../../twin/repair/templates";
 
 type ClaimSpec = Partial<PersistentVolumeClaim["spec"]>;
 
-/** All claims that are declared, and those that StatefulSets and pods will make. */
+/** Declared claims, and those that StatefulSets and ephemeral volumes will create. */
 function claimsIn(cluster: Cluster): readonly ClaimSpec[] {
   const ofSets = cluster
     .of(statefulSets)
@@ -25,8 +25,8 @@ function claimsIn(cluster: Cluster): readonly ClaimSpec[] {
   return [...cluster.of(persistentVolumeClaims).map(({ spec }) => spec), ...ofSets, ...ofPods];
 }
 
-/** Disks of the cloud for classes that nobody has brought; folders that are everywhere for what it does not rent. */
-export function disksFor(cluster: Cluster): readonly Fields[] {
+/** Missing classes use the cloud's disks. Claims that the cloud cannot provision get a hostPath volume. */
+export function storageFor(cluster: Cluster): Record<"referenced" | "provisioned", readonly Fields[]> {
   const classes = new Map<string, Fields>();
   const volumes: Fields[] = [];
   const own = new Set(cluster.of(persistentVolumes).map(({ spec }) => spec.storageClassName));
@@ -40,6 +40,8 @@ export function disksFor(cluster: Cluster): readonly Fields[] {
         kind: storageClasses.kind,
         metadata: { name },
         provisioner: DISK_DRIVER,
+        // As in the default class. With one worker per zone, a zonal disk would pin its pod to that worker.
+        parameters: { replication: "regional" },
         volumeBindingMode: "WaitForFirstConsumer",
       });
     const isServed =
@@ -58,19 +60,20 @@ export function disksFor(cluster: Cluster): readonly Fields[] {
       },
     });
   }
-  return [...classes.values(), ...volumes, ...namedVolumes(cluster)];
+  return { referenced: [...classes.values(), ...namedVolumes(cluster)], provisioned: volumes };
 }
 
-/** Volumes that claims ask for by name. */
+/** Volumes that claims refer to by name. */
 function namedVolumes(cluster: Cluster): readonly Fields[] {
-  const usual = cluster
+  const defaultClass = cluster
     .of(storageClasses)
     .findLast(({ metadata }) => metadata.annotations?.[DEFAULT_STORAGE_CLASS] === "true");
   return claimsIn(cluster).flatMap(({ volumeName: name, accessModes = [], ...claim }) => {
     if (!name) return [];
-    const isDisk = usual?.provisioner === DISK_DRIVER && !accessModes.some((mode) => mode.endsWith("Many"));
+    const isDisk =
+      defaultClass?.provisioner === DISK_DRIVER && !accessModes.some((mode) => mode.endsWith("Many"));
     const spec = {
-      storageClassName: claim.storageClassName ?? usual?.metadata.name,
+      storageClassName: claim.storageClassName ?? defaultClass?.metadata.name,
       accessModes,
       volumeMode: claim.volumeMode,
       capacity: { storage: claim.resources?.requests?.["storage"] ?? "1Gi" },

@@ -5,8 +5,8 @@ import { afterAll, describe, expect, it } from "vitest";
 import type { Labels, PodSpec } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
 import { locationsOf } from "../input/locations";
-import { HOSTNAME, labelled, nameOf, suits, ZONE } from "./node-labels";
-import { enlarged } from "./cluster-size";
+import { labelWorkers, nameOf, isEligible } from "./node-labels";
+import { HOSTNAME, ZONE } from "./placement-rules";
 import { listOf, PIPED, readManifests } from "../input/manifests";
 import { parseTryOptions } from "../input/options";
 import { runCheck } from "../program";
@@ -41,7 +41,10 @@ const service = (name: string, selector: Labels, more: Fields = {}): Fields =>
   of("v1", "Service", name, { spec: { selector, ports: [{ port: 80 }], ...more } });
 
 describe("workers", () => {
-  const usual = [1, 2, 3].map((n) => ({ labels: { [HOSTNAME]: `worker-${n}`, [ZONE]: `z${n}` }, made: {} }));
+  const usual = [1, 2, 3].map((n) => ({
+    labels: { [HOSTNAME]: `worker-${n}`, [ZONE]: `z${n}` },
+    generated: {},
+  }));
 
   it.each<[readonly Labels[], boolean, readonly number[], number]>([
     [[{ pool: "a" }, { disk: "ssd" }], true, [3, 3], 3],
@@ -52,18 +55,9 @@ describe("workers", () => {
     [[{ "kubernetes.io/os": "windows" }], true, [0], 3],
   ])("are labelled for %j; more may come: %s", (selectors, mayGrow, homes, all) => {
     const specs = selectors.map(on);
-    const workers = labelled(usual, specs, mayGrow);
-    expect(specs.map((spec) => workers.filter((one) => suits(spec, one)).length)).toEqual(homes);
+    const workers = labelWorkers(usual, specs, mayGrow);
+    expect(specs.map((spec) => workers.filter((one) => isEligible(spec, one)).length)).toEqual(homes);
     expect(new Set(workers.map(nameOf)).size).toBe(all);
-  });
-
-  it("are as many as the pods need with one away", () => {
-    const count = (copies: number, spec: PodSpec): number =>
-      enlarged(usual, [{ spec, copies, labels: {} }], [3900, 8e9, 110]).length;
-    expect([6, 9, 10].map((copies) => count(copies, taking("1")))).toEqual([3, 4, 5]);
-    expect(count(1, taking("6"))).toBe(3);
-    const alone = { containers: [{ ...main, ports: [{ containerPort: 80, hostPort: 80 }] }] };
-    expect([count(3, alone), count(5, alone)]).toEqual([3, 6]);
   });
 });
 
@@ -76,7 +70,7 @@ it("tries what works for its owner, beside what works for nobody", async () => {
       "web",
       on({ "node-role.kubernetes.io/web": "", "kubernetes.io/arch": "arm64", [ZONE]: "north" }),
     ),
-    workload("big", taking("6")),
+    workload("big", taking("2000")),
     workload("db", {
       ...on({ [HOSTNAME]: "nas" }),
       containers: [{ ...main, volumeMounts: [{ name: "data", mountPath: "/data" }] }],

@@ -2,10 +2,11 @@
 import type { Assumption } from "../assumptions";
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
-import { adaptManifest, needsIpv6 } from "./adapt-manifests";
+import { adaptManifest, isSkippedHook, needsIpv6 } from "./adapt-manifests";
 import { containerKey, planStubs } from "./stubs";
-import { clusterFor, type GeneratedCluster } from "./generated-cluster";
+import { clusterFor, unchangedCluster, type GeneratedCluster } from "./generated-cluster";
 import { generateMissing, titleOf, withDisks } from "./generated-objects";
+import { mergeFailures, type MissingPolicy } from "./missing-objects";
 import { objectsIn, type Manifest } from "../input/manifests";
 import type { TryOptions } from "../input/options";
 import { configOf } from "./cluster-config";
@@ -22,17 +23,20 @@ export interface Installed extends Deployed {
 /** @returns in `Err` what the API server refuses */
 export async function install(
   manifests: readonly Manifest[],
-  options: Pick<TryOptions, "config" | "managed" | "mayGrow" | "twin">,
+  options: Pick<TryOptions, "config" | "managed" | "mayGrow" | "twin" | "external" | "strict">,
 ): Promise<Result<Chosen<Installed>, string>> {
-  const objects = objectsIn(manifests);
+  const all = objectsIn(manifests);
+  const objects = all.filter((object) => !isSkippedHook(object));
   const cluster =
     options.twin === undefined
       ? await clusterFor(objects, options)
-      : { twin: await fromFiles([options.twin]), told: [], remarks: [] };
+      : unchangedCluster(await fromFiles([options.twin]));
   const dual = objects.filter(needsIpv6).map(titleOf).join(", ");
   const remarks = [...cluster.remarks, ...(dual === "" ? [] : [`Tried with IPv4 alone: ${dual}.`])];
+  const hooks = all.filter(isSkippedHook).map(titleOf).join(", ");
+  if (hooks !== "") remarks.push(`Skipped Helm's delete, rollback and test hooks: ${hooks}.`);
   return deployRedacted(manifests.map(adaptManifest), (some) =>
-    deployOn({ ...cluster, remarks }, some, options.config.seed),
+    deployOn({ ...cluster, remarks }, some, options.config.seed, options),
   );
 }
 
@@ -41,9 +45,11 @@ function deployOn(
   cluster: GeneratedCluster,
   manifests: readonly Manifest[],
   seed: number,
+  policy: MissingPolicy,
 ): Result<Installed, string> {
   const { twin, remarks } = cluster;
-  const { first, told, operated, excused } = generateMissing(objectsIn(manifests), twin);
+  const generated = generateMissing(objectsIn(manifests), twin, policy);
+  const { first, operated, excused } = generated;
   const { deeds, modelled } = planStubs(objectsIn(manifests), first);
   const arriveWith = (known: typeof deeds): ReturnType<typeof deploy> =>
     deploy(configOf(withDisks(twin, first), known, seed), manifests, first, known, excused);
@@ -53,9 +59,10 @@ function deployOn(
     lacking.has(containerKey(namespace, container, image)),
   );
   if (strange.length > 0) arrived = arriveWith([...deeds, ...strange]);
-  const assumptions: Assumption[] = [];
+  const assumptions: Assumption[] = [...generated.assumptions, ...cluster.assumptions];
   const untried = [...operated].map(([id, order]) => ({ id, order }));
-  return arrived.ok
-    ? ok({ ...arrived.value, madeUp: [...told, ...cluster.told], untried, remarks, assumptions })
-    : arrived;
+  if (!arrived.ok) return arrived;
+  const troubles = mergeFailures([...generated.failures, ...arrived.value.troubles]);
+  const madeUp = [...generated.titles, ...cluster.titles];
+  return ok({ ...arrived.value, troubles, madeUp, untried, remarks, assumptions });
 }

@@ -1,24 +1,23 @@
-/** Labels, zones and names of nodes that pods ask for: the owner's cluster has them. */
+/** Gives workers the labels, zones and names that the manifests' pods require. */
 import { matchesRequiredNodeAffinity } from "../../sim/api/objects/node-affinity";
 import type { Labels, PodSpec } from "../../sim/api/types";
+import { affinityTerms, hardSpreads, HOSTNAME, REGION, ZONE } from "./placement-rules";
 
-export const HOSTNAME = "kubernetes.io/hostname";
-export const ZONE = "topology.kubernetes.io/zone";
-/** No label makes a machine run another system. */
-const SYSTEM = /^(?:beta\.)?kubernetes\.io\/os$/;
-/** So many workers has a pool, as the usual cluster has. */
-const POOL = 3;
+/** Never generated: a label does not change a machine's operating system. */
+const OS_LABEL = /^(?:beta\.)?kubernetes\.io\/os$/;
+/** Workers in a node pool, as in the default cluster. */
+const POOL_SIZE = 3;
 
 export interface Worker {
-  /** All that it has. `HOSTNAME` is its name. */
+  /** All labels; `HOSTNAME` is the worker's name. */
   readonly labels: Labels;
-  /** Those that were made up. */
-  readonly made: Labels;
+  /** The subset that was generated. */
+  readonly generated: Labels;
 }
 
 export const nameOf = ({ labels }: Worker): string => labels[HOSTNAME] ?? "";
 
-export const suits = (spec: PodSpec, worker: Worker): boolean =>
+export const isEligible = (spec: PodSpec, worker: Worker): boolean =>
   (!spec.nodeName || spec.nodeName === nameOf(worker)) &&
   matchesRequiredNodeAffinity(spec, {
     metadata: { ...UNSTORED, name: nameOf(worker), labels: worker.labels },
@@ -26,22 +25,22 @@ export const suits = (spec: PodSpec, worker: Worker): boolean =>
 
 const UNSTORED = { uid: "", resourceVersion: "", creationTimestamp: "" };
 
-/** One more like this one. */
-export function another({ labels, made }: Worker, all: readonly Worker[]): Worker {
+/** A worker with the same labels and an unused name. */
+export function cloneWorker({ labels, generated }: Worker, all: readonly Worker[]): Worker {
   const names = new Set(all.map(nameOf));
   let number = all.length + 1;
   while (names.has(`worker-${number}`)) number++;
-  const { [HOSTNAME]: _, ...shared } = made;
-  return { labels: { ...labels, [HOSTNAME]: `worker-${number}` }, made: shared };
+  const { [HOSTNAME]: _, ...shared } = generated;
+  return { labels: { ...labels, [HOSTNAME]: `worker-${number}` }, generated: shared };
 }
 
-const withLabels = ({ labels, made }: Worker, more: Labels): Worker => ({
+export const withLabels = ({ labels, generated }: Worker, more: Labels): Worker => ({
   labels: { ...labels, ...more },
-  made: { ...made, ...more },
+  generated: { ...generated, ...more },
 });
 
-/** The labels that it asks for, each with the values that would do. */
-function wantedBy({
+/** The node labels that a pod requires, each with its accepted values; an empty list accepts any. */
+export function requiredLabels({
   nodeName,
   nodeSelector = {},
   affinity,
@@ -61,62 +60,59 @@ function wantedBy({
   return wanted;
 }
 
-/** The worker with what it lacks for these pods. Of several values, each has its turn. */
-function fitted(worker: Worker, spec: PodSpec, turn: number): Worker {
-  const lacking = [...wantedBy(spec)].flatMap(([key, values]): [string, string][] => {
+/** Adds the labels that the pod requires. `turn` rotates through the accepted values. */
+function labelFor(worker: Worker, spec: PodSpec, turn: number): Worker {
+  const missing = [...requiredLabels(spec)].flatMap(([key, values]): [string, string][] => {
     const has = worker.labels[key];
-    const isGood = has !== undefined && (values.length === 0 || values.includes(has));
-    return isGood || SYSTEM.test(key) ? [] : [[key, values[turn % values.length] ?? "true"]];
+    const matches = has !== undefined && (values.length === 0 || values.includes(has));
+    return matches || OS_LABEL.test(key) ? [] : [[key, values[turn % values.length] ?? "true"]];
   });
-  return withLabels(worker, Object.fromEntries(lacking));
+  return withLabels(worker, Object.fromEntries(missing));
 }
 
-/** Keys of the owner's own by which pods spread, as racks. One of Kubernetes that no node has is mistyped. */
-const domainsOf = ({ topologySpreadConstraints = [], affinity }: PodSpec): readonly string[] =>
-  [
-    ...topologySpreadConstraints.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === "DoNotSchedule"),
-    ...(affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-  ].flatMap(({ topologyKey }) =>
-    !topologyKey || /(?:kubernetes|k8s)\.io/.test(topologyKey) ? [] : [topologyKey],
-  );
+/** Topology keys to generate, such as racks. Any other Kubernetes key that no node has is a typo. */
+const customTopologyKeys = (spec: PodSpec): readonly string[] =>
+  [...hardSpreads(spec), ...affinityTerms(spec)]
+    .map(({ topologyKey }) => topologyKey)
+    .filter((key) => key === REGION || (Boolean(key) && !/(?:kubernetes|k8s)\.io/.test(key)));
 
-/** @param mayGrow pools that exclude each other get workers of their own; otherwise they share those there are */
-export function labelled(
-  usual: readonly Worker[],
+/** @param mayGrow mutually exclusive pools get workers of their own, instead of dividing the default ones */
+export function labelWorkers(
+  defaults: readonly Worker[],
   specs: readonly PodSpec[],
   mayGrow: boolean,
 ): readonly Worker[] {
-  const workers = [...usual];
-  const homeless = specs.filter((spec) => !usual.some((worker) => suits(spec, worker)));
-  const placed = specs.filter((spec) => !homeless.includes(spec));
-  const rivals = (key: string): number =>
-    new Set(homeless.flatMap((one) => wantedBy(one).get(key)?.[0] ?? [])).size;
-  for (const spec of homeless) {
-    const wanted = wantedBy(spec);
-    const count = (): number => workers.filter((worker) => suits(spec, worker)).length;
-    const isGood = (next: Worker, old?: Worker): boolean =>
-      suits(spec, next) && !workers.some((other) => other !== old && nameOf(other) === nameOf(next));
+  const workers = [...defaults];
+  const unschedulable = specs.filter((spec) => !defaults.some((worker) => isEligible(spec, worker)));
+  const placed = specs.filter((spec) => !unschedulable.includes(spec));
+  const distinctValues = (key: string): number =>
+    new Set(unschedulable.flatMap((one) => requiredLabels(one).get(key)?.[0] ?? [])).size;
+  for (const spec of unschedulable) {
+    const wanted = requiredLabels(spec);
+    const count = (): number => workers.filter((worker) => isEligible(spec, worker)).length;
+    const matches = (next: Worker, old?: Worker): boolean =>
+      isEligible(spec, next) && !workers.some((other) => other !== old && nameOf(other) === nameOf(next));
     // The cluster keeps three zones.
-    const ofZones = (wanted.get(ZONE)?.length || POOL) / POOL;
-    const share = Math.min(ofZones, mayGrow ? 1 : 1 / Math.max(1, ...[...wanted.keys()].map(rivals)));
+    const ofZones = (wanted.get(ZONE)?.length || POOL_SIZE) / POOL_SIZE;
+    const share = Math.min(ofZones, mayGrow ? 1 : 1 / Math.max(1, ...[...wanted.keys()].map(distinctValues)));
     for (const [i, old] of workers.entries()) {
-      if (count() >= Math.max(1, Math.floor(usual.length * share))) break;
-      const next = fitted(old, spec, count());
-      const losers = placed.filter((other) => suits(other, old) && !suits(other, next));
-      const haveRoom = losers.every(
-        (other) => workers.filter((one) => suits(other, one)).length > count() + 1,
+      if (count() >= Math.max(1, Math.floor(defaults.length * share))) break;
+      const next = labelFor(old, spec, count());
+      const displaced = placed.filter((other) => isEligible(other, old) && !isEligible(other, next));
+      const haveAlternatives = displaced.every(
+        (other) => workers.filter((one) => isEligible(other, one)).length > count() + 1,
       );
-      if (isGood(next, old) && (losers.length === 0 || (!mayGrow && haveRoom))) workers[i] = next;
+      if (matches(next, old) && (displaced.length === 0 || (!mayGrow && haveAlternatives))) workers[i] = next;
     }
-    for (const like of mayGrow ? usual : []) {
-      const next = fitted(another(like, workers), spec, count());
-      if (count() < POOL && isGood(next)) workers.push(next);
+    for (const model of mayGrow ? defaults : []) {
+      const next = labelFor(cloneWorker(model, workers), spec, count());
+      if (count() < POOL_SIZE && matches(next)) workers.push(next);
     }
     placed.push(spec);
   }
-  const domains = specs.flatMap(domainsOf);
+  const domains = specs.flatMap(customTopologyKeys);
   return workers.map((worker, i) => {
-    const lacking = domains.filter((key) => worker.labels[key] === undefined);
-    return withLabels(worker, Object.fromEntries(lacking.map((key) => [key, String((i % POOL) + 1)])));
+    const missing = domains.filter((key) => worker.labels[key] === undefined);
+    return withLabels(worker, Object.fromEntries(missing.map((key) => [key, String((i % POOL_SIZE) + 1)])));
   });
 }

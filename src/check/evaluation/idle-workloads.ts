@@ -1,4 +1,4 @@
-/** What has no pod here: no future says anything of it. */
+/** Finds workloads and budgets without pods, which no scenario can evaluate. */
 import { because } from "../../scene/why/reasons";
 import { workloadOf } from "../../scene/workload-views";
 import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
@@ -9,14 +9,15 @@ import { templateOf } from "../../twin/repair/templates";
 import { compileLabelSelector } from "../../sim/api/requests/selector";
 import type { Recorded } from "../../sim/cluster/recorded";
 import { reasonText } from "../../ui/i18n/why";
+import { matchesUnvalidated } from "../environment/placement-rules";
 import type { StartupFailure } from "./readiness";
-import { orderOf } from "./operators";
+import { customResourceOf } from "./operators";
 
-/** Kinds whose pods are there all the time. */
+/** Kinds with long-running pods. */
 const WORKLOAD_KINDS = /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController)\//;
 const RUN_ONCE_KINDS = /^(?:Pod|Job|CronJob)\//;
 
-/** @returns those of the workloads that keep no pod, and whether anything else has one */
+/** @returns the workloads without pods, and whether the manifests have no pods at all */
 export function idleOf(
   recorded: Recorded,
   ids: readonly string[],
@@ -28,21 +29,20 @@ export function idleOf(
   };
 }
 
-/** Budgets whose pods may come and go unseen: a template describes them, or an operator may make them. */
+/** Budgets whose pods may be absent: a template matches them, or an operator may create them. */
 export function awaitedBudgets(manifests: readonly Fields[], cluster: Cluster): ReadonlySet<string> {
-  const operated = new Set(manifests.flatMap(orderOf).map(({ namespace }) => namespace));
+  const operated = new Set(manifests.flatMap(customResourceOf).map(({ namespace }) => namespace));
   const awaited = cluster.of(podDisruptionBudgets).filter(({ metadata: { namespace }, spec }) => {
-    const selects = compileLabelSelector(spec.selector ?? {});
-    const isMeant = (one: StoredObject): boolean => {
+    const isSelected = (one: StoredObject): boolean => {
       const template = one.metadata.namespace === namespace ? templateOf(one) : undefined;
-      return template !== undefined && selects.matches(template.metadata?.labels);
+      return template !== undefined && matchesUnvalidated(spec.selector ?? {}, template.metadata?.labels);
     };
-    return operated.has(namespace) || cluster.all.some(isMeant);
+    return operated.has(namespace) || cluster.all.some(isSelected);
   });
   return new Set(awaited.map(({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}`));
 }
 
-/** Those of these budgets that have found no pod. */
+/** A failure for each budget among `ids` that selects no pod. */
 export const budgetsWithoutPods = (
   { podDisruptionBudgets: budgets, pods }: Recorded,
   ids: readonly string[],

@@ -1,7 +1,8 @@
-/** What leads to pods that an operator would make: nobody runs one here, so nothing can be said of it. */
+/** Finds objects that depend on pods which an operator would create. Operators do not run in a check. */
 import { isRecord } from "../../shared/record";
 import { findKind } from "../../sim/api/registry";
 import { ingresses } from "../../sim/api/kinds/ingress";
+import { podDisruptionBudgets } from "../../sim/api/kinds/pod-disruption-budget";
 import { services } from "../../sim/api/kinds/service";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Ingress } from "../../sim/api/types";
@@ -9,21 +10,21 @@ import type { Fields } from "../../twin/reading/objects";
 import type { Cluster } from "../../twin/repair/cluster";
 import { templateOf } from "../../twin/repair/templates";
 import { idOf } from "../input/manifests";
+import { findPodCreator } from "./pod-creators";
 
 type Labels = Readonly<Record<string, string>>;
 
-/** A custom object, which stands for what its operator would make. */
-interface Order {
+interface CustomResource {
   readonly id: string;
   readonly title: string;
   readonly group: string;
   readonly namespace: string;
   readonly name: string;
-  /** Those of its pods, where it describes them as a Deployment does. */
+  /** The labels of its pod template, if it has one. */
   readonly labels: Labels | undefined;
 }
 
-export function orderOf(one: Fields): readonly Order[] {
+export function customResourceOf(one: Fields): readonly CustomResource[] {
   const { apiVersion, kind, spec } = one;
   if (typeof apiVersion !== "string" || typeof kind !== "string" || findKind(apiVersion, kind)) return [];
   const [, namespace = "", name = ""] = idOf(one).split("/");
@@ -38,15 +39,16 @@ function podLabelsIn(spec: unknown): Labels | undefined {
   return Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, String(value)]));
 }
 
-/** Operators name what they make after the object, or label it with that name or under their own domain. */
-const isNamedAfter = (text: string, { name }: Order): boolean => text === name || text.startsWith(`${name}-`);
+/** Operators name their objects after the resource, or label them with its name or under their own domain. */
+const isNamedAfter = (text: string, { name }: CustomResource): boolean =>
+  text === name || text.startsWith(`${name}-`);
 
-const isLabelled = (selector: Labels, order: Order): boolean =>
-  (order.labels !== undefined && compileLabelMap(selector).matches(order.labels)) ||
+const isLabelled = (selector: Labels, resource: CustomResource): boolean =>
+  (resource.labels !== undefined && compileLabelMap(selector).matches(resource.labels)) ||
   Object.entries(selector).some(
     ([label, value]) =>
-      isNamedAfter(value, order) ||
-      (label.includes("/") && `.${order.group}`.endsWith(`.${label.replace(/\/.*/, "")}`)),
+      isNamedAfter(value, resource) ||
+      (label.includes("/") && `.${resource.group}`.endsWith(`.${label.replace(/\/.*/, "")}`)),
   );
 
 export const backendsOf = ({ spec }: Ingress): readonly string[] =>
@@ -54,37 +56,47 @@ export const backendsOf = ({ spec }: Ingress): readonly string[] =>
     .map((backend) => backend?.service?.name)
     .filter((name) => name !== undefined);
 
-/** @returns ids of what has or leads to such pods, each with the custom object that stands for them */
+/** @returns the ids of those objects, each with the title of the custom resource or workload responsible */
 export function operated(manifests: readonly Fields[], cluster: Cluster): ReadonlyMap<string, string> {
-  const orders = manifests.flatMap(orderOf);
-  const found = new Map(orders.flatMap(({ id, title, labels }) => (labels ? [[id, title] as const] : [])));
-  if (orders.length === 0) return found;
-  const makers = cluster.all.filter((one) => templateOf(one) !== undefined);
-  const near = (where: string): typeof makers =>
-    makers.filter(({ metadata: { namespace = "default" } }) => namespace === where);
-  const orderIn = (namespace: string, isMeant: (order: Order) => boolean): Order | undefined => {
-    // A workload of that name is who was meant: then its labels are wrong.
-    const own = new Set(near(namespace).map(({ metadata }) => metadata.name));
-    return orders.find((one) => one.namespace === namespace && !own.has(one.name) && isMeant(one));
+  const resources = manifests.flatMap(customResourceOf);
+  const found = new Map(resources.flatMap(({ id, title, labels }) => (labels ? [[id, title] as const] : [])));
+  const workloads = cluster.all.filter((one) => templateOf(one) !== undefined);
+  const workloadsIn = (where: string): typeof workloads =>
+    workloads.filter(({ metadata: { namespace = "default" } }) => namespace === where);
+  const resourceIn = (
+    namespace: string,
+    matches: (resource: CustomResource) => boolean,
+  ): CustomResource | undefined => {
+    // If a workload has the same name, the selector is intended for it and is wrong.
+    const own = new Set(workloadsIn(namespace).map(({ metadata }) => metadata.name));
+    return resources.find((one) => one.namespace === namespace && !own.has(one.name) && matches(one));
   };
-  for (const {
-    kind,
-    metadata,
-    spec: { selector },
-  } of cluster.of(services)) {
-    const { namespace, name } = metadata;
+  const selectors = [
+    ...cluster.of(services).map((target) => ({ target, selector: target.spec.selector })),
+    ...cluster
+      .of(podDisruptionBudgets)
+      .map((target) => ({ target, selector: target.spec.selector?.matchLabels })),
+  ];
+  for (const { target, selector } of selectors) {
+    const { namespace, name } = target.metadata;
     const selects = compileLabelMap(selector ?? {});
-    if (!selector || near(namespace).some((one) => selects.matches(templateOf(one)?.metadata?.labels)))
+    if (!selector || workloadsIn(namespace).some((one) => selects.matches(templateOf(one)?.metadata?.labels)))
       continue;
-    const order = orderIn(namespace, (one) => isLabelled(selector, one));
-    if (order !== undefined) found.set(`${kind}/${namespace}/${name}`, order.title);
+    const id = `${target.kind}/${namespace}/${name}`;
+    // `awaitedBudgets` covers the budgets of custom resources.
+    const resource =
+      target.kind === "Service" ? resourceIn(namespace, (one) => isLabelled(selector, one)) : undefined;
+    const creator = findPodCreator(target, selector, workloads, manifests);
+    if (resource !== undefined) found.set(id, resource.title);
+    else if (creator !== undefined && manifests.some((object) => idOf(object) === id))
+      found.set(id, `${creator.kind} ${creator.metadata.name}`);
   }
   for (const ingress of cluster.of(ingresses)) {
     const { namespace, name } = ingress.metadata;
     for (const backend of backendsOf(ingress)) {
       const title = cluster.has(services, namespace, backend)
         ? found.get(`Service/${namespace}/${backend}`)
-        : orderIn(namespace, (one) => isNamedAfter(backend, one))?.title;
+        : resourceIn(namespace, (one) => isNamedAfter(backend, one))?.title;
       if (title !== undefined) found.set(`Ingress/${namespace}/${name}`, title);
     }
   }

@@ -1,4 +1,4 @@
-/** Services that select by a label which a program puts on its own pod, as on a leader. Nobody does that here. */
+/** Finds Services that select a label which a program sets on its own pod, such as a leader's. Stubs set none. */
 import { shellWord } from "../../shared/shell-word";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { Service } from "../../sim/api/types";
@@ -8,7 +8,7 @@ import { backendsOf } from "./operators";
 import { runShell } from "../environment/run-shell";
 
 /** Labels that the controllers of Kubernetes put on pods. */
-const OF_CONTROLLERS = /^(?:statefulset|apps|batch)\.kubernetes\.io\//;
+const CONTROLLER_LABELS = /^(?:statefulset|apps|batch)\.kubernetes\.io\//;
 
 /** @returns those of the ids that are such Services, or Ingresses that lead to one */
 export function selfLabelled(cluster: Cluster, ids: readonly string[]): readonly string[] {
@@ -20,9 +20,9 @@ export function selfLabelled(cluster: Cluster, ids: readonly string[]): readonly
   });
   const ingresses = ids.filter((id) => {
     const ingress = recorded.ingresses.get(id.replace(/^Ingress\//, ""));
-    const isOne = (name: string): boolean =>
+    const isSelfLabelled = (name: string): boolean =>
       services.includes(`Service/${ingress?.metadata.namespace}/${name}`);
-    return ingress !== undefined && backendsOf(ingress).some(isOne);
+    return ingress !== undefined && backendsOf(ingress).some(isSelfLabelled);
   });
   return [...services, ...ingresses];
 }
@@ -39,12 +39,12 @@ function awaitsLabel(
         ? [{ ...templateOf(one), fixed: one.spec.selector?.matchLabels ?? {} }]
         : [],
   );
-  if (keys.some((key) => OF_CONTROLLERS.test(key))) return false;
+  if (keys.some((key) => CONTROLLER_LABELS.test(key))) return false;
   if (templates.some(({ metadata }) => compileLabelMap(selector).matches(metadata?.labels))) return false;
   return templates.some(({ metadata, spec, fixed }, i) => {
-    const lacking = keys.filter((key) => metadata?.labels?.[key] !== selector[key]);
-    // No program changes a label by which its workload knows it.
-    if (lacking.length === keys.length || lacking.some((key) => Object.hasOwn(fixed, key))) return false;
+    const missing = keys.filter((key) => metadata?.labels?.[key] !== selector[key]);
+    // A program would not change a label in its workload's selector.
+    if (missing.length === keys.length || missing.some((key) => Object.hasOwn(fixed, key))) return false;
     const user = shellWord(`system:serviceaccount:${namespace}:${spec?.serviceAccountName || "default"}`);
     return ["patch", "update"].some((verb) => {
       const line = `kubectl auth can-i ${verb} pods -n ${namespace} --as ${user}`;

@@ -1,4 +1,4 @@
-/** Does anybody hear the requests that a Service sends on? */
+/** Checks that the requests to a Service reach a listening pod. */
 import { actualPods } from "../../scene/actual";
 import { hostUid } from "../../scene/pod-timers";
 import { workloadOf } from "../../scene/workload-views";
@@ -7,67 +7,100 @@ import { selectsPod } from "../../sim/api/objects/policy-selection";
 import { compileLabelMap } from "../../sim/api/requests/selector";
 import type { NetworkPolicy, Pod, Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
+import { containersOf } from "../../twin/repair/templates";
 
-/** @param unknown pods of which it is taken that they listen */
+/** @param unknown whether a pod is assumed to listen on every port */
 export function isReachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): boolean {
   if (expectsNoEndpoints(cluster, service)) return true;
-  const all = ends(cluster, service);
-  const isAnswered = all.some(({ pod, ports }) => {
-    // A headless Service sends no requests: it gives names, whatever ports it lists.
+  const all = readyEndpoints(cluster, service);
+  const responds = all.some(({ pod, ports }) => {
+    // A headless Service only provides DNS names, whatever ports it lists.
     const isUsed = ports.some(({ port }) => port !== undefined && listens(cluster, pod, port));
     if (service.spec.clusterIP === "None" && !isUsed) return true;
-    // Without ports it sends to any; a name that no port of the pods has leads to none.
+    // Endpoints have no ports if the Service has none, or if no named target port resolves.
     if (ports.length === 0) return (service.spec.ports ?? []).length === 0;
     return ports.some(({ port, protocol = "TCP" }) =>
       protocol !== "TCP"
         ? !takesOnlyTcp(cluster, pod)
         : port !== undefined &&
           (unknown(pod) || listens(cluster, pod, port)) &&
-          sealedBy(cluster, pod, port).length === 0,
+          blockingPolicies(cluster, pod, port).length === 0,
     );
   });
-  return isAnswered && closedEndpoints(cluster, service, unknown).length === 0;
+  return (
+    responds &&
+    closedEndpoints(cluster, service, unknown).length === 0 &&
+    deadPorts(cluster, service, unknown).length === 0
+  );
 }
 
-/** Pods that do not listen where others do to which it sends the same requests. */
-function closedEndpoints(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly Pod[] {
-  // Whoever looks up a headless Service chooses a pod on purpose.
+/**
+ * Describes each port of the Service that leads to no pod. A declared container port counts as open, because the model
+ * of an image may lack secondary listeners such as metrics.
+ */
+function deadPorts(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly string[] {
   if (service.spec.clusterIP === "None") return [];
-  const all = ends(cluster, service);
-  const hears = (pod: Pod, port: number): boolean => unknown(pod) || listens(cluster, pod, port);
-  const heard = new Set(
+  const endpoints = readyEndpoints(cluster, service);
+  const isOpen = (pod: Pod, port: number): boolean =>
+    unknown(pod) ||
+    listens(cluster, pod, port) ||
+    containersOf(pod.spec).some(({ ports = [] }) =>
+      ports.some(({ containerPort }) => containerPort === port),
+    );
+  return (service.spec.ports ?? []).flatMap(({ name = "", port, targetPort = port, protocol = "TCP" }) => {
+    const isServed = endpoints.some(({ pod, ports }) => {
+      const target = ports.find((candidate) => (candidate.name ?? "") === name)?.port;
+      return target !== undefined && (protocol !== "TCP" || isOpen(pod, target));
+    });
+    if (isServed) return [];
+    return typeof targetPort === "string"
+      ? `Port ${port} has no endpoints: no pod has a ${protocol} port named "${targetPort}".`
+      : `Port ${port} leads to port ${targetPort}, which its pods do not listen on or declare.`;
+  });
+}
+
+/** Pods that do not listen on a Service port on which other endpoints do. */
+function closedEndpoints(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly Pod[] {
+  // Clients of a headless Service choose a specific pod.
+  if (service.spec.clusterIP === "None") return [];
+  const all = readyEndpoints(cluster, service);
+  const accepts = (pod: Pod, port: number): boolean => unknown(pod) || listens(cluster, pod, port);
+  const openPorts = new Set(
     all.flatMap(({ pod, ports }) =>
-      ports.flatMap(({ name = "", port }) => (port !== undefined && hears(pod, port) ? [name] : [])),
+      ports.flatMap(({ name = "", port }) => (port !== undefined && accepts(pod, port) ? [name] : [])),
     ),
   );
   return all.flatMap(({ pod, ports }) =>
     ports.some(
       ({ name = "", port, protocol = "TCP" }) =>
-        protocol === "TCP" && port !== undefined && heard.has(name) && !hears(pod, port),
+        protocol === "TCP" && port !== undefined && openPorts.has(name) && !accepts(pod, port),
     )
       ? [pod]
       : [],
   );
 }
 
-/** Of a Service whose pods are ready, and which nobody hears, or not all of them. */
+/** Explains why a Service with ready pods is not reachable. */
 export function whyUnreachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): string {
-  const deaf = closedEndpoints(cluster, service, unknown).map((pod) => workloadOf(cluster.recorded, pod));
-  const names = [...new Set(deaf)].map((id) => id.split("/").at(-1));
+  const closed = closedEndpoints(cluster, service, unknown).map((pod) => workloadOf(cluster.recorded, pod));
+  const names = [...new Set(closed)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
     return `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`;
-  const all = ends(cluster, service);
-  const spoken = new Set(all.flatMap(({ ports }) => ports.map(({ protocol = "TCP" }) => protocol)));
-  if (spoken.size > 0 && !spoken.has("TCP"))
-    return `It sends requests over ${[...spoken].join(" and ")}, and its pods listen for TCP alone.`;
+  const all = readyEndpoints(cluster, service);
+  const protocols = new Set(all.flatMap(({ ports }) => ports.map(({ protocol = "TCP" }) => protocol)));
+  if (protocols.size > 0 && !protocols.has("TCP"))
+    return `It sends requests over ${[...protocols].join(" and ")}, and its pods listen for TCP alone.`;
   const policies = all.flatMap(({ pod, ports }) =>
-    ports.flatMap(({ port }) => (port === undefined ? [] : sealedBy(cluster, pod, port))),
+    ports.flatMap(({ port }) => (port === undefined ? [] : blockingPolicies(cluster, pod, port))),
   );
-  if (policies.length === 0) return "Its pods do not listen where it sends requests.";
+  if (policies.length === 0)
+    return (
+      deadPorts(cluster, service, unknown).join(" ") || "Its pods do not listen where it sends requests."
+    );
   return `No pod gets through to its pods: NetworkPolicy ${[...new Set(policies)].join(", ")} lets none of them in.`;
 }
 
-/** Who sleeps on purpose is not to answer, nor is anybody whom others look after. */
+/** Skip ExternalName Services, those without a selector, and those whose workload is scaled to zero. */
 function expectsNoEndpoints({ recorded }: Cluster, { metadata, spec }: Service): boolean {
   if (spec.selector === undefined || spec.type === "ExternalName") return true;
   const selects = compileLabelMap(spec.selector);
@@ -84,8 +117,7 @@ interface Endpoint {
   readonly ports: readonly { readonly name?: string; readonly port?: number; readonly protocol?: string }[];
 }
 
-/** Where it sends requests now. */
-function ends({ recorded }: Cluster, { metadata }: Service): readonly Endpoint[] {
+function readyEndpoints({ recorded }: Cluster, { metadata }: Service): readonly Endpoint[] {
   const key = `${metadata.namespace}/${metadata.name}`;
   return [...recorded.endpointSlices.values()]
     .filter((slice) => serviceOfSlice(slice) === key)
@@ -100,7 +132,7 @@ function ends({ recorded }: Cluster, { metadata }: Service): readonly Endpoint[]
 const listens = ({ kernel }: Cluster, { spec, status }: Pod, port: number): boolean =>
   kernel.network.hosts.get(spec.nodeName ?? "")?.isTaken(status.podIP ?? "", port) === true;
 
-/** The network here tells no protocols apart: only what runs in a pod can say that it takes no other. */
+/** The simulated network does not distinguish protocols, so only a container's model can rule out UDP and SCTP. */
 function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {
   const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
   const running =
@@ -111,25 +143,25 @@ function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {
   return running?.every(({ onlyTcp }) => onlyTcp) === true;
 }
 
-/** Their pods and networks may be where these manifests are not. */
-const namesOthers = ({ spec }: NetworkPolicy): boolean =>
+/** Such peers may exist outside the manifests. */
+const allowsExternalPeers = ({ spec }: NetworkPolicy): boolean =>
   spec.ingress?.some(({ from }) =>
     from?.some((peer) => peer.ipBlock !== undefined || peer.namespaceSelector !== undefined),
   ) === true;
 
-/** The policies that let no pod of the cluster come to this port; none where somebody gets in. */
-function sealedBy({ recorded, kernel }: Cluster, pod: Pod, port: number): readonly string[] {
-  const guards = [...recorded.networkPolicies.values()].filter(
+/** The policies that block every pod from this port; empty if any pod can connect. */
+function blockingPolicies({ recorded, kernel }: Cluster, pod: Pod, port: number): readonly string[] {
+  const policies = [...recorded.networkPolicies.values()].filter(
     (policy) => policy.spec.policyTypes?.includes("Ingress") === true && selectsPod(policy, pod),
   );
-  if (guards.length === 0 || guards.some(namesOthers)) return [];
+  if (policies.length === 0 || policies.some(allowsExternalPeers)) return [];
   const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
   const { podIP: ip = "" } = pod.status;
-  // Who is on the network of a machine is part of it: the machine itself gets in everywhere.
+  // Traffic from the host network is always allowed, so it proves nothing.
   const others = [...recorded.pods.values()].filter(({ spec }) => spec.hostNetwork !== true);
   const passes = others.some(({ status: { podIP: source = ip } }) => {
     const packet = { protocol: "TCP", source, ip, port } as const;
     return source !== ip && host?.packetFilter?.(packet, true) === undefined;
   });
-  return passes ? [] : guards.map(({ metadata }) => metadata.name);
+  return passes ? [] : policies.map(({ metadata }) => metadata.name);
 }

@@ -1,4 +1,4 @@
-/** The files that are tried, as they were written. */
+/** Reads manifest files and the objects in them. */
 import { existsSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
@@ -14,19 +14,18 @@ import type { Fields } from "../../twin/reading/objects";
 import { textOf } from "../../twin/reading/text";
 import { filesAt } from "../../server/twin/files";
 
-/** Stands for what another program writes. */
 const STANDARD_INPUT: ReadonlySet<string> = new Set(["-", "/dev/stdin", "/dev/fd/0"]);
 
-/** The place of what came that way. */
+/** The file name under which standard input is reported. */
 export const PIPED = "standard-input.yaml";
 
 export interface Manifest {
-  /** Where it was read. */
+  /** The file's path. */
   readonly place: string;
   readonly text: string;
 }
 
-/** With it, a folder is for kustomize, and the manifests in it are parts. */
+/** Marks a kustomize folder, whose files are not complete manifests. */
 const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
 const CHART = "Chart.yaml";
@@ -46,7 +45,7 @@ function manifestIn(place: string, bytes: Uint8Array): Manifest {
   return { place, text: text.includes("\n") ? text : text.replaceAll("\r", "\n") };
 }
 
-/** All files at these places; of folders those that kubectl would take. @throws when one cannot be read */
+/** Reads files, and the YAML and JSON files of folders. @throws if one cannot be read */
 export async function readManifests(
   places: readonly string[],
   command = "kubarium try",
@@ -78,13 +77,13 @@ export async function readManifests(
   return found;
 }
 
-/** The objects in them. What cannot be read is left out: kubectl says what is wrong with it. */
+/** Skips documents that do not parse; kubectl reports those. */
 export const objectsIn = (manifests: readonly Manifest[]): readonly Fields[] =>
   manifests
     .flatMap(({ text }) => valuesIn(text))
     .flatMap((read) => (read.ok && isRecord(read.value) ? itemsOf(read.value) : []));
 
-/** Names an object among all: `Deployment/shop/web`. A namesake says its group: `Job.batch.volcano.sh/a/b`. */
+/** `Deployment/shop/web`. A custom kind named like a built-in one has its group: `Job.batch.volcano.sh/a/b`. */
 export function idOf({ apiVersion, kind, metadata }: Fields): string {
   const { namespace, name } = isRecord(metadata) ? metadata : {};
   const isNamesake = findByName(String(kind).toLowerCase()) && !findKind(String(apiVersion), String(kind));
@@ -93,7 +92,7 @@ export function idOf({ apiVersion, kind, metadata }: Fields): string {
   return `${String(kind)}${group}/${place}/${String(name)}`;
 }
 
-/** Is nothing lost when its objects are written anew? */
+/** Whether every document parses, so that the file can be serialized again without loss. */
 export const isReadable = ({ text }: Manifest): boolean =>
   valuesIn(text).every((read) => read.ok && isRecord(read.value ?? {}));
 

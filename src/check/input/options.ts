@@ -3,16 +3,16 @@ import { isUserError } from "../../shared/user-error";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { CLUSTER_FLAGS, CLUSTER_USAGE, describedCluster } from "../../server/options";
+import { parseExternal, type ExternalObject } from "./external";
 import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";
 
-/** What is asked, and of whom. */
 export interface TryOptions {
   readonly files: readonly string[];
   readonly config: ClusterConfig;
-  /** Its masters have no Nodes, as clouds manage them. */
+  /** The masters have no Nodes, as in a managed cluster. */
   readonly managed: boolean;
-  /** Nobody has said how many workers there are. */
+  /** Neither `--workers` nor `--config` is set, so the cluster is sized to fit the manifests. */
   readonly mayGrow: boolean;
   /** File or folder of a dump: that cluster, instead of `config`. */
   readonly twin?: string;
@@ -27,13 +27,14 @@ export interface TryOptions {
   readonly writeBaseline: string | undefined;
   /** Fail for missing objects that are not declared as external, and for scenarios that cannot be run. */
   readonly strict: boolean;
+  readonly external: readonly ExternalObject[];
   readonly json: boolean;
   readonly junit: string | undefined;
   readonly sarif: string | undefined;
   readonly markdown: string | undefined;
 }
 
-/** @param command the words that run it */
+/** @param command the command name to show */
 export const usage = (command: string): string => `usage: ${command} FILE|FOLDER|-… [options]
 
 Applies manifests to a simulated cluster, and lives what may happen to it next: is everybody answered all the time?
@@ -43,6 +44,9 @@ Applies manifests to a simulated cluster, and lives what may happen to it next: 
   --restart WHAT    each (workload), or the name of one: it is rolled out anew
   --at-least N      so many copies of each workload have to work all the time (default 1)
   --at-least NAME=N the same for one workload; 0 excuses it. Its annotation ${AT_LEAST_ANNOTATION} says that, too
+  --external KIND/NAME, --external KIND/NAMESPACE/NAME
+                    this object exists outside the manifests. Adds to "external: [Secret/db]" in ${SETTINGS_FILE}
+  --strict          fail for a missing object that is not declared external, and for a scenario that cannot be run
   --baseline FILE   fail only for what is new, or worse than in this file
   --write-baseline FILE
                     accept all that is found, and write it into this file
@@ -69,6 +73,7 @@ const FLAGS = {
   "at-least": { type: "string", multiple: true },
   baseline: { type: "string" },
   "write-baseline": { type: "string" },
+  external: { type: "string", multiple: true },
   strict: { type: "boolean" },
   json: { type: "boolean" },
   junit: { type: "string" },
@@ -76,7 +81,7 @@ const FLAGS = {
   markdown: { type: "string" },
 } as const;
 
-/** @returns the options, "help", or what is wrong with the arguments */
+/** @returns the options, "help", or an error message */
 export function parseTryOptions(
   args: readonly string[],
   settings = SETTINGS_FILE,
@@ -92,7 +97,7 @@ export function parseTryOptions(
 
 type FlagValues = ReturnType<typeof parse>;
 
-/** Keys of the file that would undo a flag. */
+/** Settings that are ignored when they would override a flag. */
 const OVERRULED = [
   ["baseline", ["write-baseline"]],
   ["config", ["twin", "masters", "workers", "on-premises"]],
@@ -123,22 +128,26 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
   };
   const config = describedCluster(values);
   if (!config.ok) return describedCluster(flags.values).ok ? err(`${settings}: ${config.error}`) : config;
-  // Nobody asks the masters as long as none of them is lost.
+  // One master is enough unless a scenario affects masters.
   const isOneEnough =
     values.masters === undefined &&
     values.config === undefined &&
     [...lose, ...drain].every((name) => /^(?:each|each-pod|worker-\d+)$/.test(name));
-  const isNothingAsked = lose.length + drain.length + restart.length === 0;
+  const usesDefaultScenarios = lose.length + drain.length + restart.length === 0;
   return ok({
     files,
     config: { ...config.value, ...(isOneEnough && { masters: 1 }) },
     managed: isOneEnough && config.value.cloud,
     mayGrow: values.workers === undefined && values.config === undefined,
     ...(twin !== undefined && { twin }),
-    lose: isNothingAsked ? ["each"] : lose,
-    drain: isNothingAsked ? ["each"] : drain,
-    restart: isNothingAsked ? ["each"] : restart,
+    lose: usesDefaultScenarios ? ["each"] : lose,
+    drain: usesDefaultScenarios ? ["each"] : drain,
+    restart: usesDefaultScenarios ? ["each"] : restart,
     atLeast,
+    external: [
+      ...(file.values.external ?? []).map((entry) => parseExternal(entry, `${settings}: external`)),
+      ...(flags.values.external ?? []).map((entry) => parseExternal(entry, "--external")),
+    ],
     strict: values.strict ?? false,
     json,
     baseline,
