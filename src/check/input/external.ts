@@ -1,4 +1,5 @@
 /** `external:` and `--external`: objects that exist in the real cluster and are not in the manifests. */
+import { UserError } from "../../shared/user-error";
 import { findByName } from "../../sim/api/registry";
 
 export interface ExternalObject {
@@ -28,12 +29,14 @@ const KINDS: readonly string[] = [
 export function parseExternal(entry: string, source: string): ExternalObject {
   const [, type = "", namespace, name] = /^(\w+)[/ ](?:([a-z\d-]+)\/)?([a-z\d.-]+)$/.exec(entry) ?? [];
   if (name === undefined)
-    throw new Error(`${source} must be KIND/NAME or KIND/NAMESPACE/NAME, such as Secret/db, not "${entry}"`);
+    throw new UserError(
+      `${source} must be KIND/NAME or KIND/NAMESPACE/NAME, such as Secret/db, not "${entry}"`,
+    );
   const kind = findByName(type.toLowerCase())?.kind ?? type;
   if (!KINDS.includes(kind))
-    throw new Error(`${source} ${entry}: the kind must be one of ${KINDS.join(", ")}`);
+    throw new UserError(`${source} ${entry}: the kind must be one of ${KINDS.join(", ")}`);
   if (namespace !== undefined && !NAMESPACED_KINDS.includes(kind))
-    throw new Error(`${source} ${entry}: a ${kind} has no namespace`);
+    throw new UserError(`${source} ${entry}: a ${kind} has no namespace`);
   return { kind, namespace, name };
 }
 

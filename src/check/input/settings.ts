@@ -12,7 +12,7 @@ interface Flag {
   readonly multiple?: boolean;
 }
 
-/** @returns what the file says, as arguments; none where there is no file. @throws what is wrong with it */
+/** @returns the settings as command line arguments; none without a file. @throws if it is invalid */
 export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>): readonly string[] {
   if (!existsSync(file)) {
     const misnamed = file.replace(/\.yaml$/, ".yml");
