@@ -99,6 +99,8 @@ const OWN_KEYS: ReadonlySet<string> = new Set([
   "labels",
   "annotations",
   "matchLabels",
+  "Labels",
+  "Annotations",
   "Capacity",
   "Allocatable",
   "NodeSelector",
@@ -113,7 +115,11 @@ function withUsualNames(value: Fields, depth = 0): Fields {
   const made: Record<string, unknown> = {};
   for (const [key, member] of Object.entries(value))
     made[usualName(key)] = OWN_KEYS.has(key) ? member : renamed(member, depth);
-  if (!("name" in made) || "metadata" in made || !("spec" in made || "status" in made)) return made;
+  const { objectMeta, ...rest } = made;
+  if (isRecord(objectMeta)) return { ...rest, metadata: objectMeta };
+  // Pod and Job templates have inline metadata too, but no name.
+  const hasInlineMetadata = "spec" in made || ("name" in made && "status" in made);
+  if ("metadata" in made || !hasInlineMetadata) return made;
   const { spec, status, ...metadata } = made;
   return { metadata, ...(spec === undefined ? {} : { spec }), ...(status === undefined ? {} : { status }) };
 }
