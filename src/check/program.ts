@@ -15,7 +15,7 @@ import { fails, mergeFindings, type WorkloadFinding } from "./evaluation/finding
 import { install, type Installed } from "./environment/install";
 import {
   byVerdict,
-  evaluateScenario,
+  evaluateScenarios,
   evaluateStartupFailure,
   type EvaluatedScenario,
   type Policy,
@@ -88,15 +88,8 @@ export async function runCheck(
   const broken = troubles.map((trouble) => evaluateStartupFailure(trouble, policy));
   const atFirst = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
 
-  const variations = selectScenarios(arrived, { lose, drain, restart });
-  if (!variations.ok) throw new UserError(variations.error);
-  const results = await runScenarios(past, variations.value, threads, (n) =>
-    show(`Future ${n} of ${variations.value.length}…`),
-  );
-  const judged = variations.value.flatMap((variation, i) => {
-    const future = results[i];
-    return future === undefined ? [] : [evaluateScenario(variation, future, copies, policy)];
-  });
+  const { judged, notTried } = await runSelected(arrived, { lose, drain, restart }, policy, threads, show);
+  const isComplete = unjudged.length === 0 && !(cluster.strict && notTried.length > 0);
   const { futures, found } = reported(judged, past, save, censor);
   const findings = withLocations(
     mergeFindings([...broken.map((one) => ({ ...one, ...atFirst })), ...found]),
@@ -109,8 +102,8 @@ export async function runCheck(
   const usual = defaultMinimum(minimums);
   const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
   return {
-    holds: unjudged.length === 0 && !broken.some(fails) && futures.every(({ holds }) => holds),
-    notTried: [],
+    holds: isComplete && !broken.some(fails) && futures.every(({ holds }) => holds),
+    notTried: notTried.map(({ what, reason }) => ({ what, reason: censor(reason) })),
     ...environmentSummary(arrived, censor),
     strict: cluster.strict,
     atLeast: usual,
@@ -125,6 +118,23 @@ export async function runCheck(
       baseline: { file, isWritten: writeBaseline !== undefined, unmatched: unmatchedIn(covered, findings) },
     }),
   };
+}
+
+async function runSelected(
+  deployed: Deployed,
+  flags: Pick<TryOptions, "lose" | "drain" | "restart">,
+  policy: Policy,
+  threads: number,
+  show: (progress: string) => void,
+): Promise<Pick<Report, "notTried"> & { readonly judged: readonly EvaluatedScenario[] }> {
+  const selected = selectScenarios(deployed, flags);
+  if (!selected.ok) throw new UserError(selected.error);
+  const { variations } = selected.value;
+  const results = await runScenarios(deployed.past, variations, threads, (n) =>
+    show(`Future ${n} of ${variations.length}…`),
+  );
+  const { evaluated, skipped } = evaluateScenarios(variations, results, deployed.copies, policy);
+  return { judged: evaluated, notTried: [...selected.value.skipped, ...skipped] };
 }
 
 type EnvironmentSummary = Pick<Report, Exclude<keyof Installed & keyof Report, "troubles"> | "twinFaults">;

@@ -120,6 +120,8 @@ export interface Findings {
   readonly frozen: { readonly time?: number };
   /** A twin does not work well enough to tell. */
   readonly "no-verdict": object;
+  /** The setting or the fault did not take effect. The first ground is the reason. */
+  readonly "not-run": object;
   readonly nothing: object;
 }
 
@@ -163,6 +165,25 @@ export interface Grounds {
   readonly "not-started": Named;
   /** No copy of these worked when the future began. */
   readonly "was-down": Named;
+  /** The API, kubectl or the simulation rejected a command, with this message. */
+  readonly "command-failed": { readonly text: string };
+  readonly "no-response": object;
+  /** There was no working pod or other object to apply the fault to. */
+  readonly "no-target": object;
+  /** The fault was in effect before the scenario began. */
+  readonly "already-so": object;
+  readonly paused: object;
+  readonly "on-delete": object;
+  /** A StatefulSet's partition keeps some or all of its pods from being replaced. */
+  readonly partition: { readonly partition: number };
+  readonly "none-replaced": object;
+  /** No pod was replaced after a change to the pod template. */
+  readonly "not-applied": object;
+  /** A controller overwrote the number of replicas that the scenario had set. */
+  readonly rescaled: { readonly replicas: number };
+  readonly "not-cordoned": object;
+  /** These nodes were cordoned before the rollout. */
+  readonly cordoned: { readonly hosts: readonly string[] };
   /** In kubectl's words. */
   readonly said: { readonly text: string };
 }

@@ -66,17 +66,20 @@ export const drainCommand = (host: string): Command => typing(drainLine(host));
 export const draining = (host: string): Variation =>
   one(`drain ${host}`, { key: "drain", host }, drainCommand(host));
 
+export const canLosePod = ({ kind, want }: WorkloadView): boolean =>
+  kind !== "DaemonSet" && kind !== "Job" && want > 0;
+
 function losingPod({ workloads, pods }: Asked, workload: string): Variation | undefined {
   const pod = (workloads[workload]?.pods ?? [])
     .flatMap((uid) => pods[uid] ?? [])
     .find(({ actual }) => actual === "ready");
   if (pod === undefined) return undefined;
+  return one(`lose-pod ${workload}`, { key: "lose-pod", workload, pod: pod.name }, deletePodCommand(pod));
+}
+
+export function deletePodCommand(pod: { readonly namespace: string; readonly name: string }): Command {
   const path = `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}`;
-  return one(
-    `lose-pod ${workload}`,
-    { key: "lose-pod", workload, pod: pod.name },
-    { type: "http", id: UNNAMED, request: { method: "DELETE", path } },
-  );
+  return { type: "http", id: UNNAMED, request: { method: "DELETE", path } };
 }
 
 const restarting = (workload: string): Variation =>
@@ -128,7 +131,7 @@ export function variationsFor(question: Question, asked: Asked): readonly Variat
     }
     case "lose-pod workload":
       return peopleFirst(asked.workloads)
-        .filter(({ kind, want }) => kind !== "DaemonSet" && kind !== "Job" && want > 0)
+        .filter(canLosePod)
         .flatMap(({ id }) => losingPod(asked, id) ?? []);
     case "restart workload":
       return peopleFirst(asked.workloads)

@@ -13,6 +13,7 @@ const ORDER: readonly (keyof Findings)[] = [
   "short",
   "frozen",
   "no-verdict",
+  "not-run",
   "nothing",
 ];
 

@@ -1,4 +1,4 @@
-/** Does it hold? */
+/** Evaluates scenario results against the policy. */
 import type { Finding, Future, Ground, Variation, What } from "../../futures/experiment";
 import { isRefused } from "../../futures/living/verdict";
 import { byHarm } from "../../futures/rank";
@@ -10,10 +10,10 @@ import { statusIn } from "../input/baseline";
 import { fails, type ScenarioKind, type Violation, type WorkloadFinding } from "./findings";
 import { fixFor } from "./fixes";
 
-/** What a repository asks for. */
+/** A repository's requirements. */
 export interface Policy {
   readonly minimumOf: (id: string) => Minimum;
-  /** "all" while one is written. */
+  /** "all" accepts every finding, for --write-baseline. */
   readonly baseline: readonly Violation[] | "all";
 }
 
@@ -21,7 +21,7 @@ export interface EvaluatedScenario {
   readonly what: string;
   readonly future: Future;
   readonly holds: boolean;
-  /** What follows, and why. */
+  /** The outcome and its reasons. */
   readonly sentences: readonly string[];
   readonly findings: readonly WorkloadFinding[];
 }
@@ -45,9 +45,8 @@ function kindOf(what: What): ScenarioKind {
   return what.key === "lose" && what.zone !== undefined ? "lose-zone" : "lose";
 }
 
-/** A harm, with what there is to say of it. */
 interface ExplainedViolation extends Omit<Violation, "future"> {
-  /** None where nothing happened to it: it had too few copies before. */
+  /** Absent if the workload was unaffected, but had too few replicas from the start. */
   readonly finding?: Finding;
   readonly grounds: readonly Ground[];
 }
@@ -63,16 +62,16 @@ function* violationsIn(
     const least = Math.min(ready, future.least[workload] ?? ready);
     const { copies: needed, isExcused } = policy.minimumOf(workload);
     const own = future.byWorkload?.[workload];
-    const told = { workload, least, grounds: [], ...own };
+    const base = { workload, least, grounds: [], ...own };
     if (least < (isExcused ? 1 : needed))
       yield {
-        ...told,
+        ...base,
         kind: "too-few-replicas",
         endless: replicasAtEnd(ready, own?.finding) < Math.max(1, needed),
       };
-    // One that has too few to the end is told once.
+    // A workload that stays below its minimum is reported only once, above.
     if (own !== undefined && lacksCapacity(own) && replicasAtEnd(ready, own.finding) >= needed)
-      yield { ...told, kind: "not-replaced", endless: true };
+      yield { ...base, kind: "not-replaced", endless: true };
   }
 }
 
@@ -81,7 +80,7 @@ function replicasAtEnd(ready: number, finding: Finding | undefined): number {
   return finding?.key === "short-for-good" ? ready - finding.values.missing : ready;
 }
 
-/** Stands for a workload where no pod is to blame, as when the API is gone. */
+/** The workload id for failures that no pod causes, such as an unreachable API. */
 const CLUSTER = "Cluster/kube-system/control-plane";
 
 function* blocking(what: What, future: Future): Generator<ExplainedViolation> {
@@ -99,7 +98,31 @@ function* blocking(what: What, future: Future): Generator<ExplainedViolation> {
     };
 }
 
-export function evaluateScenario(
+export interface SkippedScenario {
+  readonly what: string;
+  readonly reason: string;
+}
+
+/** Evaluates the scenarios that ran, and lists the others with the reason. */
+export function evaluateScenarios(
+  variations: readonly Variation[],
+  results: readonly (Future | undefined)[],
+  copies: ReadonlyMap<string, number>,
+  policy: Policy,
+): { readonly evaluated: readonly EvaluatedScenario[]; readonly skipped: readonly SkippedScenario[] } {
+  const evaluated: EvaluatedScenario[] = [];
+  const skipped: SkippedScenario[] = [];
+  for (const [i, variation] of variations.entries()) {
+    const [result, what] = [results[i], scenarioTitle(variation.what)];
+    if (result === undefined) skipped.push({ what, reason: "The simulation returned no result." });
+    else if (result.finding.key === "not-run")
+      skipped.push({ what, reason: result.grounds.map(groundText).map(asSentence).join(" ") });
+    else evaluated.push(evaluateScenario(variation, result, copies, policy));
+  }
+  return { evaluated, skipped };
+}
+
+function evaluateScenario(
   { what }: Variation,
   future: Future,
   copies: ReadonlyMap<string, number>,
@@ -144,11 +167,11 @@ export function evaluateScenario(
   };
 }
 
-/** Who tries manifests asks for them alone, not for the cluster's helpers. */
+/** Omits kube-system workloads, which are not under test. */
 const sentencesOf = (finding: Finding, grounds: readonly Ground[]): readonly string[] =>
   [findingText(finding), ...grounds.filter(({ key }) => key !== "helpers").map(groundText)].map(asSentence);
 
-function scenarioTitle(what: What): string {
+export function scenarioTitle(what: What): string {
   switch (what.key) {
     case "lose":
       return `without ${what.zone ?? what.hosts.join(", ")}`;
@@ -173,6 +196,6 @@ const lacksCapacity = ({ finding, grounds }: Pick<Future, "finding" | "grounds">
   finding.key === "short-for-good" &&
   grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason));
 
-/** For `sort`: what does not hold comes first, then the worst. */
+/** Comparator: failed scenarios first, then by severity. */
 export const byVerdict = (a: EvaluatedScenario, b: EvaluatedScenario): number =>
   Number(a.holds) - Number(b.holds) || byHarm(a.future, b.future);

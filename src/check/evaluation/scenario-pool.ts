@@ -1,4 +1,4 @@
-/** Lives futures, several at a time: here, and in threads of their own. */
+/** Runs scenarios in parallel, on the main thread and in worker threads. */
 import { fileURLToPath } from "node:url";
 import { isMainThread, parentPort, Worker, workerData } from "node:worker_threads";
 import { liveRollouts } from "../../futures/living/rollouts";
@@ -9,102 +9,109 @@ import { isRecord } from "../../shared/record";
 import { keepTwin, twinNamed } from "../../sim/cluster/twin/twins";
 import { reportFault } from "../../worker/report-fault";
 
-/** A new thread is slow at first: it is to live as many batches as this at least. */
-const WORTH_IT = 4;
-/** By this a thread knows that it is one of these. */
-const TASK = "live futures";
+/** A new thread starts with a cold JIT, so fewer batches do not pay for it. */
+const MIN_BATCHES_PER_THREAD = 4;
+/** Marks the `workerData` of this pool's threads. */
+const TASK = "run scenarios";
 
-/** What all threads are given. */
+/** The input that all threads share. */
 interface Task {
   readonly task: typeof TASK;
   readonly past: Past;
   readonly variations: readonly Variation[];
-  /** How many batches somebody has taken, and how many futures are done. */
-  readonly taken: Int32Array;
+  /** Shared counters: claimed batches, and finished scenarios. */
+  readonly counters: Int32Array;
   readonly twin: unknown;
 }
 
-/** What a thread tells of a future that it has lived. */
+/** The result of the scenario with index `i`. */
 interface ThreadMessage {
   readonly i: number;
   readonly future: Future;
 }
 
-function finish<T>(life: Generator<unknown, T, undefined>): T {
+function finish<T>(run: Generator<unknown, T, undefined>): T {
   for (;;) {
-    const { done, value } = life.next();
+    const { done, value } = run.next();
     if (done === true) return value;
   }
 }
 
 const isRollout = ({ what }: Variation): boolean => what.key === "restart";
 
-/** What one thread takes at a time: all rollouts, or one other future. */
+/** A batch is the unit of work: all rollouts, or one other scenario. */
 const batchesOf = (variations: readonly Variation[]): readonly (readonly Variation[])[] =>
   [variations.filter(isRollout), ...variations.filter((one) => !isRollout(one)).map((one) => [one])].filter(
     (batch) => batch.length > 0,
   );
 
-/** Takes one after the other until none is left; when one fails, nobody waits for the others any more. */
-function runBatches({ past, variations, taken }: Task, tell: (told: ThreadMessage) => void): void {
+/** Claims batches until none is left. An error cancels the unclaimed ones. */
+function runBatches({ past, variations, counters }: Task, emit: (message: ThreadMessage) => void): void {
   const batches = batchesOf(variations);
   const options = { onFault: reportFault };
   const done = (future: Future, variation: Variation): void => {
-    Atomics.add(taken, 1, 1);
-    tell({ i: variations.indexOf(variation), future });
+    Atomics.add(counters, 1, 1);
+    emit({ i: variations.indexOf(variation), future });
   };
   try {
     for (;;) {
-      const batch = batches[Atomics.add(taken, 0, 1)] ?? [];
+      const batch = batches[Atomics.add(counters, 0, 1)] ?? [];
       const [first] = batch;
       if (first === undefined) return;
-      if (batch.length > 1) finish(liveRollouts(past, batch, done, options));
+      if (isRollout(first)) finish(liveRollouts(past, batch, done, options));
       else done(finish(liveFuture(past, first, undefined, options)), first);
     }
   } catch (error) {
-    Atomics.store(taken, 0, variations.length);
+    Atomics.store(counters, 0, variations.length);
     throw error;
   }
 }
 
 /**
- * This thread takes part: it has lived the past, and is several times as quick by that as a new one.
- * @param threads so many at most, this one among them
- * @returns them in the order of the variations
+ * The calling thread takes part: its JIT is warm, so it is several times as fast as a new one.
+ * @param threads the maximum, including the calling thread
+ * @returns the results in the order of the variations; undefined where a thread delivered none
  */
 export async function runScenarios(
   past: Past,
   variations: readonly Variation[],
   threads: number,
-  onProgress?: (begun: number) => void,
-): Promise<readonly Future[]> {
-  const futures: Future[] = [];
-  const hear = ({ i, future }: ThreadMessage): void => void (futures[i] = future);
-  const taken = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
-  const task: Task = { task: TASK, past, variations, taken, twin: twinNamed(past.history.config.twin ?? "") };
-  const helpers = Math.min(threads, Math.floor(batchesOf(variations).length / WORTH_IT)) - 1;
-  const helped = Array.from({ length: Math.max(0, helpers) }, () => {
+  onProgress?: (started: number) => void,
+): Promise<readonly (Future | undefined)[]> {
+  const results: Future[] = [];
+  const collect = ({ i, future }: ThreadMessage): void => void (results[i] = future);
+  const counters = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
+  const task: Task = {
+    task: TASK,
+    past,
+    variations,
+    counters,
+    twin: twinNamed(past.history.config.twin ?? ""),
+  };
+  const workerCount =
+    Math.min(threads, Math.floor(batchesOf(variations).length / MIN_BATCHES_PER_THREAD)) - 1;
+  const exits = Array.from({ length: Math.max(0, workerCount) }, () => {
     const worker = new Worker(fileURLToPath(import.meta.url), { workerData: task });
-    worker.on("message", hear);
+    worker.on("message", collect);
     return new Promise<void>((resolve, reject) => worker.on("error", reject).on("exit", () => resolve()));
   });
-  // Other threads are not heard while this one works: only their count is seen.
-  const report = (): void => onProgress?.(Math.min(Atomics.load(taken, 1) + 1, variations.length));
+  // Messages are not delivered while this thread is busy, so progress comes from the shared counter.
+  const report = (): void => onProgress?.(Math.min(Atomics.load(counters, 1) + 1, variations.length));
   report();
-  runBatches(task, (told) => {
-    hear(told);
+  runBatches(task, (message) => {
+    collect(message);
     report();
   });
-  await Promise.all(helped);
-  return futures;
+  await Promise.all(exits);
+  return results;
 }
 
-const isTask = (given: unknown): given is Task => isRecord(given) && given["task"] === TASK;
+const isTask = (data: unknown): data is Task => isRecord(data) && data["task"] === TASK;
 
-function serve(given: unknown): void {
-  if (isMainThread || !isTask(given)) return;
-  keepTwin(given.twin);
-  runBatches(given, (told) => parentPort?.postMessage(told));
+function serve(data: unknown): void {
+  if (isMainThread || !isTask(data)) return;
+  keepTwin(data.twin);
+  runBatches(data, (message) => parentPort?.postMessage(message));
 }
 
 serve(workerData);

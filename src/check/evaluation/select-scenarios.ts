@@ -1,9 +1,10 @@
-/** Which futures are lived. */
+/** Selects the scenarios that the flags request. */
 import type { Variation } from "../../futures/experiment";
-import { draining, losing, variationsFor, type Question } from "../../futures/questions";
+import { canLosePod, draining, losing, variationsFor, type Question } from "../../futures/questions";
 import { err, ok, type Result } from "../../shared/result";
 import type { TryOptions } from "../input/options";
 import type { Deployed } from "../environment/deploy";
+import { scenarioTitle, type SkippedScenario } from "./evaluate";
 
 const LOSSES: Readonly<Record<string, Question>> = {
   each: "lose worker",
@@ -12,12 +13,48 @@ const LOSSES: Readonly<Record<string, Question>> = {
   "each-pod": "lose-pod workload",
 };
 
-/** The futures that flags ask for. @returns in `Err` what there is not */
-export function selectScenarios(
-  { scene, copies, isTried, unjudged, troubles, isEmpty }: Deployed,
-  { lose, drain, restart }: Pick<TryOptions, "lose" | "drain" | "restart">,
+type Flags = Pick<TryOptions, "lose" | "drain" | "restart">;
+
+interface Selection {
+  readonly variations: readonly Variation[];
+  readonly skipped: readonly SkippedScenario[];
+}
+
+const skipAll = (reason: string): Selection => ({
+  variations: [],
+  skipped: [{ what: "every scenario", reason }],
+});
+
+/** Returns an error if a flag names something that does not exist. */
+export function selectScenarios(deployed: Deployed, flags: Flags): Result<Selection, string> {
+  const { scene, copies, unjudged, troubles, isEmpty } = deployed;
+  if (copies.size === 0 && troubles.length > 0)
+    return ok(skipAll("The manifests do not work to begin with."));
+  if (isEmpty) return ok(skipAll("Nothing in these files has a pod here."));
+  const requested = requestedScenarios(deployed, flags);
+  if (!requested.ok) return requested;
+  const broken = troubles.map(({ id }) => id);
+  const isBroken = ({ what }: Variation): boolean => "workload" in what && broken.includes(what.workload);
+  const skipped = requested.value.filter(isBroken).map(({ what }) => what);
+  if (flags.lose.includes("each-pod"))
+    for (const workload of broken) {
+      const view = scene.workloads[workload];
+      if (view !== undefined && canLosePod(view)) skipped.push({ key: "lose-pod", workload, pod: "" });
+    }
+  const only = [...copies.keys(), ...unjudged];
+  return ok({
+    variations: requested.value.filter((one) => !isBroken(one)).map((one) => ({ ...one, only })),
+    skipped: skipped.map((what) => ({
+      what: scenarioTitle(what),
+      reason: "It does not work to begin with.",
+    })),
+  });
+}
+
+function requestedScenarios(
+  { scene, copies, isTried, troubles }: Deployed,
+  { lose, drain, restart }: Flags,
 ): Result<readonly Variation[], string> {
-  if (isEmpty || (copies.size === 0 && troubles.length > 0)) return ok([]);
   const hosts = Object.values(scene.hosts).filter(({ kind }) => kind === "master" || kind === "worker");
   const found: Variation[] = [];
   for (const name of lose) {
@@ -52,13 +89,11 @@ export function selectScenarios(
         isTried(what.workload) &&
         (name === "each" || what.workload.endsWith(`/${name}`)),
     );
-    // Where nothing else is asked for, some manifests have pods alone.
+    // "each" is the default, and manifests may have only bare pods.
     if (all.length === 0 && name !== "each") return err(`--restart ${name}: there is no such workload`);
-    found.push(
-      ...all.filter(({ what }) => !troubles.some(({ id }) => "workload" in what && id === what.workload)),
-    );
+    found.push(...all);
   }
   if (found.length === 0 && troubles.length === 0)
     return err("--restart each: there is no workload that can be rolled out");
-  return ok(found.map((variation) => ({ ...variation, only: [...copies.keys(), ...unjudged] })));
+  return ok(found);
 }

@@ -1,13 +1,17 @@
 /** Whose pods keep a drain from ending. */
+import { isMachinePart } from "../../scene/machine-part";
 import { sourceOf } from "../../scene/source";
 import { works } from "../../scene/standing";
 import { graceEndsAt } from "../../scene/true-time";
 import { worst } from "../../scene/why/workload";
 import { workloadOf } from "../../scene/workload-views";
-import { complaintIn } from "../../shared/kubectl-drain";
+import { controllerOf, isPodTerminal } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Ground } from "../experiment";
+import { hasFailed, type CommandLog, type ShellRun } from "./command-log";
+
+export type DrainLog = Pick<CommandLog, "refusedEvictions"> & { readonly lines: readonly ShellRun[] };
 
 /** It was told to end, has time left for that, and its kubelet will say when it has. */
 function isInGrace(cluster: Cluster, pod: Pod): boolean {
@@ -20,11 +24,11 @@ const workloadsWith = ({ recorded }: Cluster, is: (pod: Pod) => boolean): Readon
   new Set([...recorded.pods.values()].filter(is).map((pod) => workloadOf(recorded, pod)));
 
 /** Is a drain only slow? A budget may keep a pod until another one of the same workload has ended. */
-export function waitsForGrace(cluster: Cluster, host: string, said: string): boolean {
+export function waitsForGrace(cluster: Cluster, host: string, log: DrainLog): boolean {
   const ending = workloadsWith(cluster, (pod) => pod.spec.nodeName === host && isInGrace(cluster, pod));
   // A replacement that fits nowhere never frees the budget.
   const unplaced = workloadsWith(cluster, (pod) => !pod.spec.nodeName);
-  const blockers = Object.keys(drainBlockers(cluster, host, said));
+  const blockers = Object.keys(drainBlockers(cluster, host, log));
   return ending.size > 0 && blockers.every((id) => ending.has(id) && !unplaced.has(id));
 }
 
@@ -32,25 +36,43 @@ export function waitsForGrace(cluster: Cluster, host: string, said: string): boo
 export const rollsAfterGrace = (cluster: Cluster, id: string): boolean =>
   /^(?:StatefulSet|DaemonSet)\//.test(id) && workloadsWith(cluster, (pod) => isInGrace(cluster, pod)).has(id);
 
-/** @param said all of kubectl's errors @returns why, by the ids of workloads */
+/** Without --force, kubectl evicts nothing from a node with such a pod. */
+function isUnmanaged({ recorded }: Cluster, pod: Pod): boolean {
+  if (isPodTerminal(pod) || isMachinePart(pod)) return false;
+  const owner = controllerOf(pod);
+  if (owner?.kind !== "DaemonSet") return owner === undefined;
+  return recorded.daemonSets.get(`${pod.metadata.namespace}/${owner.name}`) === undefined;
+}
+
+/** The message with which kubectl or the API refused to evict a pod; undefined if neither did. */
+export function evictionRefusal(
+  cluster: Cluster,
+  pod: Pod,
+  { lines, refusedEvictions }: DrainLog,
+): string | undefined {
+  const { namespace, name, uid, deletionTimestamp } = pod.metadata;
+  if (deletionTimestamp !== undefined) return undefined;
+  const key = `${namespace}/${name}`;
+  const evicting = lines.find(({ pods }) => pods.get(key) === uid);
+  if (evicting !== undefined) return refusedEvictions.get(key) ?? evicting.lastError;
+  if (!isUnmanaged(cluster, pod) || !cluster.recorded.nodes.get(pod.spec.nodeName ?? "")?.spec.unschedulable)
+    return undefined;
+  return lines.find((line) => hasFailed(line) && line.pods.size === 0)?.lastError;
+}
+
+/** The reasons, by workload id. */
 export function drainBlockers(
   cluster: Cluster,
   host: string,
-  said: string,
+  log: DrainLog,
 ): Readonly<Record<string, readonly Ground[]>> {
-  const lines = [...new Set(said.split("\n"))].filter((line) => complaintIn(line) !== undefined);
   const source = sourceOf(cluster, undefined);
   const found: Record<string, readonly Ground[]> = {};
   for (const pod of cluster.recorded.pods.values()) {
     if (pod.spec.nodeName !== host) continue;
-    const { namespace, name, deletionTimestamp } = pod.metadata;
     const id = workloadOf(cluster.recorded, pod);
-    const text = lines.findLast(
-      (line) =>
-        line.includes(`"${name}" -n "${namespace}"`) ||
-        line.split(/[\s,\]]/).includes(`${namespace}/${name}`),
-    );
-    if (deletionTimestamp !== undefined) {
+    const text = evictionRefusal(cluster, pod, log);
+    if (pod.metadata.deletionTimestamp !== undefined) {
       const reason = source && worst(source, [pod]).reasons[0];
       if (!isInGrace(cluster, pod))
         found[id] ??= reason === undefined ? [] : [{ key: "why", values: { reason } }];

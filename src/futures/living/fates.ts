@@ -7,13 +7,14 @@ import { compareText } from "../../shared/compare";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command } from "../../sim/cluster/commands";
-import type { Fate } from "../experiment";
-import { drainCommand } from "../questions";
+import type { Fate, Step, What } from "../experiment";
+import { deletePodCommand, drainCommand } from "../questions";
+import { RESTARTED_AT, rolloutStateOf } from "./rollout-state";
 import { change } from "./settings";
 
 /** So many requests a second come on top, and so many come at most. */
 const MORE = 50;
-const MOST = 1000;
+export const MAX_REQUEST_RATE = 1000;
 
 /** Its pods that really work, by their names. */
 function working({ recorded, kernel: { network } }: Cluster, workload: string): readonly Pod[] {
@@ -27,7 +28,7 @@ function working({ recorded, kernel: { network } }: Cluster, workload: string): 
 }
 
 /** @returns none where nothing of it works */
-export function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly Command[] {
+function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly Command[] {
   const pods = working(cluster, workload);
   const count = new Map<string, number>();
   for (const { spec } of pods) count.set(spec.nodeName ?? "", (count.get(spec.nodeName ?? "") ?? 0) + 1);
@@ -41,7 +42,9 @@ export function fateCommands(cluster: Cluster, workload: string, fate: Fate): re
     case "lost":
       return [{ type: "power-off", host }];
     case "renewed": {
-      const annotations = { "kubectl.kubernetes.io/restartedAt": "what-if" };
+      // The value must differ from that of an earlier scenario, or the template stays the same.
+      const isRepeated = rolloutStateOf(cluster, workload).restartedAt?.startsWith("what-if") === true;
+      const annotations = { [RESTARTED_AT]: isRepeated ? `what-if-${cluster.kernel.now}` : "what-if" };
       return [change(workload, { template: { metadata: { annotations } } })];
     }
     case "replaced":
@@ -52,7 +55,18 @@ export function fateCommands(cluster: Cluster, workload: string, fate: Fate): re
     }
     case "rushed": {
       const { requestsPerSecond } = cluster.machines.users.control;
-      return [{ type: "set-traffic", requestsPerSecond: Math.min(MOST, requestsPerSecond + MORE) }];
+      return [
+        { type: "set-traffic", requestsPerSecond: Math.min(MAX_REQUEST_RATE, requestsPerSecond + MORE) },
+      ];
     }
   }
+}
+
+export function stepCommands(cluster: Cluster, what: What, step: Step): readonly Command[] {
+  if (!("command" in step)) return fateCommands(cluster, step.befalls, step.fate);
+  if (what.key !== "lose-pod") return [step.command];
+  // With another seed, pods have other names.
+  const pods = working(cluster, what.workload);
+  const pod = pods.find(({ metadata }) => metadata.name === what.pod) ?? pods[0];
+  return pod === undefined ? [] : [deletePodCommand(pod.metadata)];
 }

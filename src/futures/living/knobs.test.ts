@@ -15,7 +15,9 @@ const scene = () => new SceneBuilder(world.cluster).snapshot();
 function ends(knob: Knob): readonly Future[] {
   const past = { history: world.cluster.history, time: world.now };
   const variations = turning(knob, WEB, scene().workloads[WEB]);
-  return [0, -1].flatMap((at) => {
+  // The autoscaler overwrites fewer than three replicas.
+  const first = knob === "replicas" ? variations.findIndex(({ id }) => id === "replicas 3") : 0;
+  return [first, -1].flatMap((at) => {
     const variation = variations.at(at);
     const life = variation && liveFuture(past, variation);
     for (let step = life?.next(); step !== undefined; step = life?.next()) if (step.done) return step.value;
@@ -57,6 +59,7 @@ it("asks numbers only of those that have them", () => {
 it.each(KNOBS)("%s makes a difference to those who ask", (knob) => {
   const [least, most] = ends(knob);
   expect(least).toBeDefined();
+  expect([least?.finding.key, most?.finding.key]).not.toContain("not-run");
   expect(least?.finding).not.toEqual(most?.finding);
 });
 

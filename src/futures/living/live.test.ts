@@ -241,7 +241,7 @@ it("says which rollout does not end, and which leaves nobody to answer", () => {
   const found = futures.map(({ id, finding, grounds }) => [id, finding.key, grounds[0]?.key]);
   expect(found.toSorted(([a = ""], [b = ""]) => compareText(a, b))).toEqual([
     ["restart Deployment/default/apart", "halted", "why"],
-    ["restart Deployment/default/held", "nothing", "said"],
+    ["restart Deployment/default/held", "not-run", "paused"],
     ["restart Deployment/default/swapped", "gone", "ended-first"],
     ["restart StatefulSet/default/fine", "short", "fails"],
   ]);

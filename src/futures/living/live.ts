@@ -1,10 +1,13 @@
 import { twinFaults } from "../../scene/twin-faults";
 import { Cluster, type ClusterOptions } from "../../sim/cluster/cluster";
-import type { Command, History } from "../../sim/cluster/commands";
+import type { History } from "../../sim/cluster/commands";
 import { MINUTE, MS, SECOND, type Micros } from "../../sim/kernel/time";
-import { LENGTH, type Future, type Setting, type Variation, type What } from "../experiment";
+import { LENGTH, type Future, type Ground, type Setting, type Variation, type What } from "../experiment";
 import { isAtRest, memoryInUse } from "./at-rest";
-import { fateCommands } from "./fates";
+import { CommandLog } from "./command-log";
+import { stepCommands } from "./fates";
+import { injectionFailure, notRun, preconditionFailure, rolloutTarget, settingFailure } from "./not-run";
+import { rolloutStateOf } from "./rollout-state";
 import { settingCommand } from "./settings";
 import { withUnjudged } from "./unjudged";
 import { verdictOf } from "./verdict";
@@ -22,15 +25,6 @@ const SETTLE: Micros = 2 * MINUTE;
 export interface Past {
   readonly history: History;
   readonly time: Micros;
-}
-
-/** A line that was typed in a future: what it complained of, and whether it has ended. */
-export interface TypedLine {
-  said: string;
-  /** When it last said what it had not said before. */
-  news: Micros;
-  /** Its exit code; undefined while it runs. */
-  code: number | undefined;
 }
 
 /** A future ends when all has been as declared for so long, and nothing is waited for. */
@@ -63,38 +57,48 @@ export function* liveOn(
   options?: LifeOptions,
 ): Generator<Cluster, Future, undefined> {
   const { kernel } = cluster;
-  if (variation.first !== undefined) yield* set(cluster, variation.first);
+  const unset = variation.first && (yield* set(cluster, variation.first));
   const { what } = variation;
   const watch = new Watch(cluster, variation.only, what);
   const faults = twinFaults.get()(cluster);
   const begun = kernel.now;
-  const lines: TypedLine[] = [];
+  const target = rolloutTarget(what);
+  const rollout = target === undefined ? undefined : rolloutStateOf(cluster, target);
+  const skipped = unset ?? preconditionFailure(cluster, variation, rollout);
+  const log = new CommandLog(cluster);
+  const { lines, refusedEvictions } = log;
   const steps = [...variation.steps].sort((a, b) => a.after - b.after);
   const isClose = what.key !== "lose";
-  let restsFrom: Micros | undefined;
+  let restsFrom: Micros | undefined = skipped && 0;
   let [memory, busyAt] = [0, 0];
   for (let now = 0; now < length && restsFrom === undefined;) {
     for (let step = steps[0]; step !== undefined && step.after <= now; step = steps[0]) {
       steps.shift();
-      const commands = "command" in step ? [step.command] : fateCommands(cluster, step.befalls, step.fate);
-      for (const command of commands) carryOut(cluster, command, lines);
+      for (const command of stepCommands(cluster, what, step)) log.apply(command);
     }
     const next = isClose && now < MINUTE ? CLOSELY : EVERY;
     now = Math.min(now + next, length, steps[0]?.after ?? length);
-    kernel.runUntil(begun + now);
+    log.runUntil(begun + now);
     watch.look();
     options?.onProgress?.(now, () => watch.strip());
     const before = memory;
     memory = memoryInUse(cluster);
-    if (memory > before || steps.length > 0 || lines.some(({ code }) => code === undefined)) busyAt = now;
+    if (
+      memory > before ||
+      steps.length + log.pendingRequests > 0 ||
+      lines.some(({ code }) => code === undefined)
+    )
+      busyAt = now;
     const isQuiet = now - Math.max(busyAt, watch.wellSince ?? now) >= REST;
     if (isQuiet && MAY_REST.has(what.key) && isAtRest(cluster)) restsFrom = now;
     yield cluster;
   }
-  const verdict = {
+  const observed = {
     strip: watch.strip(),
-    ...verdictOf({ cluster, what, watch, lines, length: restsFrom ?? length }),
+    ...verdictOf({ cluster, what, watch, lines, refusedEvictions, length: restsFrom ?? length }),
   };
+  const failure = skipped ?? injectionFailure(cluster, variation, log, rollout, observed);
+  const verdict = failure === undefined ? observed : notRun(failure);
   return {
     id: variation.id,
     begins: begun - past,
@@ -107,44 +111,18 @@ export function* liveOn(
   };
 }
 
-/** Sets a number, and lets it take effect. A future without it would be told as one with it. */
-function* set(cluster: Cluster, setting: Setting): Generator<Cluster, void, undefined> {
+/** Applies a setting and lets it settle. Returns the reason if it did not take effect. */
+function* set(cluster: Cluster, setting: Setting): Generator<Cluster, Ground | undefined, undefined> {
   const { kernel, recorded } = cluster;
   recorded.refresh();
+  const before = rolloutStateOf(cluster, setting.workload);
   const command = settingCommand(cluster, setting);
-  let status = 0;
-  if (command !== undefined)
-    cluster.onAnswer(carryOut(cluster, command, []), (answer) => ({ status } = answer));
-  for (let passed = 0; passed < SETTLE; passed += EVERY) {
+  const log = new CommandLog(cluster);
+  if (command !== undefined) log.apply(command);
+  for (let passed = 0; passed < SETTLE && log.errors.length === 0; passed += EVERY) {
     kernel.runUntil(kernel.now + EVERY);
     yield cluster;
   }
-  if (status < 200 || status >= 300)
-    throw new Error(`${setting.knob} of ${setting.workload} cannot be set: HTTP ${status}`);
-}
-
-/** @returns the name by which an answer can be waited for */
-function carryOut(cluster: Cluster, given: Command, lines: TypedLine[]): string {
-  // Whoever asks in a future that was entered has asked before: no name comes twice.
-  const name = `what-if-${cluster.history.entries.length + 1}`;
-  const command =
-    "id" in given ? { ...given, id: name, ...("session" in given && { session: name }) } : given;
-  if (command.type === "shell") {
-    const { kernel } = cluster;
-    const line: TypedLine = { said: "", news: kernel.now, code: undefined };
-    const heard = new Set<string>();
-    lines.push(line);
-    cluster.machines.terminals.listen(command.id, {
-      output: (stream, text) => {
-        if (stream === "err") line.said += text;
-        if (!heard.has(text)) line.news = kernel.now;
-        heard.add(text);
-      },
-      edit: () => undefined,
-      exit: (code) => void (line.code = code),
-    });
-  }
-  const done = cluster.apply(command);
-  if (!done.ok) throw new Error(done.error);
-  return name;
+  recorded.refresh();
+  return settingFailure(setting, log, before, rolloutStateOf(cluster, setting.workload));
 }

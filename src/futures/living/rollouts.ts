@@ -4,7 +4,8 @@ import { workloadOf } from "../../scene/workload-views";
 import type { Pod } from "../../sim/api/types";
 import { Cluster } from "../../sim/cluster/cluster";
 import { LENGTH, type Future, type Variation } from "../experiment";
-import { liveFuture, liveOn, type LifeOptions, type Past } from "./live";
+import { nodesToCordon, runCordoned } from "./cordoned-rollout";
+import { liveOn, type LifeOptions, type Past } from "./live";
 
 /** Its fate depends on where pods stand, which earlier rollouts change. */
 const dependsOnPlace = ({ spec }: Pod): boolean =>
@@ -13,7 +14,10 @@ const dependsOnPlace = ({ spec }: Pod): boolean =>
   (spec.topologySpreadConstraints ?? []).some(
     ({ whenUnsatisfiable }) => whenUnsatisfiable === "DoNotSchedule",
   ) ||
-  JSON.stringify(spec.affinity ?? {}).includes("requiredDuringScheduling");
+  spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution !== undefined ||
+  [spec.affinity?.podAffinity, spec.affinity?.podAntiAffinity].some(
+    (rules) => (rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).length > 0,
+  );
 
 /** Where a worker is more than half full, it matters for all where pods stand. */
 const hasRoom = (cluster: Cluster): boolean =>
@@ -30,23 +34,31 @@ export function* liveRollouts(
   tell: (future: Future, variation: Variation) => void,
   options?: LifeOptions,
 ): Generator<Cluster, void, undefined> {
-  let shared: Cluster | undefined = yield* Cluster.relive(past.history, past.time, options);
-  const { recorded } = shared;
-  const isRoomy = hasRoom(shared);
+  const initial = yield* Cluster.relive(past.history, past.time, options);
+  const unused = [initial];
+  function* freshCluster(): Generator<Cluster, Cluster, undefined> {
+    return unused.pop() ?? (yield* Cluster.relive(past.history, past.time, options));
+  }
+  let shared: Cluster | undefined;
+  const { recorded } = initial;
+  recorded.refresh();
+  const isRoomy = variations.length > 1 && hasRoom(initial);
+  const plans = variations.map((variation) => ({ variation, cordon: nodesToCordon(initial, variation) }));
   const placed = new Set(
     [...recorded.pods.values()].filter(dependsOnPlace).map((pod) => workloadOf(recorded, pod)),
   );
-  for (const variation of variations) {
+  for (const { variation, cordon } of plans) {
     const { what, length = LENGTH } = variation;
     let future: Future | undefined;
-    if (isRoomy && what.key === "restart" && !placed.has(what.workload)) {
-      shared ??= yield* Cluster.relive(past.history, past.time, options);
+    if (cordon.length > 0) future = yield* runCordoned(yield* freshCluster(), variation, cordon, options);
+    else if (isRoomy && what.key === "restart" && !placed.has(what.workload)) {
+      shared ??= yield* freshCluster();
       future = yield* liveOn(shared, past.time, variation, length, options);
       if (future.restsFrom === undefined) shared = undefined;
       // What goes wrong is lived again alone, so that its file shows nothing else.
-      const isWell = !future.undone && ["nothing", "short"].includes(future.finding.key);
+      const isWell = !future.undone && ["nothing", "short", "not-run"].includes(future.finding.key);
       if (!isWell && future.begins > 0) future = undefined;
     }
-    tell(future ?? (yield* liveFuture(past, variation, length, options)), variation);
+    tell(future ?? (yield* liveOn(yield* freshCluster(), past.time, variation, length, options)), variation);
   }
 }

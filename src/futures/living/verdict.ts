@@ -2,7 +2,6 @@
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
 import { whyWorkload, worst as worstOf } from "../../scene/why/workload";
 import { sourceOf, subjectOf } from "../../scene/source";
-import { complaintIn } from "../../shared/kubectl-drain";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
 import {
@@ -16,8 +15,15 @@ import {
   type Grounds,
   type What,
 } from "../experiment";
-import { drainBlockers, rollsAfterGrace, waitsForGrace } from "./drain-blockers";
-import type { TypedLine } from "./live";
+import { hasFailed, type ShellRun } from "./command-log";
+import {
+  drainBlockers,
+  evictionRefusal,
+  rollsAfterGrace,
+  waitsForGrace,
+  type DrainLog,
+} from "./drain-blockers";
+import { rolloutStateOf } from "./rollout-state";
 import { hasNumber, worse, type Since, type Watch } from "./watch";
 
 /** What a workload went through. */
@@ -60,11 +66,10 @@ const byTrouble = (a: Course, b: Course): number =>
   (a.id < b.id ? -1 : 1);
 
 /** What a verdict is made of. */
-export interface Lived {
+export interface Lived extends DrainLog {
   readonly cluster: Cluster;
   readonly what: What;
   readonly watch: Watch;
-  readonly lines: readonly TypedLine[];
   readonly length: Micros;
 }
 
@@ -99,19 +104,21 @@ export function verdictOf(
   };
 }
 
-const drainsOn = ({ cluster, what, lines }: Lived): boolean =>
-  what.key === "drain" &&
-  lines.some(({ code, said }) => code === undefined && waitsForGrace(cluster, what.host, said));
+const drainsOn = (lived: Lived): boolean =>
+  lived.what.key === "drain" &&
+  lived.lines.some(({ code }) => code === undefined) &&
+  waitsForGrace(lived.cluster, lived.what.host, lived);
 
 function isUndone(lived: Lived): boolean {
   const { cluster, what, lines, length } = lived;
   if (drainsOn(lived)) return false;
   // Where a number is asked, nothing but drains is typed.
   if (what.key === "drain" || what.key === "set") return lines.some(({ code }) => code !== 0);
-  // Long rollouts say again and again how far they are; who does not want one only refuses it.
-  const isHalted = ({ said, news, code }: TypedLine): boolean =>
-    code === undefined ? cluster.kernel.now - news >= length / 2 : said.includes("progress deadline");
-  return what.key === "restart" && lines.some(isHalted) && !rollsAfterGrace(cluster, what.workload);
+  if (what.key !== "restart") return false;
+  // A slow rollout keeps reporting progress. `rollout status` fails once a Deployment exceeds its progress deadline.
+  const isHalted = ({ progressAt, code }: ShellRun): boolean =>
+    code === undefined ? cluster.kernel.now - progressAt >= length / 2 : code !== 0;
+  return lines.some(isHalted) && !rollsAfterGrace(cluster, what.workload);
 }
 
 function alone(lived: Lived, course: Course): Pick<Future, "finding" | "grounds"> {
@@ -119,11 +126,10 @@ function alone(lived: Lived, course: Course): Pick<Future, "finding" | "grounds"
   return { finding, grounds: groundsOf(lived, finding, [course]) };
 }
 
-function blockersOf({ cluster, what, lines }: Lived): NonNullable<Future["blockers"]> {
+function blockersOf(lived: Lived): NonNullable<Future["blockers"]> {
+  const { cluster, what } = lived;
   if (what.key === "restart") return { [what.workload]: why(reasonFor(cluster, what.workload)) };
-  return what.key === "drain"
-    ? drainBlockers(cluster, what.host, lines.map(({ said }) => said).join("\n"))
-    : {};
+  return what.key === "drain" ? drainBlockers(cluster, what.host, lived) : {};
 }
 
 /** Until then one sees what stands in the way. */
@@ -132,7 +138,7 @@ const SEEN = 5 * SECOND;
 /** When what was typed has got no further, though nobody is missed; 0 where it has. */
 function haltedAt(lived: Lived): Micros {
   const begun = lived.cluster.kernel.now - lived.length;
-  const halted = Math.max(...lived.lines.map(({ news }) => news)) - begun + SEEN;
+  const halted = Math.max(...lived.lines.map(({ progressAt }) => progressAt)) - begun + SEEN;
   return isUndone(lived) ? Math.min(halted, lived.length) : 0;
 }
 
@@ -194,6 +200,9 @@ function groundsOf(lived: Lived, finding: Finding, troubled: readonly Course[]):
     lived.lines.some(({ code }) => code === undefined)
   )
     grounds.push({ key: "rolls-on", values: { length: lived.length } });
+  const partition =
+    lived.what.key === "restart" ? rolloutStateOf(lived.cluster, lived.what.workload).partition : 0;
+  if (partition > 0) grounds.push({ key: "partition", values: { partition } });
   if (lived.what.key === "drain" && drainsOn(lived))
     grounds.push(
       { key: "drains-on", values: { length: lived.length } },
@@ -204,11 +213,8 @@ function groundsOf(lived: Lived, finding: Finding, troubled: readonly Course[]):
   return grounds;
 }
 
-function* mainGrounds(
-  { cluster, what, watch, lines, length }: Lived,
-  { key }: Finding,
-  troubled: readonly Course[],
-): Generator<Ground> {
+function* mainGrounds(lived: Lived, { key }: Finding, troubled: readonly Course[]): Generator<Ground> {
+  const { cluster, what, watch, length } = lived;
   const [worst] = troubled;
   const copies = worst?.looks[0]?.ready ?? 0;
   switch (key) {
@@ -243,8 +249,8 @@ function* mainGrounds(
       return;
     case "stuck":
     case "refused": {
-      const [said] = complaints(lines);
-      if (said !== undefined) yield said;
+      const text = drainError(lived);
+      if (text) yield { key: "said", values: { text } };
       else if (what.key === "drain") yield* why(lingering(cluster, what.host));
       return;
     }
@@ -253,7 +259,6 @@ function* mainGrounds(
       return;
     default:
       if (what.key === "set" && what.fate === "rushed") yield* growth(watch, what.workload);
-      if (what.key === "restart") yield* complaints(lines);
       if (
         what.key === "lose" &&
         key === "nothing" &&
@@ -283,11 +288,13 @@ function lingering(cluster: Cluster, host: string): Reason | undefined {
   return source && told && worstOf(source, told).reasons[0];
 }
 
-/** The last thing that kubectl complained of. */
-function* complaints(lines: readonly TypedLine[]): Generator<Ground> {
-  const said = lines.flatMap((line) => line.said.split("\n").flatMap((one) => complaintIn(one)?.text ?? []));
-  const text = said.at(-1);
-  if (text !== undefined) yield { key: "said", values: { text } };
+/** Why an eviction is still refused, or else kubectl's final error. */
+function drainError(lived: Lived): string | undefined {
+  const { cluster, lines } = lived;
+  const refusals = [...cluster.recorded.pods.values()].flatMap(
+    (pod) => evictionRefusal(cluster, pod, lived) ?? [],
+  );
+  return refusals[0] ?? lines.find(hasFailed)?.lastError;
 }
 
 /** Copies do not come back: a replacement cannot be made, or cannot be scheduled. */

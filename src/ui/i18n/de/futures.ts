@@ -137,6 +137,7 @@ export const futures: FutureWords = {
     frozen: ({ time }) =>
       time === undefined ? "Niemand kann mehr etwas ändern" : `${span(time)} lang kann niemand etwas ändern`,
     "no-verdict": () => "Kein Urteil",
+    "not-run": () => "Nicht ausprobiert",
     nothing: () => "Kein Workload ist betroffen",
   },
   grounds: {
@@ -179,6 +180,23 @@ export const futures: FutureWords = {
     "not-started": ({ names }) =>
       `Nicht beurteilt: ${who(names)}. Pods davon konnten in diesem Zwilling nicht starten.`,
     "was-down": ({ names }) => `Nicht beurteilt: ${who(names)}. Davon lief schon vorher keine Replica.`,
+    "command-failed": ({ text }) => `Der Befehl ist fehlgeschlagen: ${text}`,
+    "no-response": () => "Der API-Server hat nicht geantwortet.",
+    "no-target": () => "Es lief nichts, dem das passieren konnte.",
+    "already-so": () => "Das war schon vorher so.",
+    paused: () => "Das Deployment ist pausiert, also wird kein Pod ersetzt.",
+    "on-delete": () =>
+      "Die Update-Strategie ist OnDelete: Ein Pod wird erst ersetzt, wenn ihn jemand löscht.",
+    partition: ({ partition }) =>
+      `Die Partition ist ${partition}, also ` +
+      `${partition === 1 ? "wird der erste Pod" : `werden die ersten ${partition} Pods`} nicht ersetzt.`,
+    "none-replaced": () => "Kein Pod wurde ersetzt.",
+    "not-applied": () => "Kein Pod wurde ersetzt, also gilt noch der alte Wert.",
+    rescaled: ({ replicas }) =>
+      `Ein Autoscaler oder ein anderer Controller hat die Zahl auf ${replicas} geändert.`,
+    "not-cordoned": () => "Der Node ließ sich nicht sperren, also können Pods dorthin zurückkehren.",
+    cordoned: ({ hosts }) =>
+      `Dafür gesperrt: ${hosts.join(", ")}. Denn ein neuer Pod kann auf einer anderen Maschine landen.`,
     said: ({ text }) => text,
   },
 };

@@ -148,6 +148,7 @@ export const futures = {
         ? "Nobody can change anything any more"
         : `Nobody can change anything for ${span(time)}`,
     "no-verdict": () => "No verdict",
+    "not-run": () => "Not tried",
     nothing: () => "No workload is affected",
   } satisfies Words<Findings>,
   grounds: {
@@ -185,6 +186,21 @@ export const futures = {
     "no-leader": () => "The control plane of this twin does not work.",
     "not-started": ({ names }) => `Not judged: ${who(names)}, with pods that could not start in this twin.`,
     "was-down": ({ names }) => `Not judged: ${who(names)}, with no working replica to begin with.`,
+    "command-failed": ({ text }) => `The command failed: ${text}`,
+    "no-response": () => "The API server did not answer.",
+    "no-target": () => "Nothing was running that this could happen to.",
+    "already-so": () => "It was like this already.",
+    paused: () => "The Deployment is paused, so no pod is replaced.",
+    "on-delete": () => "Its update strategy is OnDelete: a pod is replaced only when somebody deletes it.",
+    partition: ({ partition }) =>
+      `Its partition is ${partition}, so its first ${partition === 1 ? "pod is" : `${partition} pods are`} not replaced.`,
+    "none-replaced": () => "No pod was replaced.",
+    "not-applied": () => "No pod was replaced, so the old value still applies.",
+    rescaled: ({ replicas }) =>
+      `An autoscaler or another controller changed it to ${plural(replicas, "replica")}.`,
+    "not-cordoned": () => "The node could not be cordoned, so pods can come back to it.",
+    cordoned: ({ hosts }) =>
+      `Tried with ${hosts.join(", ")} cordoned, as a new pod may land on another machine.`,
     said: ({ text }) => text,
   } satisfies Words<Omit<Grounds, "why">>,
 };
