@@ -193,6 +193,18 @@ it("refuses new connections to etcd while its certificate is expired", () => {
   expect(admin.run("kubectl create configmap c")).toContain("created");
 });
 
+it("gives a new id to an etcd member that is removed and added again", () => {
+  const admin = new Admin(3);
+  admin.ssh(`mv ${MANIFESTS}/etcd.yaml /tmp; sleep 30; rm -rf /var/lib/etcd/member`, 3);
+  admin.run(`${ETCDCTL} member remove 3; sleep 10`);
+  expect(admin.run(`${ETCDCTL} member add master-3 --peer-urls=https://10.0.0.13:2380`)).toContain(
+    " 4 added",
+  );
+  const join = "/initial-cluster-state/d; s#initial-cluster=.*#&\\n    - --initial-cluster-state=existing#";
+  admin.ssh(`sed "${join}" /tmp/etcd.yaml > ${MANIFESTS}/etcd.yaml; sleep 60`, 3);
+  expect(admin.run(`${ETCDCTL} endpoint health 2>&1 | grep -c "is healthy"`)).toBe("3");
+});
+
 describe("etcd --force-new-cluster", () => {
   const memberCount = (admin: Admin): string => admin.run(`${ETCDCTL} member list | grep -c 2380`);
 

@@ -56,7 +56,7 @@ export function handleExpulsion(
     member.removed.resolve();
     return true;
   }
-  if (!expelled?.includes(m.from) || m.group !== cluster || member.state.members.has(m.from)) return false;
+  if (!expelled?.includes(m.from) || m.group !== cluster) return false;
   const sender = member.memberById(m.from);
   const response: PeerMessage = { ...m, from: member.id, to: m.from, forbidden: true };
   if (sender !== undefined) member.process.send(sender.ip, PORTS.etcdPeers.port, response, true);

@@ -371,8 +371,7 @@ export class EtcdMember {
         this.proposals.settle(seq, reply, this.#kernel.now),
       );
     }
-    // A forced removal (pid 0) never reaches its target, only a later member that reuses the id.
-    if (change.type === "remove" && change.id === this.id && pid !== 0) this.removed.resolve();
+    if (change.type === "remove" && change.id === this.id) this.removed.resolve();
   }
 
   /** A snapshot from the leader replaces everything. */

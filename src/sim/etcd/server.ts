@@ -228,8 +228,9 @@ export class EtcdServer {
   }
 
   #memberAdd(exchange: Exchange, request: MemberAddRequest): void {
-    const { member } = request;
-    if (this.member.state.members.has(member.id)) refuse(exchange, ERR_MEMBER_EXISTS);
+    const { state } = this.member;
+    const member = { ...request.member, id: state.unusedId(request.member.id) };
+    if (state.members.has(request.member.id)) refuse(exchange, ERR_MEMBER_EXISTS);
     else this.member.changeMembers(exchange, member.learner ? "add-learner" : "add-voter", member);
   }
 

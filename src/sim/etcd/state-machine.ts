@@ -46,6 +46,7 @@ export interface StateImage {
   readonly lessor: LessorImage;
   readonly members: readonly MemberInfo[];
   readonly alarms?: readonly number[];
+  readonly maxRemovedId?: number;
 }
 
 export interface Applied {
@@ -65,6 +66,7 @@ export class StateMachine {
   readonly store: Store;
   readonly lessor = new Lessor();
   members = new Map<number, MemberInfo>();
+  #maxRemovedId = 0;
   /** Members that have run out of space. While there is one, nothing is added anywhere. */
   alarms: readonly number[] = [];
 
@@ -105,7 +107,15 @@ export class StateMachine {
     const { member } = change.context as MemberChange;
     if (change.type === "remove") this.members.delete(change.id);
     else this.members.set(change.id, { ...member, learner: change.type === "add-learner" });
+    if (change.type === "remove") this.#maxRemovedId = Math.max(this.#maxRemovedId, change.id);
     return { ok: true, value: { revision: this.store.revision, members: this.memberList() } };
+  }
+
+  /** Ids are never reused: a new member would find its own removal in the log, and exit. */
+  unusedId(proposed: number): number {
+    return proposed > this.#maxRemovedId
+      ? proposed
+      : Math.max(this.#maxRemovedId, ...this.members.keys()) + 1;
   }
 
   /** The members in order of their ids. */
@@ -119,6 +129,7 @@ export class StateMachine {
       lessor: this.lessor.image(),
       members: this.memberList(),
       alarms: this.alarms,
+      ...(this.#maxRemovedId > 0 && { maxRemovedId: this.#maxRemovedId }),
     };
   }
 
@@ -126,6 +137,7 @@ export class StateMachine {
     this.store.restore(image.store);
     this.lessor.restore(image.lessor);
     this.alarms = image.alarms ?? [];
+    this.#maxRemovedId = image.maxRemovedId ?? 0;
     this.members = new Map(image.members.map((m) => [m.id, m]));
   }
 

@@ -68,7 +68,8 @@ export function* add(session: Session, words: readonly string[]): Task<number> {
     endpoint,
     "Cluster/MemberAdd",
   );
-  io.out(`Member ${hex(id).padStart(16)} added to cluster ${CLUSTER_ID}\n\n`);
+  const added = members.find((m) => m.ip === ip) ?? member;
+  io.out(`Member ${hex(added.id).padStart(16)} added to cluster ${CLUSTER_ID}\n\n`);
   io.out(`ETCD_NAME="${name}"\n`);
   io.out(`ETCD_INITIAL_CLUSTER="${members.map((m) => `${m.name}=${peerUrl(m)}`).join(",")}"\n`);
   io.out(`ETCD_INITIAL_ADVERTISE_PEER_URLS="${urls}"\nETCD_INITIAL_CLUSTER_STATE="existing"\n`);
