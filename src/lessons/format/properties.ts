@@ -42,7 +42,7 @@ export const PROPERTIES = {
     pods: "number",
   },
   service: { endpoints: "number", address: "text" },
-  users: { ok: "number" },
+  users: { ok: "number", rate: "number" },
   etcd: {
     members: "number",
     alive: "number",
@@ -64,6 +64,8 @@ export const PROPERTIES = {
     /** HTTP status of the latest request that an API server rejected. */
     refused: "number",
     typed: "text",
+    /** Attempts to scale, by button or by `kubectl scale`. */
+    scaled: "number",
     /** Single requests sent to a Service. */
     requests: "number",
   },

@@ -145,6 +145,7 @@ const USERS: Kind<"users", object> = {
   read: {
     ok: (_, { scene }) =>
       scene.traffic.okShare < 0 ? undefined : Math.round(scene.traffic.okShare * 1000) / 10,
+    rate: (_, { scene }) => scene.traffic.requestsPerSecond,
   },
 };
 
@@ -161,6 +162,11 @@ const CONTROLLERS: Kind<"controllers", object> = {
   read: { leader: (_, { scene }) => leading(scene, "kube-controller-manager") },
 };
 
+function scaleAttempts({ command }: HistoryEntry): number {
+  if (command.type === "http") return Number(command.request.path.endsWith("/scale"));
+  return command.type === "shell" && !command.hidden ? command.line.split(/\sscale\s/).length - 1 : 0;
+}
+
 const YOU: Kind<"you", object> = {
   find: one,
   read: {
@@ -174,6 +180,7 @@ const YOU: Kind<"you", object> = {
           command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
         )
         .join("\n"),
+    scaled: (_, { entries = [] }) => entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0),
     requests: (_, { entries = [] }) =>
       entries.filter(({ command }) => command.type === "send-request").length,
   },
