@@ -30,6 +30,22 @@ const ALWAYS_ON: ReadonlySet<string> = new Set([
   `${SETTINGS}/net/ipv4/conf/all/forwarding`,
 ]);
 
+const IP_FORWARD = `${SETTINGS}/net/ipv4/ip_forward`;
+/** kubeadm's preflight check reads the first, and the kubelet the second. */
+const SIMULATED: ReadonlySet<string> = new Set([IP_FORWARD, `${SETTINGS}/vm/nr_hugepages`]);
+
+/** @throws FileError if the value changes and nothing acts on it */
+function writeSysctl(disk: Folders, path: string, current: string, text: string): void {
+  // A redirection truncates and then appends, but a setting has one value and is never empty.
+  const value = text.trim().split("\n").at(-1)?.replaceAll(/\s+/g, " ");
+  if (!value || value === current.trim().replaceAll(/\s+/g, " ")) return;
+  const isRequired = path === IP_FORWARD ? disk.isFile("/etc/kubernetes/kubelet.conf") : ALWAYS_ON.has(path);
+  if (isRequired && value === "0") throw new FileError(path, "turning this off is not simulated in Kubarium");
+  disk.write(path, `${value}\n`);
+  if (!SIMULATED.has(path))
+    throw new FileError(path, "the value is stored, but its effect is not simulated in Kubarium");
+}
+
 /** What the kernel tells of itself and of each process, by path. */
 function toldBy(host: Host): ReadonlyMap<string, string> {
   const told = new Map(Object.entries(hardwareOf(host)));
@@ -98,8 +114,7 @@ export function withLiveFiles(host: Host, disk: Folders): Folders {
         : (program ?? disk.linkAt?.(path));
     },
     write(path, text) {
-      if (ALWAYS_ON.has(path) && text.trim() === "0")
-        throw new FileError(path, "turning this off is not simulated in Kubarium");
+      if (path.startsWith(`${SETTINGS}/`)) return writeSysctl(disk, path, read(path) ?? "", text);
       const [files, there] = inner(path) ?? [disk, path];
       files.write(there, text);
     },

@@ -10,6 +10,7 @@ import { printing } from "./printing";
 import { getopts, mapfile, read } from "./reading";
 import type { ShellIo, ShellProgram } from "./shell-io";
 import { withTilde } from "./shell-state";
+import { notSimulated } from "./tools/inputs";
 import { ExpansionError } from "./values";
 import { readOnly, setVariable } from "./variables";
 
@@ -188,10 +189,14 @@ function* shopt({ args: [flag, ...names], state }: ShellIo): Task<number> {
   return 0;
 }
 
-/** Limits and the mask of new files' rights are as they were, whatever somebody sets. */
-const fixed = (said: (flag: string) => string): ShellProgram =>
-  function* show({ args, out }) {
-    if (args.every((arg) => arg.startsWith("-"))) out(`${said(args.join(""))}\n`);
+/** Limits and the umask are constant. Containers ignore a change, because a failure would end their entrypoint. */
+const fixed = (valueOf: (flags: string) => string): ShellProgram =>
+  function* show(io) {
+    const current = valueOf(io.args.filter((arg) => arg.startsWith("-")).join(""));
+    const wanted = io.args.find((arg) => !arg.startsWith("-"));
+    if (wanted === undefined) io.out(`${current}\n`);
+    else if (wanted.padStart(current.length, "0") !== current && io.place.system.machine === undefined)
+      return notSimulated(io, "changing this value");
     return 0;
   };
 
@@ -217,7 +222,7 @@ export const builtins: ReadonlyMap<string, ShellProgram> = new Map<string, Shell
   ["readarray", mapfile],
   ["getopts", getopts],
   ["umask", fixed(() => "0022")],
-  ["ulimit", fixed((flag) => (flag.includes("n") ? "1048576" : "unlimited"))],
+  ["ulimit", fixed((flag) => (flag.includes("n") ? "1048576" : flag.includes("c") ? "0" : "unlimited"))],
   ["shopt", shopt],
   ["complete", nothing],
   [":", nothing],

@@ -1,7 +1,7 @@
 /** apparmor_parser and aa-status: which profiles the kernel of this machine has. */
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
-import { opened } from "../../userland/tools/inputs";
+import { notSimulated, opened } from "../../userland/tools/inputs";
 import { options } from "../../userland/tools/options";
 
 const KERNEL = "/sys/kernel/security/apparmor";
@@ -25,6 +25,8 @@ export function* apparmorParser(io: ShellIo): Task<number> {
     const found = Array.from(text.matchAll(PROFILE));
     if (found.length === 0)
       return io.complain(`AppArmor parser error for ${name}: syntax error, unexpected end of file`);
+    if (!given.has("R") && found.some(({ groups }) => groups?.["flags"]?.includes("complain")))
+      return notSimulated(io, "complain mode");
     for (const { 1: named = "", groups } of found) {
       const path = POLICIES + named.replaceAll('"', "");
       if (given.has("R")) io.files.remove(path);

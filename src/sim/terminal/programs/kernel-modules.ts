@@ -3,26 +3,19 @@ import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../../userland/shell-io";
 import { misused, notSimulated } from "../../userland/tools/inputs";
 
-/** Modules that are loaded, a line each. */
-const LOADED = "/proc/modules";
-const AT_FIRST = ["overlay", "br_netfilter", "nf_conntrack", "xt_comment"];
-
-const loaded = (io: ShellIo): readonly string[] => io.files.read(LOADED)?.trim().split("\n") ?? AT_FIRST;
+const LOADED: readonly string[] = ["overlay", "br_netfilter", "nf_conntrack", "xt_comment"];
 
 export function* modprobe(io: ShellIo): Task<number> {
   const names = io.args.filter((arg) => !arg.startsWith("-"));
   if (names.length === 0) return misused(io, "no module name given");
   const without = io.args.some((arg) => /^(?:-[a-z]*r[a-z]*|--remove)$/.test(arg));
-  const required = names.find((name) => AT_FIRST.includes(name.replaceAll("-", "_")));
-  if (without && required !== undefined) return notSimulated(io, `unloading ${required}`);
-  const others = loaded(io).filter((name) => !names.includes(name));
-  io.files.write(LOADED, `${(without ? others : [...names, ...others]).join("\n")}\n`);
-  return 0;
+  const changed = names.find((name) => LOADED.includes(name.replaceAll("-", "_")) === without);
+  return changed === undefined ? 0 : notSimulated(io, `${without ? "unloading" : "loading"} ${changed}`);
 }
 
 export function* lsmod(io: ShellIo): Task<number> {
   io.out("Module                  Size  Used by\n");
-  for (const name of loaded(io)) io.out(`${name.padEnd(19)} 32768  0\n`);
+  for (const name of LOADED) io.out(`${name.padEnd(19)} 32768  0\n`);
   return 0;
 }
 

@@ -26,6 +26,17 @@ it.each([
   "modprobe -r br_netfilter",
   "sysctl -w net.bridge.bridge-nf-call-iptables=0",
   "echo 0 > /proc/sys/net/bridge/bridge-nf-call-iptables",
+  "sysctl -w net.ipv4.ip_forward=0",
+  "echo 0 > /proc/sys/net/ipv4/ip_forward",
+  "sysctl -w vm.swappiness=1",
+  "echo 100 | tee /proc/sys/kernel/pid_max",
+  "modprobe sctp",
+  "umask 077",
+  "ulimit -n 10",
+  "echo Port 2222 >> /etc/ssh/sshd_config; systemctl restart ssh",
+  'printf "profile p flags=(complain) {\\n}\\n" | apparmor_parser',
+  "kubeadm upgrade node --patches /tmp",
+  "kubeadm certs renew all --cert-dir=/tmp",
   "hostname other",
   "hostnamectl set-hostname other",
   "hostnamectl set-location attic",
@@ -44,15 +55,22 @@ it.each([
   expect(code).toBeGreaterThan(0);
 });
 
-it.each(["iptables -F", "sysctl -w net.ipv4.ip_forward=0"])("warns that %s acts only in part", (line) => {
-  const { code, screen } = run("worker-1", line);
+it("keeps the value of a sysctl after a refused redirection", () => {
+  const path = "/proc/sys/net/ipv4/ip_forward";
+  expect(run("worker-1", `echo 0 > ${path}; echo value=$(cat ${path})`).screen).toContain("value=1\n");
+});
+
+it("warns that iptables -F acts only in part", () => {
+  const { code, screen } = run("worker-1", "iptables -F");
   expect(screen).toContain("is not simulated");
   expect(code).toBe(0);
 });
 
 it.each([
   "swapoff -a && swapon --show && swapon -s && swapon -a && mount -a",
-  "modprobe overlay && modprobe br_netfilter && modprobe sctp && modprobe -r sctp",
+  "modprobe overlay && modprobe br_netfilter && modprobe -r sctp",
+  "umask 022 && ulimit -c 0 && echo 1 > /proc/sys/net/ipv4/ip_forward && systemctl restart ssh",
+  "kubeadm config images pull && crictl images | grep kube-scheduler",
   "sysctl -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1 && sysctl --system",
   "hostname worker-2 && hostnamectl set-hostname worker-2 && hostname -I",
   "ifconfig eth0 up && ip link set eth0 up && ip a s eth0 && route -n && arp -n && dmesg -T",

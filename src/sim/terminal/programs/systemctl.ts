@@ -5,9 +5,9 @@ import type { Task } from "../../kernel/task";
 import { inColumns } from "../../userland/columns";
 import { matches } from "../../userland/glob";
 import type { ShellIo } from "../../userland/shell-io";
-import { misused } from "../../userland/tools/inputs";
+import { misused, notSimulated } from "../../userland/tools/inputs";
 import { options, type Options } from "../../userland/tools/options";
-import { readSshdFiles } from "../sshd";
+import { readSshdFiles, sshdFiles } from "../sshd";
 import { unitNamed } from "./journalctl";
 import { awaited, findUnits, whyNoService } from "./own-units";
 import { endsOn, filesOf, OWN_UNITS, printStatus, unitOf, type Unit } from "./units";
@@ -85,13 +85,27 @@ function show({ io, given, unit }: Call): number {
   return 0;
 }
 
+/** Lines of sshd_config that would move the listener or restrict sessions. */
+const UNSUPPORTED_SSHD =
+  /^[ \t]*(Port(?![ \t=]+22\b)|ListenAddress(?![ \t=]+0\.0\.0\.0$)|Match|ForceCommand|ChrootDirectory)[ \t=]/im;
+
+function reloadSshd(io: ShellIo): number {
+  const { host } = io.process;
+  readSshdFiles(host);
+  for (const [path, text] of sshdFiles.get(host) ?? []) {
+    if (typeof text !== "string" || !/\/sshd_config(?:\.d\/.*\.conf)?$/.test(path)) continue;
+    const keyword = UNSUPPORTED_SSHD.exec(text)?.[1];
+    if (keyword !== undefined) return notSimulated(io, `${keyword} in ${path}`);
+  }
+  return 0;
+}
+
 function restart({ io, name }: Call): number {
   const { host } = io.process;
   // The sessions of sshd outlive it.
-  if (name === "sshd") readSshdFiles(host);
-  else host.stopUnit(name);
+  if (name !== "sshd") host.stopUnit(name);
   host.startUnit(name);
-  return 0;
+  return name === "sshd" ? reloadSshd(io) : 0;
 }
 
 const switched = (isOn: boolean) =>
@@ -138,7 +152,7 @@ const VERBS: typeof QUESTIONS = {
   "reload-or-restart": restart,
   "try-restart": (call) => (call.unit.MainPID === 0 ? 0 : restart(call)),
   reload({ io, name, unit }) {
-    if (name === "sshd") return (readSshdFiles(io.process.host), 0);
+    if (name === "sshd") return reloadSshd(io);
     io.err(`Failed to reload ${unit.Id}: Job type reload is not applicable for unit ${unit.Id}.\n`);
     return INACTIVE;
   },

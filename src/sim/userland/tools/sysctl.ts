@@ -2,7 +2,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { FileError } from "../files";
 import type { ShellIo } from "../shell-io";
-import { misused, notSimulated } from "./inputs";
+import { misused } from "./inputs";
 import { options, type Options } from "./options";
 
 const SETTINGS = "/proc/sys";
@@ -60,9 +60,6 @@ export function* sysctl(io: ShellIo): Task<number> {
       code = misused(io, `error setting key '${name}': ${error.message}`);
       continue;
     }
-    // Not refused, because kubeadm's preflight check reads the stored value.
-    if (path === `${SETTINGS}/net/ipv4/ip_forward` && value === "0")
-      notSimulated(io, `${name} is stored, but its effect on packets`);
     const shown = value ?? before.trimEnd();
     if (!given.has("q")) io.out(given.has("n") ? `${shown}\n` : `${name} = ${shown}\n`);
   }

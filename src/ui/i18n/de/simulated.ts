@@ -66,7 +66,7 @@ export const simulated: Words["simulated"] = {
       `Nur die folgenden Einstellungen sind simuliert; wo Werte stehen, nur diese. Jede andere Änderung ergibt eine
         Warnung im Log der Komponente, und ihr Wert wird nicht geprüft. Mit einem unbekannten Flag startet sie nicht.`,
       `Nur ein zweiter Scheduler liest --config: seinen Namen, leaderElect und resourceName. etcd liest keine
-        Variablen. In einem Zwilling werden die Flags der Control Plane nicht geprüft, und die meisten wirken nicht.`,
+        Variablen. In einem Zwilling startet die Control Plane mit den Flags von kubeadm, nicht mit denen des Dumps.`,
       ...describeSettings(),
     ],
     "Grenzen der API": [
@@ -216,9 +216,9 @@ export const simulated: Words["simulated"] = {
       `Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, kein >(…), kein flock auf einem
         Deskriptor und keine angehaltenen Jobs; eine volle Pipe beendet ihren Schreiber, statt ihn aufzuhalten;
         Maschinen haben kein Python; easyrsa fragt nach keiner Passphrase; Schlüssel von openssl sind nur der Form
-        nach echt. ulimit und umask ändern nichts. ip zeigt das Netz und legt Dummies an. Swap, Mounts, ein neuer
-        Hostname und Änderungen an Routen oder an den Regeln von kube-proxy werden abgelehnt. Einstellungen von sysctl
-        und Module von modprobe werden gespeichert, ändern das Netz aber nicht.`,
+        nach echt. ulimit und umask ändern nichts und scheitern auf Maschinen. ip zeigt das Netz und legt Dummies an. Swap, Mounts, ein neuer
+        Hostname und Änderungen an Routen oder an den Regeln von kube-proxy werden abgelehnt. Neue Kernelmodule auch.
+        Die meisten Einstellungen von sysctl werden nur gespeichert; auf Maschinen ist das ein Fehler.`,
       `Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und für
         Eingaben über 16 MB, die sie behalten, wie tail /dev/zero. Kleine Programme brauchen ihn für ihre großen Texte
         und Puffer.`,

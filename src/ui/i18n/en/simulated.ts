@@ -50,7 +50,7 @@ const topics: Sections = {
     `Only the settings below are simulated; where values are listed, only those. Any other change gives a warning in
       the component’s log, and its value is not checked. With an unknown flag, the component does not start.`,
     `Only a second scheduler reads --config: its name, leaderElect and resourceName. etcd reads no variables. In a
-      twin, the flags of the control plane are not checked, and most do nothing.`,
+      twin, the control plane starts with kubeadm’s flags, not with those of the dump.`,
     ...describeSettings(),
   ],
   "Limits of the API": [
@@ -190,9 +190,9 @@ const topics: Sections = {
   Shell: [
     `One shell runs in the terminal and in containers. It knows no select, no >(…), no flock of a descriptor and no
       halted jobs; a full pipe ends its writer instead of holding it up; machines have no Python; easyrsa asks for
-      no pass phrases; openssl’s keys are real in form alone. ulimit and umask change nothing. ip shows the network,
+      no pass phrases; openssl’s keys are real in form alone. ulimit and umask change nothing, and fail on machines. ip shows the network,
       and adds dummy links. Swap, mounts, a new host name and changes to routes or to kube-proxy’s rules are
-      refused. Settings of sysctl and modules of modprobe are kept, but do not change the network.`,
+      refused. So are new kernel modules. Most settings of sysctl are only stored; on machines that is an error.`,
     `Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more than
       16 MB that they keep, as tail /dev/zero does. Small programs use it for their large texts and buffers.`,
     `apt-get and apk in containers install curl, wget, jq, openssl, vim, clients of databases and the tools for

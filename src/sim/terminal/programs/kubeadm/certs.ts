@@ -14,6 +14,7 @@ import type { Task } from "../../../kernel/task";
 import { SECOND } from "../../../kernel/time";
 import { durationOrProblem } from "../../../kubectl/cli/duration";
 import type { ShellIo } from "../../../userland/shell-io";
+import { notSimulated } from "../../../userland/tools/inputs";
 import { givenConfiguration } from "./cluster-configuration";
 
 export const PKI = "/etc/kubernetes/pki";
@@ -118,6 +119,8 @@ export function* renew(io: ShellIo): Task<number> {
   if (given.problem !== undefined) return io.complain(given.problem);
   const [wanted = "", more] = given.rest;
   if (more !== undefined) return io.complain(`unknown command "${more}" for "kubeadm certs renew ${wanted}"`);
+  if (resolvePath(io.cwd, given.value("cert-dir") ?? PKI) !== PKI)
+    return notSimulated(io, "another --cert-dir");
   const config = given.value("config");
   if (config !== undefined && !io.files.isFile(resolvePath(io.cwd, config)))
     return io.complain(`unable to read config from "${config}" : open ${config}: no such file or directory`);

@@ -16,15 +16,21 @@ const IMAGES = [
   "etcd",
 ];
 
-export const images = (before: string): ShellProgram =>
+export const images = (verb: "list" | "pull"): ShellProgram =>
   function* list(io: ShellIo): Task<number> {
-    const found = yield* new CriClient(io.process).call("ListImages", {});
+    const cri = new CriClient(io.process);
+    const found = yield* cri.call("ListImages", {});
     if (!found.ok) return io.complain(found.error.message);
     for (const image of IMAGES) {
       const name = `${REGISTRY}/${image}:`;
       const there = found.value.find(({ reference }) => reference.startsWith(name))?.reference;
       const own = image.startsWith("kube-") ? name + versionOf(io.process) : there;
-      if (own !== undefined) io.out(`${before}${own}\n`);
+      if (own === undefined) continue;
+      if (verb === "pull") {
+        const pulled = yield* cri.call("PullImage", { image: own, podUid: "" });
+        if (!pulled.ok) return io.complain(pulled.error.message);
+      }
+      io.out(`${verb === "pull" ? "[config/images] Pulled " : ""}${own}\n`);
     }
     return 0;
   };

@@ -10,6 +10,7 @@ import type { Task } from "../../../kernel/task";
 import { MINUTE, SECOND } from "../../../kernel/time";
 import { formatTime, parseTime } from "../../../api/notation/time";
 import type { ShellIo, ShellProgram } from "../../../userland/shell-io";
+import { notSimulated } from "../../../userland/tools/inputs";
 import { checkExpiration, generateRequests, PKI, renew, userConfig } from "./certs";
 import { makeCertificates } from "./init-certs";
 import { images, printInitDefaults, printJoinDefaults } from "./config";
@@ -50,12 +51,21 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   "upgrade plan": checked(planUpgrade),
   "upgrade apply": applyUpgrade,
   "upgrade node": upgradeNode,
-  "config images list": checked(images("")),
-  "config images pull": checked(images("[config/images] Pulled ")),
+  "config images list": checked(images("list")),
+  "config images pull": checked(images("pull")),
   "config print init-defaults": checked(printInitDefaults),
   "config print join-defaults": checked(printJoinDefaults),
   "kubeconfig user": userConfig,
   "init phase certs": checked(makeCertificates),
+};
+
+/** Valid flags that would change the result of a command, but are not simulated. */
+const UNSUPPORTED_FLAGS: Readonly<Record<string, readonly string[]>> = {
+  "config images pull": ["--image-repository", "--kubernetes-version"],
+  "init phase certs": ["--dry-run", "--rootfs"],
+  "token delete": ["--dry-run"],
+  "upgrade apply": ["--config", "--patches", "--skip-phases"],
+  "upgrade node": ["--config", "--patches", "--skip-phases"],
 };
 
 /** `more`: the commands that make and leave clusters, which know how one is put together. */
@@ -82,6 +92,10 @@ function* run(io: ShellIo, commands: typeof COMMANDS): Task<number> {
     const { length } = words.split(" ");
     if (io.args.slice(0, length).join(" ") !== words) continue;
     const args = io.args.slice(length);
+    const unsupported = UNSUPPORTED_FLAGS[words]?.find((flag) =>
+      args.some((arg) => arg.split("=")[0] === flag),
+    );
+    if (unsupported !== undefined) return notSimulated(io, `${words} ${unsupported}`);
     if (!args.some((arg) => arg === "-h" || arg === "--help"))
       return yield* command({ ...asAdmin(io), args });
     io.out(`Usage:\n  kubeadm ${words} [flags]\n`);
