@@ -194,7 +194,8 @@ export class Machines {
     this.#zones.set(host.name, spec?.zone ?? usual);
     const zone = spec?.zone ?? (usual || ONLY_ZONE);
     const { taints = [] } = options;
-    const components = componentPrograms(this.#network, host, this.restored !== undefined);
+    const components = componentPrograms(this.#network, host, false);
+    const restored = this.restored && componentPrograms(this.#network, host, true);
     host.addUnit({
       name: "containerd",
       program: containerdProgram({
@@ -202,8 +203,7 @@ export class Machines {
           ...Object.values(COMPONENT_IMAGES),
           ...(this.restored?.casting.imagesOn(host.name) ?? []),
         ],
-        programs:
-          this.restored === undefined ? withSettingsCheck(components, host, this.#network) : components,
+        programs: withSettingsCheck(components, host, this.#network, restored),
         announcesRoutes: !cloud,
         needsNetworkFile: true,
         ...(this.restored !== undefined && { cast: this.restored.casting }),

@@ -24,21 +24,24 @@ export const settingsChecker = new Late<{
 const comparable = (args: readonly string[]): string =>
   args.join(" ").replace(/(--initial-cluster=)\S*/, "$1");
 
+/** @param restored in a twin: the programs for the dump's own pods and for unedited manifests */
 export function withSettingsCheck(
   programs: ImagePrograms,
   host: Host,
   network: ClusterNetwork,
+  restored?: ImagePrograms,
 ): ImagePrograms {
-  const checked: Record<string, ImageProgram> = { ...programs };
-  const plan = { name: host.name, ip: host.ip, cloud: true, network, masters: [] };
+  const checked: Record<string, ImageProgram> = { ...programs, ...restored };
+  const plan = { name: host.name, ip: host.ip, cloud: restored === undefined, network, masters: [] };
   for (const { name: component, args: kubeadmArgs } of controlPlane(plan)) {
     const image = `registry.k8s.io/${component}`;
     const program = programs[image];
     if (program === undefined) continue;
     checked[image] = (context) => {
       const args = [...context.container.command.slice(1), ...context.container.args];
-      return comparable(args) === comparable(kubeadmArgs)
-        ? program(context)
+      const isStatic = context.container.name === component && context.sandbox.name.endsWith(`-${host.name}`);
+      return comparable(args) === comparable(kubeadmArgs) || (restored !== undefined && !isStatic)
+        ? (restored?.[image] ?? program)(context)
         : settingsChecker.get().checkCommandLine({ component, context, args, kubeadmArgs }, program);
     };
   }
