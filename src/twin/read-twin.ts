@@ -27,7 +27,7 @@ import { restoreRevisions } from "./repair/revisions";
 import { served } from "./repair/served";
 import { freeTakenNames } from "./repair/taken-names";
 import { moveTimes, newestTime } from "./repair/times";
-import { rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
+import { rebindClaims, rebindVolumes, replaceUnattachableDisks } from "./repair/used-volumes";
 import { emptyVolumes, makeClaims, renewClasses, rentDisks } from "./repair/volumes";
 
 /** Each sees what those before it left. What containers did is asked between the two lists. */
@@ -41,6 +41,7 @@ const AFTER: readonly Repair[] = [
   emptyVolumes,
   forgetDevices,
   forgetProfiles,
+  rebindClaims,
   makeClaims,
   rebindVolumes,
   rentDisks,

@@ -26,6 +26,9 @@ interface Variant {
   readonly volumeSpec?: object;
   readonly volumeMetadata?: object;
   readonly claimMetadata?: object;
+  readonly claimSpec?: object;
+  readonly claimStatus?: object;
+  readonly container?: object;
   readonly claimName?: string;
   readonly omittedKind?: string;
 }
@@ -35,9 +38,13 @@ function workload(name: string, driver: string, variant: Variant): readonly obje
   const namespace = "default";
   const capacity = { storage: "2Gi" };
   const common = { accessModes: ["ReadWriteOnce"], storageClassName: "third-party" };
-  const container = { image: "example.com/app:1", volumeMounts: [{ name: "data", mountPath: "/data" }] };
+  const container = {
+    image: "example.com/app:1",
+    volumeMounts: [{ name: "data", mountPath: "/data" }],
+    ...variant.container,
+  };
   const status = { phase: "Bound" };
-  const claim = { ...common, volumeName: name, resources: { requests: capacity } };
+  const claim = { ...common, volumeName: name, resources: { requests: capacity }, ...variant.claimSpec };
   const claimRef = { namespace, name, uid: `PersistentVolumeClaim-${name}` };
   const pod = {
     spec: {
@@ -62,7 +69,12 @@ function workload(name: string, driver: string, variant: Variant): readonly obje
   };
   return [
     object("Pod", name, pod, { namespace }),
-    object("PersistentVolumeClaim", name, { spec: claim, status }, { namespace, ...variant.claimMetadata }),
+    object(
+      "PersistentVolumeClaim",
+      name,
+      { spec: claim, status: variant.claimStatus ?? status },
+      { namespace, ...variant.claimMetadata },
+    ),
     object("PersistentVolume", name, { spec: volume, status }, variant.volumeMetadata),
   ].filter(({ kind }) => kind !== variant.omittedKind);
 }
@@ -77,11 +89,22 @@ const pinnedBy = (key: string, value: string): object => ({
   },
 });
 
+const BLOCK = { volumeMounts: [], volumeDevices: [{ name: "data", devicePath: "/dev/data" }] };
+
 const VARIANTS: Readonly<Record<string, Variant>> = {
   plain: {},
   "shared-claim": { claimName: "plain" },
   "no-volume": { omittedKind: "PersistentVolume" },
   "no-claim": { omittedKind: "PersistentVolumeClaim" },
+  "no-claim-status": { claimStatus: {}, omittedKind: "PersistentVolume" },
+  "no-volume-name": { claimSpec: { volumeName: undefined } },
+  "redacted-volume-name": { claimSpec: { volumeName: "***HIDDEN***" } },
+  "block-no-volume": {
+    container: BLOCK,
+    claimSpec: { volumeMode: "Block" },
+    omittedKind: "PersistentVolume",
+  },
+  "block-no-claim": { container: BLOCK, omittedKind: "PersistentVolumeClaim" },
   "no-claim-uid": { claimMetadata: { uid: undefined } },
   "no-claim-ref": { volumeSpec: { claimRef: undefined } },
   "deleting-volume": { volumeMetadata: deleting("kubernetes.io/pv-protection") },

@@ -7,7 +7,7 @@ import { DISK_DRIVER, DISKS_PER_MACHINE } from "../../sim/api/kinds/storage-clas
 import { isDeleting, isPodTerminal } from "../../sim/api/objects/meta";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../sim/api/types";
-import type { Cluster, Repair, Whole } from "./cluster";
+import { madeUid, type Cluster, type Repair, type Whole } from "./cluster";
 import { zoneOf } from "./nodes";
 import { diskOf, folderOf, zonesOf } from "./volumes";
 
@@ -32,6 +32,32 @@ function volumeUses(cluster: Cluster): readonly VolumeUse[] {
   }
   return [...uses.values()];
 }
+
+/** The claim of a running pod was bound, even if the dump omits its status or hides the name of its volume. */
+export const rebindClaims: Repair = (cluster) => {
+  const running = cluster.of(pods).filter(({ status }) => status.phase === "Running");
+  const claims = running.flatMap((pod) =>
+    (pod.spec.volumes ?? []).flatMap(
+      (volume) =>
+        cluster.find(persistentVolumeClaims, pod.metadata.namespace, claimNameOf(pod, volume) ?? "") ?? [],
+    ),
+  );
+  const put = claims.flatMap((claim): readonly Whole[] => {
+    const { metadata, spec, status } = claim;
+    const validName = /^[a-z\d.-]+$/.exec(spec.volumeName ?? "")?.[0];
+    if (validName !== undefined && status.phase === "Bound") return [];
+    const volume = cluster
+      .of(persistentVolumes)
+      .find(
+        ({ spec: { claimRef } }) =>
+          claimRef?.name === metadata.name && claimRef.namespace === metadata.namespace,
+      );
+    const volumeName =
+      validName ?? volume?.metadata.name ?? `pvc-${madeUid(claim.kind, metadata.namespace, metadata.name)}`;
+    return [{ ...claim, spec: { ...spec, volumeName }, status: { ...status, phase: "Bound" } }];
+  });
+  return { put };
+};
 
 /** Exports and redactors drop or change uids, and a kubelet mounts a volume only if its claimRef matches. */
 export const rebindVolumes: Repair = (cluster) => ({

@@ -9,7 +9,7 @@ import { NO_PROVISIONER } from "../../sim/api/objects/volume-binding";
 import type { PersistentVolume, PersistentVolumeClaim, StoredObject, Volume } from "../../sim/api/types";
 import { madeUid, titleOf, type Repair } from "./cluster";
 import { stored } from "./served";
-import { templateOf, withTemplate } from "./templates";
+import { containersOf, templateOf, withTemplate } from "./templates";
 
 const ZONE = "topology.kubernetes.io/zone";
 
@@ -98,6 +98,7 @@ export const makeClaims: Repair = (cluster) => {
       ...diskOf(volumeName, undefined),
       capacity: { storage: claim.spec.resources?.requests?.["storage"] ?? "1Gi" },
       accessModes: claim.spec.accessModes,
+      volumeMode: claim.spec.volumeMode,
       storageClassName: claim.spec.storageClassName ?? "",
       claimRef: { apiVersion: "v1", kind: "PersistentVolumeClaim", namespace, name, uid },
     };
@@ -116,11 +117,15 @@ export const makeClaims: Repair = (cluster) => {
       if (claim === undefined) {
         const uid = madeUid("PersistentVolumeClaim", namespace, name);
         const { apiVersion, kind } = persistentVolumeClaims;
+        const isDevice = containersOf(pod.spec).some(({ volumeDevices }) =>
+          volumeDevices?.some((device) => device.name === volume.name),
+        );
         const requests = { storage: "1Gi" };
         const spec = {
           accessModes: ["ReadWriteOnce"],
           resources: { requests },
           storageClassName: "",
+          volumeMode: isDevice ? "Block" : "Filesystem",
           volumeName: `pvc-${uid}`,
         };
         const status = { phase: "Bound", accessModes: spec.accessModes, capacity: requests };
