@@ -72,7 +72,7 @@ export const simulated: Words["simulated"] = {
     "Grenzen der API": [
       `Felder, nach denen nichts handelt; eine Warnung sagt es dem, der eines setzt: ${UNHEEDED_NAMES.join(", ")}.`,
       `APIServices reichen Anfragen weiter, aber keine Watches; einer mit einem Ersatz dahinter ist nicht verfügbar.
-        Namespaces warten auf einen solchen nicht, und kubectl beklagt ihn hier nicht. Die eigenen Arten von
+        Gelöschte Namespaces warten auf ihn, aber kubectl beklagt ihn hier nicht. Die eigenen Arten von
         Kubernetes lassen sich keinem übergeben. Ein Ersatz für einen Konvertierungs-Webhook ändert nur apiVersion,
         mit einer Warnung.`,
       `Der API-Server fragt Webhooks: Ein Schreiben scheitert, wenn hinter einem, der gefragt werden muss, niemand

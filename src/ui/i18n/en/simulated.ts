@@ -55,8 +55,8 @@ const topics: Sections = {
   ],
   "Limits of the API": [
     `Fields that nothing acts on, as a warning says to whoever sets one: ${UNHEEDED_NAMES.join(", ")}.`,
-    `APIServices pass requests on, but no watches; one with a stand-in behind it is not available. Namespaces do not
-      wait for such a one, and kubectl here does not complain of it. Kubernetes’ own kinds cannot be given to one. A
+    `APIServices pass requests on, but no watches; one with a stand-in behind it is not available. Deleted namespaces
+      wait for such a one, but kubectl here does not complain of it. Kubernetes’ own kinds cannot be given to one. A
       stand-in for a conversion webhook changes only apiVersion, with a warning.`,
     `The API server asks webhooks: a write fails when nobody is behind one that must be asked. Programs that are not
       modelled let everything pass.`,
