@@ -210,7 +210,9 @@ describe("what never works", () => {
         initContainers: [shell("late", "until nslookup late; do sleep 2; done")],
       }),
       // What that program would wait for, nobody knows here.
-      ...site("patient", 1, nginx, { initContainers: [shell("db", "until pg_isready; do sleep 2; done")] }),
+      ...site("patient", 1, nginx, {
+        initContainers: [shell("db", "until pg_isready; do sleep 2; done", "nginx")],
+      }),
       ...site("shut", 1, nginx),
       ...site(
         "logs",

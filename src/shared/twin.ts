@@ -39,6 +39,8 @@ export interface TwinDeed {
   readonly pod?: string;
   readonly container: string;
   readonly image: string;
+  /** Only containers with this `containerFingerprint`; otherwise all with this name and image. */
+  readonly fingerprint?: string;
   /**
    * `runs` is ready, `unready` runs and is not; `ends` with an exit code, as soon as it begins; `no-image` cannot be
    * pulled.

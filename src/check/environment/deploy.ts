@@ -1,4 +1,4 @@
-/** Manifests on a cluster, and what comes of both. */
+/** Applies manifests to a cluster and reports which workloads start. */
 import { Cluster } from "../../late/whole";
 import type { Past } from "../../futures/living/live";
 import { isHelper, Watch } from "../../futures/living/watch";
@@ -7,7 +7,7 @@ import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Pod } from "../../sim/api/types";
 import type { Scene } from "../../scene/types";
-import type { TwinDeed } from "../../shared/twin";
+import type { Twin } from "../../shared/twin";
 import { err, ok, type Result } from "../../shared/result";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { reportFault } from "../../worker/report-fault";
@@ -15,91 +15,128 @@ import type { Fields } from "../../twin/reading/objects";
 import { applyManifests } from "./apply";
 import { waitUntilReady, type StartupFailure } from "../evaluation/readiness";
 import { idleOf, budgetsWithoutPods } from "../evaluation/idle-workloads";
-import { containerKey, lackingIn } from "./stubs";
+import { lateExits } from "../evaluation/late-exits";
+import { probesWithoutPort } from "../evaluation/probe-ports";
+import { recordContainerRuns } from "../../sim/cluster/container-runs";
+import { configOf } from "./cluster-config";
+import { explainFailures, type FailureContext } from "./explain-failures";
+import {
+  containerKey,
+  declaredContainers,
+  planStubs,
+  stubBehaviours,
+  type DeclaredContainer,
+  type Stubs,
+} from "./stubs";
 import { idOf, listOf, objectsIn, type Manifest } from "../input/manifests";
 import { selfLabelled } from "../evaluation/self-labelled";
 import { faultLines } from "../evaluation/twin-check";
 import { runShell } from "./run-shell";
+import { mergeFailures } from "./missing-objects";
 
-/** How things stand when the futures part. */
+/** The state from which all scenarios start. */
 export interface Deployed {
   readonly past: Past;
-  /** What does not work, and never will. */
+  /** Objects that fail without any injected fault. */
   readonly troubles: readonly StartupFailure[];
-  /** Working copies of each workload that is judged. */
+  /** Ready replicas of each evaluated workload. */
   readonly copies: ReadonlyMap<string, number>;
-  /** Is this workload judged? */
+  /** True if the workload is evaluated. */
   readonly isTried: (id: string) => boolean;
   /** Workloads that keep no pod here. */
   readonly idle: readonly string[];
-  /** What leads to pods by a label that their program would set. */
+  /** Objects that select pods by a label that their program would set. */
   readonly unlabelled: readonly string[];
   /** There are manifests, and none of them has a pod here. */
   readonly isEmpty: boolean;
-  /** What failed the twin's self-check. */
+  /** Failures of the twin's self-check. */
   readonly faults: readonly TwinFault[];
-  /** Of these, the workloads that were to be judged: with any, there is no verdict. */
+  /** Of these, the workloads that were to be evaluated: with any, there is no verdict. */
   readonly unjudged: readonly string[];
-  /** Workloads of a twin that had no working copy in its dump either. */
+  /** Workloads of a twin that had no ready replica in its dump either. */
   readonly down: readonly string[];
   readonly scene: Scene;
-  /** Containers that need what is missing here only. */
-  readonly lacking: ReadonlySet<string>;
+  readonly containers: readonly DeclaredContainer[];
+  /** The stubs of this run, and those that its failures justify. */
+  readonly stubs: Stubs;
 }
 
 /**
- * @param excused what is not judged
- * @returns in `Err` what the API server refuses, in its words, or why the control plane does not work
+ * Deploys on a new cluster, again for as long as a run justifies further stubs: one failure can hide the next.
+ *
+ * @param first generated objects, which are applied before the manifests
+ * @param excused ids of the objects that are not evaluated
+ * @returns in `Err` the API server's refusal, or why the control plane does not work
  */
-export function deploy(
+export function deployWithStubs(
+  twin: Twin,
+  seed: number,
+  manifests: readonly Manifest[],
+  first: readonly Fields[],
+  excused: ReadonlySet<string>,
+): Result<Deployed, string> {
+  const containers = declaredContainers(objectsIn(manifests));
+  const generated = new Set(first.map(idOf));
+  let stubs: Stubs = new Map();
+  for (;;) {
+    stubs = planStubs(containers, generated, stubs);
+    const config = configOf(twin, stubBehaviours(containers, stubs), seed);
+    const result = deploy(config, manifests, first, { containers, generated, stubs, excused });
+    if (!result.ok || result.value.stubs.size === stubs.size) return result;
+    ({ stubs } = result.value);
+  }
+}
+
+function deploy(
   config: ClusterConfig,
   manifests: readonly Manifest[],
   first: readonly Fields[],
-  stubs: readonly TwinDeed[],
-  excused: ReadonlySet<string>,
+  context: Omit<FailureContext, "cluster">,
 ): Result<Deployed, string> {
+  const { containers, stubs, excused } = context;
   const cluster = new Cluster(config, { onFault: reportFault });
   cluster.boot();
+  const runs = recordContainerRuns(cluster.kernel);
   const atBoot = twinFaultsOf(cluster);
   if (atBoot.some(({ key }) => key === "no-leader"))
     return err([...faultLines(atBoot), "No verdict: the control plane does not work."].join("\n"));
   const made = applyManifests(cluster, "made-up", first.length > 0 ? [listOf("made-up.json", first)] : []);
   if (first.length > 0) cluster.kernel.runUntil(cluster.kernel.now + 2_000_000);
   const done = applyManifests(cluster, "apply", manifests);
-  // What is wrong with the first comes from the manifests: it is best told of them.
+  // An invalid generated object stems from the manifests, so report the manifests' error first.
   if (!done.ok) return done;
   if (!made.ok) return made;
   const all = [...new Set(objectsIn(manifests).map(idOf))].filter((id) => !excused.has(id));
   const unlabelled = selfLabelled(cluster, all);
   const ids = all.filter((id) => !unlabelled.includes(id));
-  const unknown = new Set(
-    stubs.map(({ namespace, container, image }) => containerKey(namespace, container, image)),
-  );
-  const isUnknown = ({ metadata, spec }: Pod): boolean =>
-    spec.containers.some(
-      ({ name, image, ports = [] }) =>
-        ports.length === 0 && unknown.has(containerKey(metadata.namespace, name, image)),
-    );
-  let troubles = waitUntilReady(cluster, ids, isUnknown);
-  // Nobody waits for the night: what is scheduled is done once, as soon as all else works.
-  const cronJobRuns = troubles.length > 0 ? new Map<string, string>() : onceEach(cluster, ids);
-  if (cronJobRuns.size > 0)
-    troubles = waitUntilReady(cluster, [...cronJobRuns.keys()], isUnknown).map(({ id, reasons }) => ({
-      id: cronJobRuns.get(id) ?? id,
-      reasons,
-    }));
-  troubles = [...troubles, ...budgetsWithoutPods(cluster.recorded, ids)];
+  const { unready, cronJobRuns } = startWorkloads(cluster, ids, stubs);
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
-  const works = (id: string): boolean => isTried(id) && !troubles.some((trouble) => trouble.id === id);
   const watch = new Watch(cluster);
+  const { idle, isEmpty } = idleOf(cluster.recorded, ids);
+  const past = { history: cluster.history, time: cluster.kernel.now };
+  const scene = new SceneBuilder(cluster).snapshot();
+  const emptyBudgets = budgetsWithoutPods(cluster.recorded, ids);
+  // From here on the cluster runs past the moment at which the scenarios start.
+  const ready = ids.filter((id) => !unready.some((failure) => failure.id === id));
+  const failures = [...unready, ...lateExits(cluster, runs.values(), ready)];
+  const explained = explainFailures(
+    { ...context, cluster },
+    runs.values(),
+    new Set(failures.map(({ id }) => id)),
+  );
+  const troubles = mergeFailures([
+    ...probesWithoutPort(containers).filter(({ id }) => ids.includes(id)),
+    ...failures.map((failure) => ({ ...failure, id: cronJobRuns.get(failure.id) ?? failure.id })),
+    ...emptyBudgets,
+  ]);
+  const works = (id: string): boolean => isTried(id) && !troubles.some((trouble) => trouble.id === id);
   const copies = [...watch.workloads].flatMap(([id, [look]]) =>
     look !== undefined && look.ready > 0 && works(id) ? [[id, look.ready] as const] : [],
   );
-  const { idle, isEmpty } = idleOf(cluster.recorded, ids);
   return ok({
-    past: { history: cluster.history, time: cluster.kernel.now },
+    past,
     troubles,
     copies: new Map(copies),
     isTried,
@@ -109,13 +146,31 @@ export function deploy(
     down: watch.down.filter((id) => manifests.length === 0 && isTried(id) && !unjudged.includes(id)),
     idle: idle.filter((id) => !troubles.some((trouble) => trouble.id === id)),
     isEmpty: isEmpty && manifests.length > 0,
-    scene: new SceneBuilder(cluster).snapshot(),
-    lacking: new Set(lackingIn(cluster)),
+    scene,
+    containers,
+    stubs: new Map([...stubs, ...explained]),
   });
 }
 
-/** Makes a Job of each CronJob. @returns the CronJobs by the ids of their Jobs */
-function onceEach(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string, string> {
+/** Waits for the workloads. If all of them work, each CronJob then runs once, regardless of its schedule. */
+function startWorkloads(
+  cluster: Cluster,
+  ids: readonly string[],
+  stubs: Stubs,
+): { readonly unready: readonly StartupFailure[]; readonly cronJobRuns: ReadonlyMap<string, string> } {
+  const hasUnknownPorts = ({ metadata, spec }: Pod): boolean =>
+    spec.containers.some(
+      (container) =>
+        (container.ports ?? []).length === 0 && stubs.has(containerKey(metadata.namespace, container)),
+    );
+  const unready = waitUntilReady(cluster, ids, hasUnknownPorts);
+  const cronJobRuns = unready.length > 0 ? new Map<string, string>() : triggerCronJobs(cluster, ids);
+  if (cronJobRuns.size === 0) return { unready, cronJobRuns };
+  return { unready: waitUntilReady(cluster, [...cronJobRuns.keys()], hasUnknownPorts), cronJobRuns };
+}
+
+/** Creates a Job from each CronJob. @returns the CronJobs by the ids of their Jobs */
+function triggerCronJobs(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string, string> {
   const jobs = new Map<string, string>();
   for (const id of ids) {
     const [kind, namespace = "", name = ""] = id.split("/");
@@ -126,7 +181,7 @@ function onceEach(cluster: Cluster, ids: readonly string[]): ReadonlyMap<string,
       job,
       `kubectl create job ${job} --from=cronjob/${name} -n ${namespace}`,
     );
-    // A quota may have no room for it: that is told where it lacks pods.
+    // A quota may refuse the Job; quotas are reported for workloads that lack pods.
     if (code === 0) jobs.set(`Job/${namespace}/${job}`, id);
   }
   return jobs;

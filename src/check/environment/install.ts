@@ -1,17 +1,16 @@
-/** All that comes before the futures: a cluster, what is made up, and the manifests on it. */
+/** Prepares the scenarios: builds a cluster, generates missing objects and deploys the manifests. */
 import type { Assumption } from "../assumptions";
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
 import { adaptManifest, isSkippedHook, needsIpv6 } from "./adapt-manifests";
-import { containerKey, planStubs } from "./stubs";
+import { stubAssumptions } from "./stubs";
 import { clusterFor, unchangedCluster, type GeneratedCluster } from "./generated-cluster";
 import { generateMissing, titleOf, withDisks } from "./generated-objects";
 import { mergeFailures, type MissingPolicy } from "./missing-objects";
 import { objectsIn, type Manifest } from "../input/manifests";
 import type { TryOptions } from "../input/options";
-import { configOf } from "./cluster-config";
 import { deployRedacted, type Chosen } from "../secrets/choose";
-import { deploy, type Deployed } from "./deploy";
+import { deployWithStubs, type Deployed } from "./deploy";
 
 export interface Installed extends Deployed {
   readonly assumptions: readonly Assumption[];
@@ -35,12 +34,16 @@ export async function install(
   const remarks = [...cluster.remarks, ...(dual === "" ? [] : [`Tried with IPv4 alone: ${dual}.`])];
   const hooks = all.filter(isSkippedHook).map(titleOf).join(", ");
   if (hooks !== "") remarks.push(`Skipped Helm's delete, rollback and test hooks: ${hooks}.`);
-  return deployRedacted(manifests.map(adaptManifest), (some) =>
+  const result = deployRedacted(manifests.map(adaptManifest), (some) =>
     deployOn({ ...cluster, remarks }, some, options.config.seed, options),
   );
+  if (!result.ok) return result;
+  const { arrived, secrets } = result.value;
+  const stubbed = stubAssumptions(arrived.containers, arrived.stubs, secrets === "real");
+  return ok({ ...result.value, arrived: { ...arrived, assumptions: [...stubbed, ...arrived.assumptions] } });
 }
 
-/** Applies manifests, with all that has to be made up for them. */
+/** Applies manifests, together with the objects that have to be generated for them. */
 function deployOn(
   cluster: GeneratedCluster,
   manifests: readonly Manifest[],
@@ -50,15 +53,7 @@ function deployOn(
   const { twin, remarks } = cluster;
   const generated = generateMissing(objectsIn(manifests), twin, policy);
   const { first, operated, excused } = generated;
-  const { deeds, modelled } = planStubs(objectsIn(manifests), first);
-  const arriveWith = (known: typeof deeds): ReturnType<typeof deploy> =>
-    deploy(configOf(withDisks(twin, first), known, seed), manifests, first, known, excused);
-  let arrived = arriveWith(deeds);
-  const lacking = arrived.ok ? arrived.value.lacking : new Set();
-  const strange = modelled.filter(({ namespace, container, image }) =>
-    lacking.has(containerKey(namespace, container, image)),
-  );
-  if (strange.length > 0) arrived = arriveWith([...deeds, ...strange]);
+  const arrived = deployWithStubs(withDisks(twin, first), seed, manifests, first, excused);
   const assumptions: Assumption[] = [...generated.assumptions, ...cluster.assumptions];
   const untried = [...operated].map(([id, order]) => ({ id, order }));
   if (!arrived.ok) return arrived;

@@ -1,158 +1,167 @@
-/** What does not work because something is missing here, not in the manifests. */
-import { whyPod } from "../../scene/why/pod";
-import { sourceOf, type Source } from "../../scene/source";
-import { conditionHolds, controllerOf } from "../../sim/api/objects/meta";
-import { selectsPod } from "../../sim/api/objects/policy-selection";
-import type { Container, ContainerStatus, Pod, PodSpec, StoredObject } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
+/** Stubs: containers that are assumed to work, because they depend on something that is not modelled. */
 import type { TwinDeed } from "../../shared/twin";
+import type { Container, PodSpec, Volume } from "../../sim/api/types";
+import { containerFingerprint } from "../../sim/cluster/twin/container-fingerprint";
+import type { RecordedGap } from "../../sim/cluster/container-runs";
 import { imageOf } from "../../sim/node/runtime/image-catalog";
 import type { Fields } from "../../twin/reading/objects";
-import { isModelled } from "../../twin/repair/models";
 import { containersOf, templateOf } from "../../twin/repair/templates";
-import { idOf } from "../input/manifests";
+import type { Assumption } from "../assumptions";
 import { storedOf } from "./generated-objects";
 
-/** Names a container of a manifest, in whatever pod it is. */
-export const containerKey = (namespace: string, name: string, image = ""): string =>
-  `${namespace}/${name}/${image}`;
-
-/** Shells say by these exit codes that there is no such program. */
-const NOT_FOUND: ReadonlySet<number | undefined> = new Set([126, 127]);
-
-const isLost = ({ state, lastState }: ContainerStatus): boolean =>
-  [state, lastState].some((one) => NOT_FOUND.has(one?.terminated?.exitCode));
-
-/** Containers whose scripts or probes need what is not there: that is our ignorance. */
-export function* lackingIn(cluster: Cluster): Generator<string> {
-  const { recorded } = cluster;
-  const probed = new Set(
-    [...recorded.events.values()].flatMap(
-      ({ reason, message = "", involvedObject: { namespace, name, fieldPath } }) =>
-        reason === "Unhealthy" && /not found\W*(?:in \$PATH.*)?$/.test(message)
-          ? [`${namespace}/${name}/${fieldPath}`]
-          : [],
-    ),
-  );
-  const source = sourceOf(cluster, undefined);
-  for (const pod of recorded.pods.values()) {
-    const { metadata, spec, status } = pod;
-    for (const { name, image } of spec.containers) {
-      const one = status.containerStatuses?.find((container) => container.name === name);
-      const isProbed = probed.has(`${metadata.namespace}/${metadata.name}/spec.containers{${name}}`);
-      if (isProbed || (one !== undefined && isLost(one))) yield containerKey(metadata.namespace, name, image);
-    }
-    const errands = [
-      ...(spec.initContainers ?? []),
-      ...(spec.restartPolicy === "Always" ? [] : spec.containers),
-    ];
-    const statuses = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-    const stuck = errands.find(
-      ({ name }) => statuses.find((one) => one.name === name)?.state?.terminated?.exitCode !== 0,
-    );
-    if (stuck === undefined || source === undefined || isOwnFault(source, pod, stuck)) continue;
-    yield containerKey(metadata.namespace, stuck.name, stuck.image);
-  }
-  // A Job that gives up takes pods along that would still try: nobody can say why it failed.
-  const owners = new Set([...recorded.pods.values()].map((pod) => controllerOf(pod)?.uid));
-  for (const { metadata, spec, status } of recorded.jobs.values())
-    if (conditionHolds(status.conditions, "Failed") && !owners.has(metadata.uid))
-      for (const { name, image } of spec.template.spec?.containers ?? [])
-        yield containerKey(metadata.namespace, name, image);
+/** A container in a pod template of the manifests. */
+export interface DeclaredContainer {
+  readonly key: string;
+  /** As `Deployment/shop/web`. */
+  readonly workload: string;
+  readonly namespace: string;
+  readonly pod: PodSpec;
+  readonly container: Container;
 }
 
-/** How programs say that there is no such name. */
-const NO_NAME =
-  /(?:can't (?:find|resolve)|bad address|resolve host:?|translate host name|Unknown MySQL server host) ['"]?([\w.-]+)/;
+/** The fact that allows a stub. */
+export interface StubReason {
+  readonly kind: RecordedGap["kind"] | "image" | "generated" | "volume";
+  readonly subject: string;
+}
 
-/** And that no name server answers. */
-const NO_NAME_SERVER = /no servers could be reached/;
+/** By container key. */
+export type Stubs = ReadonlyMap<string, StubReason>;
 
-/** And the API server, that somebody has no right. */
-const NO_RIGHT = /\(Forbidden\): .*User "system:serviceaccount:/;
+/** Identifies a container of the manifests in any of its pods. */
+export const containerKey = (namespace: string, container: Container): string =>
+  `${namespace}/${container.name}/${container.image}/${containerFingerprint(container)}`;
 
-/** And that there is no such file. */
-const NO_FILE = /['" ](\/[^'":]+)['"]?: No such file or directory/;
+export const declaredContainers = (manifests: readonly Fields[]): readonly DeclaredContainer[] =>
+  storedOf(manifests).flatMap((object) => {
+    const pod = templateOf(object)?.spec;
+    if (pod === undefined) return [];
+    const { namespace = "default", name } = object.metadata;
+    const workload = `${object.kind}/${namespace}/${name}`;
+    return containersOf(pod).map((container) => {
+      return { key: containerKey(namespace, container), workload, namespace, pod, container };
+    });
+  });
+
+const isInit = ({ pod, container }: DeclaredContainer): boolean =>
+  container.restartPolicy !== "Always" && pod.initContainers?.includes(container) === true;
+
+export const runsOnce = (declared: DeclaredContainer): boolean =>
+  isInit(declared) ||
+  (declared.container.restartPolicy ?? declared.pod.restartPolicy ?? "Always") !== "Always";
+
+/** True for volumes that only the kubelet writes. */
+export const isProjected = (volume: Volume | undefined): boolean =>
+  (volume?.configMap ?? volume?.secret ?? volume?.projected ?? volume?.downwardAPI) !== undefined;
+
+/** Names of the volumes that a stub among `writers` would have written before this container reads them. */
+export function volumesOfStubs(
+  declared: DeclaredContainer,
+  stubs: Stubs,
+  writers: readonly Container[] = declared.pod.initContainers ?? [],
+): readonly string[] {
+  const { namespace, pod, container } = declared;
+  return (isInit(declared) ? writers.slice(0, writers.indexOf(container)) : writers)
+    .filter((writer) => stubs.has(containerKey(namespace, writer)))
+    .flatMap(({ volumeMounts = [] }) => volumeMounts.filter(({ readOnly }) => readOnly !== true))
+    .map(({ name }) => name)
+    .filter((name) => container.volumeMounts?.some((mount) => mount.name === name) === true)
+    .filter((name) => !isProjected(pod.volumes?.find((volume) => volume.name === name)));
+}
+
+/** Ids of the ConfigMaps and Secrets that the container mounts. */
+export const mountedObjects = ({ namespace, pod, container }: DeclaredContainer): readonly string[] =>
+  (pod.volumes ?? [])
+    .filter(({ name }) => container.volumeMounts?.some((mount) => mount.name === name) === true)
+    .flatMap(({ configMap, secret, projected }) => [
+      [configMap?.name, secret?.secretName],
+      ...(projected?.sources ?? []).map((source) => [source.configMap?.name, source.secret?.name]),
+    ])
+    .flatMap(([configMap, secret]) => objectIds(namespace, configMap, secret));
+
+export const objectIds = (namespace: string, configMap?: string, secret?: string): readonly string[] => [
+  ...(configMap === undefined ? [] : [`ConfigMap/${namespace}/${configMap}`]),
+  ...(secret === undefined ? [] : [`Secret/${namespace}/${secret}`]),
+];
 
 /**
- * Does it want a Service or a file that the manifests should have brought, or does one of their policies stop it? Other
- * sites and disks say nothing.
+ * Adds the stubs that need no run to be justified: unknown images, and servers whose files are unknown. Such a server
+ * may start and still listen on the wrong port.
+ *
+ * @param generated ids of the generated objects
  */
-function isOwnFault(source: Source, pod: Pod, { volumeMounts = [] }: Container): boolean {
-  const pods = source.pods();
-  const namespaces = new Set(pods.map(({ metadata }) => metadata.namespace));
-  return whyPod(source, pod).reasons.some(({ key, values }) => {
-    if (key === "stopped") return true;
-    if (key !== "last-words") return false;
-    if (NO_RIGHT.test(values.text)) return true;
-    if (NO_NAME_SERVER.test(values.text)) return isWalledIn(source, pod);
-    const [, file] = NO_FILE.exec(values.text) ?? [];
-    if (file !== undefined) return !volumeMounts.some(({ mountPath }) => file.startsWith(mountPath));
-    const [, name] = NO_NAME.exec(values.text) ?? [];
-    const parts = name?.split(".") ?? [];
-    // A pod of a Service without an address of its own.
-    if (parts.length > 1 && pods.some(({ metadata }) => metadata.name === parts[0])) parts.shift();
-    const [service, namespace, kind = "svc"] = parts;
-    const { services } = source.cluster.recorded;
-    // It stands for another site.
-    if (services.get(`${namespace ?? pod.metadata.namespace}/${service}`)?.spec.type === "ExternalName")
-      return false;
-    return name !== undefined && kind === "svc" && (namespace === undefined || namespaces.has(namespace));
-  });
-}
-
-const isWalledIn = ({ cluster }: Source, pod: Pod): boolean =>
-  [...cluster.recorded.networkPolicies.values()].some(
-    (policy) => policy.spec.policyTypes?.includes("Egress") === true && selectsPod(policy, pod),
-  );
-
-/** Stubs for the containers without a model, and fallback stubs for those with one. */
 export function planStubs(
-  manifests: readonly Fields[],
-  generated: readonly Fields[],
-): Record<"deeds" | "modelled", readonly TwinDeed[]> {
-  const own = storedOf(manifests);
-  const ids = new Set(generated.map(idOf));
-  return {
-    deeds: own.flatMap((object) => stubsOf(object, (...one) => !runsAsItIs(object, ...one, ids))),
-    modelled: own.flatMap((object) => stubsOf(object, (...one) => runsAsItIs(object, ...one, ids))),
-  };
+  containers: readonly DeclaredContainer[],
+  generated: ReadonlySet<string>,
+  known: Stubs,
+): Stubs {
+  const stubs = new Map(known);
+  for (const declared of containers) {
+    const { key, container } = declared;
+    const { image = "" } = container;
+    const model = imageOf({ image });
+    if (model === undefined || model.anything !== undefined || model.isPrivate === true)
+      stubs.set(key, { kind: "image", subject: image });
+    if (stubs.has(key) || runsOnce(declared)) continue;
+    const object = mountedObjects(declared).find((id) => generated.has(id));
+    const [volume] = volumesOfStubs(declared, stubs);
+    if (object !== undefined) stubs.set(key, { kind: "generated", subject: object });
+    else if (volume !== undefined) stubs.set(key, { kind: "volume", subject: volume });
+  }
+  return stubs;
 }
 
-/** Of containers of which `isMeant` it is taken that they work. */
-function stubsOf(
-  object: StoredObject,
-  isMeant: (spec: PodSpec, container: Container) => boolean,
-): readonly TwinDeed[] {
-  const spec = templateOf(object)?.spec;
-  const { namespace = "default" } = object.metadata;
-  return containersOf(spec).flatMap((container) => {
-    if (spec === undefined || !isMeant(spec, container)) return [];
-    const { name, image = "", restartPolicy } = container;
-    const ends = restartPolicy !== "Always" && spec.initContainers?.includes(container) === true;
-    const told = { namespace, container: name, image };
-    return [ends ? { ...told, does: "ends", exitCode: 0 } : { ...told, does: "runs" }];
+/** The stubs in the form that a twin stores. */
+export const stubBehaviours = (containers: readonly DeclaredContainer[], stubs: Stubs): readonly TwinDeed[] =>
+  containers.flatMap((declared): readonly TwinDeed[] => {
+    const { key, namespace, container } = declared;
+    const reason = stubs.get(key);
+    if (reason === undefined) return [];
+    const target = {
+      namespace,
+      container: container.name,
+      image: container.image ?? "",
+      ...(reason.kind !== "image" && { fingerprint: containerFingerprint(container) }),
+    };
+    return [isInit(declared) ? { ...target, does: "ends", exitCode: 0 } : { ...target, does: "runs" }];
   });
-}
 
-/** A program that is modelled here, and reads nothing that was made up. */
-function runsAsItIs(
-  { metadata: { namespace = "default" } }: StoredObject,
-  spec: PodSpec,
-  container: Container,
-  made: ReadonlySet<string>,
-): boolean {
-  if (!isKnown(container, spec)) return false;
-  if (imageOf({ image: container.image ?? "" })?.isPrivate === true) return false;
-  const mounted = new Set(container.volumeMounts?.map(({ name }) => name));
-  return !spec.volumes?.some(
-    ({ name, configMap }) => mounted.has(name) && made.has(`ConfigMap/${namespace}/${configMap?.name}`),
-  );
-}
+const REASONS: Readonly<Record<StubReason["kind"], (subject: string) => string>> = {
+  image: (name) => `its image ${name} is not modelled`,
+  generated: (id) => `it reads ${id}, whose real content is unknown`,
+  volume: (name) => `it reads the volume ${name}, which a stub would have written`,
+  program: (name) => `it runs the unknown program ${name}`,
+  feature: (name) => `it uses something that is not modelled, ${name}`,
+  package: (name) => `it installs the package ${name}, which is not modelled`,
+  file: (path) => `it needs ${path}, which may exist in the real image or volume`,
+  host: (name) => `it needs the host ${name} outside the cluster`,
+  address: (address) => `it connects to ${address}, which is not simulated`,
+  response: (image) => `it needs a response from ${image}, which is not modelled`,
+};
 
-/** Something that an image which is modelled can do: a program of its own, or a script. */
-function isKnown(container: Container, spec: PodSpec): boolean {
-  const isErrand =
-    spec.initContainers?.includes(container) === true || (spec.restartPolicy ?? "Always") !== "Always";
-  return isModelled({ ...container, command: [] }, isErrand ? { ...spec, initContainers: [] } : spec);
-}
+/** Subjects of these kinds are names from the manifests. A script may build any other from a secret. */
+const DECLARED_SUBJECTS: ReadonlySet<StubReason["kind"]> = new Set([
+  "image",
+  "generated",
+  "volume",
+  "response",
+]);
+
+export const stubAssumptions = (
+  containers: readonly DeclaredContainer[],
+  stubs: Stubs,
+  hasRealSecrets: boolean,
+): readonly Assumption[] =>
+  containers.flatMap((declared): readonly Assumption[] => {
+    const { key, workload, container } = declared;
+    const reason = stubs.get(key);
+    if (reason === undefined) return [];
+    const subject =
+      hasRealSecrets && !DECLARED_SUBJECTS.has(reason.kind) ? "(left out)" : `"${reason.subject}"`;
+    const title = `${isInit(declared) ? "Init container" : "Container"} ${container.name}`;
+    const outcome = runsOnce(declared) ? "succeed" : "run and pass its probes";
+    const message = `${title} is assumed to ${outcome}: ${REASONS[reason.kind](subject)}.`;
+    return reason.kind === "image" && !runsOnce(declared)
+      ? [{ kind: "unknown-image", workload, subject: reason.subject, message }]
+      : [{ kind: "stub", workload, subject: container.name, message }];
+  });

@@ -1,4 +1,4 @@
-/** Is all that manifests declare there, and does it answer? */
+/** Waits until the declared objects are ready, and explains those that are not. */
 import { reasonText } from "../../ui/i18n/why";
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
 import { sourceOf, subjectOf } from "../../scene/source";
@@ -16,9 +16,9 @@ import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { MINUTE, SECOND } from "../../sim/kernel/time";
 
-/** Who is not ready by then never will be. */
+/** An object that is not ready by then counts as failed. */
 const READINESS_TIMEOUT = 10 * MINUTE;
-/** All has to be well for so long, and until each liveness probe has passed once. */
+/** Everything has to stay ready for this long, and until each liveness probe has passed once. */
 const STABLE_PERIOD = 60 * SECOND;
 const POLL_INTERVAL = SECOND;
 
@@ -29,10 +29,10 @@ export interface StartupFailure {
   readonly reasons: readonly string[];
 }
 
-/** They say how it stands, not why. */
+/** These describe a state, not its cause. */
 const NO_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling", "selects-unready"]);
 
-/** Lets time pass until all of these work, or it is in vain. @returns what does not */
+/** Advances the cluster until all objects work or the timeout passes. @returns the failures */
 export function waitUntilReady(
   cluster: Cluster,
   ids: readonly string[],
@@ -73,7 +73,7 @@ const unprobedContainers = (cluster: Cluster, ids: readonly string[]): readonly 
     return ids.includes(id) ? unproven(cluster, pod).map((container) => ({ id, pod, container })) : [];
   });
 
-/** Those that look well until their probe begins, and again after it has ended them. */
+/** Containers that look healthy between the restarts caused by their liveness probe. */
 function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly StartupFailure[] {
   const source = sourceOf(cluster, undefined);
   const found = new Map<string, string>();
@@ -87,7 +87,7 @@ function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Start
   }));
 }
 
-/** Who leads to a workload that does not work has no trouble of its own. */
+/** Omits Services and Ingresses that only repeat their workload's failure. */
 function failuresOf(
   cluster: Cluster,
   ids: readonly string[],
@@ -99,7 +99,7 @@ function failuresOf(
   return all.filter(({ id, reasons }) => !leads(id) || !reasons.some((one) => known.has(one)));
 }
 
-/** An autoscaler that only has more to do is no trouble. */
+/** An autoscaler that is still scaling has not failed. */
 function isBusy({ recorded }: Cluster, id: string): boolean {
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const scaler = recorded.horizontalPodAutoscalers.get(`${namespace}/${name}`);
@@ -137,7 +137,7 @@ function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): bo
     }
     case "Job": {
       const job = recorded.jobs.get(key);
-      // One that is done may be gone already.
+      // A finished Job may have been deleted already.
       return (
         job === undefined ||
         findCondition(job.status.conditions, "Complete")?.status === "True" ||
@@ -176,10 +176,8 @@ function reasonsFor(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
   if (service !== undefined && reasons.some((one) => one.key === "serves"))
     return [whyUnreachable(cluster, service, unknown)];
-  const telling = reasons.filter(({ key }) => !NO_REASONS.has(key));
-  return [
-    ...new Set((telling.length > 0 ? telling : reasons).map((reason) => asSentence(reasonText(reason)))),
-  ];
+  const causes = reasons.filter(({ key }) => !NO_REASONS.has(key));
+  return [...new Set((causes.length > 0 ? causes : reasons).map((reason) => asSentence(reasonText(reason))))];
 }
 
 function reasonsIn(cluster: Cluster, id: string): readonly Reason[] | undefined {

@@ -1,4 +1,4 @@
-/** Is nothing more to be expected of a future? In doubt there is, and it is lived to its end. */
+/** Decides whether a scenario can stop early. In doubt it runs to its end. */
 import { isMachinePart } from "../../scene/machine-part";
 import { silenceTimer } from "../../scene/outlook";
 import { standingOf } from "../../scene/standing";
@@ -7,17 +7,17 @@ import { isOfSystem } from "../../shared/system-namespace";
 import { controllerOf, isPodReady, isPodTerminal, podCondition } from "../../sim/api/objects/meta";
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND } from "../../sim/kernel/time";
+import { hasPendingTimer } from "../../sim/cluster/pending-timers";
+import { SECOND, type Micros } from "../../sim/kernel/time";
 
-/** Its program may yet end: it has before, it is a script that waits, or its probe has not had its say. */
+/** True if a container has restarted before, or its liveness probe has not had time to fail. */
 function mayRestart(cluster: Cluster, pod: Pod): boolean {
   const { spec, status } = pod;
   const readyFor =
     cluster.kernel.now - changedAt(cluster, pod, podCondition(pod, "Ready")?.lastTransitionTime);
-  return spec.containers.some(({ name, command = [], args = [], livenessProbe: probe }) => {
+  return spec.containers.some(({ name, livenessProbe: probe }) => {
     const { restartCount, state } = status.containerStatuses?.find((one) => one.name === name) ?? {};
     if (state?.running === undefined || restartCount !== 0) return true;
-    if (/\b(?:sleep|timeout)\b/.test([...command, ...args].join(" "))) return true;
     if (probe === undefined) return false;
     const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 } = probe;
     const seconds = initialDelaySeconds + Math.max(periodSeconds, timeoutSeconds) * (failureThreshold + 1);
@@ -33,7 +33,8 @@ export function memoryInUse({ kernel }: Cluster): number {
   return bytes;
 }
 
-export function isAtRest(cluster: Cluster): boolean {
+/** @param deadline when the scenario would end; later timers cannot affect it */
+export function isAtRest(cluster: Cluster, deadline: Micros): boolean {
   const { recorded, kernel } = cluster;
   if (kernel.faults.active.length > 0) return false;
   const standing = standingOf(cluster);
@@ -48,6 +49,6 @@ export function isAtRest(cluster: Cluster): boolean {
       return isEnding || controllerOf(pod)?.kind === "DaemonSet";
     const isTainted = recorded.nodes.get(node)?.spec.taints?.some(({ effect }) => effect === "NoExecute");
     if (isEnding || isTainted === true || !isPodReady(pod)) return false;
-    return isOfSystem(pod.metadata) || !mayRestart(cluster, pod);
+    return isOfSystem(pod.metadata) || !(mayRestart(cluster, pod) || hasPendingTimer(kernel, pod, deadline));
   });
 }

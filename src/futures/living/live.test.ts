@@ -321,3 +321,12 @@ it("lets a long grace period excuse a slow rollout, but no budget that blocks fo
   const rollout = ask("restart workload").find(({ id }) => id.endsWith("store"));
   expect(live(past, rollout, 30 * SECOND).undone).toBeUndefined();
 });
+
+it.each([
+  ["s=sle; ${s}ep 150; exit 1", false],
+  ["sleep 1d # --timeout=5", true],
+])("stops early only without a pending timer: %s", (script, stopsEarly) => {
+  const command = ["sh", "-c", `nginx -g "daemon off;" & ${script}`];
+  const { past, ask } = after(workload("Deployment", "one", {}, {}, { command }));
+  expect(live(past, ask("restart workload")[0], 170 * SECOND).restsFrom !== undefined).toBe(stopsEarly);
+});

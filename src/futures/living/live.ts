@@ -90,7 +90,7 @@ export function* liveOn(
     )
       busyAt = now;
     const isQuiet = now - Math.max(busyAt, watch.wellSince ?? now) >= REST;
-    if (isQuiet && MAY_REST.has(what.key) && isAtRest(cluster)) restsFrom = now;
+    if (isQuiet && MAY_REST.has(what.key) && isAtRest(cluster, begun + length)) restsFrom = now;
     yield cluster;
   }
   const observed = {

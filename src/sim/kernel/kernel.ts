@@ -11,6 +11,7 @@ import { Tally } from "./tally";
 import { EXIT } from "./thread";
 import type { Micros } from "./time";
 import { Trace, type Fact, type FactData, type FactKind } from "./trace";
+import type { ModelGap } from "./model-gap";
 
 /** A pulse comes after so many events: a few milliseconds of work, seldom a second. A power of two. */
 const PULSE_EVENTS = 1024;
@@ -69,6 +70,8 @@ export class Kernel {
   /** Timers whose time has come while their process was frozen. */
   readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
+  /** Receives the gaps that processes report. It must not influence the run. */
+  onModelGap: ((process: Process, gap: ModelGap) => void) | undefined;
   readonly #queue = new EventQueue();
   readonly #pulse: ((now: Micros) => void) | undefined;
   readonly #onFault: OnFault | undefined;

@@ -10,6 +10,7 @@ import { EXIT, Thread } from "./thread";
 import type { Task } from "./task";
 import type { Micros } from "./time";
 import type { FactData, FactKind } from "./trace";
+import type { ModelGapKind } from "./model-gap";
 
 /** How a process ended. `code` as the shell tells it: 0 fine, 137 killed. */
 export interface ExitStatus {
@@ -141,6 +142,10 @@ export class Process {
   /** It stands still, alone or with its machine, and may go on (see `freeze.ts`). */
   get frozen(): boolean {
     return this.freezer?.holds === true;
+  }
+
+  get mainThread(): Thread | undefined {
+    return this.#main;
   }
 
   get liveThreads(): ReadonlySet<Thread> {
@@ -299,6 +304,7 @@ export class Process {
 
   /** Prepares a connection; it is made when the first request is sent. */
   connect(ip: string, port: number | string, options: ConnectOptions = {}): Connection {
+    if (typeof port === "number") this.reportGap("address", ip);
     return this.kernel.network.connect(this, ip, port, options);
   }
 
@@ -315,6 +321,11 @@ export class Process {
   /** Tells the kernel's observer to look at it again. The run stays the same. */
   changed(): void {
     this.kernel.observer?.changed(this);
+  }
+
+  /** Reports that it needed something that may exist in reality and has no model. The run stays the same. */
+  reportGap(kind: ModelGapKind, subject: string, inExec?: boolean): void {
+    this.kernel.onModelGap?.(this, { kind, subject, inExec });
   }
 
   /** Records a lasting fact in this process's name. */

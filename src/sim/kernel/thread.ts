@@ -6,6 +6,7 @@ import type { Kernel } from "./kernel";
 import type { Process } from "./process";
 import type { Round } from "./round";
 import { TIMED_OUT, TimedWait, type Task } from "./task";
+import type { Micros } from "./time";
 
 /** Thrown by `Process.exit` to unwind the code that calls it. Whatever catches it must throw it on. */
 export const EXIT: unique symbol = Symbol("exit");
@@ -44,6 +45,11 @@ export class Thread<T = unknown> implements Waiter {
 
   get alive(): boolean {
     return !this.#dead;
+  }
+
+  /** When its sleep or timed wait ends; undefined if it has no timer. */
+  get wakesAt(): Micros | undefined {
+    return this.#timer?.at;
   }
 
   /** Runs the task up to its first wait. Called once, by the process. */

@@ -85,7 +85,7 @@ const inTest = (test: Test): readonly Word[] =>
 
 const valuesOf = ({ value, index = [], list = [] }: Assignment): readonly Word[] => [value, index, ...list];
 
-function wordsOf(command: Command): readonly Word[] {
+export function wordsOf(command: Command): readonly Word[] {
   switch (command.kind) {
     case "simple":
       return [...command.words, ...command.assignments.flatMap(valuesOf)];

@@ -15,15 +15,17 @@ const FAR: Micros = 90 * MS;
  * @returns undefined: the address is none of the world outside
  */
 export function* reachOutside(
-  { host, ip: source }: Process,
+  process: Process,
   ip: string,
   port: number,
   patience: Micros,
   protocol: Protocol = "TCP",
 ): Task<boolean | undefined> {
   if (!isOutside(ip)) return undefined;
+  const { host, ip: source } = process;
   const packet = { protocol, source, ip, port };
   const isStopped = (host.packetFilter?.(packet, false) ?? host.ownFilter?.(packet, false)) !== undefined;
+  if (!isStopped && protocol === "TCP") process.reportGap("address", ip);
   yield isStopped ? patience : FAR;
   return !isStopped;
 }

@@ -23,6 +23,7 @@ function* cd(io: ShellIo): Task<number> {
   const path = resolvePath(state.cwd, wanted);
   if (!io.files.isFolder(path) && io.files.suppose?.(path, "folder") !== true) {
     const what = io.files.isFile(path) ? "Not a directory" : "No such file or directory";
+    io.reportGap("file", path);
     return io.trouble("cd", wanted, what);
   }
   if (name === "-") io.out(`${path}\n`);
@@ -110,6 +111,7 @@ function* command(io: ShellIo): Task<number> {
   if (flag !== "-v" && flag !== "-V") return yield* io.run(io.args, { noFunction: true });
   const meant = io.state.aliases.get(name);
   const found = io.known(name);
+  if (found === undefined) io.reportGap("program", name);
   if (meant !== undefined) io.out(`alias ${name}='${meant}'\n`);
   else if (found === undefined) return io.place.system.dialect.busybox ? 127 : 1;
   else io.out(`${found === "program" ? `${io.place.system.folder}/` : ""}${name}\n`);

@@ -47,7 +47,13 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
   if (place.group.interrupted) return INTERRUPTED;
   if (state.options.has("x")) trace(shell, command, words);
   const streams = yield* redirect(command.redirects, shell.streams, shell.surroundings(), devicesOf(shell));
-  if ("trouble" in streams) return shell.complain(streams.trouble, streams.what, streams.why);
+  if ("trouble" in streams) {
+    const path = resolvePath(state.cwd, streams.what);
+    const isSocket = /^\/dev\/(?:tcp|udp)\//.test(path);
+    if (streams.trouble === "read" && !isSocket && !place.system.files.isFile(path))
+      place.process.reportGap("file", path, place.system.isExec);
+    return shell.complain(streams.trouble, streams.what, streams.why);
+  }
   if (words[0] === "exec" && words.length === 1) {
     const named = new Set(
       command.redirects.flatMap((one) => (one.kind === "open" || one.kind === "copy" ? one.fd : [])),
@@ -168,6 +174,7 @@ export function* execute(
     script !== undefined && first.startsWith("/") ? first : undefined,
   );
   if (program === undefined) {
+    place.process.reportGap("program", first, system.isExec);
     if (name.includes("/")) return shell.complain("program", name, "No such file or directory", 127);
     const code = shell.complain("command", name, "", 127);
     const hint = place.typed ? system.elsewhere?.(name) : undefined;
@@ -243,6 +250,7 @@ function* guarded(shell: Interpreter, name: string, program: ShellProgram, io: S
       const typed = io.args.find((arg) => resolvePath(io.cwd, arg) === e.path) ?? e.path;
       return io.complain(refusal(name, io.args, typed, e.message));
     }
+    if (e instanceof TooMuch || e instanceof FlagError) io.reportGap("feature", `${name}: ${e.message}`);
     if (e instanceof TooMuch) return io.complain(`${name}: ${e.message}`, 2);
     if (e instanceof HelpRequest) {
       const complain = (usage: string): number => (io.passOn(`${usage}\n`), 0);
@@ -387,6 +395,8 @@ function makeIo(
       streams.err(`${system.dialect.tool(problem)}\n`);
       return code;
     },
+    reportGap: (kind, subject) =>
+      process.reportGap(kind, kind === "file" ? resolvePath(state.cwd, subject) : subject, system.isExec),
     trouble: (trouble, what, why) => shell.complain(trouble, what, why),
     edit: (name, text, editor) => edited(shell, editor, name, text),
     download: (url) => download(process, system.names, url),

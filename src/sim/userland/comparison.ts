@@ -32,7 +32,12 @@ export function* comparison(shell: Interpreter, words: readonly Word[]): Task<nu
       texts = [String(a), operator, String(b)];
     }
   }
-  const result = holds(texts, (name) => at.files.stat(resolvePath(at.cwd, name)));
+  const result = holds(texts, (name) => {
+    const path = resolvePath(at.cwd, name);
+    const stat = at.files.stat(path);
+    if (stat === undefined) shell.place.process.reportGap("file", path, shell.place.system.isExec);
+    return stat;
+  });
   return typeof result === "string" ? shell.complain("other", result, "", 2) : Number(!result);
 }
 

@@ -18,6 +18,7 @@ function* source(io: ShellIo): Task<number> {
   const path = resolvePath(io.cwd, name);
   const text = io.files.read(path);
   if (text === undefined) {
+    io.reportGap("file", path);
     const code = io.trouble("source", name, absence(io.files, path));
     // Only bash goes on.
     return !io.state.isBash && io.leave({ kind: "exit", levels: 0 }) ? 2 : code;

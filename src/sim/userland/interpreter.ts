@@ -22,6 +22,7 @@ import { forkState } from "./shell-state";
 import { Child, Group, INTERRUPTED } from "./signals";
 import { redirect, type Streams, type Write } from "./streams";
 import { LONGEST_VALUE, STEP, surroundings } from "./surroundings";
+import { pipelineObservers } from "./pipeline-observer";
 
 /** Steps of work that a command is at least. */
 const COMMAND = 64;
@@ -136,12 +137,14 @@ export class Interpreter {
       if (pipeline.joint === "and" ? status !== 0 : pipeline.joint === "or" && status === 0) continue;
       const tested = pipeline.negated || (script[i + 1]?.joint ?? "always") !== "always";
       if (tested) frame.tested++;
+      const onContinue = pipelineObservers.get(this.place.process)?.(script, i, state.functions);
       state.status = yield* this.#pipeline(pipeline);
       if (tested) frame.tested--;
       if (this.place.group.interrupted) return (state.status = INTERRUPTED);
       if (state.status !== 0 && !tested && frame.tested === 0 && isChecked(pipeline)) yield* this.#failed();
       yield* this.#hear();
       if (this.over) break;
+      onContinue?.();
     }
     return state.status;
   }

@@ -128,7 +128,11 @@ function* printf(io: ShellIo): Task<number> {
 function* condition(io: ShellIo): Task<number> {
   const bracketed = io.name === "[";
   if (bracketed && io.args.at(-1) !== "]") return io.complain("[: missing `]'", 2);
-  const stat = (file: string) => io.files.stat(resolvePath(io.cwd, file));
+  const stat = (file: string) => {
+    const found = io.files.stat(resolvePath(io.cwd, file));
+    if (found === undefined) io.reportGap("file", file);
+    return found;
+  };
   const result = holds(bracketed ? io.args.slice(0, -1) : io.args, stat);
   return typeof result === "string" ? io.complain(`${io.name}: ${result}`, 2) : Number(!result);
 }

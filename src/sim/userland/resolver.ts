@@ -75,6 +75,7 @@ export function* resolve(
     const [address] = addresses;
     if (address !== undefined) return ok({ name: candidate, address, addresses });
   }
+  process.reportGap("host", name);
   return err("unknown-host");
 }
 

@@ -95,7 +95,10 @@ function askedOf(io: ShellIo): Asked | number {
     return { name: io.name, args: args.slice(at), options, login, script: undefined };
   const path = resolvePath(io.cwd, first);
   const script = io.files.read(path);
-  if (script === undefined) return io.complain(`${io.name}: ${first}: ${absence(io.files, path)}`, 127);
+  if (script === undefined) {
+    io.reportGap("file", path);
+    return io.complain(`${io.name}: ${first}: ${absence(io.files, path)}`, 127);
+  }
   return { name: first, args: args.slice(at + 1), options, login, script, isFile: true };
 }
 

@@ -10,6 +10,7 @@ import type { Pipe } from "./pipe";
 import type { Child, Group } from "./signals";
 import type { Descriptors, Streams } from "./streams";
 import type { Screen, System } from "./system";
+import type { ModelGapKind } from "../kernel/model-gap";
 
 /** What nobody waits for. */
 export interface Job {
@@ -112,6 +113,8 @@ export interface ShellIo extends ProgramIo, Means {
   names(): readonly string[];
   /** Says what is wrong, in the words of this system; gives the exit code. */
   complain(problem: string, code?: number): number;
+  /** Reports something that may exist in reality and has no model. A file's name may be relative. */
+  reportGap(kind: ModelGapKind, subject: string): void;
   /** For what is part of the shell: says what is wrong with something. */
   trouble(trouble: Trouble, what: string, why: string): number;
   /** For what is part of the shell: leaves the script, a function or loops. @returns false when there is none */

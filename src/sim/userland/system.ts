@@ -16,6 +16,8 @@ export interface System {
   readonly machine?: string;
   /** The kernel that its sandbox plays, in place of the machine's. */
   readonly guestKernel?: { readonly release: string; readonly log: readonly string[] } | undefined;
+  /** True for a probe, a hook or `kubectl exec`, as opposed to a container's main program. */
+  readonly isExec?: boolean;
   /** May a container do what only the machine's own root may? */
   readonly isPrivileged?: boolean;
   /** Of a container: the millicores that it can have. */

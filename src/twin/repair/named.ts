@@ -15,7 +15,7 @@ import { stored } from "./served";
 import { containersOf, templateOf } from "./templates";
 
 /** What stands where nobody knows what stood there. */
-const UNKNOWN = "unknown";
+export const UNKNOWN = "unknown";
 /** Each namespace gets it from the cluster itself. */
 const ROOT_CA = "kube-root-ca.crt";
 

@@ -146,6 +146,7 @@ export const psql: Executable = function* psql(call) {
   const path = given.value("f");
   const file = path === undefined ? undefined : call.files.read(path);
   if (path !== undefined && file === undefined) {
+    call.process.reportGap("file", path);
     call.err(`psql: error: ${path}: No such file or directory\n`);
     return 1;
   }

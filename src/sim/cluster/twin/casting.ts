@@ -1,18 +1,19 @@
 /** Who plays which container of a twin. */
 import type { Twin, TwinDeed } from "../../../shared/twin";
 import { controllerOf, objectKey } from "../../api/objects/meta";
-import type { Pod } from "../../api/types";
+import type { Container, Pod } from "../../api/types";
 import type { Cast } from "../../node/runtime/cast";
 import type { ImageProgram } from "../../node/runtime/container-context";
 import type { Entrypoint } from "../../node/runtime/container-program";
 import type { ContainerConfig, SandboxConfig } from "../../node/runtime/cri/types";
 import { parseImageReference } from "../../../shared/image-reference";
 import { acting, STARTUP } from "./acting";
+import { containerFingerprint } from "./container-fingerprint";
 
 const inPod = (namespace: string, pod: string, container: string): string =>
   `${namespace}/${pod}/${container}`;
-const inAny = (namespace: string, container: string, image: string): string =>
-  `${namespace}//${container}/${image}`;
+const inAny = (namespace: string, container: string, image: string, fingerprint = ""): string =>
+  `${namespace}//${container}/${image}/${fingerprint}`;
 
 interface Named {
   readonly namespace: string;
@@ -27,6 +28,8 @@ interface Played {
 export class Casting implements Cast {
   readonly startup = STARTUP;
   readonly #deeds = new Map<string, TwinDeed>();
+  /** Names and images for which the fingerprint has to be computed. */
+  readonly #fingerprinted = new Set<string>();
   readonly #parts = new Map<string, ImageProgram>();
   /** Can it be pulled? By its whole reference. */
   readonly #images = new Map<string, boolean>();
@@ -45,8 +48,12 @@ export class Casting implements Cast {
     partOf: (pod: Pod, container: string) => ImageProgram | undefined,
   ) {
     for (const deed of deeds) {
-      const { namespace, pod, container, image } = deed;
-      const key = pod === undefined ? inAny(namespace, container, image) : inPod(namespace, pod, container);
+      const { namespace, pod, container, image, fingerprint } = deed;
+      const key =
+        pod === undefined
+          ? inAny(namespace, container, image, fingerprint)
+          : inPod(namespace, pod, container);
+      if (fingerprint !== undefined) this.#fingerprinted.add(inAny(namespace, container, image));
       if (!this.#deeds.has(key)) this.#deeds.set(key, deed);
     }
     for (const pod of pods) this.#note(pod, partOf);
@@ -75,9 +82,14 @@ export class Casting implements Cast {
   }
 
   /** What the dump says of a container of a pod; undefined: it does what its image does. */
-  deedOf(pod: Named, { name, image = "" }: Played): TwinDeed | undefined {
+  deedOf(pod: Named, container: Container): TwinDeed | undefined {
+    const { name, image = "" } = container;
     const own = this.#deeds.get(inPod(pod.namespace, pod.name, name));
-    return own?.image === image ? own : this.#deeds.get(inAny(pod.namespace, name, image));
+    if (own?.image === image) return own;
+    const key = inAny(pod.namespace, name, image);
+    const general = this.#deeds.get(key);
+    if (general !== undefined || !this.#fingerprinted.has(key)) return general;
+    return this.#deeds.get(inAny(pod.namespace, name, image, containerFingerprint(container)));
   }
 
   /** From now on such containers just run, whatever their image does here. */
@@ -99,7 +111,8 @@ export class Casting implements Cast {
   }
 
   entrypointOf(container: ContainerConfig, pod: SandboxConfig): Entrypoint | undefined {
-    const deed = this.deedOf(pod, container);
+    const { name, image, spec } = container;
+    const deed = this.deedOf(pod, { ...spec?.container, name, image });
     const part = this.#parts.get(inAny(pod.namespace, container.name, container.image));
     if (part !== undefined && (deed === undefined || deed.does === "runs"))
       return { program: part, stop: { kind: "ends", after: 0, code: 0 } };

@@ -11,7 +11,7 @@ import { originOf, parseImageReference } from "../../../shared/image-reference";
 import { firstProcessOf } from "./programs/shell/environment";
 import { takeMemory } from "./programs/usage";
 import { misfit } from "./files/mount-points";
-import { obstacle } from "./programs/shell/launch";
+import { isMissing, obstacle } from "./programs/shell/launch";
 import { runCommand } from "./programs/shell/session";
 
 /** Programs of images that are components, by repository, e.g. `registry.k8s.io/etcd`. */
@@ -53,6 +53,14 @@ export function entrypointOf(
   const why = misfit(place) ?? obstacle(place, executable);
   if (why !== undefined) return err(notStarted(why));
   return ok({ program: (context) => mainProgram(argv, context), stop: HANDLED });
+}
+
+/** The container's executable, if its absence is the only reason why the container cannot start. */
+export function missingEntrypoint(config: ContainerConfig, files: Folders): string | undefined {
+  const image = imageOf(config);
+  const [name] = image === undefined ? [] : firstProcessOf(config, image);
+  const place = { container: config, user: userOf(config), files };
+  return name !== undefined && misfit(place) === undefined && isMissing(place, name) ? name : undefined;
 }
 
 /** The main program of a container: whatever its image can run. PID 1 without a handler hears no SIGTERM. */

@@ -6,7 +6,7 @@ import type { Rng } from "../../kernel/rng";
 import { race, TIMED_OUT, within, type Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { attachSession, failSession, runSession } from "./exec-session";
-import { entrypointOf } from "./container-program";
+import { entrypointOf, missingEntrypoint } from "./container-program";
 import type { ContainerdOptions } from "./containerd";
 import { titleOf } from "./programs/shell/environment";
 import type { ContainerContext } from "./container-context";
@@ -27,7 +27,7 @@ import { TIMES } from "./defaults";
 import { newId } from "./ids";
 import type { ImageStore } from "./image-store";
 import { execute } from "./programs/shell/execute";
-import { obstacle } from "./programs/shell/launch";
+import { isMissing, obstacle } from "./programs/shell/launch";
 import { profileProblem, startProblem } from "./files/confinement";
 import { containerFiles } from "./files/container-files";
 import { userOf } from "./files/container-user";
@@ -35,6 +35,7 @@ import { ContainerShim, shimsOf, type SandboxShim } from "./shims";
 import type { Folders } from "../../userland/files";
 import type { ContainerRecord, Store } from "./store";
 import { buildScopeOf } from "./image-catalog";
+import { startObservers } from "./start-observer";
 
 const CANCELED = { code: "Unknown", message: "context canceled" } as const;
 
@@ -175,7 +176,13 @@ export class ContainerService {
     const held = startProblem(this.#process.host, config);
     const own = played === undefined ? entrypointOf(config, programs, files, cast !== undefined) : ok(played);
     const entrypoint = held === undefined ? own : err(held);
+    const observe = startObservers.get(this.#process.kernel);
     if (!entrypoint.ok) {
+      observe?.({
+        sandbox: sandbox.config,
+        config,
+        missingProgram: held === undefined ? missingEntrypoint(config, files()) : undefined,
+      });
       const message = entrypoint.error;
       const failed = {
         state: "EXITED",
@@ -194,6 +201,7 @@ export class ContainerService {
     shims.containers.set(id, shim);
     this.#store.putContainer({ config, status: { ...status, state: "RUNNING", startedAt: now } }, "STARTED");
     shim.start(program(contextOf(this.#process, sandbox, shim, true)));
+    observe?.({ sandbox: sandbox.config, config, shim });
     return ok(null);
   }
 
@@ -251,7 +259,9 @@ export class ContainerService {
     const process = shim?.process;
     if (record === undefined || shim === undefined || process?.alive !== true) return err(noContainer(id));
     const context = contextOf(this.#process, shim.sandbox, shim);
-    const wrong = obstacle(context, command[0] ?? "");
+    const [name = ""] = command;
+    const wrong = obstacle(context, name);
+    if (wrong !== undefined && isMissing(context, name)) process.reportGap("program", name, true);
     if (wrong !== undefined) return err(execFailed(cannotExec(wrong)));
     const thread = process.spawn("exec", execute(process, context, command));
     const limit = new Future<void>(this.#process.kernel);

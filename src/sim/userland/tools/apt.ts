@@ -10,7 +10,7 @@ import { matches } from "../glob";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { misused, notSimulated, readNamed } from "./inputs";
 import { fetchLists, packageVersion, repositoryOf, sourcesOf, versionsOf } from "./kube-packages";
-import { apk, install, isPackage, refresh, toolsIn, uninstall } from "./packages";
+import { apk, install, isPackage, reportUnknownPackage, refresh, toolsIn, uninstall } from "./packages";
 import { addService, removeService, SERVERS } from "./servers";
 import { world } from "../../world";
 
@@ -92,7 +92,10 @@ function* installAll(io: ShellIo, wishes: readonly string[]): Task<number> {
     if (found !== undefined) versions.set(name, found);
     else if (all.length > 0) problems.push(`Version '${asked}' for '${name}' was not found`);
     else if (isKnown) others.push(name);
-    else problems.push(`Unable to locate package ${name}`);
+    else {
+      if (!isPackage(name)) reportUnknownPackage(io, name);
+      problems.push(`Unable to locate package ${name}`);
+    }
   }
   const { installed: there } = io.process.host;
   const isHeld = namesIn(io, HELD).some(

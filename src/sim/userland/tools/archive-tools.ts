@@ -2,7 +2,7 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, readNamed } from "./inputs";
+import { misused, readNamed, unsupported } from "./inputs";
 import { options } from "./options";
 import { sums } from "./sums";
 import { tar } from "./tar";
@@ -11,7 +11,7 @@ import { tar } from "./tar";
 function* gpg(io: ShellIo): Task<number> {
   const long = { dearmor: "d", yes: "y", batch: "b", output: "o", "no-tty": "b" };
   const given = options(io.args, { flags: "dyb", values: "o", long });
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   if (!given.has("d")) return misused(io, "this one knows --dearmor alone", 2);
   const [name] = given.rest;
   const text = name === undefined ? yield* io.input.rest() : readNamed(io, name);

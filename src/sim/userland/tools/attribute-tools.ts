@@ -14,7 +14,7 @@ import { du } from "./du";
 import { modeText, owner } from "./file-tools";
 import { baseName, find } from "./find";
 import { below } from "./folders";
-import { misused } from "./inputs";
+import { missingFile, misused, unsupported } from "./inputs";
 import { options } from "./options";
 
 /** The paths that a program is to change, with what is in them when it was told so. */
@@ -23,7 +23,7 @@ function* chosen(io: ShellIo, names: readonly string[], deep: boolean): Generato
   for (const name of names) {
     const path = resolvePath(io.cwd, name);
     if (io.files.stat(path) === undefined)
-      code = misused(io, `cannot access '${name}': No such file or directory`);
+      code = missingFile(io, name, `cannot access '${name}': No such file or directory`);
     else if (deep) yield* below(io, path);
     else yield path;
   }
@@ -56,7 +56,7 @@ function* chmod(io: ShellIo): Task<number> {
   const deep = io.args.includes("-R");
   const [mode, ...names] = io.args.filter((arg) => !/^-[Rvcf]+$/.test(arg));
   if (mode === undefined || names.length === 0) return misused(io, "missing operand");
-  if (changedMode(mode, 0) === undefined) return misused(io, `invalid mode: '${mode}'`);
+  if (changedMode(mode, 0) === undefined) return unsupported(io, `invalid mode: '${mode}'`);
   const paths = chosen(io, names, deep);
   for (;;) {
     const next = paths.next();
@@ -80,8 +80,8 @@ function* chown(io: ShellIo): Task<number> {
   const [user = "", group = ""] = io.name === "chgrp" ? ["", owner] : owner.split(/[:.]/);
   const uid = user === "" ? undefined : idOf(io, user, "/etc/passwd");
   const gid = group === "" ? undefined : idOf(io, group, "/etc/group");
-  if (user !== "" && uid === undefined) return misused(io, `invalid user: '${owner}'`);
-  if (group !== "" && gid === undefined) return misused(io, `invalid group: '${owner}'`);
+  if (user !== "" && uid === undefined) return unsupported(io, `invalid user: '${owner}'`);
+  if (group !== "" && gid === undefined) return unsupported(io, `invalid group: '${owner}'`);
   const paths = chosen(io, names, deep);
   for (;;) {
     const next = paths.next();
@@ -93,7 +93,7 @@ function* chown(io: ShellIo): Task<number> {
 
 function* ln(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "sfnvT" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [target, name = baseName(target ?? "")] = given.rest;
   if (target === undefined) return misused(io, "missing file operand");
   const to = resolvePath(io.cwd, name);
@@ -113,12 +113,12 @@ function* ln(io: ShellIo): Task<number> {
 
 function* stat(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "Lft", values: "c", long: { format: "c" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   let code = 0;
   for (const name of given.rest) {
     const found = io.files.stat(resolvePath(io.cwd, name));
     if (found === undefined) {
-      code = misused(io, `cannot stat '${name}': No such file or directory`);
+      code = missingFile(io, name, `cannot stat '${name}': No such file or directory`);
       continue;
     }
     const { kind, mode, uid, gid, size } = found;
@@ -200,7 +200,7 @@ function* copyBlocks(io: ShellIo, given: ReadonlyMap<string, string>, block: num
     : source === undefined
       ? yield* io.input.rest()
       : (io.files.read(resolvePath(io.cwd, source)) ??
-        misused(io, `failed to open '${source}': No such file or directory`));
+        missingFile(io, source, `failed to open '${source}': No such file or directory`));
   if (typeof text === "number") return text;
   const size = Math.min(text?.length ?? Number.POSITIVE_INFINITY, count * block);
   const target = given.get("of");
@@ -256,7 +256,7 @@ function summary(io: ShellIo, size: number, block: number): number {
 /** `fallocate -l 10M FILE`, `truncate -s 10M FILE` */
 function* allocate(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "cnx", values: "lso", long: { length: "l", size: "s" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const text = given.value("l") ?? given.value("s");
   const size = bytesOf(text ?? "");
   if (size === undefined)

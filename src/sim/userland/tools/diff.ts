@@ -2,7 +2,7 @@
 import { diffArrays } from "diff";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, opened } from "./inputs";
+import { misused, opened, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** Lines that two files may differ in; beyond that all is taken for changed from the first such line to the last. */
@@ -124,7 +124,7 @@ const LONG = {
 
 function* diff(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "uNrwbiqsa", values: "U", long: LONG });
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   const { rest: names } = given;
   const [left = "", right = ""] = names;
   if (names.length < 2) return misused(io, `missing operand after '${names[0] ?? "diff"}'`, 2);
@@ -166,7 +166,7 @@ function* colordiff(io: ShellIo): Task<number> {
 
 function* cmp(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "sl", long: { silent: "s", quiet: "s" } });
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   if (given.rest.length < 2) return misused(io, `missing operand after '${given.rest[0] ?? "cmp"}'`, 2);
   const pair = yield* pairOf(io, given.rest.slice(0, 2));
   if (pair === undefined) return 2;

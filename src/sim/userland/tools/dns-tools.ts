@@ -53,6 +53,8 @@ function* ask(io: ShellIo, { name, type, server, searches }: Question): Task<Ask
     last = { type: wanted, server: first, name: candidate, answer };
     if (answer === undefined || recordsOf(answer, candidate).length > 0) break;
   }
+  if (last.answer !== undefined && recordsOf(last.answer, last.name).length === 0)
+    io.reportGap("host", whole);
   return last;
 }
 

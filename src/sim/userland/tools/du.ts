@@ -5,7 +5,7 @@ import { BLOCK, diskSpaceOf, RUNTIME_FOLDER, usedBy } from "../../kernel/disk-sp
 import { mayDo } from "../files";
 import { humanSize } from "../large-files";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { missingFile, misused, unsupported } from "./inputs";
 import { options } from "./options";
 
 const RULES = {
@@ -35,7 +35,7 @@ function ownBytes({ files, place, process }: ShellIo, path: string, isApparent: 
 
 export function* du(io: ShellIo): Task<number> {
   const given = options(io.args, RULES);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const deepest = given.has("s") ? 0 : Number(given.value("d") ?? Infinity);
   if (!(deepest >= 0)) return misused(io, `invalid maximum depth '${given.value("d")}'`);
   const unit = given.has("b") ? 1 : given.has("m") ? 1024 * 1024 : 1024;
@@ -56,7 +56,7 @@ export function* du(io: ShellIo): Task<number> {
   let [total, code] = [0, 0];
   for (const name of given.rest.length === 0 ? ["."] : given.rest)
     if (io.files.stat(resolvePath(io.cwd, name)) === undefined)
-      code = misused(io, `cannot access '${name}': No such file or directory`);
+      code = missingFile(io, name, `cannot access '${name}': No such file or directory`);
     else total += yield* walk(name, 0);
   if (given.has("c")) show(total, "total");
   return code;

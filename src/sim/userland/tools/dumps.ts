@@ -7,7 +7,7 @@ import { fromUtf8, utf8 } from "../../api/notation/base64";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { LONGEST_FILE } from "../streams";
-import { misused, opened } from "./inputs";
+import { opened, unsupported } from "./inputs";
 import { options } from "./options";
 
 const ROW = 16;
@@ -103,7 +103,7 @@ const od: ShellProgram = function* od(io) {
   const asked = given.value("t") ?? Object.entries(TYPES).find(([flag]) => given.has(flag))?.[1] ?? "o2";
   const [, type, size = type === "c" ? 1 : 4] = /^(c$|[doux])([1248])?$/.exec(asked) ?? [];
   if (given.problem !== undefined || type === undefined)
-    return misused(io, given.problem ?? `invalid type string '${asked}'`);
+    return unsupported(io, given.problem ?? `invalid type string '${asked}'`);
   const most = Number(given.value("N") ?? Infinity);
   const text = yield* textOf(io, given.rest[0], most);
   if (text === undefined) return 1;

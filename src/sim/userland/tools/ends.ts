@@ -6,7 +6,7 @@ import { isEndless } from "../endless";
 import { pour } from "../large-files";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { emit, Lines, misused, opened, textOf } from "./inputs";
+import { emit, Lines, misused, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** `tail -f` looks so often. */
@@ -20,7 +20,7 @@ const CAT = { "show-all": "A", number: "n", "number-nonblank": "b", "squeeze-bla
 
 function* cat(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "nbsAETvetu", long: { ...CAT, "show-tabs": "T" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const has = (letters: string): boolean => Array.from(letters).some((letter) => given.has(letter));
   const numbered = has("nb");
   if (!has("nbsAETvet")) return yield* copy(io, given.rest);
@@ -89,7 +89,7 @@ function headings(io: ShellIo, given: Options): (name: string) => void {
 
 function* head(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "qvz", values: "nc", long: LONG, number: "n" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const asked = countOf(given);
   if (typeof asked === "string") return misused(io, asked);
   const title = headings(io, given);
@@ -135,7 +135,7 @@ function* tail(io: ShellIo): Task<number> {
   // As it was written long ago: `tail +2`.
   const args = /^\+\d+$/.test(io.args[0] ?? "") ? ["-n", ...io.args] : io.args;
   const given = options(args, { flags: "qfFvz", values: "ncs", long, number: "n" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const asked = countOf(given);
   if (typeof asked === "string") return misused(io, asked);
   const { count, sign, bytes } = asked;

@@ -7,7 +7,7 @@ import { humanSize } from "../large-files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { kernelLogOf } from "../devices";
 import { KERNEL_LOG, appendTo } from "../streams";
-import { misused } from "./inputs";
+import { missingFile, misused, unsupported } from "./inputs";
 import { touch } from "./touch";
 import { options, type OptionRules, type Options } from "./options";
 
@@ -21,7 +21,7 @@ function* ls(io: ShellIo): Task<number> {
     io.args.filter((arg) => !arg.startsWith("--color")),
     LISTED,
   );
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   let code = 0;
   const names = given.rest.length === 0 ? ["."] : given.rest;
   const folders: string[] = [];
@@ -29,8 +29,9 @@ function* ls(io: ShellIo): Task<number> {
   for (const name of names) {
     const stat = io.files.stat(resolvePath(io.cwd, name));
     if (stat === undefined)
-      code = misused(
+      code = missingFile(
         io,
+        name,
         `cannot access '${name}': No such file or directory`,
         io.place.system.dialect.busybox ? 1 : 2,
       );
@@ -111,7 +112,7 @@ function listNames(
 
 function* remove(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "rRfv", long: { force: "f", recursive: "r", verbose: "v" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const force = given.has("f");
   if (given.rest.length === 0) return force ? 0 : misused(io, "missing operand");
   let code = 0;
@@ -121,7 +122,7 @@ function* remove(io: ShellIo): Task<number> {
     if (io.files.isFolder(path) && path !== "/") {
       if (given.has("r") || given.has("R")) io.files.rmdir(path);
       else code = misused(io, `cannot remove '${name}': Is a directory`);
-    } else if (!force) code = misused(io, `cannot remove '${name}': No such file or directory`);
+    } else if (!force) code = missingFile(io, name, `cannot remove '${name}': No such file or directory`);
   }
   return code;
 }
@@ -151,7 +152,7 @@ const COPIED: OptionRules = {
 const transfer = (program: "cp" | "mv"): ShellProgram =>
   function* run(io): Task<number> {
     const given = options(io.args, program === "cp" ? COPIED : MOVED);
-    if (given.problem !== undefined) return misused(io, given.problem);
+    if (given.problem !== undefined) return unsupported(io, given.problem);
     const names = [...given.rest];
     const target = given.value("t") ?? names.pop();
     if (target === undefined) return misused(io, "missing file operand");
@@ -160,7 +161,7 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
     const intoFolder = io.files.isFolder(to);
     if (!intoFolder && (names.length > 1 || target.endsWith("/"))) {
       const what = io.files.isFile(to) ? "Not a directory" : "No such file or directory";
-      return misused(io, `target '${target}': ${what}`);
+      return missingFile(io, to, `target '${target}': ${what}`);
     }
     const folders = program === "mv" || ["r", "R", "a"].some((flag) => given.has(flag));
     let code = 0;
@@ -173,6 +174,7 @@ const transfer = (program: "cp" | "mv"): ShellProgram =>
       // What is there already stays.
       if (io.files.isFile(end) && (given.has("n") || given.value("U")?.startsWith("none") === true)) continue;
       const problem = transferProblem(io, program, { name, from, target, end }, folders);
+      if (io.files.stat(from) === undefined) io.reportGap("file", from);
       if (problem !== undefined) code = misused(io, problem);
       else if (program === "mv") io.files.move(from, end);
       else io.files.copy(from, end);
@@ -210,7 +212,7 @@ function transferProblem(
 function* mkdir(io: ShellIo): Task<number> {
   const long = { parents: "p", verbose: "v", mode: "m" };
   const given = options(io.args, { flags: "pv", values: "m", long });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (given.rest.length === 0) return misused(io, "missing operand");
   const made: string[] = [];
   let code = 0;
@@ -230,7 +232,7 @@ function* mkdir(io: ShellIo): Task<number> {
 
 function* rmdir(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "pv" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (given.rest.length === 0) return misused(io, "missing operand");
   let code = 0;
   for (const name of given.rest) {
@@ -257,7 +259,7 @@ function* install(io: ShellIo): Task<number> {
     values: "mogt",
     long: { directory: "d", mode: "m", owner: "o", group: "g" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const names = [...given.rest];
   const mode = parseInt(given.value("m") ?? "755", 8);
   if (Number.isNaN(mode)) return misused(io, `invalid mode '${given.value("m")}'`);
@@ -277,7 +279,7 @@ function* install(io: ShellIo): Task<number> {
   for (const name of names) {
     const from = resolvePath(io.cwd, name);
     if (!io.files.isFile(from)) {
-      code = misused(io, `cannot stat '${name}': No such file or directory`);
+      code = missingFile(io, name, `cannot stat '${name}': No such file or directory`);
       continue;
     }
     const path = io.files.isFolder(to) ? `${to}/${baseName(from)}` : to;
@@ -289,7 +291,7 @@ function* install(io: ShellIo): Task<number> {
 
 function* tee(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "ai" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const paths = given.rest.map((name) => resolvePath(io.cwd, name));
   const log = paths.includes(KERNEL_LOG) ? kernelLogOf(io.place) : undefined;
   if (typeof log === "string") throw new FileError(KERNEL_LOG, log);

@@ -6,7 +6,7 @@ import { statOf, type FileStat } from "../files";
 import { matches } from "../glob";
 import type { ShellIo } from "../shell-io";
 import { below } from "./folders";
-import { misused } from "./inputs";
+import { missingFile, misused } from "./inputs";
 
 /** A file that was found, as it is shown and as it lies on the disk. */
 interface Found {
@@ -225,7 +225,7 @@ export function* find(io: ShellIo): Task<number> {
   for (const root of roots.length === 0 ? ["."] : roots) {
     const top = resolvePath(io.cwd, root);
     if (io.files.stat(top) === undefined) {
-      code = misused(io, `'${root}': No such file or directory`);
+      code = missingFile(io, root, `'${root}': No such file or directory`);
       continue;
     }
     for (const path of below(io, top)) {

@@ -6,7 +6,7 @@ import { readPattern, type Search } from "../pattern";
 import type { Pipe, Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
 import { below } from "./folders";
-import { misused, opened, readNamed } from "./inputs";
+import { misused, opened, readNamed, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const LONG = {
@@ -198,7 +198,7 @@ export const grepped = (io: ShellIo): readonly string[] | undefined => patternsO
 export function* grep(io: ShellIo): Task<number> {
   const colour = io.args.some((arg) => /^--colou?r=always$/.test(arg));
   const given = optionsOf(io);
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   const wanted = patternsOf(io, given);
   if (wanted === undefined) {
     io.err("Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n");

@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
 import { fetchUrl, parseUrl } from "../http";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { unsupported } from "./inputs";
 import { options } from "./options";
 
 /** Each worker waits this long after an answer: enough to load a program, and little to reckon. */
@@ -21,7 +21,7 @@ function* load(io: ShellIo): Task<number> {
   const [address] = given.rest;
   const url = address === undefined ? undefined : parseUrl(address);
   if (given.problem !== undefined || url === undefined)
-    return misused(io, given.problem ?? `Usage: ${io.name} [options...] <url>`);
+    return unsupported(io, given.problem ?? `Usage: ${io.name} [options...] <url>`);
   const workers = Math.max(1, Math.min(Number(given.value("c") ?? 50) || 50, 200));
   const time = duration((given.value(LENGTH[io.name] ?? "z") ?? "").toLowerCase());
   const wanted = time > 0 ? Infinity : Number(given.value("n") ?? 200) || 200;

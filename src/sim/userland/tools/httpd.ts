@@ -5,7 +5,7 @@ import type { ApiResponse } from "../../api/requests/http";
 import { Future } from "../../kernel/future";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options } from "./options";
 
 function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
@@ -21,7 +21,7 @@ function pageAt({ files }: ShellIo, home: string, asked: string): ApiResponse {
 
 export function* httpd(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "fv", values: "ph" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const { process } = io;
   const port = Number(/(?:^|:)(\d{1,5})$/.exec(given.value("p") ?? "80")?.[1] ?? 0);
   const home = resolvePath(io.cwd, given.value("h") ?? ".");

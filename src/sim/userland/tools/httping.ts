@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import { fetchUrl, parseUrl } from "../http";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { unsupported } from "./inputs";
 import { options } from "./options";
 
 export function* httping(io: ShellIo): Task<number> {
@@ -11,7 +11,7 @@ export function* httping(io: ShellIo): Task<number> {
   const url = parseUrl(given.value("g") ?? given.rest[0] ?? "");
   const isOdd = ["c", "i", "t"].some((flag) => !/^\d{0,9}(?:\.\d+)?$/.test(given.value(flag) ?? ""));
   if (given.problem !== undefined || url === undefined || isOdd)
-    return misused(io, given.problem ?? "Here: httping [-c COUNT] [-i SECONDS] [-t SECONDS] [-G] URL");
+    return unsupported(io, given.problem ?? "Here: httping [-c COUNT] [-i SECONDS] [-t SECONDS] [-G] URL");
   const { process } = io;
   const count = Number(given.value("c")) || Infinity;
   const seconds = (flag: string, usual: number): number =>

@@ -4,7 +4,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import type { Folders } from "../files";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { unsupported } from "./inputs";
 import { options } from "./options";
 
 const LONG = { monitor: "m", quiet: "q", recursive: "r", event: "e", timeout: "t" };
@@ -24,7 +24,7 @@ function contentsOf(
 /** Nothing tells it of changes here: it looks each second, and tells each change, whatever events it is asked for. */
 export function* inotifywait(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "mqr", values: "et", long: LONG });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const { files, cwd } = io;
   const lost = given.rest.find((name) => files.stat(resolvePath(cwd, name)) === undefined);
   if (given.rest.length === 0) return io.complain("No files specified to watch!");

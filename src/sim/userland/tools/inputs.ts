@@ -20,7 +20,8 @@ const CANNOT: Readonly<Record<string, (name: string) => string>> = {
 export function readNamed(io: ShellIo, name: string): string | undefined {
   const path = resolvePath(io.cwd, name);
   const text = path === "/dev/null" ? "" : io.files.read(path);
-  if (text === undefined) misused(io, `${CANNOT[io.name]?.(name) ?? name}: ${absence(io.files, path)}`);
+  if (text === undefined)
+    missingFile(io, path, `${CANNOT[io.name]?.(name) ?? name}: ${absence(io.files, path)}`);
   return text;
 }
 
@@ -106,9 +107,21 @@ export function rowsIn(text: string, end = "\n"): Row[] {
 export const misused = (io: ShellIo, problem: string, code = 1): number =>
   io.complain(`${io.name}: ${problem}`, code);
 
+/** Like `misused`, for input that the real program may accept. */
+export function unsupported(io: ShellIo, problem: string, code = 1): number {
+  io.reportGap("feature", `${io.name}: ${problem}`);
+  return misused(io, problem, code);
+}
+
+/** Like `misused`, for a file that the real system may have. */
+export function missingFile(io: ShellIo, name: string, problem: string, code = 1): number {
+  io.reportGap("file", name);
+  return misused(io, problem, code);
+}
+
 /** Refuses a change that the simulation cannot make. */
 export const notSimulated = (io: ShellIo, change: string, code = 1): number =>
-  misused(io, `${change} is not simulated in Kubarium`, code);
+  unsupported(io, `${change} is not simulated in Kubarium`, code);
 
 /** Writes a row as it was, with or without a newline. */
 export function emit(io: ShellIo, row: Row): void {

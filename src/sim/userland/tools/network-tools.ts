@@ -15,7 +15,7 @@ import { resolve } from "../resolver";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { curl, limitOf } from "./curl";
 import { requestIn, requestText, responseIn, responseText } from "./http-text";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options } from "./options";
 import { world } from "../../world";
 
@@ -45,7 +45,7 @@ const WGET_LONG = {
 
 function* wget(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "qScksnN", values: "OoTtUHDYPi", long: WGET_LONG });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const list = given.value("i");
   const listed = list === undefined ? "" : io.files.read(resolvePath(io.cwd, list));
   if (listed === undefined) return misused(io, `${list}: No such file or directory`);
@@ -141,7 +141,7 @@ export function* nc(io: ShellIo): Task<number> {
   const at = io.args.indexOf("-e");
   const end = at > 0 && /\d/.test(io.args.slice(0, at).join()) ? at : io.args.length;
   const given = options(io.args.slice(0, end), { flags: "zvnlkuNq", values: "wpe" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [first = "", second] = given.rest;
   const port = Number(given.has("l") ? (given.value("p") ?? second ?? first) : second);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
@@ -281,7 +281,7 @@ const HEADERS = 28;
 /** A machine that is there refuses a connection to a port where nobody listens; one that is not says nothing. */
 function* ping(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "q46n", values: "cWiwsM" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [name] = given.rest;
   if (name === undefined) return misused(io, "usage error: Destination address required");
   const found = yield* resolve(io.process, name, io.place.system.names);

@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { filledFormat, shownFloat } from "../format";
 import { readPattern } from "../pattern";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options } from "./options";
 
 const NUMBER = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d{1,2})?$/;
@@ -23,7 +23,7 @@ function seqOptions(args: readonly string[]): ReturnType<typeof options> {
 
 function* seq(io: ShellIo): Task<number> {
   const given = seqOptions(io.args);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const { rest } = given;
   const wrong = rest.find((text) => !NUMBER.test(text));
   if (wrong !== undefined) return misused(io, `invalid floating point argument: '${wrong}'`);

@@ -4,7 +4,7 @@ import type { Task } from "../../kernel/task";
 import type { Row } from "../pipe";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { byVersion, generalNumber, humanNumber, monthNumber, plainNumber } from "./order-keys";
-import { emit, Lines, misused, opened, textOf } from "./inputs";
+import { emit, Lines, misused, opened, textOf, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -181,7 +181,7 @@ const SORT = {
 
 function* sort(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "rnhgVMfbduscCimz", values: "ktoST", long: SORT });
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   const general = Array.from("bdfghMnrV").filter((letter) => given.has(letter));
   const keys: Key[] = [];
   for (const text of given.all("k")) {
@@ -227,7 +227,7 @@ const UNIQ = {
 
 function* uniq(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "cduiDz", values: "fsw", long: UNIQ });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [fields, signs] = [Number(given.value("f") ?? 0), Number(given.value("s") ?? 0)];
   const width = Number(given.value("w") ?? Number.POSITIVE_INFINITY);
   const markOf = ({ text }: Row): string => {
@@ -269,7 +269,7 @@ const linesIn = (text: string): string[] => (text === "" ? [] : text.replace(/\n
 
 function* comm(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "123" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (given.rest.length !== 2) return misused(io, "missing operand");
   const pair = yield* pairOf(io, given.rest);
   if (pair === undefined) return 1;
@@ -292,7 +292,7 @@ function* comm(io: ShellIo): Task<number> {
 
 function* join(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "", values: "12jtav" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (given.rest.length !== 2) return misused(io, "missing operand");
   const pair = yield* pairOf(io, given.rest);
   if (pair === undefined) return 1;
@@ -327,7 +327,7 @@ function* join(io: ShellIo): Task<number> {
 
 function* shuf(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "er", values: "nio" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [from, to] = (given.value("i") ?? "").split("-").map(Number);
   const texts = given.has("e")
     ? [...given.rest]

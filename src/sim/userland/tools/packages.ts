@@ -109,6 +109,7 @@ export function refresh(io: ShellIo, list: string): void {
 /** Puts the tools of packages where programs lie. */
 export function* install(io: ShellIo, names: readonly string[], say: (name: string) => string): Task {
   for (const name of names) {
+    io.reportGap("package", name);
     yield SECOND;
     io.out(`${say(name)}\n`);
     for (const tool of toolsIn(name))
@@ -121,6 +122,12 @@ export function* install(io: ShellIo, names: readonly string[], say: (name: stri
 
 export function uninstall({ files }: ShellIo, tool: string): void {
   if (files.content(`/usr/bin/${tool}`) === INSTALLED) files.remove(`/usr/bin/${tool}`);
+}
+
+/** The real repository may have the package, and with it programs that the script calls later. */
+export function reportUnknownPackage(io: ShellIo, name: string): void {
+  io.reportGap("package", name);
+  io.reportGap("feature", `package ${name}`);
 }
 
 const unknown = (names: readonly string[]): readonly string[] => names.filter((name) => !isPackage(name));
@@ -149,6 +156,7 @@ export function* apk(io: ShellIo): Task<number> {
   // Without a list, or with an old one, it fetches that itself.
   const missing = unknown(names);
   if (missing.length > 0) {
+    for (const name of missing) reportUnknownPackage(io, name);
     const lines = missing.map((name) => `  ${name} (no such package):\n    required by: world[${name}]\n`);
     io.err(`ERROR: unable to select packages:\n${lines.join("")}`);
     return missing.length;

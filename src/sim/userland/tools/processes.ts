@@ -5,7 +5,7 @@ import { readPattern } from "../pattern";
 import { sendSignal } from "../send-signal";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options, type OptionRules, type Options } from "./options";
 
 const RULES: OptionRules = {
@@ -94,7 +94,7 @@ function* byPattern(io: ShellIo): Task<number> {
 
 function* byName(io: ShellIo): Task<number> {
   const given = optionsOf(io);
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const names = given.rest.map(baseName);
   const found = othersOf(io).filter((one) => names.includes(nameOf(one)));
   if (io.name === "killall") {

@@ -5,7 +5,7 @@ import { TooMuch } from "../effort";
 import type { Search } from "../pattern";
 import type { Row } from "../pipe";
 import type { ShellIo } from "../shell-io";
-import { emit, Lines, misused, readNamed, rowsIn } from "./inputs";
+import { emit, Lines, misused, readNamed, rowsIn, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 import { Reader, SedFault, type Address, type Command } from "./sed-script";
 
@@ -329,7 +329,7 @@ function commandsOf(scripts: readonly string[], extended: boolean): readonly Com
 
 export function* sed(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "nErsuz", values: "ef", optional: "i", long: LONG });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const asked = scriptsOf(io, given);
   if (typeof asked === "number") return asked;
   const { scripts, names } = asked;

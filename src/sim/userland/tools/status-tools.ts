@@ -6,7 +6,7 @@ import { loadOf } from "../busy";
 import { inColumns } from "../columns";
 import { DISK_BYTES, diskSpaceOf } from "../../kernel/disk-space";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { unsupported } from "./inputs";
 import { interfaceTools } from "./interfaces";
 import { options } from "./options";
 import { processTools } from "./processes";
@@ -42,7 +42,7 @@ function* df(io: ShellIo): Task<number> {
     values: "t",
     long: { "human-readable": "h", "print-type": "T" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const mounts = (io.files.read("/proc/mounts") ?? "/dev/vda1 / ext4 rw 0 0\n")
     .split("\n")
     .map((line) => line.split(" "))
@@ -86,7 +86,7 @@ function memory({ process: { host } }: ShellIo): { readonly total: number; reado
 
 function* free(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "hmgkbtw", long: { human: "h", mebi: "m", gibi: "g" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const { total, used } = memory(io);
   const by = given.has("g") ? KIB * KIB : given.has("m") ? KIB : given.has("b") ? 1 / KIB : 1;
   const shown = (kib: number): string =>
@@ -138,7 +138,7 @@ function topRows(io: ShellIo): string {
 /** Shows what runs again and again; `-b -n 1`: once. */
 function* top(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "bHci", values: "ndpu" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const pause = Number(given.value("d") ?? 3);
   for (let turn = 0; turn < Number(given.value("n") ?? Infinity); turn++) {
     if (turn > 0) yield Math.max(SECOND / 10, Math.round(pause * SECOND) || 0);

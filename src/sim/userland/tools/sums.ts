@@ -3,7 +3,7 @@ import { bytesOfText } from "../../../shared/bytes-text";
 import { md5, sha1, sha256, sha512 } from "../../../shared/digests";
 import type { Task } from "../../kernel/task";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused, opened } from "./inputs";
+import { misused, opened, unsupported } from "./inputs";
 import { options } from "./options";
 
 type Sum = (bytes: Uint8Array) => string;
@@ -43,7 +43,7 @@ const summing: ShellProgram = function* summing(io) {
     values: "a",
     long: { check: "c", quiet: "q", status: "s", algorithm: "a" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const sum = SUMS[/\d+/.exec(io.name)?.[0] ?? given.value("a") ?? "1"];
   if (sum === undefined) return misused(io, `unrecognized algorithm: ${given.value("a")}`);
   let code = 0;

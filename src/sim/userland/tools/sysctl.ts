@@ -2,7 +2,7 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { FileError } from "../files";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const SETTINGS = "/proc/sys";
@@ -38,7 +38,7 @@ export function* sysctl(io: ShellIo): Task<number> {
     strict: true,
     long: { system: "S", load: "p", write: "w", all: "a" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const lines = given.has("S") || given.has("p") ? configured(io, given) : given.rest;
   const asked = given.has("a")
     ? [...namesIn(io, SETTINGS)]
@@ -50,7 +50,7 @@ export function* sysctl(io: ShellIo): Task<number> {
     const before = io.files.read(path);
     if (before === undefined) {
       if (given.has("e")) continue;
-      code = misused(io, `error: '${name}' is an unknown key`);
+      code = unsupported(io, `error: '${name}' is an unknown key`);
       continue;
     }
     try {

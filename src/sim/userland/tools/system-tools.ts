@@ -9,7 +9,7 @@ import type { ShellIo, ShellProgram } from "../shell-io";
 import { signalName, type Child } from "../signals";
 import { owner } from "./file-tools";
 import { accountOf } from "../accounts";
-import { misused, notSimulated } from "./inputs";
+import { misused, notSimulated, unsupported } from "./inputs";
 import { options } from "./options";
 import { ps } from "./ps";
 import { sysctl } from "./sysctl";
@@ -57,7 +57,7 @@ function* date(io: ShellIo): Task<number> {
     values: "drs",
     long: { utc: "u", date: "d", set: "s", "rfc-email": "R" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const now = unixTime(io.process.wallTime);
   const bare = bareDate(given.rest[0] ?? "", now);
   const wanted = given.value("s") ?? bare;
@@ -105,7 +105,7 @@ function* clear(io: ShellIo): Task<number> {
 /** `env -i A=1 COMMAND`: runs it with other variables, or shows them. */
 function* env(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "i0", values: "u", strict: true, long: { unset: "u" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const at = given.rest.findIndex((arg) => !arg.includes("="));
   const command = at < 0 ? [] : given.rest.slice(at);
   const variables = new Map(given.has("i") ? [] : io.env);
@@ -113,8 +113,10 @@ function* env(io: ShellIo): Task<number> {
   for (const pair of at < 0 ? given.rest : given.rest.slice(0, at))
     variables.set(pair.slice(0, pair.indexOf("=")), pair.slice(pair.indexOf("=") + 1));
   const [name = ""] = command;
-  if (command.length > 0 && !name.includes("/") && io.known(name) === undefined)
+  if (command.length > 0 && !name.includes("/") && io.known(name) === undefined) {
+    io.reportGap("program", name);
     return misused(io, `'${name}': No such file or directory`, 127);
+  }
   if (command.length > 0) return yield* io.run(command, { env: variables, bare: true });
   for (const [name, value] of variables) io.out(`${name}=${value}\n`);
   return 0;
@@ -135,8 +137,10 @@ function* which(io: ShellIo): Task<number> {
   const { system } = io.place;
   let code = io.args.length === 0 ? 1 : 0;
   for (const name of io.args) {
-    if (system.find(name) === undefined) code = 1;
-    else io.out(`${io.files.isFile(`/usr/bin/${name}`) ? "/usr/bin" : system.folder}/${name}\n`);
+    if (system.find(name) === undefined) {
+      io.reportGap("program", name);
+      code = 1;
+    } else io.out(`${io.files.isFile(`/usr/bin/${name}`) ? "/usr/bin" : system.folder}/${name}\n`);
   }
   return code;
 }
@@ -285,7 +289,7 @@ function* watch(io: ShellIo): Task<number> {
     long: { interval: "n", "no-title": "t", differences: "d" },
     strict: true,
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const interval = seconds(given.value("n") ?? "2");
   if (interval === undefined) return misused(io, `failed to parse argument: '${given.value("n")}'`);
   if (given.rest.length === 0) return misused(io, "a command is missing");
@@ -323,7 +327,7 @@ function* xargs(io: ShellIo): Task<number> {
     replace: "i",
   };
   const given = options(io.args, { flags: "rt0", values: "nILdP", optional: "i", strict: true, long });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const command = given.rest.length === 0 ? ["echo"] : given.rest;
   const text = yield* io.input.rest();
   const [marker, lines] = [given.has("i") ? given.value("i") || "{}" : given.value("I"), given.value("L")];

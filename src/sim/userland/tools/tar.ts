@@ -10,7 +10,7 @@ import { SECOND } from "../../kernel/time";
 import { FileError } from "../files";
 import type { ShellIo, ShellProgram } from "../shell-io";
 import { modeText, owner } from "./file-tools";
-import { misused } from "./inputs";
+import { missingFile, misused, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 const NONE = "No such file or directory";
@@ -43,7 +43,7 @@ function* pack(io: ShellIo): Task<number> {
   const args = /^[a-zA-Z]*[cxt][a-zA-Z]*$/.test(first) ? unbundled(first, rest) : io.args;
   const given = options(args, { flags: "cxtvmpoPkzjJa", values: "fCXS", long: LONG });
   if (given.problem !== undefined)
-    return misused(io, given.problem, io.place.system.dialect.busybox ? 1 : 64);
+    return unsupported(io, given.problem, io.place.system.dialect.busybox ? 1 : 64);
   const what = ["c", "x", "t"].filter((flag) => given.has(flag));
   if (what.length !== 1) {
     const none = "You must specify one of the '-Acdtrux', '--delete' or '--test-label' options";
@@ -103,8 +103,8 @@ function create(io: ShellIo, given: Options, folder: string): number {
       );
     }
     if (io.files.stat(path) !== undefined) add(path, kept);
-    else if (busybox) code = misused(io, `${name}: No such file or directory`);
-    else code = misused(io, `${name}: Cannot stat: No such file or directory`, 2);
+    else if (busybox) code = missingFile(io, name, `${name}: No such file or directory`);
+    else code = missingFile(io, name, `${name}: Cannot stat: No such file or directory`, 2);
   }
   const archive = writeTar(entries);
   const file = given.value("f") ?? "-";
@@ -125,6 +125,7 @@ function* read(io: ShellIo, given: Options, folder: string): Task<number> {
   let text = file === "-" ? yield* io.input.rest() : io.files.read(resolvePath(io.cwd, file));
   if (file !== "-" && text?.startsWith(GZIP) === true) text = yield* io.output(`gunzip -c "${file}"`);
   if (text === undefined) {
+    io.reportGap("file", file);
     const code = trouble(io, file, "Cannot open", NONE);
     return io.place.system.dialect.busybox ? code : misused(io, "Error is not recoverable: exiting now", 2);
   }

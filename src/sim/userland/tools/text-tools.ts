@@ -7,7 +7,7 @@ import { TooMuch } from "../effort";
 import type { Pipe } from "../pipe";
 import { LONGEST_FILE } from "../streams";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { emit, Lines, misused, opened } from "./inputs";
+import { emit, Lines, misused, opened, unsupported } from "./inputs";
 import { options } from "./options";
 import { letterSet } from "./letter-set";
 
@@ -15,7 +15,7 @@ const WC = { lines: "l", words: "w", bytes: "c", chars: "m", "max-line-length": 
 
 function* wc(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "lwcmL", long: WC });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const wanted = Array.from("lwmcL").filter((letter) => given.has(letter));
   const shown = wanted.length === 0 ? ["l", "w", "c"] : wanted;
   const found: { readonly name: string; readonly counts: Record<string, number> }[] = [];
@@ -75,7 +75,7 @@ const CUT = { delimiter: "d", fields: "f", characters: "c", bytes: "b", "only-de
 function* cut(io: ShellIo): Task<number> {
   const long = { ...CUT, complement: "!", "output-delimiter": "o" };
   const given = options(io.args, { flags: "s!n", values: "dfcbo", long });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const fields = given.value("f");
   const list = fields ?? given.value("c") ?? given.value("b");
   if (list === undefined) return misused(io, "you must specify a list of bytes, characters, or fields");
@@ -104,7 +104,7 @@ const TR = { delete: "d", "squeeze-repeats": "s", complement: "c", "truncate-set
 
 function* tr(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "dscCt", strict: true, long: TR });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const [first, second] = given.rest;
   if (first === undefined) return misused(io, "missing operand");
   const deletes = given.has("d");
@@ -146,7 +146,7 @@ function* base64(io: ShellIo): Task<number> {
     values: "w",
     long: { decode: "d", wrap: "w", "ignore-garbage": "i" },
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const input = opened(io, given.rest[0] ?? "-");
   if (input === undefined) return 1;
   const text = yield* input.rest();
@@ -179,7 +179,7 @@ function* rev(io: ShellIo): Task<number> {
 /** `paste -sd, FILE`: lines beside each other, of each file or of one. Each `-` takes the next line of its input. */
 function* paste(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "sz", values: "d", long: { serial: "s", delimiters: "d" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const signs = Array.from(unescaped(given.value("d") ?? "\t").replaceAll("\0", ""));
   const inputs = (given.rest.length === 0 ? ["-"] : given.rest).map((name) => opened(io, name));
   const joined = (cells: readonly string[]): void =>
@@ -206,7 +206,7 @@ function* paste(io: ShellIo): Task<number> {
 
 function* nl(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "p", values: "bwsnvi" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const width = Number(given.value("w") ?? 6);
   const [format = "rn", by = "\t"] = [given.value("n"), given.value("s")];
   let n = Number(given.value("v") ?? 1);
@@ -228,7 +228,7 @@ function* fold(io: ShellIo): Task<number> {
     long: { width: "w", spaces: "s" },
     number: "w",
   });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const width = Number(given.value("w") ?? 80);
   if (!(width >= 1)) return misused(io, `invalid number of columns: '${given.value("w")}'`);
   let code = 0;
@@ -262,7 +262,7 @@ function* folded(io: ShellIo, input: Pipe, width: number, atBlanks: boolean): Ta
 function* column(io: ShellIo): Task<number> {
   const long = { table: "t", separator: "s", "output-separator": "o", "table-columns": "N" };
   const given = options(io.args, { flags: "tenLx", values: "socNR", long });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (!given.has("t")) return misused(io, "here it makes tables alone (-t)");
   const by = given.value("s");
   const lines = new Lines(io, given.rest);

@@ -3,7 +3,7 @@ import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
 import { readDate, timeOfFile, unixTime } from "../dates";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options, type Options } from "./options";
 
 /** The time that it is told to give, in seconds since 1970; undefined: that cannot be read. */
@@ -23,7 +23,7 @@ function timeIn(io: ShellIo, given: Options): number | undefined {
 export function* touch(io: ShellIo): Task<number> {
   const long = { "no-create": "c", date: "d", reference: "r" };
   const given = options(io.args, { flags: "acfhm", values: "drt", long });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   if (given.rest.length === 0) return misused(io, "missing file operand");
   const time = timeIn(io, given);
   if (time === undefined) return misused(io, "invalid date format");

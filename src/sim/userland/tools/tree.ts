@@ -2,14 +2,14 @@
 import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import type { ShellIo } from "../shell-io";
-import { misused } from "./inputs";
+import { unsupported } from "./inputs";
 import { options } from "./options";
 
 const DEEPEST = 50;
 
 export function* tree(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "adF", values: "L" });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const levels = Math.min(Number(given.value("L") ?? DEEPEST) || DEEPEST, DEEPEST);
   const count = { folders: 0, files: 0 };
   function* draw(path: string, before: string, level: number): Task {

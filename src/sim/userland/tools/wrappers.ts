@@ -3,14 +3,14 @@ import { resolvePath } from "../../../shared/path";
 import type { Task } from "../../kernel/task";
 import { MS, SECOND } from "../../kernel/time";
 import type { ShellIo, ShellProgram } from "../shell-io";
-import { misused } from "./inputs";
+import { misused, unsupported } from "./inputs";
 import { options, type OptionRules } from "./options";
 
 /** Nothing here has priorities, sessions or buffers: the command runs as ever. */
 const passing = (rules: OptionRules): ShellProgram =>
   function* pass(io) {
     const given = options(io.args, { ...rules, strict: true });
-    if (given.problem !== undefined) return misused(io, given.problem, 125);
+    if (given.problem !== undefined) return unsupported(io, given.problem, 125);
     if (given.rest.length > 0) return yield* io.run(given.rest);
     return io.name === "nice" ? (io.out("0\n"), 0) : misused(io, "missing operand", 125);
   };
@@ -31,7 +31,11 @@ function* flock(io: ShellIo): Task<number> {
   // It cannot tell which file is behind a descriptor: that is taken as free.
   if (given.problem === undefined && command.length === 0 && /^\d+$/.test(name)) return 0;
   if (given.problem !== undefined || command.length === 0)
-    return misused(io, given.problem ?? "this one locks a file while a command runs: flock FILE COMMAND", 64);
+    return unsupported(
+      io,
+      given.problem ?? "this one locks a file while a command runs: flock FILE COMMAND",
+      64,
+    );
   const path = resolvePath(io.cwd, name);
   const { files, process } = io;
   if (!files.isFile(path) && !files.isFolder(path)) files.write(path, "");

@@ -84,6 +84,7 @@ export class RequestServer {
   #accept(exchange: Exchange, port: number): void {
     const { context, words } = this.#call;
     if (!mayCall(context.host, context.container, "accept", words[0])) return;
+    if (this.standsIn) exchange.connection.client.reportGap("response", context.container.image);
     const { cpuPerRequest, latency } = this.#serving;
     const now = this.#process.now;
     const asked = askedOf(exchange, port);

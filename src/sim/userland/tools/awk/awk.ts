@@ -1,7 +1,7 @@
 import type { Task } from "../../../kernel/task";
 import { unescaped } from "../../../shell/escapes";
 import type { ShellIo } from "../../shell-io";
-import { misused, readNamed } from "../inputs";
+import { misused, readNamed, unsupported } from "../inputs";
 import { options } from "../options";
 import { AwkError } from "./memory";
 import { AwkSyntaxError, Parser } from "./parse";
@@ -10,7 +10,7 @@ import { Awk } from "./run";
 /** `awk 'PATTERN { … }' FILES`: lines keep what they are about. */
 export function* awk(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "", values: "Fvf", strict: true });
-  if (given.problem !== undefined) return misused(io, given.problem, 2);
+  if (given.problem !== undefined) return unsupported(io, given.problem, 2);
   const files: string[] = [];
   for (const name of given.all("f")) {
     const text = readNamed(io, name);

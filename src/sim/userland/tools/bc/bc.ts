@@ -2,7 +2,7 @@
 import { own } from "../../../../shared/own";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell-io";
-import { Lines, misused } from "../inputs";
+import { Lines, misused, unsupported } from "../inputs";
 import { options } from "../options";
 import {
   atScale,
@@ -128,7 +128,7 @@ class Calculator {
 
 export function* bc(io: ShellIo): Task<number> {
   const given = options(io.args, { flags: "lq", long: { mathlib: "l", quiet: "q" } });
-  if (given.problem !== undefined) return misused(io, given.problem);
+  if (given.problem !== undefined) return unsupported(io, given.problem);
   const calculator = new Calculator(io, given.has("l"));
   const lines = new Lines(io, [...given.rest, "-"]);
   const wrapped = io.env.get("BC_LINE_LENGTH") === "0" ? /$^/g : new RegExp(`.{${WIDTH}}(?=.)`, "g");

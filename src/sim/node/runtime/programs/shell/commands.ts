@@ -37,7 +37,8 @@ export const isExecutable = (context: Furnished, path: string): boolean =>
   programOf(context, path) !== undefined || hasTool(context, baseName(path));
 
 /** What stands in for a program without a model, when it is called to do one thing. */
-export const doesNothing: Executable = function* ({ words, err }) {
+export const doesNothing: Executable = function* ({ process, context, words, err }) {
+  process.reportGap("feature", words[0] ?? "", !context.isMain);
   err(`${words[0] ?? ""}: not modelled here: nothing was done\n`);
   return 0;
 };

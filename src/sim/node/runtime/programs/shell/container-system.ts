@@ -18,6 +18,7 @@ import { dialectOf, toolsOf } from "./families";
 import { titleOf, workerOf } from "./environment";
 import { portableAt, releasedAt } from "./launch";
 import { traitOf, world } from "../../../../world";
+import type { Thread } from "../../../../kernel/thread";
 
 const CGROUP = "/sys/fs/cgroup";
 /** Tools that listen for Ctrl+C: it ends them also as the first process. */
@@ -74,6 +75,14 @@ function processesOf(process: Process, context: ContainerContext): Processes {
   if (!context.files.isFolder(CGROUP))
     context.files.mount?.(CGROUP, controlGroup(process, context), "", true);
   return found;
+}
+
+/** The threads of the commands that shells have started in a container and that still run. */
+export function commandThreads(process: Process, sandbox: ContainerContext["sandbox"]): readonly Thread[] {
+  const all = (known.get(sandbox) ?? known.get(process))?.all.values() ?? [];
+  return [...all].flatMap(({ child: { thread }, of }) =>
+    of === process && thread?.alive === true ? [thread] : [],
+  );
 }
 
 /** What else runs on a machine, for who sees all of it. */
@@ -177,6 +186,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
   return {
     hostname: hostnameOf(context),
     address: ip,
+    isExec: !context.isMain,
     machine: host.ip,
     guestKernel: traitOf("guestKernels", sandbox.runtimeHandler),
     isPrivileged: container.privileged === true,
@@ -190,14 +200,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     aliases: new Map(),
     console: context.write,
     tell: (call, args) =>
-      reportSyscall(host, () => ({
-        kind: "call",
-        call,
-        args,
-        sandbox,
-        container,
-        uid: user.uid,
-      })),
+      reportSyscall(host, () => ({ kind: "call", call, args, sandbox, container, uid: user.uid })),
     find: (name, path) => programIn(context, name, path),
     known: () => [...toolsOf(context)],
     newPid,

@@ -41,6 +41,10 @@ export function releasedAt(files: Folders, path: string | undefined): string | u
   return typeof content === "string" ? programOfText(content) : undefined;
 }
 
+/** True if neither the image's model nor a file provides the program. */
+export const isMissing = (place: Place, name: string): boolean =>
+  scriptAt(place, name) === undefined && !isExecutable(place, name);
+
 /** Why runc does not even try to start something, in its words; undefined: it does. */
 export function obstacle(place: Place, name: string): string | undefined {
   const path = scriptAt(place, name);
