@@ -482,6 +482,7 @@ it("takes the kinds of others as they come, and does not say of nothing that it 
     expect.arrayContaining(["Namespace rules", "CustomResourceDefinition policies.kyverno.io"]),
   );
   expect(report).toMatchObject({ holds: true, isEmpty: true, idle: ["Deployment/default/asleep"] });
+  expect(report.notTried).toContainEqual({ what: "without worker-1", reason: "There is no pod." });
   expect(report.untried.map(({ id }) => id)).toEqual([
     "Service.serving.knative.dev/shop/hello",
     "Rollout/shop/canary",

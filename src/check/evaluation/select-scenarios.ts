@@ -20,18 +20,18 @@ interface Selection {
   readonly skipped: readonly SkippedScenario[];
 }
 
-const skipAll = (reason: string): Selection => ({
-  variations: [],
-  skipped: [{ what: "every scenario", reason }],
-});
-
 /** Returns an error if a flag names something that does not exist. */
 export function selectScenarios(deployed: Deployed, flags: Flags): Result<Selection, string> {
   const { scene, copies, unjudged, troubles, isEmpty } = deployed;
-  if (copies.size === 0 && troubles.length > 0)
-    return ok(skipAll("The manifests do not work to begin with."));
-  if (isEmpty) return ok(skipAll("Nothing in these files has a pod here."));
   const requested = requestedScenarios(deployed, flags);
+  if (isEmpty || (copies.size === 0 && troubles.length > 0)) {
+    const reason = troubles.length > 0 ? "The manifests do not work to begin with." : "There is no pod.";
+    // Without working pods, a flag that matches nothing is no usage error.
+    const titles = requested.ok
+      ? requested.value.map(({ what }) => scenarioTitle(what))
+      : ["the requested future"];
+    return ok({ variations: [], skipped: titles.map((what) => ({ what, reason })) });
+  }
   if (!requested.ok) return requested;
   const broken = troubles.map(({ id }) => id);
   const isBroken = ({ what }: Variation): boolean => "workload" in what && broken.includes(what.workload);
