@@ -31,7 +31,8 @@ export function parseHeartbeat(
     return err(decodeError(typeError(lease, "nodeLeaseDurationSeconds", "int32")));
   if (lease < 0)
     return err(
-      "failed to validate kubelet configuration, error: invalid configuration: nodeLeaseDurationSeconds must be greater than 0",
+      "failed to validate kubelet configuration, error: invalid configuration: " +
+        "nodeLeaseDurationSeconds must be greater than 0",
     );
   const statusPeriod = override ?? (update || DEFAULT_HEARTBEAT.statusPeriod);
   if (statusPeriod < MIN_PERIOD) return err(periodTooShort("nodeStatusUpdateFrequency"));

@@ -41,7 +41,7 @@ class GarbageCollector implements Controller {
   readonly #graph: OwnerGraph;
   readonly #deletions: Engine;
   readonly #orphanings: Engine;
-  /** Owners known not to exist, by full identity: a uid that is absent under one name or namespace may exist under another. */
+  /** Owners known not to exist, by full identity: the same uid may exist under another name or namespace. */
   readonly #absent = new Set<string>();
 
   constructor(context: ControllerContext) {

@@ -158,8 +158,8 @@ export const glossary: Glossary = {
     name: "Heartbeat",
     as: "Heartbeat|Lebenszeichen",
     says:
-      "Das Lebenszeichen eines Nodes: Sein Kubelet erneuert normalerweise alle 10 Sekunden einen Lease. Nach 50 Sekunden " +
-      "Schweigen gilt der Node als NotReady.",
+      "Das Lebenszeichen eines Nodes: Sein Kubelet erneuert normalerweise alle 10 " +
+      "Sekunden einen Lease. Nach 50 Sekunden Schweigen gilt der Node als NotReady.",
   },
   image: {
     name: "Image",

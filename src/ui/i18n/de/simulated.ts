@@ -216,7 +216,8 @@ export const simulated: Words["simulated"] = {
       `Im Terminal und in Containern läuft dieselbe Shell. Sie kennt kein select, kein >(…), kein flock auf einem
         Deskriptor und keine angehaltenen Jobs; eine volle Pipe beendet ihren Schreiber, statt ihn aufzuhalten;
         Maschinen haben kein Python; easyrsa fragt nach keiner Passphrase; Schlüssel von openssl sind nur der Form
-        nach echt. ulimit und umask ändern nichts und scheitern auf Maschinen. ip zeigt das Netz und legt Dummies an. Swap, Mounts, ein neuer
+        nach echt. ulimit und umask ändern nichts und scheitern auf Maschinen. ip zeigt
+        das Netz und legt Dummies an. Swap, Mounts, ein neuer
         Hostname und Änderungen an Routen oder an den Regeln von kube-proxy werden abgelehnt. Neue Kernelmodule auch.
         Die meisten Einstellungen von sysctl werden nur gespeichert; auf Maschinen ist das ein Fehler.`,
       `Skripte brauchen einen Prozessor, solange sie arbeiten. Speicher brauchen sie nur für die Blöcke von dd und für

@@ -281,7 +281,8 @@ const tellings: Story["tellings"] = {
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
   "node-tainted": ({ host, seconds }) => [
     `${host} hat einen Taint: NoExecute.`,
-    `Seine Pods werden entfernt, wenn ihre Toleration abläuft${seconds === undefined ? "" : `, die ersten nach ${patience(seconds)}`}. ` +
+    `Seine Pods werden entfernt, wenn ihre Toleration ` +
+      `abläuft${seconds === undefined ? "" : `, die ersten nach ${patience(seconds)}`}. ` +
       "Bis dahin kann der Node zurückkommen.",
   ],
   "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,

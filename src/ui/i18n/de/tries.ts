@@ -7,7 +7,8 @@ export const tries: typeof english = {
     worker: {
       title: "Einen Worker ausschalten",
       says:
-        "Seine Pods stehen sofort still. Der Cluster glaubt normalerweise an sie, bis 50 s ein Lebenszeichen fehlt. Dann ist " +
+        "Seine Pods stehen sofort still. Der Cluster glaubt normalerweise an sie, " +
+        "bis 50 s ein Lebenszeichen fehlt. Dann ist " +
         "der Node NotReady und bekommt einen Taint. Fünf Minuten später werden seine Pods verdrängt, und andere " +
         "starten anderswo. Schalte den Worker wieder ein. Warum etwas so ist, wie es ist, erfährst du so: Wähle es " +
         "aus und drücke `W`.",

@@ -153,8 +153,8 @@ export const glossary = {
   heartbeat: {
     name: "heartbeat",
     says:
-      "A node’s sign of life: by default its kubelet renews a lease every 10 seconds. After 50 seconds of silence the node " +
-      "counts as NotReady.",
+      "A node’s sign of life: by default its kubelet renews a lease every 10 seconds. " +
+      "After 50 seconds of silence the node counts as NotReady.",
   },
   image: {
     name: "image",

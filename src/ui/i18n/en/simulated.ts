@@ -190,7 +190,8 @@ const topics: Sections = {
   Shell: [
     `One shell runs in the terminal and in containers. It knows no select, no >(…), no flock of a descriptor and no
       halted jobs; a full pipe ends its writer instead of holding it up; machines have no Python; easyrsa asks for
-      no pass phrases; openssl’s keys are real in form alone. ulimit and umask change nothing, and fail on machines. ip shows the network,
+      no pass phrases; openssl’s keys are real in form alone. ulimit and umask change
+      nothing, and fail on machines. ip shows the network,
       and adds dummy links. Swap, mounts, a new host name and changes to routes or to kube-proxy’s rules are
       refused. So are new kernel modules. Most settings of sysctl are only stored; on machines that is an error.`,
     `Scripts use a processor while they work. They use memory only for the blocks of dd, and for input of more than

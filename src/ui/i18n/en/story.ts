@@ -261,7 +261,8 @@ const tellings: Story["tellings"] = {
   "node-uncordoned": ({ host }) => `${host} takes new pods again.`,
   "node-tainted": ({ host, seconds }) => [
     `${host} is tainted: NoExecute.`,
-    `Its pods are evicted when their toleration ends${seconds === undefined ? "" : `, the first after ${patience(seconds)}`}.`,
+    `Its pods are evicted when their toleration ` +
+      `ends${seconds === undefined ? "" : `, the first after ${patience(seconds)}`}.`,
   ],
   "node-untainted": ({ host }) => `${host} lost its NoExecute taint: its pods may stay.`,
 

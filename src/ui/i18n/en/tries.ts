@@ -11,7 +11,8 @@ export const tries = {
     worker: {
       title: "Power off a worker",
       says:
-        "Its pods stop at once. By default the cluster believes in them until 50 s after the last heartbeat. Then the " +
+        "Its pods stop at once. By default the cluster believes in them until 50 s after " +
+        "the last heartbeat. Then the " +
         "node is NotReady and gets a taint. Five minutes later its pods are evicted, and others start elsewhere. " +
         "Power the worker on again. To ask why something is as it is, select it and press `W`.",
     },
