@@ -98,6 +98,11 @@ it("nowhere tells people to have npx fetch our name, which in the registry is no
   const texts = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) =>
     /\.(?:md|tsx?)$/.test(name),
   );
-  const files = ["README.md", "bin/kubarium.mjs", ...texts.map((name) => `src/${name}`)];
+  const files = [
+    "README.md",
+    "docs/checking-manifests.md",
+    "bin/kubarium.mjs",
+    ...texts.map((name) => `src/${name}`),
+  ];
   expect(files.filter((file) => /npx\s+(?:-\S+\s+)*kubarium/.test(readFileSync(file, "utf8")))).toEqual([]);
 });
