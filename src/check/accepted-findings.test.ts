@@ -88,6 +88,8 @@ describe("settings", () => {
     ["at-least: {web: -1}", "at-least of web must be a whole number"],
     ["workers: many", ".kubarium.yaml: workers must be"],
     ["at-least:\n\tweb: 1", "line 2: it is indented with a tab"],
+    ["```yaml\nseed: 1\n```", "line 1: there is a Markdown code fence"],
+    ["seed:\u00A01", "line 1: there is a non-breaking space"],
     ["json: 1", "true or false"],
     ["seed: 1\n---\nworkers: 2", "several documents"],
     ["seed: 1\nseed: 2", "twice"],
@@ -118,7 +120,7 @@ describe("a baseline", () => {
   );
 
   it("has its names in the manual", () => {
-    const manual = readFileSync(new URL("../server/README.md", import.meta.url), "utf8");
+    const manual = readFileSync(new URL("../../docs/checking-manifests.md", import.meta.url), "utf8");
     for (const kinds of [FINDING_KINDS, SCENARIO_KINDS])
       expect(manual).toContain(Object.keys(kinds).join("`, `"));
   });

@@ -63,57 +63,57 @@ async function runCommand(args: readonly string[], command: string): Promise<voi
 export async function runCheck(
   { files, lose, drain, restart, atLeast, baseline, writeBaseline, ...cluster }: TryOptions,
   threads: number,
-  keep: (file: string, text: string) => void,
+  writeFile: (file: string, text: string) => void,
   command?: string,
   show: (progress: string) => void = () => undefined,
 ): Promise<Report> {
   const known = baseline === undefined || writeBaseline !== undefined ? [] : readBaseline(baseline);
-  const written = await manifestsAt(files, command);
-  const objects = objectsIn(written);
+  const manifests = await manifestsAt(files, command);
+  const objects = objectsIn(manifests);
   const minimums = [atLeast.flags, atLeast.file, annotatedMinimums(objects)];
   const policy: Policy = {
     minimumOf: (id) => minimumOf(id, minimums),
     baseline: writeBaseline === undefined ? known : "all",
   };
   show("Applying the manifests, and waiting until they work…");
-  const chosen = await install(written, cluster);
+  const chosen = await install(manifests, cluster);
   if (!chosen.ok) throw new UserError(chosen.error);
   const { arrived, secrets, censor } = chosen.value;
-  const save: Save = secrets === "real" ? () => ({}) : saving(keep);
+  const save: Save = secrets === "real" ? () => ({}) : sessionWriter(writeFile);
   const { past, copies, unjudged, down } = arrived;
   const troubles = arrived.troubles.map((one) => ({ ...one, reasons: one.reasons.map(censor) }));
   const ids = [...objects.map(idOf), ...copies.keys(), ...down, ...unjudged];
   const [unknown] = unknownNames(atLeast.flags, ids);
   if (unknown !== undefined) throw new UserError(`--at-least ${unknown}: there is no such workload`);
   const broken = troubles.map((trouble) => evaluateStartupFailure(trouble, policy));
-  const atFirst = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
+  const startupSession = broken.some(fails) ? save("never-ready", past.history, past.time) : {};
 
-  const { judged, notTried } = await runSelected(arrived, { lose, drain, restart }, policy, threads, show);
+  const { evaluated, notTried } = await runSelected(arrived, { lose, drain, restart }, policy, threads, show);
   const isComplete = unjudged.length === 0 && !(cluster.strict && notTried.length > 0);
-  const { futures, found } = reported(judged, past, save, censor);
+  const { futures, found } = summarizeScenarios(evaluated, past, save, censor);
   const findings = withLocations(
-    mergeFindings([...broken.map((one) => ({ ...one, ...atFirst })), ...found]),
-    written,
+    mergeFindings([...broken.map((one) => ({ ...one, ...startupSession })), ...found]),
+    manifests,
   );
-  if (writeBaseline !== undefined) keep(writeBaseline, baselineOf(findings));
+  if (writeBaseline !== undefined) writeFile(writeBaseline, baselineOf(findings));
   const file = writeBaseline ?? baseline;
-  const ran = judged.map(({ future }) => future.id);
+  const ran = evaluated.map(({ future }) => future.id);
   const covered = coveredEntries(known, arrived.scene, ran, [...unjudged, ...troubles.map(({ id }) => id)]);
-  const usual = defaultMinimum(minimums);
+  const defaultReplicas = defaultMinimum(minimums);
   const numbers = [...copies.keys()].map((id) => [id, policy.minimumOf(id).copies] as const);
   return {
     holds: isComplete && !broken.some(fails) && futures.every(({ holds }) => holds),
     notTried: notTried.map(({ what, reason }) => ({ what, reason: censor(reason) })),
     ...environmentSummary(arrived, censor),
     strict: cluster.strict,
-    atLeast: usual,
-    atLeastOf: Object.fromEntries(numbers.filter(([, number]) => number !== usual)),
+    atLeast: defaultReplicas,
+    atLeastOf: Object.fromEntries(numbers.filter(([, number]) => number !== defaultReplicas)),
     unknownNames: unknownNames(atLeast.file, ids),
     secrets,
     findings,
     futures,
     troubles,
-    ...atFirst,
+    ...startupSession,
     ...(file !== undefined && {
       baseline: { file, isWritten: writeBaseline !== undefined, unmatched: unmatchedIn(covered, findings) },
     }),
@@ -126,7 +126,7 @@ async function runSelected(
   policy: Policy,
   threads: number,
   show: (progress: string) => void,
-): Promise<Pick<Report, "notTried"> & { readonly judged: readonly EvaluatedScenario[] }> {
+): Promise<Pick<Report, "notTried"> & { readonly evaluated: readonly EvaluatedScenario[] }> {
   const selected = selectScenarios(deployed, flags);
   if (!selected.ok) throw new UserError(selected.error);
   const { variations } = selected.value;
@@ -134,7 +134,7 @@ async function runSelected(
     show(`Future ${n} of ${variations.length}…`),
   );
   const { evaluated, skipped } = evaluateScenarios(variations, results, deployed.copies, policy);
-  return { judged: evaluated, notTried: [...selected.value.skipped, ...skipped] };
+  return { evaluated, notTried: [...selected.value.skipped, ...skipped] };
 }
 
 type EnvironmentSummary = Pick<Report, Exclude<keyof Installed & keyof Report, "troubles"> | "twinFaults">;
@@ -160,23 +160,23 @@ async function manifestsAt(files: readonly string[], command?: string): Promise<
 /** Writes a session file that opens in the page at `time`. */
 type Save = (what: string, history: History, time: number) => Pick<Report, "session">;
 
-const saving =
-  (keep: (file: string, text: string) => void): Save =>
+const sessionWriter =
+  (writeFile: (file: string, text: string) => void): Save =>
   (what, history, time) => {
     const session = `try-${what.replaceAll(/[^\w.-]+/g, "-")}.kubarium.json`;
-    keep(session, writeSession(sessionOf(history, time)));
+    writeFile(session, writeSession(sessionOf(history, time)));
     return { session };
   };
 
 /** Sorts the scenarios worst first, removes secrets, and saves a session for each failure. */
-function reported(
-  judged: readonly EvaluatedScenario[],
+function summarizeScenarios(
+  evaluated: readonly EvaluatedScenario[],
   past: Deployed["past"],
   save: Save,
   censor: (text: string) => string,
 ): Pick<Report, "futures"> & { readonly found: readonly WorkloadFinding[] } {
   const found: WorkloadFinding[] = [];
-  const futures = judged.toSorted(byVerdict).map(({ what, future, holds, sentences, findings }) => {
+  const futures = evaluated.toSorted(byVerdict).map(({ what, future, holds, sentences, findings }) => {
     const history = { ...past.history, entries: future.entries };
     const saved = holds
       ? {}

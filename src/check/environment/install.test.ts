@@ -4,10 +4,9 @@ import path from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { Labels, PodSpec } from "../../sim/api/types";
 import type { Fields } from "../../twin/reading/objects";
-import { locationsOf } from "../input/locations";
 import { labelWorkers, nameOf, isEligible } from "./node-labels";
 import { HOSTNAME, ZONE } from "./placement-rules";
-import { listOf, PIPED, readManifests } from "../input/manifests";
+import { listOf, readManifests } from "../input/manifests";
 import { parseTryOptions } from "../input/options";
 import { runCheck } from "../program";
 import type { Report } from "../reporters/report";
@@ -92,7 +91,7 @@ it("tries what works for its owner, beside what works for nobody", async () => {
   );
   expect(report.troubles).toMatchObject([{ id: "Deployment/default/big" }, { id: "Service/default/wrong" }]);
   expect(report.madeUp).toEqual(expect.arrayContaining(["PersistentVolume old", `node label ${ZONE}=north`]));
-  expect(tableOf(report)).toMatch(/on 5 workers.*IPv4 alone: Service both.*Not tried: Service leader/s);
+  expect(tableOf(report)).toMatch(/IPv4 alone: Service both.*Not tried: Service leader.*on 5 workers/s);
   expect(report.futures).toMatchObject([{ what: "nas drained", least: { "Deployment/default/db": 0 } }]);
 });
 
@@ -110,10 +109,4 @@ it("refuses in terms of the user's own files and flags", async () => {
   writeFileSync(path.join(chart, "Chart.yaml"), "name: shop");
   for (const place of [folder, chart, path.join(chart, "templates")])
     await expect(readManifests([place])).rejects.toThrow(`helm template ${chart} |`);
-});
-
-it("finds where each object was written", () => {
-  const text = "---\n# Source: shop/a.yaml\nkind: A\n---\nkind: List\nitems:\n- kind: B\n\n- kind: C\n";
-  expect([...locationsOf([{ place: "a.yaml", text }]).values()].map(({ line }) => line)).toEqual([3, 7, 9]);
-  expect([...locationsOf([{ place: PIPED, text }]).values()]).toEqual([{ file: "shop/a.yaml" }]);
 });

@@ -53,7 +53,7 @@ export function readBaseline(file: string): readonly Violation[] {
     if (typeof endless !== "boolean") throw wrong("endless must be true or false");
     if (least === undefined) return { workload, future, kind, endless };
     if (typeof least !== "number" || !Number.isInteger(least) || least < 0)
-      throw wrong("least must be a whole number");
+      throw wrong("least must be a whole number, without quotes");
     return { workload, future, kind, least, endless };
   });
 }

@@ -29,7 +29,7 @@ const AUTOSCALER =
 it.each([
   ["one document", YAML, 1, 5],
   ["CRLF and comments", `kind: A\n--- # b\n\n# replicas: 2\n${YAML}`.replaceAll("\n", "\r\n"), 5, 9],
-  ["a list", `kind: List\nother:\n- a\nitems:\n- ${YAML.replaceAll("\n", "\n  ")}`, 5, 9],
+  ["a list", `kind: List\nother:\n- a\nitems:\n- kind: B\n\n- ${YAML.replaceAll("\n", "\n  ")}`, 7, 11],
   ["a JSON stream", `{"kind":"A"}\n---\n{"kind":"B"}\n${JSON_TEXT}`, 4, 5],
   ["a workload with an autoscaler", `${YAML}---\n${AUTOSCALER}`, 1, 8],
   ["a workload without the field", YAML.replace("replicas", "minReadySeconds"), 1, undefined],
@@ -54,4 +54,10 @@ it.each([
   expect(withLocations([FINDING], [{ place: PIPED, text }], root)).toEqual([
     { ...FINDING, file, fixAt: { file, line: 2 } },
   ]);
+});
+
+it("gives piped input a file only if Helm names one", () => {
+  const texts = [YAML, `# Source: shop/a.yaml\n${YAML}`];
+  const located = texts.flatMap((text) => withLocations([FINDING], [{ place: PIPED, text }], "nowhere"));
+  expect(located.map(({ file }) => file)).toEqual([undefined, "shop/a.yaml"]);
 });

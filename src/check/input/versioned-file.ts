@@ -14,7 +14,8 @@ const hasSeveralDocuments = (text: string): boolean =>
 const SYNTAX_MISTAKES: readonly (readonly [RegExp, string])[] = [
   [/^<{7}/, "there is an unresolved merge conflict."],
   [/^(?:[^"#]|"[^"]*")*?(?<![^\s,{[])\/[/*]/, "comments with // or /* are not allowed. Remove the comment."],
-  [/^ *[\u00A0\u202F]/, "it is indented with a non-breaking space. Use plain spaces."],
+  [/^```/, "there is a Markdown code fence. Remove it."],
+  [/^[^#]*[\u00A0\u202F]/, "there is a non-breaking space. Use plain spaces."],
 ];
 const TAB: readonly [RegExp, string] = [/^ *\t\s*\S/, "it is indented with a tab. Use spaces."];
 const COMMENT: readonly [RegExp, string] = [

@@ -40,7 +40,7 @@ it.each([tableOf, markdownOf])("groups assumptions by workload, and counts unkno
     /shop\/web: Init succeeds. The Secret exists.*\n.*Cluster: It has 4.*\n.*2 containers/,
   );
   expect(text).toContain("web rolled out anew: <refused>");
-  expect(text).toMatch(/^It holds, with 5 assumptions.* future was not tried.$/m);
+  expect(text).toMatch(/^It holds, with 5 assumptions.* Not every future was tried.$/m);
 });
 
 it("does not say that it holds if no scenario ran", () => {
@@ -51,5 +51,5 @@ it("reports a scenario that was not tried as skipped, and with --strict as faile
   expect(junitOf(REPORT)).toMatch(/tests="3" failures="0" skipped="1".*<skipped message="Not tried: &/s);
   const strict = { ...REPORT, strict: true, holds: false };
   expect(junitOf(strict)).toContain('failures="1" skipped="0"');
-  expect(tableOf(strict)).toContain("It does not hold with --strict.");
+  expect(tableOf(strict)).toContain("It does not hold with --strict");
 });

@@ -13,13 +13,12 @@ export const titleOf = (id: string): string => {
 
 /** Adjustments to the environment, and the objects that were skipped. */
 export function setupLines(report: Report): readonly string[] {
-  const { madeUp, remarks, untried, unlabelled, idle, twinFaults, down } = report;
+  const { assumptions, untried, unlabelled, idle, twinFaults, down } = report;
   const lines: string[] = [];
   if (report.isEmpty) lines.push("Nothing can be tried: nothing in these files has a pod here.", "");
   if (twinFaults.length > 0)
     lines.push(`${twinWords().faultTitle}:`, ...twinFaults.map((text) => `  ${text}`), "");
-  if (madeUp.length > 0)
-    lines.push(`Made up, as the files name it and do not bring it: ${madeUp.join(", ")}`, "");
+  const remarks = report.remarks.filter((remark) => !assumptions.some(({ message }) => message === remark));
   if (remarks.length > 0) lines.push(...remarks, "");
   for (const id of unlabelled)
     lines.push(`Not tried: ${titleOf(id)}. It needs a label that the program may put on its own pods.`);

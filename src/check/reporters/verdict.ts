@@ -30,8 +30,8 @@ export const neverWorking = ({ findings }: Report): readonly WorkloadFinding[] =
   findings.filter((one) => one.kind === "never-works" && fails(one));
 
 export function verdictText(report: Report): string {
-  const count = report.notTried.length;
-  const skipped = count === 0 ? "" : ` ${plural(count, "future was", "futures were")} not tried.`;
+  const skipped =
+    report.notTried.length > 0 && report.futures.length > 0 ? " Not every future was tried." : "";
   return (report.holds ? successText(report) : failureText(report)) + skipped;
 }
 
@@ -41,7 +41,8 @@ function failureText(report: Report): string {
   if (report.unjudged.length > 0)
     return "No verdict: pods that ran in your cluster did not start in its twin.";
   const failed = report.futures.filter(({ holds }) => !holds).length;
-  if (failed === 0 && report.strict) return "It does not hold with --strict.";
+  if (failed === 0 && report.strict)
+    return "It does not hold with --strict, which requires that all futures run.";
   const hint = hasFiles(report) ? " Drop a file on the page to see why." : "";
   return `It does not hold in ${failed} of ${report.futures.length} futures.${hint}`;
 }
