@@ -1,15 +1,19 @@
 import process from "node:process";
-import { expect, it, vi } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
 import { tryProgram } from "./program";
 
-vi.mock("./environment/install", () => ({ install: () => Promise.reject(new Error("broken invariant")) }));
+afterEach(() => void vi.restoreAllMocks());
 
 it.each([
-  ["--twin=dump.json", /^This is a bug in Kubarium.*\nError: broken invariant\n +at /],
+  ["--help", /^This is a bug in Kubarium.*\nError: broken invariant\n +at /],
+  ["--twin=nowhere.json", /^ENOENT.*$/],
   ["nowhere.yaml", /^there is no file or folder nowhere.yaml$/],
   ["a.yaml --baseline=nowhere.json", /^there is no baseline.*$/],
   ["a.yaml --wrong", /^Unknown option.*\n\ntry --help lists all flags.$/],
 ])("prints a stack only for a bug: %s", async (line, expected) => {
+  vi.spyOn(console, "log").mockImplementation(() => {
+    throw new Error("broken invariant");
+  });
   const printed = vi.spyOn(console, "error").mockReturnValue();
   await tryProgram(line.split(" "), "try");
   const { exitCode } = process;
