@@ -89,7 +89,7 @@ describe("from a git address", () => {
   });
 
   it("is installed by the line of the manual", () => {
-    for (const line of linesIn("src/server/installing.md")) sh(line);
+    for (const line of linesIn("docs/installing.md")) sh(line);
     expect(sh("global/bin/kubarium try")).toBe("kubarium try\n");
   });
 });
@@ -100,7 +100,9 @@ it("nowhere tells people to have npx fetch our name, which in the registry is no
   );
   const files = [
     "README.md",
-    "docs/checking-manifests.md",
+    ...readdirSync("docs")
+      .filter((name) => name.endsWith(".md"))
+      .map((name) => `docs/${name}`),
     "bin/kubarium.mjs",
     ...texts.map((name) => `src/${name}`),
   ];

@@ -5,7 +5,7 @@ import { compareText } from "../shared/compare";
 const TEXT = /\.(ts|tsx|mjs|css|md|html)$/;
 
 /** Every text file that is written by hand, by its path from the root, by the alphabet. */
-export const FILES: readonly string[] = ["src", ".ci", "e2e"]
+export const FILES: readonly string[] = ["src", ".ci", "e2e", "docs"]
   .flatMap((dir) => readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => `${dir}/${name}`))
   .filter((name) => TEXT.test(name) && !name.startsWith("src/house/"))
   .sort(compareText);

@@ -1,6 +1,6 @@
 /**
  * What can be asked of a cluster: `web.ready is 3`, `always users.ok at least 98 %`, `kubectl get pdb prints web`.
- * The README beside this folder has the whole grammar, for those who write lessons.
+ * docs/writing-lessons.md has the whole grammar, for those who write lessons.
  */
 import { own } from "../../shared/own";
 import { nearest } from "./nearest";
