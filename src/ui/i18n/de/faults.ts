@@ -81,3 +81,61 @@ export const faults: FaultWords = {
     sign: "Ihr Netz verliert Pakete",
   },
 };
+
+/** Timeline marks (inject, revert) and captions; % is the target. */
+export const faultCaptions = {
+  "process-frozen": {
+    mark: ["% einfrieren", "% fortsetzen"],
+    began: "% ist eingefroren.",
+    detail: "Der Prozess ist noch da, antwortet aber niemandem.",
+    ended: "% ist nicht mehr eingefroren.",
+  },
+  "machine-frozen": {
+    mark: ["% einfrieren", "% fortsetzen"],
+    began: "% ist eingefroren.",
+    detail: "Die Programme dort sind noch da, antworten aber niemandem.",
+    ended: "% ist nicht mehr eingefroren.",
+  },
+  shutdown: {
+    mark: ["% herunterfahren", "% einschalten"],
+    began: "% fährt herunter.",
+    detail: "Mit einer shutdownGracePeriod beendet das Kubelet vorher die Pods.",
+    ended: "Das Herunterfahren von % ist vorbei.",
+  },
+  "disk-full": {
+    mark: ["Festplatte von % füllen", "Festplatte von % freiräumen"],
+    began: "Auf der Festplatte von % geht der Platz aus.",
+    detail: "Das Kubelet löscht zuerst unbenutzte Images.",
+    ended: "Auf der Festplatte von % ist wieder Platz.",
+  },
+  "etcd-full": {
+    mark: ["etcd auf % füllen", "etcd auf % freiräumen"],
+    began: "etcd auf % ist voll: NOSPACE.",
+    detail: "Lesen geht, aber nichts Neues wird gespeichert.",
+    ended: "etcd auf % ist nicht mehr voll.",
+  },
+  "clock-skew": {
+    mark: ["Uhr von % verstellen", "Uhr von % richtig stellen"],
+    began: "Die Uhr von % geht falsch.",
+    detail: "Tokens und Zertifikate werden dort mit dem falschen Datum geprüft.",
+    ended: "Die Uhr von % geht wieder richtig.",
+  },
+  "certificate-expired": {
+    mark: ["Zertifikat von % ablaufen lassen", "Zertifikat von % erneuern"],
+    began: "Das Zertifikat des API-Servers auf % ist abgelaufen.",
+    detail: "Neue Verbindungen zu ihm scheitern.",
+    ended: "Das Zertifikat auf % ist wieder gültig.",
+  },
+  "zone-outage": {
+    mark: ["Zone % ausschalten", "Zone % einschalten"],
+    began: "% hat keinen Strom mehr.",
+    detail: "Alle Maschinen dieser Zone sind zugleich ausgegangen.",
+    ended: "% hat wieder Strom.",
+  },
+  "registry-outage": {
+    mark: ["Ausfall der Registry", "Registry ist zurück"],
+    began: "Die Registry ist ausgefallen.",
+    detail: "Kein Image lässt sich laden. Was läuft, läuft weiter.",
+    ended: "Die Registry antwortet wieder.",
+  },
+} as const;

@@ -5,6 +5,7 @@ import type { Story, Words } from "../en/story";
 import { deedIn } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
+import { faultCaptions } from "./faults";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -73,57 +74,8 @@ const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat keine Mehrheit.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd hat keine Mehrheit. Anfragen warten darauf und scheitern dann."] : said;
 
-/** Each fault, what it means, and its end; % is the target. */
-const FAULTS = {
-  "process-frozen": [
-    "% ist eingefroren.",
-    "Der Prozess ist noch da, antwortet aber niemandem.",
-    "% ist nicht mehr eingefroren.",
-  ],
-  "machine-frozen": [
-    "% ist eingefroren.",
-    "Die Programme dort sind noch da, antworten aber niemandem.",
-    "% ist nicht mehr eingefroren.",
-  ],
-  shutdown: [
-    "% fährt herunter.",
-    "Mit einer shutdownGracePeriod beendet das Kubelet vorher die Pods.",
-    "Das Herunterfahren von % ist vorbei.",
-  ],
-  "disk-full": [
-    "Auf der Festplatte von % geht der Platz aus.",
-    "Das Kubelet löscht zuerst unbenutzte Images.",
-    "Auf der Festplatte von % ist wieder Platz.",
-  ],
-  "etcd-full": [
-    "etcd auf % ist voll: NOSPACE.",
-    "Lesen geht, aber nichts Neues wird gespeichert.",
-    "etcd auf % ist nicht mehr voll.",
-  ],
-  "clock-skew": [
-    "Die Uhr von % geht falsch.",
-    "Tokens und Zertifikate werden dort mit dem falschen Datum geprüft.",
-    "Die Uhr von % geht wieder richtig.",
-  ],
-  "certificate-expired": [
-    "Das Zertifikat des API-Servers auf % ist abgelaufen.",
-    "Neue Verbindungen zu ihm scheitern.",
-    "Das Zertifikat auf % ist wieder gültig.",
-  ],
-  "zone-outage": [
-    "% hat keinen Strom mehr.",
-    "Alle Maschinen dieser Zone sind zugleich ausgegangen.",
-    "% hat wieder Strom.",
-  ],
-  "registry-outage": [
-    "Die Registry ist ausgefallen.",
-    "Kein Image lässt sich laden. Was läuft, läuft weiter.",
-    "Die Registry antwortet wieder.",
-  ],
-} as const;
-
-const ofFault = ({ fault, target }: Tellings["fault-began"], at: 0 | 2): string =>
-  FAULTS[fault][at].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
+const ofFault = ({ fault, target }: Tellings["fault-began"], phase: "began" | "ended"): string =>
+  faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `Du hast den Stecker von ${host} gezogen.`,
@@ -203,8 +155,8 @@ const tellings: Story["tellings"] = {
       : ms > 0
         ? `braucht ${ms} ms länger.`
         : "ist wieder schnell."),
-  "fault-began": (values) => [ofFault(values, 0), FAULTS[values.fault][1]],
-  "fault-ended": (values) => ofFault(values, 2),
+  "fault-began": (values) => [ofFault(values, "began"), faultCaptions[values.fault].detail],
+  "fault-ended": (values) => ofFault(values, "ended"),
   "cut-off": ({ host }) => [
     `${host} ist abgeschnitten.`,
     "Die Programme dort laufen weiter, aber die Maschine kann mit dem Rest des Clusters nicht sprechen.",

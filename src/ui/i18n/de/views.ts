@@ -1,20 +1,8 @@
 /** What was done, and what things are like, in German. */
 import type { Words } from "../text";
+import { faultCaptions } from "./faults";
 
 const other = (host: string): string => (host === "*" ? "alle anderen" : host);
-
-/** Each fault and its way back; % is the target. */
-const FAULTS = {
-  "process-frozen": ["% einfrieren", "% fortsetzen"],
-  "machine-frozen": ["% einfrieren", "% fortsetzen"],
-  shutdown: ["% herunterfahren", "% einschalten"],
-  "disk-full": ["Festplatte von % füllen", "Festplatte von % freiräumen"],
-  "etcd-full": ["etcd auf % füllen", "etcd auf % freiräumen"],
-  "clock-skew": ["Uhr von % verstellen", "Uhr von % richtig stellen"],
-  "certificate-expired": ["Zertifikat von % ablaufen lassen", "Zertifikat von % erneuern"],
-  "zone-outage": ["Zone % ausschalten", "Zone % einschalten"],
-  "registry-outage": ["Ausfall der Registry", "Registry ist zurück"],
-} as const;
 
 const deeds: Words["views"]["deeds"] = {
   "power-off": ({ host }) => `${host} ausschalten`,
@@ -24,7 +12,7 @@ const deeds: Words["views"]["deeds"] = {
   heal: ({ a, b }) => `${a} – ${other(b)} verbinden`,
   "bad-link": ({ a, b }) => `schlechte Leitung ${a} – ${other(b)}`,
   "slow-disk": ({ host, factor }) => `Festplatte von ${host} ×${factor}`,
-  fault: ({ fault, target, on }) => FAULTS[fault][on ? 0 : 1].replace("%", target),
+  fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
   "add-worker": () => "Worker hinzufügen",
   "remove-worker": ({ host }) => `${host} entfernen`,

@@ -4,6 +4,7 @@ import { controllerName } from "../controllers";
 import { deedIn } from "../deed-words";
 import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
 import { exactSpanText } from "../units";
+import { faultCaptions } from "./fault-captions";
 import { plural } from "./plural";
 import { views } from "./views";
 
@@ -84,49 +85,8 @@ const NO_MAJORITY = "Your request failed: etcd has no majority.";
 const waiting = (said: string, noMajority = false): string | [string, string] =>
   noMajority ? [said, "etcd has no majority. Requests wait for it, and then fail."] : said;
 
-/** Each fault, what it means, and its end; % is the target. */
-const FAULTS = {
-  "process-frozen": ["% is frozen.", "It is still there, but it answers nobody.", "% is no longer frozen."],
-  "machine-frozen": [
-    "% is frozen.",
-    "Its programs are still there, but they answer nobody.",
-    "% is no longer frozen.",
-  ],
-  shutdown: [
-    "% shuts down.",
-    "With a shutdownGracePeriod, its kubelet ends the pods first.",
-    "The shutdown of % is over.",
-  ],
-  "disk-full": [
-    "The disk of % is running out of space.",
-    "The kubelet deletes unused images first.",
-    "The disk of % has space again.",
-  ],
-  "etcd-full": [
-    "etcd on % is full: NOSPACE.",
-    "Reads work, but nothing new is saved.",
-    "etcd on % is no longer full.",
-  ],
-  "clock-skew": [
-    "The clock of % is wrong.",
-    "It checks tokens and certificates against the wrong date.",
-    "The clock of % is right again.",
-  ],
-  "certificate-expired": [
-    "The API server’s certificate on % has expired.",
-    "New connections to it fail.",
-    "The certificate on % is valid again.",
-  ],
-  "zone-outage": ["% lost its power.", "All machines of this zone went off at once.", "% has power again."],
-  "registry-outage": [
-    "The registry is down.",
-    "No image can be pulled. Running programs keep running.",
-    "The registry answers again.",
-  ],
-} as const;
-
-const ofFault = ({ fault, target }: Tellings["fault-began"], at: 0 | 2): string =>
-  FAULTS[fault][at].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
+const ofFault = ({ fault, target }: Tellings["fault-began"], phase: "began" | "ended"): string =>
+  faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
 
 const tellings: Story["tellings"] = {
   "you-cut-power": ({ host }) => `You pulled the plug of ${host}.`,
@@ -190,8 +150,8 @@ const tellings: Story["tellings"] = {
       : ms > 0
         ? `takes ${ms} ms longer.`
         : "is fast again."),
-  "fault-began": (values) => [ofFault(values, 0), FAULTS[values.fault][1]],
-  "fault-ended": (values) => ofFault(values, 2),
+  "fault-began": (values) => [ofFault(values, "began"), faultCaptions[values.fault].detail],
+  "fault-ended": (values) => ofFault(values, "ended"),
   "cut-off": ({ host }) => [
     `${host} is cut off.`,
     "Its programs keep running, but it cannot talk to the rest of the cluster.",

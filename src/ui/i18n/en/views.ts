@@ -2,23 +2,11 @@
 import type { Deeds } from "../../../scene/deeds";
 import type { RowKey } from "../../../scene/inspect-types";
 import type { ActualPod, Held, ProcessRole } from "../../../scene/types";
+import { faultCaptions } from "./fault-captions";
 
 type DeedWords = { readonly [K in keyof Deeds]: (values: Deeds[K]) => string };
 
 const other = (host: string): string => (host === "*" ? "everything" : host);
-
-/** Each fault and its way back; % is the target. */
-const FAULTS = {
-  "process-frozen": ["freeze %", "resume %"],
-  "machine-frozen": ["freeze %", "resume %"],
-  shutdown: ["shut down %", "power on %"],
-  "disk-full": ["fill disk of %", "free disk of %"],
-  "etcd-full": ["fill etcd on %", "free etcd on %"],
-  "clock-skew": ["wrong clock on %", "mend clock on %"],
-  "certificate-expired": ["expire certificate of %", "renew certificate of %"],
-  "zone-outage": ["power off zone %", "power on zone %"],
-  "registry-outage": ["registry down", "registry up"],
-} as const;
 
 const deeds: DeedWords = {
   "power-off": ({ host }) => `power off ${host}`,
@@ -28,7 +16,7 @@ const deeds: DeedWords = {
   heal: ({ a, b }) => `heal ${a} – ${other(b)}`,
   "bad-link": ({ a, b }) => `bad link ${a} – ${other(b)}`,
   "slow-disk": ({ host, factor }) => `disk of ${host} ×${factor}`,
-  fault: ({ fault, target, on }) => FAULTS[fault][on ? 0 : 1].replace("%", target),
+  fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "send-request": ({ host, service }) => `request to ${service} through ${host}`,
   "add-worker": () => "add worker",
   "remove-worker": ({ host }) => `remove ${host}`,
