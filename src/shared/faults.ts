@@ -14,6 +14,8 @@ export const FAULT_TARGETS = {
 
 export type FaultName = keyof typeof FAULT_TARGETS;
 
+export const FAULT_NAMES = Object.keys(FAULT_TARGETS).filter((key): key is FaultName => key in FAULT_TARGETS);
+
 export interface FaultCommand {
   readonly type: "fault";
   readonly fault: FaultName;

@@ -9,13 +9,13 @@ import { MS, SECOND, type Micros } from "../kernel/time";
 import type { ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
 import { Calls, outcomeOf } from "./calls";
 import { Checkpoints } from "./checkpoints";
+import { definitionOf } from "./commands";
 import { configError } from "./config";
 import { ENGINE, HISTORY_VERSION } from "./engine";
 import { slimFact } from "./facts";
 import { Install } from "./install";
 import { liveAgain, type Course } from "./live-again";
 import { Machines } from "./machines";
-import { plan } from "./plan";
 import { Recorded } from "./recorded";
 import type { Answer, StreamCall, StreamSink } from "./workstation";
 
@@ -150,14 +150,15 @@ export class Cluster {
     const { kernel } = this;
     // A replay runs whole instants: so must we before a command is given in the middle of one.
     kernel.runUntil(kernel.now);
-    const planned = plan(this, command);
+    const definition = definitionOf(command.type);
+    const planned = definition.plan(this, command);
     if (!planned.ok) return planned;
     this.#checkpoints.offer(kernel, this.recorded);
     const entry: HistoryEntry = { at: kernel.now, command };
     this.#entries.push(entry);
     this.#tellEntry?.(entry);
     kernel.external(() => {
-      const { id } = kernel.fact("command", subjectOf(command), command);
+      const { id } = kernel.fact("command", definition.subject?.(command) ?? "", command);
       if (kernel.rounds && canBeFollowed(command))
         kernel.rounds.beginTrail({ fact: id, type: command.type, at: kernel.now });
       planned.value();
@@ -216,37 +217,6 @@ export class Cluster {
     if (machines.restored !== undefined) return machines.restored.isAtRest(recorded);
     if (recorded.nodesReady() < config.masters + config.workers || !recorded.workloadsReady()) return false;
     return !config.cloud || recorded.addressesReady();
-  }
-}
-
-function subjectOf(command: Command): string {
-  switch (command.type) {
-    case "cut":
-    case "heal":
-    case "set-link":
-      return command.a;
-    case "fault":
-      return command.target;
-    case "crash-container":
-      return `pods/${command.namespace}/${command.pod}`;
-    case "http":
-      return command.request.path;
-    case "shell":
-      return command.session;
-    case "shell-input":
-      return command.id;
-    case "write-file":
-    case "remove-file":
-      return command.path;
-    case "http-input":
-    case "http-cancel":
-      return command.id;
-    case "add-worker":
-    case "set-traffic":
-    case "cloud-outage":
-      return "";
-    default:
-      return command.host;
   }
 }
 

@@ -5,11 +5,19 @@
  * live through a session again, to the byte. Nothing else may influence a cluster from outside.
  */
 
-import type { FaultCommand } from "../../shared/faults";
+import { FAULT_TARGETS, type FaultCommand } from "../../shared/faults";
 import type { MachineSpec } from "../../shared/machine-spec";
+import { err, ok } from "../../shared/result";
+import { shown } from "../../shared/shown";
 import type { ShellInput } from "../terminal/terminal";
-import type { StreamInput } from "../api/requests/http";
+import { CHANNEL, type StreamInput } from "../api/requests/http";
+import type { Cluster } from "./cluster";
+import { rangeError, requestError } from "./command-validation";
 import type { HISTORY_VERSION } from "./engine";
+import { faultPlanner } from "./faults/planner";
+import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
+import { sendRequest } from "./send-request";
+import { planTerminal, terminalError } from "./terminal-commands";
 
 /** What a cluster is made of. Together with the commands it determines every byte of a run. */
 export interface ClusterConfig {
@@ -135,6 +143,159 @@ type Deed =
   /** Puts a file on the workstation's disk, or takes it away. `path` is absolute. */
   | { readonly type: "write-file"; readonly path: string; readonly text: string }
   | { readonly type: "remove-file"; readonly path: string };
+
+declare module "../kernel/trace" {
+  interface FactData {
+    readonly disk: { readonly slowdown: number };
+    readonly traffic: { readonly requestsPerSecond: number };
+    readonly "cloud-outage": { readonly on: boolean };
+  }
+}
+
+interface CommandDefinition<C> {
+  /** Required string fields, checked before `validate` is called. */
+  readonly strings: readonly (keyof C)[];
+  readonly validate?: (command: C) => string | undefined;
+  /** Subject of the command's fact in the trace; default: "". */
+  readonly subject?: (command: C) => string;
+  /** Must have no side effects: only the returned function changes the cluster. */
+  readonly plan: (cluster: Cluster, command: C) => Plan;
+}
+
+type CommandByType = { [C in Command as C["type"]]: C };
+
+const HOST = { strings: ["host"], subject: (c: { host: string }) => c.host } as const;
+const ID = { strings: ["id"], subject: (c: { id: string }) => c.id } as const;
+const LINK = { strings: ["a", "b"], subject: (c: { a: string }) => c.a, plan: changeLinks } as const;
+const TERMINAL = { validate: terminalError, plan: planTerminal };
+
+export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<CommandByType[T]> } = {
+  "power-off": { ...HOST, plan: (cluster, c) => withMachine(cluster, c.host, (h) => ok(() => h.powerOff())) },
+  "power-on": { ...HOST, plan: (cluster, c) => withMachine(cluster, c.host, (h) => ok(() => h.powerOn())) },
+  "crash-process": {
+    ...HOST,
+    strings: ["host", "process"],
+    plan: (cluster, c) =>
+      withHost(cluster, c.host, (h) => {
+        const process = h.processes.get(c.process);
+        return process ? ok(() => process.kill()) : err(`${c.process} does not run on ${c.host}`);
+      }),
+  },
+  "crash-container": {
+    strings: ["namespace", "pod"],
+    validate: ({ container, hangs }) => {
+      if (container !== undefined && typeof container !== "string") return "container must be a text";
+      return [undefined, true].includes(hangs) ? undefined : "hangs can only be true";
+    },
+    subject: (c) => `pods/${c.namespace}/${c.pod}`,
+    plan: (cluster, { namespace, pod, container, hangs }) => {
+      const processes = cluster.containerProcesses(namespace, pod, container);
+      if (processes.length === 0) return err(`no container of ${namespace}/${pod} runs anywhere`);
+      return ok(() => processes.forEach((p) => (hangs ? p.hang() : p.kill())));
+    },
+  },
+  cut: {
+    ...LINK,
+    strings: ["a", "b", "direction"],
+    validate: (c) =>
+      ["both", "a-to-b"].includes(c.direction) ? undefined : `direction must be "both" or "a-to-b"`,
+  },
+  heal: LINK,
+  "set-link": {
+    ...LINK,
+    validate: (c) => rangeError("delay", c.delay, 0, 60e6) ?? rangeError("lossPpm", c.lossPpm, 0, 1e6),
+  },
+  "slow-disk": {
+    ...HOST,
+    validate: (c) => rangeError("factor", c.factor, 1, 10_000),
+    plan: (cluster, { host, factor }) =>
+      withHost(cluster, host, (h) =>
+        ok(() => {
+          h.disk.slowdown = factor;
+          cluster.kernel.fact("disk", h.name, { slowdown: factor });
+        }),
+      ),
+  },
+  fault: {
+    strings: ["fault", "target"],
+    validate: ({ fault, on, seconds }) => {
+      if (!Object.hasOwn(FAULT_TARGETS, fault))
+        return `unknown fault ${shown(fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
+      if (typeof on !== "boolean") return "fault needs on: true or false";
+      return rangeError("seconds", seconds ?? 0, -1e9, 1e9);
+    },
+    subject: (c) => c.target,
+    plan: (cluster, c) => faultPlanner.get()(cluster, c),
+  },
+  "add-worker": {
+    strings: [],
+    plan: ({ machines }) =>
+      machines.roomForWorker ? ok(() => machines.addWorker()) : err("no more workers fit"),
+  },
+  "remove-worker": {
+    ...HOST,
+    plan: (cluster, c) =>
+      withHost(cluster, c.host, (h) =>
+        h.kind === "worker" ? ok(() => cluster.machines.removeWorker(h)) : err(`${h.name} is no worker`),
+      ),
+  },
+  "set-traffic": {
+    strings: [],
+    validate: (c) => rangeError("requestsPerSecond", c.requestsPerSecond, 0, 1000),
+    plan: ({ machines, kernel }, { requestsPerSecond }) =>
+      ok(() => {
+        machines.users.control.requestsPerSecond = requestsPerSecond;
+        kernel.fact("traffic", "users", { requestsPerSecond });
+      }),
+  },
+  "send-request": {
+    ...HOST,
+    strings: ["host", "namespace", "service"],
+    validate: ({ port }) => (port === undefined ? undefined : rangeError("port", port, 1, 65_535)),
+    plan: (cluster, c) => withHost(cluster, c.host, (h) => sendRequest(h, c)),
+  },
+  "cloud-outage": {
+    strings: [],
+    validate: ({ on }) => (typeof on === "boolean" ? undefined : "cloud-outage needs on: true or false"),
+    plan: ({ machines: { cloud }, kernel }, { on }) => {
+      if (cloud === undefined) return err("this cluster is on-premises: there is no cloud");
+      return ok(() => {
+        cloud.outage = on;
+        kernel.fact("cloud-outage", "cloud", { on });
+      });
+    },
+  },
+  http: {
+    strings: ["id"],
+    validate: (c) => requestError(c.request),
+    subject: (c) => c.request.path,
+    plan: (cluster, { id, request, stream }) =>
+      stream === true
+        ? ok(() => cluster.calls.begin(id, request))
+        : ok(() => cluster.submit(request, (response) => cluster.answered(id, response))),
+  },
+  "http-input": {
+    ...ID,
+    validate: ({ input }) => {
+      const { channel, data } = input ?? {};
+      const known = channel === CHANNEL.stdin || channel === CHANNEL.resize || channel === CHANNEL.close;
+      return known && typeof data === "string" ? undefined : "http-input needs a channel and a text";
+    },
+    plan: (cluster, { id, input }) => withCall(cluster, id, (call) => ok(() => call.send(input))),
+  },
+  "http-cancel": {
+    ...ID,
+    plan: (cluster, { id }) => withCall(cluster, id, () => ok(() => cluster.calls.cancel(id))),
+  },
+  shell: { ...TERMINAL, strings: ["id", "session", "line"], subject: (c) => c.session },
+  "shell-input": { ...TERMINAL, ...ID },
+  "write-file": { ...TERMINAL, strings: ["path", "text"], subject: (c) => c.path },
+  "remove-file": { ...TERMINAL, strings: ["path"], subject: (c) => c.path },
+};
+
+/** Unlike `COMMANDS[type]`, the result accepts a command whose type has not been narrowed. */
+export const definitionOf = <T extends keyof CommandByType>(type: T): CommandDefinition<CommandByType[T]> =>
+  COMMANDS[type];
 
 /** A command and the virtual time (microseconds since boot) at which it was given. */
 export interface HistoryEntry {

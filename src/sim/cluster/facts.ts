@@ -10,9 +10,6 @@ declare module "../kernel/trace" {
     readonly answer: Outcome;
     readonly command: Command;
     readonly "remove-worker": object;
-    readonly disk: { readonly slowdown: number };
-    readonly traffic: { readonly requestsPerSecond: number };
-    readonly "cloud-outage": { readonly on: boolean };
     /** The API, and those who lead by its leases. */
     readonly object: ObjectFact;
     readonly leader: { readonly identity: string; readonly leading: boolean };

@@ -1,42 +1,15 @@
-import { FAULT_TARGETS } from "../../shared/faults";
-import { isTooDeep } from "../../shared/max-depth";
 import { isRecord } from "../../shared/record";
 import { err, ok, type Result } from "../../shared/result";
 import { shown } from "../../shared/shown";
-import { CHANNEL } from "../api/requests/http";
 import { MOST_CHECKPOINTS } from "./checkpoints";
-import type { Checkpoint, ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
+import { isTexts } from "./command-validation";
+import type { Checkpoint, ClusterConfig, Command, History, HistoryEntry } from "./commands";
+import { COMMANDS, definitionOf } from "./commands";
 import { configError } from "./config";
 import { HISTORY_VERSION } from "./engine";
-import { terminalError } from "./terminal-commands";
 
 /** Longest history: a long day of clients that ask and ask. It holds every request: each is felt in the cluster. */
 export const MAX_ENTRIES = 200_000;
-
-/** Members of each command that are texts. */
-const COMMANDS: Readonly<Record<Command["type"], readonly string[]>> = {
-  "power-off": ["host"],
-  "power-on": ["host"],
-  "crash-process": ["host", "process"],
-  "crash-container": ["namespace", "pod"],
-  cut: ["a", "b", "direction"],
-  heal: ["a", "b"],
-  "set-link": ["a", "b"],
-  "slow-disk": ["host"],
-  fault: ["fault", "target"],
-  "add-worker": [],
-  "remove-worker": ["host"],
-  "set-traffic": [],
-  "send-request": ["host", "namespace", "service"],
-  "cloud-outage": [],
-  http: ["id"],
-  shell: ["id", "session", "line"],
-  "shell-input": ["id"],
-  "write-file": ["path", "text"],
-  "remove-file": ["path"],
-  "http-input": ["id"],
-  "http-cancel": ["id"],
-};
 
 /** Checks a history that came from outside (a link, a file): what is wrong with it, or itself in today's form. */
 export function parseHistory(input: unknown): Result<History, string> {
@@ -124,14 +97,14 @@ export function commandError(command: unknown): string | undefined {
   if (typeof command !== "object" || command === null) return "a command must be an object";
   const type = (command as Command).type;
   if (typeof type !== "string") return "a command needs a type";
-  const fields = Object.hasOwn(COMMANDS, type) ? COMMANDS[type] : undefined;
+  const fields = Object.hasOwn(COMMANDS, type) ? COMMANDS[type].strings : undefined;
   if (fields === undefined) return `unknown command ${shown(type)}`;
   for (const f of fields) {
     if (typeof (command as unknown as Record<string, unknown>)[f] !== "string")
       return `${type} needs a text "${f}"`;
   }
   // Whoever writes commands may add notes of their own: they mean nothing, and are kept.
-  return standInsError((command as Command).insteadOf) ?? numbersError(command as Command);
+  return standInsError((command as Command).insteadOf) ?? definitionOf(type).validate?.(command as Command);
 }
 
 function standInsError(insteadOf: unknown): string | undefined {
@@ -140,78 +113,4 @@ function standInsError(insteadOf: unknown): string | undefined {
     Array.isArray(insteadOf) &&
     insteadOf.every((pair) => Array.isArray(pair) && pair.length === 2 && isTexts(pair));
   return arePairs ? undefined : "insteadOf must be a list of pairs of names";
-}
-
-/** Longest path with its query, in characters: what a server would take, and more. */
-const MAX_TEXT = 64 * 1024;
-/** Deeper than any object; whoever looks into a body may do it by recursion. */
-const MAX_DEPTH = 250;
-
-function requestError(request: HttpRequestSpec | undefined): string | undefined {
-  const { method, path, headers, body, duplicateFields } = request ?? ({} as Partial<HttpRequestSpec>);
-  if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method as string))
-    return `unknown method ${shown(method)}`;
-  if (typeof path !== "string" || !path.startsWith("/")) return "a request needs a path";
-  if (path.length > MAX_TEXT) return "the path of a request is too long";
-  if (headers !== undefined && !isTexts(headers)) return "the headers of a request must be texts";
-  if (duplicateFields !== undefined && !(Array.isArray(duplicateFields) && isTexts(duplicateFields)))
-    return "the duplicate fields of a request must be texts";
-  if (isTooDeep(body, MAX_DEPTH)) return "the body of a request is too deep";
-  return undefined;
-}
-
-function isTexts(value: unknown): boolean {
-  return (
-    typeof value === "object" &&
-    value !== null &&
-    Object.values(value).every((text) => typeof text === "string")
-  );
-}
-
-function numbersError(command: Command): string | undefined {
-  const between = (name: string, value: unknown, low: number, high: number): string | undefined =>
-    Number.isInteger(value) && (value as number) >= low && (value as number) <= high
-      ? undefined
-      : `${name} must be an integer from ${low} to ${high}`;
-  switch (command.type) {
-    case "set-link":
-      return (
-        between("delay", command.delay, 0, 60_000_000) ?? between("lossPpm", command.lossPpm, 0, 1_000_000)
-      );
-    case "slow-disk":
-      return between("factor", command.factor, 1, 10_000);
-    case "fault":
-      if (!Object.hasOwn(FAULT_TARGETS, command.fault))
-        return `unknown fault ${shown(command.fault)}; there are: ${Object.keys(FAULT_TARGETS).join(", ")}`;
-      if (typeof command.on !== "boolean") return "fault needs on: true or false";
-      return between("seconds", command.seconds ?? 0, -1e9, 1e9);
-    case "send-request":
-      return command.port === undefined ? undefined : between("port", command.port, 1, 65_535);
-    case "set-traffic":
-      return between("requestsPerSecond", command.requestsPerSecond, 0, 1000);
-    case "cut":
-      return command.direction === "both" || command.direction === "a-to-b"
-        ? undefined
-        : `direction must be "both" or "a-to-b"`;
-    case "http":
-      return requestError(command.request);
-    case "shell":
-    case "shell-input":
-    case "write-file":
-    case "remove-file":
-      return terminalError(command);
-    case "crash-container":
-      if (command.container !== undefined && typeof command.container !== "string")
-        return "container must be a text";
-      return [undefined, true].includes(command.hangs) ? undefined : "hangs can only be true";
-    case "http-input": {
-      const { channel, data } = command.input ?? {};
-      const known = channel === CHANNEL.stdin || channel === CHANNEL.resize || channel === CHANNEL.close;
-      return known && typeof data === "string" ? undefined : "http-input needs a channel and a text";
-    }
-    case "cloud-outage":
-      return typeof command.on === "boolean" ? undefined : "cloud-outage needs on: true or false";
-    default:
-      return undefined;
-  }
 }

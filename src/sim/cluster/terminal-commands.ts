@@ -2,8 +2,8 @@ import { resolvePath } from "../../shared/path";
 import { err, ok, type Result } from "../../shared/result";
 import { shown } from "../../shared/shown";
 import { FILE_LIMIT } from "../userland/disk-files";
-import { type Folders } from "../userland/files";
-import type { ShellInput, Terminals } from "../terminal/terminal";
+import type { ShellInput } from "../terminal/terminal";
+import type { Cluster } from "./cluster";
 import type { Command } from "./commands";
 
 type TerminalCommand = Extract<Command, { type: "shell" | "shell-input" | "write-file" | "remove-file" }>;
@@ -58,11 +58,8 @@ function pathError(path: string): string | undefined {
 }
 
 /** What a command of a terminal will do, or why it cannot be done. */
-export function planTerminal(
-  terminals: Terminals,
-  files: Folders,
-  command: TerminalCommand,
-): Result<() => void, string> {
+export function planTerminal({ machines }: Cluster, command: TerminalCommand): Result<() => void, string> {
+  const { terminals, workstationFiles: files } = machines;
   switch (command.type) {
     case "shell": {
       const { session, id, line, width, hidden } = command;

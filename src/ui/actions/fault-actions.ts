@@ -1,5 +1,13 @@
 /** The rows of "Break…": each fault, or its way back while it is there. They are loaded when they are asked for. */
-import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
+import {
+  FAULT_NAMES,
+  FAULT_TARGETS,
+  LOSSY_LINK,
+  SLOW_DISK,
+  SLOW_LINK,
+  VERY_SLOW_DISK,
+  type FaultName,
+} from "../../shared/faults";
 import { afterFirst, firstPart } from "../../shared/path";
 import type { Command, HostView } from "../../worker/protocol/protocol";
 import type { FaultWords } from "../i18n/en/faults";
@@ -78,17 +86,17 @@ function slowRows({ id: target, kind, diskSlowdown = 1, faults = [] }: HostView)
 
 function machineRows(scene: LiveScene, host: HostView): readonly Row[] {
   const { id, kind, zone, powered } = host;
-  const own = (name: FaultName): Row => rowOf(scene, name, id, powered);
+  const rowsFor = (scope: (typeof FAULT_TARGETS)[FaultName], target: string, enabled = true): Row[] =>
+    FAULT_NAMES.flatMap((name) => (FAULT_TARGETS[name] === scope ? rowOf(scene, name, target, enabled) : []));
+  const rowsAfter: Partial<Record<Row["name"], readonly Row[]>> = {
+    "machine-frozen": processRows(scene, host).filter((row) => !row.on || row.target.endsWith("/containerd")),
+    "disk-full": slowRows(host),
+  };
   return [
-    own("machine-frozen"),
-    ...processRows(scene, host).filter(({ target, on }) => !on || target.endsWith("/containerd")),
-    own("shutdown"),
-    own("disk-full"),
-    ...slowRows(host),
-    own("clock-skew"),
-    ...(kind === "master" ? [own("etcd-full"), own("certificate-expired")] : []),
-    ...(zone === "" ? [] : [rowOf(scene, "zone-outage", zone)]),
-    rowOf(scene, "registry-outage", ""),
+    ...rowsFor("machine", id, powered).flatMap((row) => [row, ...(rowsAfter[row.name] ?? [])]),
+    ...(kind === "master" ? rowsFor("master", id, powered) : []),
+    ...(zone === "" ? [] : rowsFor("zone", zone)),
+    ...rowsFor("nothing", ""),
   ];
 }
 

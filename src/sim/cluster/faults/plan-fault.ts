@@ -1,8 +1,8 @@
 import { FAULT_TARGETS, type FaultName } from "../../../shared/faults";
 import { firstPart } from "../../../shared/path";
-import { err } from "../../../shared/result";
+import { err, ok } from "../../../shared/result";
+import { SECOND } from "../../kernel/time";
 import { planExpiredCertificate } from "./certificate";
-import { planClockSkew } from "./clock-skew";
 import { planDiskFull } from "./disk-full";
 import { planEtcdFull } from "./etcd-full";
 import { planMachineFreeze, planProcessFreeze } from "./freeze";
@@ -23,16 +23,34 @@ const onMachine =
       : plan(host, command, cluster);
   };
 
-const PLANNERS: Readonly<Record<FaultName, FaultPlanner>> = {
-  "process-frozen": onMachine(planProcessFreeze),
-  "machine-frozen": onMachine(planMachineFreeze),
-  shutdown: onMachine(planShutdown),
-  "disk-full": onMachine(planDiskFull),
-  "etcd-full": onMachine(planEtcdFull),
-  "clock-skew": onMachine(planClockSkew),
-  "certificate-expired": onMachine(planExpiredCertificate),
-  "zone-outage": planZoneOutage,
-  "registry-outage": planRegistryOutage,
+interface FaultDefinition {
+  /** Injects or reverts the fault. */
+  readonly plan: FaultPlanner;
+  /** Values of `seconds` that the swarm draws from. */
+  readonly sampleSeconds?: readonly number[];
+  /** The swarm restarts every kubelet after reverting the fault. */
+  readonly needsKubeletRestart?: true;
+}
+
+export const FAULT_DEFINITIONS: Readonly<Record<FaultName, FaultDefinition>> = {
+  "process-frozen": { plan: onMachine(planProcessFreeze) },
+  "machine-frozen": { plan: onMachine(planMachineFreeze) },
+  shutdown: { plan: onMachine(planShutdown) },
+  "disk-full": { plan: onMachine(planDiskFull) },
+  "etcd-full": { plan: onMachine(planEtcdFull) },
+  "clock-skew": {
+    // Unlike `date -s`, the offset survives a reboot.
+    plan: onMachine((host, { on, seconds = 2 * 86_400 }) =>
+      ok(() => host.clock.set(on ? Math.round(seconds * SECOND) : 0, true)),
+    ),
+    sampleSeconds: [-2 * 86_400, -90, 90, 2 * 86_400, 400 * 86_400],
+    // Tokens issued by a clock that was ahead are not valid yet, and the kubelet caches them.
+    needsKubeletRestart: true,
+  },
+  "certificate-expired": { plan: onMachine(planExpiredCertificate) },
+  "zone-outage": { plan: planZoneOutage },
+  "registry-outage": { plan: planRegistryOutage },
 };
 
-export const planFault: FaultPlanner = (cluster, command) => PLANNERS[command.fault](cluster, command);
+export const planFault: FaultPlanner = (cluster, command) =>
+  FAULT_DEFINITIONS[command.fault].plan(cluster, command);

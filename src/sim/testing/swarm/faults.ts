@@ -1,15 +1,14 @@
 /** What leaves a machine half alive, drawn at random. */
-import { FAULT_TARGETS, VERY_SLOW_DISK, type FaultCommand, type FaultName } from "../../../shared/faults";
+import type { FaultCommand, FaultName } from "../../../shared/faults";
+import { FAULT_NAMES, FAULT_TARGETS, VERY_SLOW_DISK } from "../../../shared/faults";
 import type { Cluster } from "../../cluster/cluster";
+import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
 import type { Host } from "../../kernel/host";
 import type { Rng } from "../../kernel/rng";
 import { machinesOf } from "./deeds";
 
-const isFault = (name: string): name is FaultName => name in FAULT_TARGETS;
 /** There are more processes than anything else. */
-const FAULTS = [...Object.keys(FAULT_TARGETS), "process-frozen", "process-frozen"].filter(isFault);
-/** In seconds. */
-const SKEWS = [-2 * 86_400, -90, 90, 2 * 86_400, 400 * 86_400];
+const FAULTS: readonly FaultName[] = [...FAULT_NAMES, "process-frozen", "process-frozen"];
 
 function targetOf(fault: FaultName, host: Host, cluster: Cluster, rng: Rng): string {
   switch (FAULT_TARGETS[fault]) {
@@ -42,7 +41,8 @@ export function injectFault(cluster: Cluster, rng: Rng): void {
     cluster.apply({ type: "slow-disk", host: host.name, factor: VERY_SLOW_DISK });
   else {
     const fault = rng.pick(FAULTS);
-    const skew = fault === "clock-skew" && { seconds: rng.pick(SKEWS) };
+    const { sampleSeconds } = FAULT_DEFINITIONS[fault];
+    const skew = sampleSeconds && { seconds: rng.pick(sampleSeconds) };
     cluster.apply({ type: "fault", fault, target: targetOf(fault, host, cluster, rng), on: true, ...skew });
   }
 }

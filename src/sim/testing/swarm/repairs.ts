@@ -21,6 +21,7 @@ import type {
   StatefulSet,
 } from "../../api/types";
 import type { Cluster } from "../../cluster/cluster";
+import { FAULT_DEFINITIONS } from "../../cluster/faults/plan-fault";
 import { CONFLICT } from "../../scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./deeds";
@@ -45,8 +46,7 @@ export function endFaults(cluster: Cluster): void {
   }
   const back = waysBack(cluster);
   for (const command of back) cluster.apply(command);
-  // Tokens from a clock that was ahead are not valid yet, and a kubelet keeps them until it starts anew.
-  if (back.some(({ fault }) => fault === "clock-skew"))
+  if (back.some(({ fault }) => FAULT_DEFINITIONS[fault].needsKubeletRestart))
     for (const { name: host } of machinesOf(cluster))
       cluster.apply({ type: "crash-process", host, process: "kubelet" });
   while (machinesOf(cluster).length < cluster.config.masters + WORKERS) cluster.apply({ type: "add-worker" });

@@ -1,0 +1,35 @@
+/** Validators for command fields. Each `…Error` returns a message, or undefined for valid input. */
+import { isTooDeep } from "../../shared/max-depth";
+import { shown } from "../../shared/shown";
+import type { HttpRequestSpec } from "./commands";
+
+/** Maximum length of a path with its query, in characters; above any server's limit. */
+const MAX_TEXT = 64 * 1024;
+/** Deeper than any API object, and shallow enough to traverse a body recursively. */
+const MAX_DEPTH = 250;
+
+export function requestError(request: HttpRequestSpec | undefined): string | undefined {
+  const { method, path, headers, body, duplicateFields } = request ?? ({} as Partial<HttpRequestSpec>);
+  if (!["GET", "POST", "PUT", "PATCH", "DELETE"].includes(method as string))
+    return `unknown method ${shown(method)}`;
+  if (typeof path !== "string" || !path.startsWith("/")) return "a request needs a path";
+  if (path.length > MAX_TEXT) return "the path of a request is too long";
+  if (headers !== undefined && !isTexts(headers)) return "the headers of a request must be texts";
+  if (duplicateFields !== undefined && !(Array.isArray(duplicateFields) && isTexts(duplicateFields)))
+    return "the duplicate fields of a request must be texts";
+  if (isTooDeep(body, MAX_DEPTH)) return "the body of a request is too deep";
+  return undefined;
+}
+
+export function isTexts(value: unknown): boolean {
+  return (
+    typeof value === "object" &&
+    value !== null &&
+    Object.values(value).every((text) => typeof text === "string")
+  );
+}
+
+export function rangeError(name: string, value: number, min: number, max: number): string | undefined {
+  const isValid = Number.isInteger(value) && value >= min && value <= max;
+  return isValid ? undefined : `${name} must be an integer from ${min} to ${max}`;
+}
