@@ -5,7 +5,6 @@ import { isHelper, Watch } from "../../futures/living/watch";
 import { SceneBuilder } from "../../scene/scene-builder";
 import { twinFaultsOf } from "../../scene/twin-check";
 import type { TwinFault } from "../../scene/twin-faults";
-import type { Pod } from "../../sim/api/types";
 import type { Scene } from "../../scene/types";
 import type { Twin } from "../../shared/twin";
 import { err, ok, type Result } from "../../shared/result";
@@ -15,6 +14,8 @@ import type { Fields } from "../../twin/reading/objects";
 import { applyManifests } from "./apply";
 import { waitUntilReady, type StartupFailure } from "../evaluation/readiness";
 import { idleOf, budgetsWithoutPods } from "../evaluation/idle-workloads";
+import type { Assumption } from "../assumptions";
+import { portAssumptions, type StubsOf } from "../evaluation/service-reachability";
 import { lateExits } from "../evaluation/late-exits";
 import { probesWithoutPort } from "../evaluation/probe-ports";
 import { recordContainerRuns } from "../../sim/cluster/container-runs";
@@ -56,6 +57,7 @@ export interface Deployed {
   /** Workloads of a twin that had no ready replica in its dump either. */
   readonly down: readonly string[];
   readonly scene: Scene;
+  readonly assumptions: readonly Assumption[];
   readonly containers: readonly DeclaredContainer[];
   /** The stubs of this run, and those that its failures justify. */
   readonly stubs: Stubs;
@@ -109,7 +111,7 @@ function deploy(
   const all = [...new Set(objectsIn(manifests).map(idOf))].filter((id) => !excused.has(id));
   const unlabelled = selfLabelled(cluster, all);
   const ids = all.filter((id) => !unlabelled.includes(id));
-  const { unready, cronJobRuns } = startWorkloads(cluster, ids, stubs);
+  const { unready, cronJobRuns } = startWorkloads(cluster, ids, stubbedBy(stubs));
   const isTried = (id: string): boolean => (manifests.length === 0 ? !isHelper(id) : ids.includes(id));
   const faults = twinFaultsOf(cluster);
   const unjudged = faults.map(({ id }) => id).filter((id) => manifests.length === 0 || isTried(id));
@@ -118,8 +120,9 @@ function deploy(
   const past = { history: cluster.history, time: cluster.kernel.now };
   const scene = new SceneBuilder(cluster).snapshot();
   const emptyBudgets = budgetsWithoutPods(cluster.recorded, ids);
-  // From here on the cluster runs past the moment at which the scenarios start.
   const ready = ids.filter((id) => !unready.some((failure) => failure.id === id));
+  const assumptions = portAssumptions(cluster, ready, stubbedBy(stubs));
+  // From here on the cluster runs past the moment at which the scenarios start.
   const failures = [...unready, ...lateExits(cluster, runs.values(), ready)];
   const explained = explainFailures(
     { ...context, cluster },
@@ -147,26 +150,27 @@ function deploy(
     idle: idle.filter((id) => !troubles.some((trouble) => trouble.id === id)),
     isEmpty: isEmpty && manifests.length > 0,
     scene,
+    assumptions,
     containers,
     stubs: new Map([...stubs, ...explained]),
   });
 }
 
+const stubbedBy =
+  (stubs: Stubs): StubsOf =>
+  ({ metadata, spec }) =>
+    spec.containers.filter((container) => stubs.has(containerKey(metadata.namespace, container)));
+
 /** Waits for the workloads. If all of them work, each CronJob then runs once, regardless of its schedule. */
 function startWorkloads(
   cluster: Cluster,
   ids: readonly string[],
-  stubs: Stubs,
+  stubsOf: StubsOf,
 ): { readonly unready: readonly StartupFailure[]; readonly cronJobRuns: ReadonlyMap<string, string> } {
-  const hasUnknownPorts = ({ metadata, spec }: Pod): boolean =>
-    spec.containers.some(
-      (container) =>
-        (container.ports ?? []).length === 0 && stubs.has(containerKey(metadata.namespace, container)),
-    );
-  const unready = waitUntilReady(cluster, ids, hasUnknownPorts);
+  const unready = waitUntilReady(cluster, ids, stubsOf);
   const cronJobRuns = unready.length > 0 ? new Map<string, string>() : triggerCronJobs(cluster, ids);
   if (cronJobRuns.size === 0) return { unready, cronJobRuns };
-  return { unready: waitUntilReady(cluster, [...cronJobRuns.keys()], hasUnknownPorts), cronJobRuns };
+  return { unready: waitUntilReady(cluster, [...cronJobRuns.keys()], stubsOf), cronJobRuns };
 }
 
 /** Creates a Job from each CronJob. @returns the CronJobs by the ids of their Jobs */

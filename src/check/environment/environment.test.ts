@@ -222,28 +222,33 @@ it.each([
 });
 
 it("reports one dead port of a Service, and an undeclared object under --strict", async () => {
-  const service = (name: string, targetPort: string | number): Fields =>
+  const service = (name: string, targetPort: string | number, app = "shop"): Fields =>
     core("Service", name, {
       spec: {
-        selector: { app: "shop" },
+        selector: { app },
         ports: [
           { name: "a", port: 8080 },
           { name: "b", port: 80, targetPort },
         ],
       },
     });
-  const { troubles } = await check(
+  const { troubles, assumptions } = await check(
     "strict: true\nworkers: 1\nrestart: web",
     reading("db"),
     workload("shop", 1, pod({ ports: [{ name: "http", containerPort: 8080 }] })),
     service("good", "http"),
     service("name", "htp"),
-    service("number", 8081),
+    service("metrics", 9090),
+    workload("admin", 1, pod({ ports: [{ containerPort: 8080 }, { containerPort: 8082 }] })),
+    service("number", 8081, "admin"),
   );
   expect(troubles.map(({ reasons }) => reasons[0])).toEqual([
     "Secret default/db is not in the manifests.",
     'Port 80 has no endpoints: no pod has a TCP port named "htp".',
     "Port 80 leads to port 8081, which its pods do not listen on or declare.",
+  ]);
+  expect(assumptions.filter(({ kind }) => kind === "stub")).toMatchObject([
+    { workload: "Service/default/metrics", subject: "port 9090" },
   ]);
 });
 

@@ -1,5 +1,4 @@
 /** Prepares the scenarios: builds a cluster, generates missing objects and deploys the manifests. */
-import type { Assumption } from "../assumptions";
 import { ok, type Result } from "../../shared/result";
 import { fromFiles } from "../../server/twin/sources";
 import { adaptManifest, isSkippedHook, needsIpv6 } from "./adapt-manifests";
@@ -13,7 +12,6 @@ import { deployRedacted, type Chosen } from "../secrets/choose";
 import { deployWithStubs, type Deployed } from "./deploy";
 
 export interface Installed extends Deployed {
-  readonly assumptions: readonly Assumption[];
   readonly madeUp: readonly string[];
   readonly untried: readonly { readonly id: string; readonly order: string }[];
   readonly remarks: readonly string[];
@@ -54,9 +52,9 @@ function deployOn(
   const generated = generateMissing(objectsIn(manifests), twin, policy);
   const { first, operated, excused } = generated;
   const arrived = deployWithStubs(withDisks(twin, first), seed, manifests, first, excused);
-  const assumptions: Assumption[] = [...generated.assumptions, ...cluster.assumptions];
   const untried = [...operated].map(([id, order]) => ({ id, order }));
   if (!arrived.ok) return arrived;
+  const assumptions = [...arrived.value.assumptions, ...generated.assumptions, ...cluster.assumptions];
   const troubles = mergeFailures([...generated.failures, ...arrived.value.troubles]);
   const madeUp = [...generated.titles, ...cluster.titles];
   return ok({ ...arrived.value, troubles, madeUp, untried, remarks, assumptions });

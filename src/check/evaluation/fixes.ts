@@ -112,6 +112,14 @@ export function fixFor(
   if (known !== undefined) return known;
   if (kind === "not-replaced")
     return fix("Keep room for one more of its pods on the other machines.", REQUESTS);
+  // With the strategy Recreate, more replicas would not help.
+  if (!hasSpare && future === "restart" && type === "Deployment")
+    return fix(
+      "Use the strategy RollingUpdate with maxUnavailable: 0, and enough replicas. " +
+        "If it may be away, set its at-least to 0.",
+      ...STRATEGY,
+      ...REPLICAS,
+    );
   if (!hasSpare) return fix("Add a replica. If it may be away, set its at-least to 0.", ...REPLICAS);
   if (future === "restart")
     return fix(

@@ -9,7 +9,7 @@ import { fatalProbe, unproven } from "../../scene/why/probes";
 import { workloadOf } from "../../scene/workload-views";
 import { whyPod } from "../../scene/why/pod";
 import { findCondition, isPodReady } from "../../sim/api/objects/meta";
-import { isReachable, whyUnreachable } from "./service-reachability";
+import { isReachable, whyUnreachable, type StubsOf } from "./service-reachability";
 import { asSentence } from "./evaluate";
 import { neverScales, isStable } from "./autoscalers";
 import type { Pod } from "../../sim/api/types";
@@ -36,14 +36,14 @@ const NO_REASONS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rol
 export function waitUntilReady(
   cluster: Cluster,
   ids: readonly string[],
-  unknown: (pod: Pod) => boolean,
+  stubsOf: StubsOf,
 ): readonly StartupFailure[] {
   const { kernel, recorded } = cluster;
   const end = kernel.now + READINESS_TIMEOUT;
   let since: number | undefined;
   for (;;) {
     recorded.refresh();
-    const unready = ids.filter((id) => !works(cluster, id, unknown));
+    const unready = ids.filter((id) => !works(cluster, id, stubsOf));
     since = unready.length > 0 ? undefined : (since ?? kernel.now);
     if (
       since !== undefined &&
@@ -54,7 +54,7 @@ export function waitUntilReady(
     if (kernel.now >= end) {
       const ended = endedByProbes(cluster, ids);
       const others = unready.filter((id) => !isBusy(cluster, id) && !ended.some((one) => one.id === id));
-      return [...ended, ...failuresOf(cluster, others, unknown)];
+      return [...ended, ...failuresOf(cluster, others, stubsOf)];
     }
     kernel.runUntil(kernel.now + POLL_INTERVAL);
   }
@@ -88,12 +88,8 @@ function endedByProbes(cluster: Cluster, ids: readonly string[]): readonly Start
 }
 
 /** Omits Services and Ingresses that only repeat their workload's failure. */
-function failuresOf(
-  cluster: Cluster,
-  ids: readonly string[],
-  unknown: (pod: Pod) => boolean,
-): readonly StartupFailure[] {
-  const all = ids.map((id) => ({ id, reasons: reasonsFor(cluster, id, unknown) }));
+function failuresOf(cluster: Cluster, ids: readonly string[], stubsOf: StubsOf): readonly StartupFailure[] {
+  const all = ids.map((id) => ({ id, reasons: reasonsFor(cluster, id, stubsOf) }));
   const leads = (id: string): boolean => /^(?:Service|Ingress)\//.test(id);
   const known = new Set(all.flatMap(({ id, reasons }) => (leads(id) ? [] : reasons)));
   return all.filter(({ id, reasons }) => !leads(id) || !reasons.some((one) => known.has(one)));
@@ -106,7 +102,7 @@ function isBusy({ recorded }: Cluster, id: string): boolean {
   return kind === "HorizontalPodAutoscaler" && scaler !== undefined && neverScales(scaler) === undefined;
 }
 
-function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): boolean {
+function works(cluster: Cluster, id: string, stubsOf: StubsOf): boolean {
   const { recorded } = cluster;
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const key = `${namespace}/${name}`;
@@ -150,7 +146,7 @@ function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): bo
     }
     case "Service": {
       const service = recorded.services.get(key);
-      return service === undefined || isReachable(cluster, service, unknown);
+      return service === undefined || isReachable(cluster, service, stubsOf);
     }
     case "HorizontalPodAutoscaler": {
       const scaler = recorded.horizontalPodAutoscalers.get(key);
@@ -166,7 +162,7 @@ function works(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): bo
   }
 }
 
-function reasonsFor(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean): readonly string[] {
+function reasonsFor(cluster: Cluster, id: string, stubsOf: StubsOf): readonly string[] {
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const key = `${namespace}/${name}`;
   const scaler = kind === "HorizontalPodAutoscaler" && cluster.recorded.horizontalPodAutoscalers.get(key);
@@ -175,7 +171,7 @@ function reasonsFor(cluster: Cluster, id: string, unknown: (pod: Pod) => boolean
   if (reasons === undefined) return ["It is not there."];
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
   if (service !== undefined && reasons.some((one) => one.key === "serves"))
-    return [whyUnreachable(cluster, service, unknown)];
+    return [whyUnreachable(cluster, service, stubsOf)];
   const causes = reasons.filter(({ key }) => !NO_REASONS.has(key));
   return [...new Set((causes.length > 0 ? causes : reasons).map((reason) => asSentence(reasonText(reason))))];
 }

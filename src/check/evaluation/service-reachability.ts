@@ -5,12 +5,28 @@ import { workloadOf } from "../../scene/workload-views";
 import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
 import { selectsPod } from "../../sim/api/objects/policy-selection";
 import { compileLabelMap } from "../../sim/api/requests/selector";
-import type { NetworkPolicy, Pod, Service } from "../../sim/api/types";
+import type { Container, NetworkPolicy, Pod, Service } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { containersOf } from "../../twin/repair/templates";
+import type { Assumption } from "../assumptions";
 
-/** @param unknown whether a pod is assumed to listen on every port */
-export function isReachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): boolean {
+/** The containers of a pod that run as stubs. */
+export type StubsOf = (pod: Pod) => readonly Container[];
+
+/** A stub that declares no port is assumed to listen on all. */
+const hasUnknownPorts = (stubs: readonly Container[]): boolean =>
+  stubs.some(({ ports = [] }) => ports.length === 0);
+
+/**
+ * Declaring a port is optional, so a stub may have more, for example for metrics. But if the Service misses a declared
+ * port, an undeclared target is taken to be a mistake for that one.
+ */
+const mayHaveMorePorts = (stubs: readonly Container[], targets: Endpoint["ports"]): boolean =>
+  stubs.some(({ ports = [] }) =>
+    ports.every(({ containerPort }) => targets.some(({ port }) => port === containerPort)),
+  );
+
+export function isReachable(cluster: Cluster, service: Service, stubsOf: StubsOf): boolean {
   if (expectsNoEndpoints(cluster, service)) return true;
   const all = readyEndpoints(cluster, service);
   const responds = all.some(({ pod, ports }) => {
@@ -23,48 +39,81 @@ export function isReachable(cluster: Cluster, service: Service, unknown: (pod: P
       protocol !== "TCP"
         ? !takesOnlyTcp(cluster, pod)
         : port !== undefined &&
-          (unknown(pod) || listens(cluster, pod, port)) &&
+          (hasUnknownPorts(stubsOf(pod)) || listens(cluster, pod, port)) &&
           blockingPolicies(cluster, pod, port).length === 0,
     );
   });
   return (
     responds &&
-    closedEndpoints(cluster, service, unknown).length === 0 &&
-    deadPorts(cluster, service, unknown).length === 0
+    closedEndpoints(cluster, service, stubsOf).length === 0 &&
+    deadPorts(cluster, service, ({ pod, ports }) => mayHaveMorePorts(stubsOf(pod), ports)).length === 0
   );
 }
 
 /**
- * Describes each port of the Service that leads to no pod. A declared container port counts as open, because the model
+ * The undeclared ports that `mayHaveMorePorts` accepted.
+ *
+ * @param ids the objects that work
+ */
+export const portAssumptions = (
+  cluster: Cluster,
+  ids: readonly string[],
+  stubsOf: StubsOf,
+): readonly Assumption[] =>
+  [...cluster.recorded.services.values()].flatMap((service) => {
+    const workload = `Service/${service.metadata.namespace}/${service.metadata.name}`;
+    if (!ids.includes(workload) || expectsNoEndpoints(cluster, service)) return [];
+    return deadPorts(cluster, service, ({ pod }) => hasUnknownPorts(stubsOf(pod))).map(
+      ({ port, targetPort = port }): Assumption => ({
+        kind: "stub",
+        workload,
+        subject: `port ${targetPort}`,
+        message: `Its pods are assumed to listen on port ${targetPort}, which they do not declare.`,
+      }),
+    );
+  });
+
+type ServicePort = NonNullable<Service["spec"]["ports"]>[number];
+
+/**
+ * The ports of the Service that lead to no pod. A declared container port counts as open, because the model
  * of an image may lack secondary listeners such as metrics.
  */
-function deadPorts(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly string[] {
+function deadPorts(
+  cluster: Cluster,
+  service: Service,
+  mayListen: (endpoint: Endpoint) => boolean,
+): readonly ServicePort[] {
   if (service.spec.clusterIP === "None") return [];
   const endpoints = readyEndpoints(cluster, service);
   const isOpen = (pod: Pod, port: number): boolean =>
-    unknown(pod) ||
     listens(cluster, pod, port) ||
     containersOf(pod.spec).some(({ ports = [] }) =>
       ports.some(({ containerPort }) => containerPort === port),
     );
-  return (service.spec.ports ?? []).flatMap(({ name = "", port, targetPort = port, protocol = "TCP" }) => {
-    const isServed = endpoints.some(({ pod, ports }) => {
-      const target = ports.find((candidate) => (candidate.name ?? "") === name)?.port;
-      return target !== undefined && (protocol !== "TCP" || isOpen(pod, target));
-    });
-    if (isServed) return [];
-    return typeof targetPort === "string"
-      ? `Port ${port} has no endpoints: no pod has a ${protocol} port named "${targetPort}".`
-      : `Port ${port} leads to port ${targetPort}, which its pods do not listen on or declare.`;
-  });
+  return (service.spec.ports ?? []).filter(
+    ({ name = "", protocol = "TCP" }) =>
+      !endpoints.some(({ pod, ports }) => {
+        const target = ports.find((candidate) => (candidate.name ?? "") === name)?.port;
+        return (
+          target !== undefined && (protocol !== "TCP" || mayListen({ pod, ports }) || isOpen(pod, target))
+        );
+      }),
+  );
 }
 
+const describeDeadPort = ({ port, targetPort = port, protocol = "TCP" }: ServicePort): string =>
+  typeof targetPort === "string"
+    ? `Port ${port} has no endpoints: no pod has a ${protocol} port named "${targetPort}".`
+    : `Port ${port} leads to port ${targetPort}, which its pods do not listen on or declare.`;
+
 /** Pods that do not listen on a Service port on which other endpoints do. */
-function closedEndpoints(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): readonly Pod[] {
+function closedEndpoints(cluster: Cluster, service: Service, stubsOf: StubsOf): readonly Pod[] {
   // Clients of a headless Service choose a specific pod.
   if (service.spec.clusterIP === "None") return [];
   const all = readyEndpoints(cluster, service);
-  const accepts = (pod: Pod, port: number): boolean => unknown(pod) || listens(cluster, pod, port);
+  const accepts = (pod: Pod, port: number): boolean =>
+    hasUnknownPorts(stubsOf(pod)) || listens(cluster, pod, port);
   const openPorts = new Set(
     all.flatMap(({ pod, ports }) =>
       ports.flatMap(({ name = "", port }) => (port !== undefined && accepts(pod, port) ? [name] : [])),
@@ -81,8 +130,8 @@ function closedEndpoints(cluster: Cluster, service: Service, unknown: (pod: Pod)
 }
 
 /** Explains why a Service with ready pods is not reachable. */
-export function whyUnreachable(cluster: Cluster, service: Service, unknown: (pod: Pod) => boolean): string {
-  const closed = closedEndpoints(cluster, service, unknown).map((pod) => workloadOf(cluster.recorded, pod));
+export function whyUnreachable(cluster: Cluster, service: Service, stubsOf: StubsOf): string {
+  const closed = closedEndpoints(cluster, service, stubsOf).map((pod) => workloadOf(cluster.recorded, pod));
   const names = [...new Set(closed)].map((id) => id.split("/").at(-1));
   if (names.length > 0)
     return `Some requests fail: it also sends them to pods of ${names.join(", ")}, which do not listen there.`;
@@ -95,7 +144,9 @@ export function whyUnreachable(cluster: Cluster, service: Service, unknown: (pod
   );
   if (policies.length === 0)
     return (
-      deadPorts(cluster, service, unknown).join(" ") || "Its pods do not listen where it sends requests."
+      deadPorts(cluster, service, ({ pod }) => hasUnknownPorts(stubsOf(pod)))
+        .map(describeDeadPort)
+        .join(" ") || "Its pods do not listen where it sends requests."
     );
   return `No pod gets through to its pods: NetworkPolicy ${[...new Set(policies)].join(", ")} lets none of them in.`;
 }

@@ -38,6 +38,12 @@ it.each([
   expect([finding?.line, finding?.fixAt?.line]).toEqual([line, fixLine]);
 });
 
+it("points at the strategy when a rollout stops the only replica", () => {
+  const finding = { ...FINDING, ...fixFor({ ...VIOLATION, future: "restart" }, [], false) };
+  const text = `${YAML}  strategy: {type: Recreate}\n`;
+  expect(withLocations([finding], [{ place: "a.yaml", text }])[0]?.fixAt?.line).toBe(6);
+});
+
 it.each([
   ["web", "charts/web"],
   ["web", "teams/shop/deploy/charts/frontend"],
