@@ -57,6 +57,7 @@ export interface Deployed {
   /** Workloads of a twin that had no ready replica in its dump either. */
   readonly down: readonly string[];
   readonly scene: Scene;
+  readonly remarks: readonly string[];
   readonly assumptions: readonly Assumption[];
   readonly containers: readonly DeclaredContainer[];
   /** The stubs of this run, and those that its failures justify. */
@@ -123,7 +124,8 @@ function deploy(
   const ready = ids.filter((id) => !unready.some((failure) => failure.id === id));
   const assumptions = portAssumptions(cluster, ready, stubbedBy(stubs));
   // From here on the cluster runs past the moment at which the scenarios start.
-  const failures = [...unready, ...lateExits(cluster, runs.values(), ready)];
+  const { crashes, remarks } = lateExits(cluster, runs.values(), ready);
+  const failures = [...unready, ...crashes];
   const explained = explainFailures(
     { ...context, cluster },
     runs.values(),
@@ -151,6 +153,7 @@ function deploy(
     isEmpty: isEmpty && manifests.length > 0,
     scene,
     assumptions,
+    remarks,
     containers,
     stubs: new Map([...stubs, ...explained]),
   });

@@ -252,6 +252,14 @@ it("reports one dead port of a Service, and an undeclared object under --strict"
   ]);
 });
 
+it("names a container that exits with code 0 and is restarted", async () => {
+  const sleeper = workload("web", 1, pod({ image: "busybox:1.36", command: ["sleep", "200"] }));
+  expect(await check("workers: 1\nrestart: web\nat-least: 0", sleeper)).toMatchObject({
+    holds: true,
+    remarks: [expect.stringContaining("Container main exits with code 0 after 200 s")],
+  });
+});
+
 it("accepts a file that has only skipped hooks", async () => {
   expect(await check("workers: 1", hook("pre-delete"))).toMatchObject({ holds: true, isEmpty: true });
 });

@@ -14,7 +14,6 @@ import { deployWithStubs, type Deployed } from "./deploy";
 export interface Installed extends Deployed {
   readonly madeUp: readonly string[];
   readonly untried: readonly { readonly id: string; readonly order: string }[];
-  readonly remarks: readonly string[];
 }
 
 /** @returns in `Err` what the API server refuses */
@@ -48,13 +47,14 @@ function deployOn(
   seed: number,
   policy: MissingPolicy,
 ): Result<Installed, string> {
-  const { twin, remarks } = cluster;
+  const { twin } = cluster;
   const generated = generateMissing(objectsIn(manifests), twin, policy);
   const { first, operated, excused } = generated;
   const arrived = deployWithStubs(withDisks(twin, first), seed, manifests, first, excused);
   const untried = [...operated].map(([id, order]) => ({ id, order }));
   if (!arrived.ok) return arrived;
   const assumptions = [...arrived.value.assumptions, ...generated.assumptions, ...cluster.assumptions];
+  const remarks = [...cluster.remarks, ...arrived.value.remarks];
   const troubles = mergeFailures([...generated.failures, ...arrived.value.troubles]);
   const madeUp = [...generated.titles, ...cluster.titles];
   return ok({ ...arrived.value, troubles, madeUp, untried, remarks, assumptions });

@@ -10,12 +10,14 @@ import type { StartupFailure } from "./readiness";
 const LOOKAHEAD = 10 * MINUTE;
 const POLL_INTERVAL = 5 * SECOND;
 
+interface LateExits {
+  readonly crashes: readonly StartupFailure[];
+  /** Exits with code 0. They may be intended, so they are no failure by themselves. */
+  readonly remarks: readonly string[];
+}
+
 /** Advances the cluster, without any fault, for as long as a program of these workloads has a pending timer. */
-export function lateExits(
-  cluster: Cluster,
-  runs: Iterable<RecentRuns>,
-  ids: readonly string[],
-): readonly StartupFailure[] {
+export function lateExits(cluster: Cluster, runs: Iterable<RecentRuns>, ids: readonly string[]): LateExits {
   const { kernel, recorded } = cluster;
   const deadline = kernel.now + LOOKAHEAD;
   const watched = [...runs].flatMap(({ latest: { sandbox, config, shim } }) => {
@@ -25,19 +27,27 @@ export function lateExits(
     return ids.includes(id) ? [{ id, pod, name: config.name, process: shim.process, term: shim.term }] : [];
   });
   const failures = new Map<string, string>();
-  for (const { id, name, process, term } of watched)
+  const remarks = new Map<string, string>();
+  for (const { id, pod, name, process, term } of watched)
     process.exited.addWaiter({
       settled() {
         const { code = 0, reason } = process.exited.value ?? {};
-        if (code === 0 || term.settled || failures.has(id)) return;
+        if (term.settled || failures.has(id)) return;
         const seconds = Math.round((kernel.now - process.startedAt) / SECOND);
         const end = reason === "OOMKilled" ? "runs out of memory" : `exits with code ${code}`;
-        failures.set(id, `Container ${name} ${end} after ${seconds} s, without any outside cause.`);
+        const message = `Container ${name} ${end} after ${seconds} s, without any outside cause.`;
+        if (code !== 0) failures.set(id, message);
+        else if (pod.spec.restartPolicy === "Always")
+          remarks.set(
+            id,
+            `${id.replace("/", " ")}: ${message} Its restarts count as outages in every future.`,
+          );
       },
     });
   const isPending = (): boolean =>
     watched.some(({ id, pod }) => !failures.has(id) && hasPendingTimer(kernel, pod, deadline));
   while (kernel.now < deadline && isPending()) kernel.runUntil(kernel.now + POLL_INTERVAL);
   recorded.refresh();
-  return [...failures].map(([id, reason]) => ({ id, reasons: [reason] }));
+  const crashes = [...failures].map(([id, reason]) => ({ id, reasons: [reason] }));
+  return { crashes, remarks: [...remarks.values()] };
 }

@@ -24,7 +24,7 @@ export function setupLines(report: Report): readonly string[] {
     lines.push(`Not tried: ${titleOf(id)}. It needs a label that the program may put on its own pods.`);
   for (const { id, order } of untried)
     lines.push(
-      `Not tried: ${titleOf(id)}. The operator of ${order} would make its pods, and does not run here.`,
+      `Not tried: ${titleOf(id)}. Its pods would come from an operator (${order}), which is not simulated.`,
     );
   for (const id of idle) lines.push(`Not tried: ${titleOf(id)}. It has no pod here.`);
   for (const id of down) lines.push(`Not tried: ${titleOf(id)}. It had no working copy to begin with.`);
