@@ -1,13 +1,13 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Asks the real bash, GNU tools, mawk and jq for each line of `src/sim/userland/testdata/answers.txt`, and writes their
- * answers below it. Run it by hand when lines were added there (`$ …` is enough); no test needs it.
+ * Runs each command of `src/sim/userland/testdata/answers.txt` with the real bash, GNU tools, mawk and jq, and
+ * records the output below it. Run it manually after adding commands there (`$ …` is enough); no test runs it.
  *
- *   node .ci/ask-tools.mjs [FOLDER]
+ *   node .ci/record-tool-output.mjs [FOLDER]
  *
- * FOLDER is the root of a system that has them, and it needs root's rights then; without it those of this machine are
- * asked, and may answer otherwise. Those of the file are of Debian 13:
+ * FOLDER is a chroot with these tools, and requires root. Without it the host's tools are used, whose output may
+ * differ. The recorded output is from Debian 13:
  *
  *   apt-get install debootstrap
  *   debootstrap --variant=minbase --include=bc,bsdextrautils,jq,mawk,xxd trixie FOLDER
@@ -22,7 +22,7 @@ import { load } from "./run-ts.mjs";
 
 const data = fileURLToPath(new URL("../src/sim/userland/testdata", import.meta.url));
 const file = path.join(data, "answers.txt");
-/** Each line begins in this folder, with the files of `testdata/home` in it. */
+/** Working directory of each command, reset to the files of `testdata/home`. */
 const HOME = "/home/learner";
 const ENV = ["PATH=/usr/bin:/bin", `HOME=${HOME}`, "USER=learner", "LC_ALL=C", "TZ=UTC"];
 

@@ -15,7 +15,7 @@ it.each([
   expect(supportedNode(version)).toBe(supported);
 });
 
-/** Is a version in a range as packages state it: `^20.19.0 || >=22.12`? */
+/** True if a version satisfies a range such as `^20.19.0 || >=22.12`. */
 function isIn(version: string, range: string): boolean {
   const numbersOf = (text: string): number[] =>
     text.split(".").map((part) => (part === "x" ? 0 : Number(part)));
@@ -29,14 +29,14 @@ function isIn(version: string, range: string): boolean {
   });
 }
 
-it("every package runs with the oldest versions of Node that we promise", () => {
+it("every dependency accepts the oldest supported Node versions", () => {
   const promised = engines.node.match(/\d+\.\d+\.\d+/g) ?? [];
   expect(promised).toEqual(["20.19.0", "22.12.0"]);
   const lock = JSON.parse(readFileSync("package-lock.json", "utf8")) as {
     packages: Record<string, { engines?: { node?: string } }>;
   };
   const tooNew = Object.entries(lock.packages).filter(([path, { engines: own }]) => {
-    // Parts in WebAssembly are installed where there is no Node of the machine's own.
+    // WebAssembly fallbacks are only installed on platforms without a native build.
     if (path.includes("wasm")) return false;
     return !promised.every((version) => isIn(version, own?.node ?? ">=0"));
   });
@@ -52,7 +52,7 @@ describe("isInstalled", () => {
     },
   };
 
-  it("is content without another platform's binaries", () => {
+  it("ignores missing binaries of other platforms", () => {
     expect(isInstalled(lock, { packages: { "node_modules/vite": { version: "8.3.8" } } })).toBe(true);
   });
 
@@ -60,7 +60,7 @@ describe("isInstalled", () => {
     ["nothing is installed", undefined],
     ["a package is missing", { packages: {} }],
     ["a version differs", { packages: { "node_modules/vite": { version: "8.3.7" } } }],
-  ])("asks for an install when %s", (_, installed) => {
+  ])("requires an install when %s", (_, installed) => {
     expect(isInstalled(lock, installed)).toBe(false);
   });
 });

@@ -1,13 +1,12 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Checks who imports whom against boundaries.json, and that no two files import each other in a circle.
+ * Checks imports against boundaries.json, and rejects import cycles.
  *
- * A zone is a folder (or a file); a file belongs to the zone with the longest matching path, and `*` stands for
- * one segment (so that each folder under src/ui is a zone of its own). A zone imports itself, what `may` lists,
- * what `types` lists by `import type` only, and its `packages`. Type-only circles are harmless and allowed.
- * With `needsIn` it also imports the folders beside it that this file of its own lists as `needs`.
- * What `never` forbids, neither a zone nor a test may do.
+ * A zone is a folder or a file. A file belongs to the zone with the longest matching path; `*` matches one segment,
+ * so each folder under src/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
+ * `import type` only), and its `packages`. Type-only cycles are allowed. `needsIn` names a file in the zone whose
+ * `needs` lists sibling folders that it may also import. The `never` rules apply to zones and tests alike.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
@@ -32,7 +31,7 @@ const isUnder = (file, prefix) =>
   file === prefix || file.startsWith(`${prefix}/`) || file.startsWith(`${prefix}.`);
 
 /**
- * The imports of one file, with what is imported for its types alone marked.
+ * Lists the imports of a file, marking the type-only ones.
  * @param {string} file @param {string} source @returns {Import[]}
  */
 export function importsOf(file, source) {
@@ -57,7 +56,7 @@ export function importsOf(file, source) {
 
 /**
  * @param {Table} table @param {string} file
- * @returns {{ zone: Zone, root: string } | undefined} the zone and the folder that it means for this file
+ * @returns {{ zone: Zone, root: string } | undefined} the file's zone, and its folder with wildcards resolved
  */
 export function zoneOf(table, file) {
   const parts = file.split("/");
@@ -73,7 +72,7 @@ export function zoneOf(table, file) {
   return best;
 }
 
-/** @param {Zone} zone @param {string} root @returns {string[]} the folders that it says it needs */
+/** @param {Zone} zone @param {string} root @returns {string[]} the folders that the zone declares as dependencies */
 function needsOf({ needsIn }, root) {
   if (needsIn === undefined || !existsSync(`${root}/${needsIn}`)) return [];
   /** @type {{ needs?: string[] }} */
@@ -82,9 +81,9 @@ function needsOf({ needsIn }, root) {
 }
 
 /**
- * Why this import is forbidden; undefined when it is allowed.
+ * Returns the reason why an import is forbidden, or undefined if it is allowed.
  * @param {Table} table @param {Import} edge
- * @param {string} [target] the imported file, when the import is one of ours
+ * @param {string} [target] the imported file, unless a package is imported
  * @returns {string | undefined}
  */
 export function violation(table, edge, target) {
@@ -120,7 +119,7 @@ export function violation(table, edge, target) {
 }
 
 /**
- * One circle of files for each strongly connected group, as `a > b > a`.
+ * Finds import cycles, each formatted as `a > b > a`.
  * @param {Map<string, string[]>} graph @returns {string[]}
  */
 export function cycles(graph) {
@@ -161,7 +160,7 @@ function filesUnder(dir) {
     .sort();
 }
 
-/** @param {Table} table @returns {string[]} what is wrong in the tree under the current folder */
+/** @param {Table} table @returns {string[]} the violations under the working directory */
 export function check(table) {
   /** @type {string[]} */
   const problems = [];

@@ -31,7 +31,7 @@ describe("importsOf", () => {
     expect(importsOf("a.ts", source)).toEqual([{ from: "a.ts", specifier, typeOnly }]);
   });
 
-  it("is not fooled by text and comments", () => {
+  it("ignores strings and comments", () => {
     expect(importsOf("a.ts", `// import "./x"\nconst s = 'import "./y"';`)).toEqual([]);
   });
 });
@@ -74,12 +74,12 @@ describe("violation", () => {
     expect(of(from, target)).toContain(why);
   });
 
-  it("lets types through where the table says so, and values not", () => {
+  it("allows only type imports from the zones listed in `types`", () => {
     expect(of("src/ui/store/a.ts", "src/sim/kernel/b.ts", true)).toBeUndefined();
     expect(of("src/ui/store/a.ts", "src/sim/kernel/b.ts")).toContain("must not import");
   });
 
-  it("keeps packages where they belong", () => {
+  it("restricts packages to the zones that list them", () => {
     expect(pkg("src/sim/apiserver/a.ts", "yaml")).toBeUndefined();
     expect(pkg("src/sim/apiserver/a.ts", "node:fs")).toBeUndefined();
     expect(pkg("src/sim/kernel/a.ts", "yaml")).toContain(`package "yaml"`);
@@ -102,7 +102,7 @@ it.each([
 });
 
 describe("cycles", () => {
-  it("finds a circle and names its files", () => {
+  it("finds a cycle and lists its files", () => {
     const graph = new Map([
       ["a", ["b"]],
       ["b", ["c", "d"]],
@@ -112,7 +112,7 @@ describe("cycles", () => {
     expect(cycles(graph)).toEqual(["b > c > b"]);
   });
 
-  it("is content with a diamond", () => {
+  it("accepts a diamond", () => {
     expect(
       cycles(
         new Map([

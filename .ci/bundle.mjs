@@ -1,9 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Bundles one TypeScript program of ours for Node: `node bundle.mjs ENTRY OUTDIR` writes OUTDIR/main.mjs. With
- * `--whole` it has its packages in it, and runs where none are installed; with `--bare` also in engines that are not
- * Node.
+ * Bundles a TypeScript program for Node: `node bundle.mjs ENTRY OUTDIR` writes OUTDIR/main.mjs. `--whole` inlines
+ * its dependencies, so it runs without node_modules. With `--bare` it also runs in engines other than Node.
  */
 import process from "node:process";
 import { build } from "vite";
@@ -12,7 +11,7 @@ import { noteLibraries, notices } from "./notices.mjs";
 import { kubernetesSchemas } from "./schemas.mjs";
 import { sites } from "./sites.mjs";
 
-/** Packages give their builds for browsers, which ask Node for nothing. */
+/** Selects the browser builds of packages, which use no Node APIs. */
 const bare = process.argv.includes("--bare");
 const whole = bare || process.argv.includes("--whole");
 const [entry, outDir] = process.argv.slice(2).filter((arg) => !arg.startsWith("--"));
@@ -41,7 +40,7 @@ await build({
     sourcemap: !whole,
     rolldownOptions: {
       output: { entryFileNames: "main.mjs" },
-      // It says on standard error how slow a busy machine is, where programs say what is wrong.
+      // On a busy machine this check prints timing warnings to stderr, which is reserved for errors.
       checks: { bundlerTimings: false },
     },
   },

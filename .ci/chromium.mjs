@@ -1,10 +1,10 @@
 // @ts-check
-/** Where a Chromium for tests comes from. Order: env var, Playwright's own download, a system one. */
+/** Locates Chromium for tests. Order: environment variable, Playwright's download, system installation. */
 import { existsSync, readdirSync } from "node:fs";
 import { chromium } from "@playwright/test";
 import path from "node:path";
 
-/** Debian's. The one without windows takes less of the processor, as Playwright's own does. */
+/** Debian's builds. The headless shell uses less CPU, like Playwright's. */
 export const DEBIAN = { headless: "/usr/lib/chromium/chromium-headless-shell", whole: "/usr/bin/chromium" };
 const SYSTEM = [
   DEBIAN.headless,
@@ -28,7 +28,7 @@ export function playwrightHasOwn() {
   return readdirSync(root).some((d) => d.startsWith("chromium_headless_shell-")) && path.isAbsolute(exe);
 }
 
-/** @returns {string | undefined} a path to give as executablePath; undefined: let Playwright use its own */
+/** @returns {string | undefined} the executablePath, or undefined to use Playwright's build */
 export function chromiumPath() {
   if (process.env.CHROMIUM_PATH) return process.env.CHROMIUM_PATH;
   if (playwrightHasOwn()) return undefined;

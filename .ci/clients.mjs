@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The real clients that tests run: kubectl and Helm, as an npm package carries them (linux on x86-64, static). Each
- * binary is known by its SHA-256; what differs is not run.
+ * The real kubectl and Helm used by tests, taken from an npm package (static, Linux x86-64). Each binary is pinned
+ * by SHA-256 and is not run on a mismatch.
  */
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -30,10 +30,10 @@ export const RELEASES = [
   },
 ];
 
-/** Outside node_modules, so that installing dependencies does not throw it away. */
+/** Outside node_modules, so that it survives reinstalling dependencies. */
 export const CACHE = fileURLToPath(new URL("../.cache/clients", import.meta.url));
 
-/** @param {string} release @param {"kubectl" | "helm"} program @returns {string} where it is, once fetched */
+/** @param {string} release @param {"kubectl" | "helm"} program @returns {string} the path of the downloaded binary */
 export function clientPath(release, program) {
   return path.join(CACHE, release, program);
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Which build of the simulation this is: `virtual:engine` is a hash over all that decides how a run goes. So a
- * history can tell whether it was lived by this very build.
+ * Provides `virtual:engine`, a hash of all sources that affect a run. A history uses it to detect whether it was
+ * recorded by this build.
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -10,21 +10,21 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const FOLDERS = ["src/sim", "src/world", "src/shared", "src/late"];
-/** The types of the API are made of these. */
+/** Sources of the API schemas. */
 const FILES = [".ci/schema-facts.txt", ".ci/schema-kinds.mjs", ".ci/schemas.mjs"];
-/** These files read it. */
+/** The package that the schema files read. */
 const SCHEMA_PACKAGE = "@kubernetes/client-node";
 const ID = "virtual:engine";
 const DIGITS = 12;
 
-/** @param {string} file as from the root, with slashes @returns {boolean} */
+/** @param {string} file relative to the root, with forward slashes @returns {boolean} */
 export function isOfEngine(file) {
   if (FILES.includes(file) || /^src\/world\/[^/]+\/sites\//.test(file)) return true;
   if (!FOLDERS.some((folder) => file.startsWith(`${folder}/`))) return false;
   return /(?<!\.test|\.d)\.ts$/.test(file) && !file.startsWith("src/sim/testing/");
 }
 
-/** @param {Iterable<readonly [string, string]>} sources names and texts @returns {string} */
+/** @param {Iterable<readonly [string, string]>} sources names and contents @returns {string} */
 export function engineOf(sources) {
   const hash = createHash("sha256");
   for (const [name, text] of sources) {
@@ -34,7 +34,7 @@ export function engineOf(sources) {
   return hash.digest("hex").slice(0, DIGITS);
 }
 
-/** @returns {string[]} the packages that the simulation is made of, or may import */
+/** @returns {string[]} the packages that the simulation is generated from or may import */
 export function enginePackages() {
   /** @type {{ zones: { path: string, packages?: string[] }[] }} */
   const { zones } = JSON.parse(readFileSync(path.join(ROOT, ".ci/boundaries.json"), "utf8"));
@@ -64,7 +64,7 @@ function sources() {
   ];
 }
 
-/** @returns {string} which build of the simulation these files make */
+/** @returns {string} the engine hash of the working tree */
 export const engineHere = () => engineOf(sources());
 
 /** @returns {import("vite").Plugin} */

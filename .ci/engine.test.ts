@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { engineOf, enginePackages, isOfEngine } from "./engine.mjs";
 
-it("counts what decides how a run goes, and nothing else", () => {
+it("includes only files that affect a run", () => {
   const files = [
     "src/sim/kernel/rng.ts",
     "src/shared/own.ts",
@@ -16,7 +16,7 @@ it("counts what decides how a run goes, and nothing else", () => {
   expect(files.filter(isOfEngine)).toEqual(files.slice(0, 5));
 });
 
-it("gives equal sources the same id, however their lines end", () => {
+it("hashes equal sources alike, regardless of line endings", () => {
   const id = engineOf([["a", "one\ntwo\n"]]);
   expect(id).toMatch(/^[0-9a-f]{12}$/);
   expect(engineOf([["a", "one\r\ntwo\r\n"]])).toBe(id);
@@ -24,7 +24,7 @@ it("gives equal sources the same id, however their lines end", () => {
   expect(engineOf([["b", "one\ntwo\n"]])).not.toBe(id);
 });
 
-it("counts the packages that the simulation may import, and not those of its tests or of the page", () => {
+it("includes the simulation's packages, but not those of tests or the UI", () => {
   const names = enginePackages();
   for (const name of ["@prometheus-io/lezer-promql", "@kubernetes/client-node", "re2js", "yaml"])
     expect(names).toContain(name);

@@ -20,12 +20,12 @@ function zipOf(name: string, data: Buffer, method: 0 | 8): Buffer {
   return Buffer.concat([local, Buffer.from(name), body, central, Buffer.from(name), end]);
 }
 
-it.each([0, 8] as const)("takes a file out of an archive (method %s)", (method) => {
+it.each([0, 8] as const)("extracts a file (method %s)", (method) => {
   const data = Buffer.from("x".repeat(1000));
   expect(unzip(zipOf("a/b", data, method), "a/b").equals(data)).toBe(true);
 });
 
-it("says what is missing", () => {
+it("rejects a missing entry and a non-zip file", () => {
   expect(() => unzip(zipOf("a", Buffer.from("x"), 0), "b")).toThrow("no b in the archive");
   expect(() => unzip(Buffer.from("<html>not found</html>"), "a")).toThrow("no zip archive");
 });

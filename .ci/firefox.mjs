@@ -1,5 +1,5 @@
 // @ts-check
-/** Where other engines for tests are, and the little of WebDriver BiDi that it takes to look into a page in Firefox. */
+/** Locates other browser engines for tests, and drives Firefox with a minimal WebDriver BiDi client. */
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,7 +7,9 @@ import path from "node:path";
 import process from "node:process";
 import { WebSocket } from "ws";
 
-/** @param {readonly string[]} names of programs @returns {string | undefined} where the first of them is, by PATH */
+/**
+ * @param {readonly string[]} names of programs @returns {string | undefined} the path of the first one found on PATH
+ */
 export function onPath(...names) {
   const folders = (process.env["PATH"] ?? "").split(path.delimiter);
   return names.flatMap((name) => folders.map((folder) => path.join(folder, name))).find((f) => existsSync(f));
@@ -17,7 +19,7 @@ export const firefoxPath = () => onPath("firefox-esr", "firefox");
 /** The shell of JavaScriptCore, which is Safari's engine. */
 export const jscPath = () => onPath("jsc");
 
-/** @param {import("node:child_process").ChildProcess} child @returns {Promise<string>} where it takes commands */
+/** @param {import("node:child_process").ChildProcess} child @returns {Promise<string>} its BiDi WebSocket URL */
 async function addressOf(child) {
   let said = "";
   for await (const chunk of child.stderr?.iterator({ destroyOnReturn: false }) ?? []) {
@@ -31,12 +33,12 @@ async function addressOf(child) {
 /**
  * @typedef {object} Firefox
  * @property {(url: string) => Promise<void>} open
- * @property {(code: string) => Promise<any>} evaluate gives what the expression comes to, through JSON
+ * @property {(code: string) => Promise<any>} evaluate returns the expression's value, passed through JSON
  * @property {() => Promise<void>} close
  */
 
 /**
- * Starts a Firefox of its own, without a screen.
+ * Starts a headless Firefox with a temporary profile.
  * @param {string} program
  * @returns {Promise<Firefox>}
  */
@@ -52,7 +54,7 @@ export async function startFirefox(program) {
   };
   try {
     const socket = new WebSocket(`${await addressOf(child)}/session`);
-    // Nobody reads on: a full pipe would hold the browser up.
+    // Drain stderr: a full pipe would block the browser.
     child.stderr?.resume();
     await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
     let last = 0;

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * What the built index.html needs to be on the screen soon: the script that sets the theme stands in it, the styles
- * hold up the app but not what stands there before it, and the worker is fetched along with the app.
+ * Speeds up the first paint of the built index.html: inlines the theme script, moves stylesheets so that they block
+ * the app but not its placeholder, and preloads the worker.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -11,8 +11,8 @@ import { FOR_WORKER } from "./size.mjs";
 const THEME = fileURLToPath(new URL("../src/ui/theme/before-paint.js", import.meta.url));
 
 /**
- * What the built page may load: itself and nothing else. (React Flow and Radix put style elements into the page,
- * so inline styles stay allowed; Vite's dev server needs an inline script, so development goes without.)
+ * Restricts the built page to its own origin. Inline styles are allowed because React Flow and Radix inject them.
+ * Development has no policy, as Vite's dev server needs an inline script.
  * @param {string} html @returns {string}
  */
 export function contentSecurityPolicy(html) {
@@ -58,7 +58,7 @@ export function pageHtml() {
           });
           const worker = Object.keys(bundle ?? {}).find((file) => /\/worker-[\w-]+\.js$/.test(file));
           if (styles.length === 0 || !worker) throw new Error("the page has no styles or no worker");
-          // It is the longest of all: it has to be asked for first. (And not `as` worker: Chromium would not fetch it.)
+          // The worker is the largest file, so request it first. Chromium would not fetch it with `as="worker"`.
           const early = `<link rel="modulepreload" crossorigin href="./${worker}" ${FOR_WORKER}>\n    `;
           return {
             html: rest

@@ -1,11 +1,11 @@
 // @ts-check
 /**
- * The order in which vitest runs the files of a project. It begins with large files, as it knows no better the first
- * time. A few are small, and work for a minute: begun last, they would keep one processor busy and all others waiting.
+ * A vitest sequencer that starts slow files first. Without cached timings vitest sorts by size, but a few small
+ * files run for a minute. Started last, they would leave all other cores idle.
  */
 import path from "node:path";
 
-/** The longest first. */
+/** Slowest first. */
 export const LONG = [
   "src/sim/testing/swarm/swarm.test.ts",
   ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/exercises/${name}/exercises.test.ts`),
@@ -24,7 +24,7 @@ export class LongestFirst {
     this.#vitest = vitest;
   }
 
-  /** Loaded here, as builds read the configuration, too. */
+  /** Imported lazily, because builds also load the config. */
   async #usual() {
     const { BaseSequencer } = await import("vitest/node");
     return new BaseSequencer(this.#vitest);
@@ -35,7 +35,7 @@ export class LongestFirst {
     return (await this.#usual()).shard(files);
   }
 
-  /** @param {File[]} files @returns {Promise<File[]>} those of a project stay together: they share what is loaded */
+  /** @param {File[]} files @returns {Promise<File[]>} grouped by project, whose files share loaded modules */
   async sort(files) {
     const sorted = await (await this.#usual()).sort(files);
     const { root } = this.#vitest.config;

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { expect, it } from "vitest";
 import { LONG, LongestFirst } from "./longest-first.mjs";
 
-it("begins each project with what takes long, however small its file", async () => {
+it("starts each project with its slow tests, regardless of file size", async () => {
   expect(LONG.filter((file) => !existsSync(file))).toEqual([]);
 
   const project = (name: string) => ({ name, config: { sequence: { groupOrder: 0 }, isolate: false } });

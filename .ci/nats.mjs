@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * The NATS server that tests start: the one on the path, or the one in Debian's package. That is taken out of it, not
- * installed: the package would also start a service that is open to the network. Without it those tests are skipped.
+ * Provides a NATS server for tests, from PATH or from Debian's package. The package is extracted, since installing
+ * it would start a service open to the network. Without a server those tests are skipped.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -33,19 +33,19 @@ export const natsServerPath = () => onPath(NAME) ?? (existsSync(FETCHED) ? FETCH
 const CONF = fileURLToPath(new URL("../src/server/class/nats.conf", import.meta.url));
 const START_MS = 60_000;
 
-/** Users of that configuration, as `kubarium class` takes them. */
+/** The users in nats.conf, as environment variables for `kubarium class`. */
 export const NATS_USERS = { NATS_TEACHER: "teacher:change-me", NATS_STUDENT: "student:change-me-too" };
 
 /**
- * Starts it with the configuration that the documentation names, on loopback.
- * @param {string} folder for what it keeps @param {string} port of its WebSocket; -1 for any free one
+ * Starts NATS on loopback with the documented configuration.
+ * @param {string} folder data directory @param {string} port WebSocket port; -1 for any free one
  * @returns {Promise<{ address: string, stop: () => Promise<void> }>}
  */
 export async function startNats(folder, port = "-1") {
   const conf = readFileSync(CONF, "utf8")
     .replace("port: 4222", "port: -1")
     .replace("port: 8443", `port: ${port}`);
-  // It writes the ports into a file.
+  // Have the server write its ports to a file.
   writeFileSync(path.join(folder, "nats.conf"), `${conf}\nports_file_dir: ${JSON.stringify(folder)}\n`);
   const child = spawn(natsServerPath() ?? NAME, ["-c", "nats.conf"], { cwd: folder, stdio: "ignore" });
   const ended = once(child, "close");
@@ -69,12 +69,12 @@ function fetchServer() {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-nats-"));
   try {
     const download = () => run("apt-get", ["download", NAME], folder);
-    // The lists of packages may be missing or old.
+    // The package lists may be missing or stale.
     if (!download() && !(run("apt-get", ["update"], folder) && download())) return;
     const archive = readdirSync(folder)[0] ?? "";
     if (!run("dpkg-deb", ["-x", archive, "."], folder)) return;
     mkdirSync(CACHE, { recursive: true });
-    // Another file system may be there.
+    // Copy first: the cache may be on another file system.
     const found = path.join(folder, "usr/sbin", NAME);
     if (run("cp", [found, `${FETCHED}.part`], folder)) renameSync(`${FETCHED}.part`, FETCHED);
   } finally {

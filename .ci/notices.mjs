@@ -1,5 +1,5 @@
 // @ts-check
-/** The licences of all that a build carries with it go along, as notices.txt. */
+/** Writes the licences of all bundled packages to notices.txt. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,7 +13,7 @@ export function packageOf(id) {
 }
 
 /**
- * One part for each licence, under the names of all packages that have it.
+ * Formats one section per licence text, headed by the packages that use it.
  * @param {Iterable<readonly [string, string]>} packages names and licences @returns {string}
  */
 export function noticesOf(packages) {
@@ -34,7 +34,7 @@ function licenceIn(folder) {
 }
 
 /**
- * Notes whose modules are in a bundle. A worker is a bundle of its own.
+ * Collects the packages in a bundle. Each worker is a separate bundle.
  * @param {Set<string>} found @returns {import("vite").Plugin}
  */
 export function noteLibraries(found) {
@@ -51,7 +51,7 @@ export function noteLibraries(found) {
 }
 
 /**
- * Writes down the licences of what was found, and of packages whose content gets in by other ways than imports.
+ * Emits the licences of the collected packages, and of those whose content is bundled without an import.
  * @param {Set<string>} found @param {readonly string[]} others @returns {import("vite").Plugin}
  */
 export function notices(found, others) {

@@ -12,7 +12,7 @@ it.each([
   expect(packageOf(id)).toBe(folder);
 });
 
-it("gives each licence once, with all that have it", () => {
+it("lists each licence once, with all its packages", () => {
   const text = noticesOf([
     ["b 1.0.0", "Licence of two"],
     ["c 1.0.0", "Licence of one"],

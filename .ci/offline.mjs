@@ -1,5 +1,5 @@
 // @ts-check
-/** What the built page needs to be kept by browsers, and to come over slow lines. */
+/** Prepares the built page for offline caching, and precompresses it for slow connections. */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
 
 const WORKER = "service-worker.js";
-/** Of no use without a network. */
+/** Files that are not needed offline. */
 const NOT_KEPT = /^(?:service-worker\.js|index\.html|notices\.txt|preview\.png)$|\.br$/;
 const COMPRESSED = /\.(?:js|css|json|svg|txt)$/;
 
@@ -19,7 +19,7 @@ const filesIn = (folder) =>
     .sort();
 
 /**
- * Tells the service worker which build it is of: changed files make it another one, and browsers fetch that anew.
+ * Embeds the build ID and file list in the service worker, so that browsers update it when any file changes.
  * @param {string} folder of the built page
  */
 function nameFiles(folder) {

@@ -1,9 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * npm runs this before it packs: for `npm pack`, and when somebody installs from a git address. Then `dist/` gets all
- * that the package needs: the page, and the programs with their packages in them. It also runs this after every
- * install in a checkout, where nothing is to be built. `--always` builds whoever asks.
+ * npm's `prepare` script. For `npm pack` and installs from a git URL, builds the page and the self-contained CLI
+ * into `dist/`. npm also runs it after each install in a checkout, where it does nothing. `--always` forces a build.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -12,7 +11,7 @@ import { fileURLToPath } from "node:url";
 
 /** @param {NodeJS.ProcessEnv} env @param {string} folder of this package @returns {boolean} */
 export function isForPackage({ npm_command: command, npm_config_local_prefix: project }, folder) {
-  // A git address is packed on the way to the project that asked for it.
+  // When installing from a git URL, the local prefix is the dependent project.
   return (command !== "install" && command !== "ci") || project !== folder;
 }
 
@@ -20,7 +19,7 @@ function main() {
   const root = fileURLToPath(new URL("..", import.meta.url)).replace(/[\\/]$/, "");
   if (!process.argv.includes("--always") && !isForPackage(process.env, root)) return 0;
   for (const args of [
-    // For `npm install -g` of a git address, npm 11 and older install nothing here.
+    // npm 11 and older install no dependencies here for `npm install -g` of a git URL.
     ...(existsSync(`${root}/node_modules/vite`) ? [] : [[".ci/bootstrap.mjs"]]),
     ["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"],
     [".ci/bundle.mjs", "--whole", "src/server/kubarium.ts", "dist/server"],

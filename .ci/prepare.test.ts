@@ -16,7 +16,7 @@ it.each([
   expect(isForPackage(env, "/checkout")).toBe(builds);
 });
 
-it("builds what `kubarium` lacks in a checkout, once, and leaves its output to the program", () => {
+it("`kubarium` builds once in a checkout, and keeps build output off stdout", () => {
   const checkout = mkdtempSync(path.join(tmpdir(), "kubarium-bin-"));
   const folder = (name: string): string => path.join(checkout, name);
   try {
@@ -44,7 +44,7 @@ it("builds what `kubarium` lacks in a checkout, once, and leaves its output to t
   }
 });
 
-it("says what to do where nothing can be built", () => {
+it("suggests reinstalling when it cannot build", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-bin-"));
   try {
     cpSync("bin", path.join(folder, "bin"), { recursive: true });

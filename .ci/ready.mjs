@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The simulation as tests import it: built once for each state of the sources, as modules that Node loads by itself.
- * Otherwise each run of tests would transform more than a thousand files first.
+ * Prebuilds the simulation for tests as native Node modules, cached by a hash of the sources. Otherwise each test
+ * run would first transform over a thousand files.
  */
 import { createHash } from "node:crypto";
 import {
@@ -24,14 +24,14 @@ import { sites } from "./sites.mjs";
 const ROOT = fileURLToPath(new URL("..", import.meta.url))
   .replaceAll("\\", "/")
   .replace(/\/$/, "");
-/** No test puts another module in the place of one of these. */
+/** Tests must not mock modules in these folders. */
 const FOLDERS = ["shared", "sim", "world", "late", "scene", "worker/host", "worker/pace", "worker/protocol"];
-/** Inside node_modules, so that vitest leaves them to Node. */
+/** Inside node_modules, so that vitest externalizes the builds. */
 const BUILDS = `${ROOT}/node_modules/.cache/ready`;
-/** Another run of tests may still need an older one for so long. */
+/** Retention of old builds, which a concurrent test run may still use. */
 const KEEP_MS = 3_600_000;
 
-/** @param {string} folder from the root @param {RegExp} names @returns {string[]} files in it, by the alphabet */
+/** @param {string} folder relative to the root @param {RegExp} names @returns {string[]} matching files, sorted */
 const filesIn = (folder, names) =>
   readdirSync(`${ROOT}/${folder}`, { recursive: true, encoding: "utf8" })
     .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
@@ -77,13 +77,13 @@ async function buildOf(files) {
   try {
     renameSync(own, folder);
   } catch {
-    // Another run was faster.
+    // A concurrent run finished first.
     rmSync(own, { recursive: true, force: true });
   }
   return folder;
 }
 
-/** Leads imports of the simulation to its build. Who watches changes gets the files themselves. */
+/** Resolves imports of the simulation to the prebuilt modules. Watch mode uses the sources. */
 export function ready() {
   /** @type {Set<string>} */
   let files = new Set();

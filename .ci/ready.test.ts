@@ -3,7 +3,7 @@ import path from "node:path";
 import { expect, it } from "vitest";
 import { modules } from "./ready.mjs";
 
-it("builds no module that a test puts another one in the place of", () => {
+it("prebuilds no module that a test mocks", () => {
   const built = new Set(modules());
   const tests = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) =>
     name.endsWith(".test.ts"),

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `node .ci/run-ts.mjs ENTRY ARGS…` runs a TypeScript program in this very process, so that signals reach it
- * and its heap holds nothing but its own. Bundled first by a process of its own (bundle.mjs).
+ * `node .ci/run-ts.mjs ENTRY ARGS…` runs a TypeScript program in this process, so that it receives signals. Bundling
+ * (bundle.mjs) runs in a child process, to keep it out of the program's heap.
  */
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -10,14 +10,14 @@ import path from "node:path";
 import process from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-/** @param {string} entry from the root @returns {Promise<any>} what the program exports */
+/** @param {string} entry relative to the root @returns {Promise<any>} the program's exports */
 export async function load(entry) {
   const root = fileURLToPath(new URL("..", import.meta.url));
   const outDir = path.join(root, "node_modules/.cache/run-ts", String(process.pid));
   const bundler = fileURLToPath(new URL("bundle.mjs", import.meta.url));
   const bundled = spawnSync(process.execPath, [bundler, path.resolve(root, entry), outDir], {
     cwd: root,
-    // The program's own output may be read by another program: what the bundler says goes to stderr.
+    // The program's stdout may be piped, so send the bundler's output to stderr.
     stdio: ["ignore", 2, 2],
   });
   process.on("exit", () => rmSync(outDir, { recursive: true, force: true }));

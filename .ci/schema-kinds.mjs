@@ -1,10 +1,10 @@
 // @ts-check
 /**
- * Which kinds get a schema, and the types that no package has: what is written in Go with a marshaler of its own, the
- * metrics API (`k8s.io/metrics/pkg/apis/metrics/v1beta1`), and what the models leave out.
+ * Lists the kinds that get a schema, and the types missing from the packages: Go types with custom marshalers, the
+ * metrics API (`k8s.io/metrics/pkg/apis/metrics/v1beta1`), and others that the models omit.
  */
 
-/** Kinds by the folder of their group version. A list has its schema with its kind. */
+/** Kinds by group-version folder. List kinds are included implicitly. */
 export const KINDS = {
   "core/v1":
     "Binding ComponentStatus ConfigMap Endpoints Event LimitRange Namespace Node PersistentVolume " +
@@ -36,7 +36,7 @@ export const KINDS = {
   "meta/v1": "APIResourceList DeleteOptions Status WatchEvent",
 };
 
-/** Where schemas of a folder are named, and the API group of its kinds. */
+/** Schema name prefix and API group of each folder. */
 export const PACKAGES = {
   "core/v1": { name: "io.k8s.api.core.v1", group: "" },
   "apps/v1": { name: "io.k8s.api.apps.v1", group: "apps" },
@@ -74,7 +74,7 @@ export const PACKAGES = {
 };
 
 /**
- * Types with a notation of their own: the letter that stands for them, their schema and what is said of them.
+ * Types with a custom serialization, each with its one-letter code, schema name and description.
  * @type {Readonly<Record<string, readonly [letter: string, schema: string, description: string]>>}
  */
 export const SPECIAL = {
@@ -133,10 +133,10 @@ export const SPECIAL = {
   ],
 };
 
-/** Types that are in another folder than the one that mentions them, and that `kubernetes-types` is too old to know. */
+/** Folders of types that are referenced from another folder and are newer than `kubernetes-types`. */
 export const MOVED = { FieldSelectorRequirement: "meta/v1" };
 
-/** What is said of types and fields that the packages do not have. */
+/** Type and field descriptions that the packages lack. */
 export const ADDED_DESCRIPTIONS = {
   "core/v1.ContainerRestartRule.exitCodes": "The exit codes of the container that the rule is about.",
   "core/v1.ContainerStatus.user": "Who the first process of the container runs as.",

@@ -1,13 +1,13 @@
 // @ts-check
 /**
- * Schemas of the Kubernetes API, made at build time from published packages: a Vite plugin with two modules.
+ * A Vite plugin that generates Kubernetes API schemas from published packages at build time.
  *
- * `virtual:kubernetes-schema`: what the simulation needs to know of every type, as one short text (its notation is
- * read by `src/sim/api/schema/structure.ts`). `virtual:kubernetes-descriptions`: what is said of types and fields.
+ * `virtual:kubernetes-schema` is the structure of every type as one compact string, parsed by
+ * `src/sim/api/schema/structure.ts`. `virtual:kubernetes-descriptions` holds the type and field descriptions.
  *
- * Sources: the models of `@kubernetes/client-node` (fields, formats, what is required, descriptions), the declarations
- * of `kubernetes-types` (which package a type is from, which texts are quantities, descriptions of fields that are
- * structs), `schema-kinds.mjs`, and `schema-facts.txt` for what neither has.
+ * Sources: the models of `@kubernetes/client-node` (fields, formats, required flags, descriptions), the declarations
+ * of `kubernetes-types` (each type's package, which strings are quantities, descriptions of struct-valued fields),
+ * and `schema-kinds.mjs` and `schema-facts.txt` for the rest.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -25,7 +25,7 @@ const MODELS = path.join(path.dirname(require.resolve("@kubernetes/client-node")
 const DECLARATIONS = path.dirname(require.resolve("kubernetes-types/package.json"));
 const FACTS = new URL("schema-facts.txt", import.meta.url);
 
-/** @param {string} text a doc comment without its marks */
+/** @param {string} text a doc comment without its delimiters */
 const prose = (text) =>
   text
     .replaceAll(/\\(['"])/g, "$1")
@@ -40,7 +40,7 @@ function readDeclarations() {
   for (const folder of Object.keys(PACKAGES)) {
     const types = new Map();
     found.set(folder, types);
-    // Not of `k8s.io/api`, whose types the package has, or newer than it.
+    // These are outside `k8s.io/api`, which the package covers, or newer than the package.
     if (/^(?:metrics|apiregistration|resource)\//.test(folder)) continue;
     const source = readFileSync(path.join(DECLARATIONS, `${folder}.d.ts`), "utf8");
     const blocks = /(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*)?export interface (\w+) \{\n([\s\S]*?)\n\}/g;
@@ -57,7 +57,7 @@ function readDeclarations() {
   return found;
 }
 
-/** A model of the client: its fields as the generator of the client wrote them. @param {string} model */
+/** Reads the fields of a generated client model. @param {string} model */
 function readModel(model) {
   const code = readFileSync(path.join(MODELS, `${model}.js`), "utf8");
   const declaration = readFileSync(path.join(MODELS, `${model}.d.ts`), "utf8");
@@ -77,13 +77,16 @@ function readModel(model) {
 /** @param {string} model `CoreV1EventSeries` @returns {string} `EventSeries` */
 const plainName = (model) => model.replace(/^(?:[A-Z][a-z]+)?V\d[a-z0-9]*(?=[A-Z])/, "");
 
-/** What a model is called if other groups have a type of the same name. @param {string} folder @param {string} name */
+/**
+ * The group-prefixed model name, used when several groups share a type name. @param {string} folder @param {string}
+ * name
+ */
 function modelOfGroup(folder, name) {
   const [group = "", version = ""] = folder.split("/");
   return `${group[0]?.toUpperCase()}${group.slice(1)}${version.toUpperCase()}${name}`;
 }
 
-/** Everything that the kinds are made of, by `folder.Name`. */
+/** Collects all structs reachable from the kinds, keyed by `folder.Name`. */
 class Reader {
   /** @type {Map<string, Struct>} */
   structs = new Map();
@@ -112,7 +115,7 @@ class Reader {
     return [modelOfGroup(folder, name), plain].find((model) => this.#models.has(model));
   }
 
-  /** The folder of a type that a type of `from` mentions. @param {string} name @param {string} from */
+  /** Resolves the folder of a type referenced in the folder `from`. @param {string} name @param {string} from */
   #folderOf(name, from) {
     const moved = /** @type {Record<string, string>} */ (MOVED)[name];
     if (moved) return moved;
@@ -120,7 +123,7 @@ class Reader {
     return candidates.find((folder) => this.#declared.get(folder)?.has(name)) ?? from;
   }
 
-  /** Reads a model and what it mentions; gives its key. @param {string} model @param {string} from */
+  /** Reads a model and those it references, and returns its key. @param {string} model @param {string} from */
   #struct(model, from) {
     const name = plainName(model);
     const folder = model === modelOfGroup(from, name) ? from : this.#folderOf(name, from);
@@ -181,7 +184,7 @@ function scalar(type, format, declared) {
 }
 
 /**
- * A kind that no package has begins with what every kind has; `schema-facts.txt` has its own fields.
+ * Adds a kind that the packages lack, with the common fields. `schema-facts.txt` supplies the others.
  * @param {Map<string, Struct>} structs @param {string} folder @param {string} kind
  */
 export function addKind(structs, folder, kind) {
@@ -198,7 +201,7 @@ export function addKind(structs, folder, kind) {
 }
 
 /**
- * Adds what `schema-facts.txt` says.
+ * Applies the overrides in `schema-facts.txt`.
  * @param {Map<string, Struct>} structs @param {string} text
  */
 export function applyFacts(structs, text) {
@@ -243,7 +246,10 @@ export function readStructs(facts = readFileSync(FACTS, "utf8")) {
   return new Map([...reader.structs].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** @param {Map<string, Struct>} structs the text that `structure.ts` reads: one line a struct */
+/**
+ * Serializes structs for `structure.ts`, one per line.
+ * @param {Map<string, Struct>} structs
+ */
 export function structureText(structs) {
   const index = new Map([...structs.keys()].map((key, i) => [key, i.toString(36)]));
   const folders = Object.keys(PACKAGES);
@@ -264,7 +270,7 @@ export function structureText(structs) {
 }
 
 /**
- * What is said of types and fields, by schema name; the type itself is under `""`.
+ * Field descriptions by schema name; the type's own description is under `""`.
  * @param {Map<string, Struct>} structs @returns {Record<string, Record<string, string>>}
  */
 export function descriptionsOf(structs) {
@@ -305,7 +311,7 @@ export function kubernetesSchemas() {
       if (id !== `\0${STRUCTURE}` && id !== `\0${DESCRIPTIONS}`) return undefined;
       structs ??= readStructs();
       const value = id === `\0${STRUCTURE}` ? structureText(structs) : descriptionsOf(structs);
-      // A text that is parsed at run time starts faster than the same as an object literal.
+      // `JSON.parse` of a string loads faster than the equivalent object literal.
       const json = JSON.stringify(value);
       return id === `\0${STRUCTURE}`
         ? `export default ${json};`

@@ -8,17 +8,17 @@ describe("readStructs", () => {
     const fields = structs.get("core/v1.Container")?.fields;
     expect(fields?.get("name")).toMatchObject({ type: "s", required: true });
     expect(fields?.get("env")).toMatchObject({ type: "[@core/v1.EnvVar", required: false });
-    // Only the client's models say that a number is an int32, and only the declarations that a text is a quantity.
+    // Only the client's models mark an int32, and only the declarations mark a quantity.
     expect(structs.get("core/v1.ContainerPort")?.fields.get("containerPort")?.type).toBe("i");
     expect(structs.get("core/v1.ResourceRequirements")?.fields.get("limits")?.type).toBe("{Q");
     expect(fields?.get("lifecycle")?.description).toMatch(/^Actions that the management system should take/);
   });
 
-  it("knows of no type that is not there", () => {
+  it("references no missing type", () => {
     expect(() => structureText(structs)).not.toThrow();
   });
 
-  it("has something to say of every type and field that has a description upstream", () => {
+  it("includes the upstream descriptions of types and fields", () => {
     const table = descriptionsOf(structs);
     for (const said of Object.values(table)) expect(said).toHaveProperty([""]);
     expect(table["io.k8s.api.core.v1.Pod"]?.["spec"]).toMatch(
@@ -42,7 +42,7 @@ describe("applyFacts", () => {
       ],
     ]);
 
-  it("adds to types, changes them, and makes new ones", () => {
+  it("extends, changes and creates types", () => {
     const made = structs();
     applyFacts(made, "# a comment\n\ncore/v1.X !atomic a?;a b!:[s;s c:Q\ncore/v1.Y d:@core/v1.X\n");
     const x = made.get("core/v1.X");
@@ -54,7 +54,7 @@ describe("applyFacts", () => {
     expect(made.get("core/v1.X")?.fields.has("a")).toBe(false);
   });
 
-  it("has to give only its own fields to a kind that no package has", () => {
+  it("adds the common fields to a kind that the packages lack", () => {
     const made = structs();
     addKind(made, "core/v1", "Greeting");
     applyFacts(made, "core/v1.Greeting metadata;d={} text:s");
@@ -70,11 +70,11 @@ describe("applyFacts", () => {
     });
   });
 
-  it("stops at a fact about a field that is not there", () => {
+  it("rejects a fact about an unknown field", () => {
     expect(() => applyFacts(structs(), "core/v1.X b;a")).toThrow("no field b in core/v1.X");
   });
 
-  it("is stopped by a type that is not there", () => {
+  it("rejects a reference to an unknown type", () => {
     const made = structs();
     applyFacts(made, "core/v1.X b:@core/v1.Z");
     expect(() => structureText(made)).toThrow("core/v1.X.b: no type core/v1.Z");

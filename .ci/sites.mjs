@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `virtual:sites`: the texts of the world outside (`sites` of each product), by their addresses without
- * `https://`. A Vite plugin, as the simulation reads no files.
+ * Provides `virtual:sites`: the contents of simulated websites (each product's `sites` folder), keyed by URL without
+ * `https://`. This is a Vite plugin because the simulation cannot read files.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
@@ -18,7 +18,7 @@ function siteFiles() {
     const file = path.join(entry.parentPath, entry.name);
     const [, room, ...rest] = path.relative(FOLDER, file).split(path.sep);
     if (room !== "sites" || !entry.isFile()) continue;
-    // Code of the world outside ends with `.txt`, or our tools would take it for ours.
+    // Code on these sites has a `.txt` suffix, so that the repository's tools ignore it.
     const address = rest.join("/").replace(/(?<=\.js|\.json)\.txt$/, "");
     if (files.has(address)) throw new Error(`two products have a text at ${address}`);
     files.set(address, file);

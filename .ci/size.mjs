@@ -1,9 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Holds the built page to its budgets, all gzipped: what the page loads at first, what its worker does, and each
- * chunk that the worker fetches later; and that neither carries the other's code: no React in the worker, no
- * simulation in the page.
+ * Enforces gzipped size budgets for the page's first load, the worker, and each of the worker's lazy chunks. Also
+ * checks that the worker contains no React and the page no simulation code.
  */
 import { readFileSync } from "node:fs";
 import path from "node:path";
@@ -12,14 +11,14 @@ import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
 const FIRST_LOAD_KIB = 284;
-/** A phone goes without this chunk; all other pages fetch it at once. */
+/** Phones skip this chunk; all other devices fetch it immediately. */
 const LARGE_STAGE = "stage";
 /**
- * All that a cluster needs to live on the stage. The room that is left is for what it will do by itself: what takes a
- * request or a line of a shell goes into `src/late/parts`.
+ * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
+ * triggered by a request or shell command belongs in `src/late/parts`.
  */
 const WORKER_KIB = 370;
-/** What the worker fetches once the stage is open, by the module that it comes from. */
+/** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
 const LATER_KIB = new Map([
   ["programs", 330],
   ["machines", 57],
@@ -40,11 +39,11 @@ const LATER_KIB = new Map([
   ["faults", 4],
 ]);
 
-/** Texts that survive minification and that only one side may hold. */
+/** Strings that survive minification and must appear on one side only. */
 const ONLY_PAGE = ["react.transitional.element", "react-flow__"];
 const ONLY_WORKER = ["Operation cannot be fulfilled on", "too old resource version"];
 
-/** Marks what is fetched early for the worker: it has a budget of its own. */
+/** Marks the worker's preload link, which has its own budget. */
 export const FOR_WORKER = "data-worker";
 
 /** @param {string} html @returns {string[]} scripts and styles that are fetched before anything runs */
@@ -59,7 +58,7 @@ export function eagerAssets(html) {
   return found;
 }
 
-/** @param {string} code @returns {string[]} the files beside it that a script starts as workers */
+/** @param {string} code @returns {string[]} relative URLs of the workers that a script starts */
 export function workerAssets(code) {
   return [...code.matchAll(/new Worker\(\s*(?:new URL\(\s*)+["'`]([^"'`]+)["'`]/g)].map(
     ([, url = ""]) => url,
@@ -95,7 +94,7 @@ function closure(entry, seen = new Set()) {
 }
 
 /**
- * What they may fetch later. A part that several chunks need counts for the first of them in `LATER_KIB`.
+ * Measures the chunks that these files load lazily. Shared code counts towards its first user in `LAZY_KIB`.
  * @param {string[]} files @returns {{ name: string, kib: number, limit: number }[]}
  */
 function laterSizes(files) {
@@ -110,7 +109,7 @@ function laterSizes(files) {
     const name = chunkName(file);
     return { name, kib: gzipKib(closure(file, seen)), limit: LATER_KIB.get(name) ?? 0 };
   });
-  // A chunk that moved back into the worker, or has another name now.
+  // Fail if a chunk was merged into the worker or renamed.
   for (const name of LATER_KIB.keys())
     if (!sizes.some((s) => s.name === name)) sizes.push({ name: `${name} (not found)`, kib: 1, limit: 0 });
   return sizes.map((s) => ({ ...s, name: `worker, later: ${s.name}` }));
@@ -154,7 +153,7 @@ function check(dist) {
   ])) {
     const code = files.map((file) => readFileSync(file, "utf8")).join("\n");
     for (const text of foreign) if (code.includes(text)) problems.push(`the ${name} holds "${text}"`);
-    // A marker that no side holds any more would make this check blind.
+    // A stale marker would make this check pass vacuously.
     for (const text of own)
       if (files.length && !code.includes(text)) problems.push(`no "${text}" in the ${name}`);
   }

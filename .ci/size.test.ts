@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { chunkName, dynamicImports, eagerAssets, staticImports, workerAssets } from "./size.mjs";
 
-it("lists what the page loads first, and only that", () => {
+it("lists only the assets of the first load", () => {
   const html = `<link rel="icon" href="./favicon.svg"><script src="./before.js"></script>
     <script type="module" crossorigin src="./assets/index-a.js"></script>
     <link rel="modulepreload" href="./assets/react-b.js"><link rel="modulepreload" href="./assets/w.js" data-worker>
@@ -27,7 +27,7 @@ it("finds static imports, not dynamic ones", () => {
   ]);
 });
 
-it("finds what a script may fetch later, and by which name to know it", () => {
+it("finds dynamic imports and their chunk names", () => {
   const code =
     "import{a as b}from`./x.js`;let f=()=>import(`./_virtual_texts-BW7CO9lz.js`),g=()=>import('./p-DcS-4C_9.js');";
   expect(dynamicImports(code).map(chunkName)).toEqual(["_virtual_texts", "p"]);

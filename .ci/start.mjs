@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm start` and the scripts `class`, `twin` and `try`: what `kubarium` does (src/server/kubarium.ts), from the
- * sources. Those that serve the page build it first; `--no-build` serves what was built before.
+ * Runs `kubarium` (src/server/kubarium.ts) from source, for `npm start` and the scripts `class`, `twin` and `try`.
+ * Commands that serve the page build it first; `--no-build` serves the previous build.
  */
 import { execFileSync } from "node:child_process";
 import path from "node:path";
@@ -16,7 +16,7 @@ const BUILD = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "error"];
 const root = fileURLToPath(new URL("..", import.meta.url));
 const args = process.argv.slice(2);
 const { INIT_CWD: place = process.cwd(), npm_lifecycle_event: script } = process.env;
-// npm runs scripts in the root. These two take paths from where the user stands.
+// npm runs scripts in the package root, but these two take paths relative to the user's directory.
 if (script === "try" || script === "twin") process.chdir(place);
 const subcommand = npmScripts(root, place);
 /** @type {typeof import("../src/server/kubarium")} */

@@ -1,4 +1,4 @@
-/** The ways in, by the lines that people type. */
+/** Tests the entry points with the commands that users type. */
 import { execSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,7 +16,7 @@ function write(name: string, text: string): void {
   writeFileSync(path.join(folder, name), text);
 }
 
-/** As in a user's shell, where no npm has left its settings. */
+/** Like a user's shell, without settings inherited from npm. */
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm|git)_/i.test(name))),
   npm_config_offline: "true",
@@ -27,12 +27,12 @@ const env = {
 };
 const sh = (line: string): string => execSync(line, { cwd: folder, env, encoding: "utf8", stdio: "pipe" });
 
-it("reads a pipe to its end, and reads and writes files where the user stands", () => {
+it("reads piped input to the end, and resolves files against the user's directory", () => {
   const pod =
     "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: nginx}]}}";
   write("one.yaml", "{masters: 1, workers: 1}");
   write("long.yaml", `${"#".repeat(99)}\n`.repeat(2000));
-  // More than a pipe holds: so the writer pauses when the reader has begun.
+  // Exceeds the pipe buffer, so the writer's pause comes after the reader has started.
   const writer = `(cat long.yaml; sleep 0.3; echo '${pod}')`;
   const line = `${writer} | ${npmScripts(".", folder)("try")} - --config one.yaml --lose each --json --junit j.xml`;
   const { stdout, stderr } = spawnSync(line, { cwd: folder, env, shell: true, encoding: "utf8" });
@@ -41,25 +41,25 @@ it("reads a pipe to its end, and reads and writes files where the user stands", 
   expect(readdirSync(folder)).toContain("j.xml");
 });
 
-it("names the checkout only for those who stand outside", () => {
+it("adds --prefix only outside the checkout", () => {
   expect(npmScripts("/a b/", "/a b/k8s")("try")).toBe("npm run -s try --");
   expect(npmScripts("/a b/", "/a bc")("twin")).toBe('npm --prefix "/a b" run -s twin --');
 });
 
-it("installs what a script lacks before it runs", () => {
+it("installs missing dependencies before each script", () => {
   const names = Object.keys(manifest.scripts);
-  // `npm test` sees to that by itself.
+  // `npm test` bootstraps itself.
   expect(names.filter((name) => !name.startsWith("pre") && !names.includes(`pre${name}`))).toEqual(["test"]);
 });
 
-describe("from a git address", () => {
+describe("from a git URL", () => {
   const address = `git+file://${folder}/repository`;
   const linesIn = (file: string): readonly string[] =>
     [...readFileSync(file, "utf8").matchAll(/(np[mx] [^`\n]*)git\+https:/g)].map(
       ([, words]) => words + address,
     );
 
-  // Our package and its scripts. In place of Vite and the sources is a program that prints how it is called.
+  // Uses the real package and scripts, with Vite and the sources replaced by a stub that prints its invocation.
   beforeAll(() => {
     for (const name of ["bin", ".gitignore", ".ci/prepare.mjs", ".ci/bootstrap.mjs"])
       cpSync(name, path.join(folder, "repository", name), { recursive: true });
@@ -83,18 +83,18 @@ describe("from a git address", () => {
     );
   });
 
-  it("runs by the lines of the README", () => {
+  it("runs with the commands in the README", () => {
     const said = `npx --allow-git=root ${address} try\n`;
     expect(linesIn("README.md").map((line) => sh(`${line} try`))).toEqual([said, said]);
   });
 
-  it("is installed by the line of the manual", () => {
+  it("installs with the command in the manual", () => {
     for (const line of linesIn("docs/installing.md")) sh(line);
     expect(sh("global/bin/kubarium try")).toBe("kubarium try\n");
   });
 });
 
-it("nowhere tells people to have npx fetch our name, which in the registry is not ours", () => {
+it("never suggests fetching our package name with npx: we do not own it in the registry", () => {
   const texts = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) =>
     /\.(?:md|tsx?)$/.test(name),
   );

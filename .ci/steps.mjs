@@ -1,5 +1,5 @@
 // @ts-check
-/** The steps of `npm test`, in the order in which they begin. */
+/** The steps of `npm test`, in start order. */
 import path from "node:path";
 import process from "node:process";
 import {
@@ -13,11 +13,11 @@ import {
 
 const E2E_REPORT = "reports/playwright.json";
 
-/** What steps may need that npm does not install, and the program that fetches it where it is missing. */
+/** Prerequisites that npm does not install, and the script that fetches each. */
 export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.mjs", nats: "nats.mjs" };
 
 /**
- * @typedef {object} Told what can be read out of a step's report
+ * @typedef {object} Told parsers for a step's report
  * @property {string} file
  * @property {(report: any) => import("./summary.mjs").Count} count
  * @property {(report: any) => string[]} failures
@@ -28,7 +28,7 @@ export const NEEDS = { browser: "ensure-browser.mjs", clients: "ensure-clients.m
  * @property {string} about
  * @property {string} command
  * @property {string[]} args
- * @property {string[]} [after] names of earlier steps that have to end before it begins
+ * @property {string[]} [after] earlier steps that must finish first
  * @property {(keyof typeof NEEDS)[]} [needs]
  * @property {Record<string, string>} [env]
  * @property {Told} [report]
@@ -93,7 +93,7 @@ export const CHECKS = [
   {
     name: "clients",
     about: "the real kubectl, Helm and client libraries",
-    // Both have work for all cores. The lessons are one long file: the step above goes on beside them.
+    // Both steps use all cores. The lessons are a single long file, so `unit` runs alongside them.
     after: ["unit"],
     needs: ["clients", "nats"],
     ...vitest("clients", "--project=clients"),
@@ -101,7 +101,7 @@ export const CHECKS = [
   {
     name: "e2e",
     about: "the built page in browsers",
-    // It lives the runs of the lessons again.
+    // Replays the runs recorded by the `lessons` step.
     after: ["build", "lessons", "clients"],
     needs: ["browser", "clients", "nats"],
     command: "playwright",

@@ -1,5 +1,5 @@
 // @ts-check
-/** Adds up what vitest, Playwright and the plain checks reported. */
+/** Aggregates the results of vitest, Playwright and the plain checks. */
 import path from "node:path";
 import process from "node:process";
 
@@ -26,7 +26,7 @@ export function countPlaywright(report) {
 
 /**
  * @param {any} report vitest's JSON report
- * @returns {string[]} each test that failed, or file that could not be run, with what it says first
+ * @returns {string[]} each failed test or unloadable file, with its first error
  */
 export function vitestFailures(report) {
   return report.testResults.flatMap((/** @type {any} */ file) => {
@@ -42,7 +42,7 @@ export function vitestFailures(report) {
 /** @param {any} suite of Playwright's JSON report @returns {any[]} all tests in it */
 const specsIn = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsIn)];
 
-/** @param {any} report Playwright's JSON report @returns {string[]} what failed of its tests, likewise */
+/** @param {any} report Playwright's JSON report @returns {string[]} each failure, with its first error */
 export function playwrightFailures(report) {
   const failed = report.suites.flatMap(specsIn).filter((/** @type {any} */ spec) => !spec.ok);
   return [
@@ -53,7 +53,7 @@ export function playwrightFailures(report) {
   ];
 }
 
-/** @param {any} report vitest's JSON report @returns {Timed[]} what each file took */
+/** @param {any} report vitest's JSON report @returns {Timed[]} the duration of each file */
 export function vitestTimes(report) {
   return report.testResults.map((/** @type {any} */ { name, startTime, endTime }) => ({
     name: path.relative(process.cwd(), name),
@@ -61,7 +61,7 @@ export function vitestTimes(report) {
   }));
 }
 
-/** @param {any} report Playwright's JSON report @returns {Timed[]} what the tests of each file took together */
+/** @param {any} report Playwright's JSON report @returns {Timed[]} the total test duration of each file */
 export function playwrightTimes(report) {
   const folder = path.relative(process.cwd(), report.config.rootDir);
   return report.suites.map((/** @type {any} */ suite) => {
@@ -76,7 +76,7 @@ export function timeLines(all) {
   return all.map(({ name, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${name}`);
 }
 
-/** @param {readonly Timed[]} all @param {number} [most] @returns {Timed[]} those that took longest */
+/** @param {readonly Timed[]} all @param {number} [most] @returns {Timed[]} slowest first */
 export function slowest(all, most = 10) {
   return all.toSorted((a, b) => b.seconds - a.seconds).slice(0, most);
 }
@@ -88,8 +88,8 @@ function failure(where, message = "") {
 }
 
 /**
- * A step without a report of its own counts as one test. One that ended badly although its report shows no failed
- * test (it crashed, or a file could not be loaded) counts as one more failure.
+ * A step without a report counts as one test. A step that failed without a failed test (a crash, or an unloadable
+ * file) adds one failure.
  * @param {readonly Step[]} steps @returns {Count}
  */
 export function total(steps) {

@@ -31,7 +31,7 @@ it("counts a step that failed without a failed test", () => {
   expect(total([unit])).toEqual({ passed: 3, failed: 1, skipped: 0 });
 });
 
-it("names what failed, and what it said", () => {
+it("lists failures with their messages", () => {
   const test = { status: "failed", fullName: "a pod starts", failureMessages: ["Error: it did not\n at x"] };
   const unit = {
     testResults: [
@@ -63,7 +63,7 @@ it("names what failed, and what it said", () => {
   expect(playwrightFailures(browser)).toEqual(["a.spec.ts:3 › opens\n    no"]);
 });
 
-it("names the files that took longest", () => {
+it("lists the slowest files", () => {
   const testResults = [
     { name: path.resolve("src/a.test.ts"), startTime: 5000, endTime: 6500 },
     { name: path.resolve("src/b.test.ts"), startTime: 5000, endTime: 5100 },

@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * `npm test`: every check there is, two at a time, going on after a failing one. Says what took how long, and ends with
- * the plain line `N passed, N failed, N skipped`; exit code 0 only when nothing failed.
- * `npm test -- unit e2e` runs some steps, `npm test -- sim/etcd` the tests of a folder, `npm test -- help` lists the
- * steps. It runs before anything is installed: it needs Node alone.
+ * `npm test`: runs all checks, two at a time, continuing after failures. Prints timings, ends with the line `N
+ * passed, N failed, N skipped`, and exits with 0 only if nothing failed. `npm test -- unit e2e` runs selected steps,
+ * `npm test -- sim/etcd` the tests of a folder, and `npm test -- help` lists the steps. Runs before dependencies are
+ * installed, so it may only use Node built-ins.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,12 +16,12 @@ import { slowest, summaryLine, timeLines, total } from "./summary.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
 
-/** Some steps wait, for browsers and servers: another one then has the processor. */
+/** A second step uses the CPU while another waits for browsers or servers. */
 const AT_A_TIME = 2;
 
 /**
  * @param {string} command @param {readonly string[]} args @param {Record<string, string>} [env]
- * @param {(text: string) => void} [hear] what it says, which is printed at once if nobody hears it
+ * @param {(text: string) => void} [hear] receives the output, which is otherwise printed directly
  * @returns {Promise<boolean>} whether it succeeded
  */
 async function succeeds(command, args, env, hear) {
@@ -36,7 +36,7 @@ async function succeeds(command, args, env, hear) {
   return status === 0;
 }
 
-/** @param {import("./steps.mjs").Check} check @param {boolean} alone whether no other step goes on beside it */
+/** @param {import("./steps.mjs").Check} check @param {boolean} alone whether no other step runs concurrently */
 async function run({ name, command, args, report, env }, alone) {
   const title = `\n== ${name}: ${path.basename(command)} ${args.join(" ")}`;
   console.log(alone ? title : `${name} begins`);
@@ -58,7 +58,7 @@ async function run({ name, command, args, report, env }, alone) {
 }
 
 /**
- * Runs them in their order, some at a time; none begins before those that it comes after have ended.
+ * Starts the checks in order with limited concurrency, each after its dependencies have finished.
  * @param {readonly import("./steps.mjs").Check[]} checks
  */
 async function runAll(checks) {

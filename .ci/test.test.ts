@@ -17,7 +17,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const run = (...words: string[]) =>
   spawnSync(process.execPath, [".ci/test.mjs", ...words], { cwd: folder, encoding: "utf8" });
 
-it("lists the steps where nothing is installed", () => {
+it("lists the steps without installed dependencies", () => {
   const { status, stdout, stderr } = run("help");
   expect([status, stderr]).toEqual([0, ""]);
   for (const { name, about } of CHECKS) expect(stdout).toMatch(new RegExp(`^ +${name} +${about}$`, "m"));
@@ -27,12 +27,12 @@ it("lists the steps where nothing is installed", () => {
   });
 });
 
-it("runs steps beside each other, prints each in one piece, and goes on after a failing one", () => {
+it("runs steps concurrently, groups their output, and continues after a failure", () => {
   const step = (name: string, code: string, after: readonly string[] = []) => ({
     ...{ name, about: "", after, command: process.execPath },
     args: ["-e", `console.log("${name} 1"); process.on("exit", () => console.log("${name} 2")); ${code}`],
   });
-  // The first goes on until the third has ended: they run beside each other.
+  // The first step waits for the third, which proves that they run concurrently.
   const waits = 'const look = setInterval(() => fs.existsSync("done") && clearInterval(look), 20)';
   const steps = [
     step("first", waits),
@@ -61,7 +61,7 @@ it("runs the tests of folders, and fetches clients only for those that need them
   expect(testsIn(["src/server/"]).needs).toContain("clients");
 });
 
-it("begins no step before those that it comes after", () => {
+it("lists each step after its dependencies", () => {
   const names = CHECKS.map(({ name }) => name);
   for (const [at, { after = [] }] of CHECKS.entries())
     expect(names.slice(0, at)).toEqual(expect.arrayContaining(after));
