@@ -1,5 +1,5 @@
 // @ts-check
-/** The words that run a program of Kubarium where its user stands: help and hints print them. */
+/** Builds the command that runs Kubarium from the user's directory, for help texts and hints. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
 
@@ -8,7 +8,7 @@ const quoted = (word) => (/^[\w@%+=:,./#-]+$/.test(word) ? word : `"${word}"`);
 
 /**
  * @param {string} root of the checkout
- * @param {string} place where the user stands
+ * @param {string} place the user's working directory
  * @returns {(script: string) => string}
  */
 export function npmScripts(root, place) {
@@ -17,7 +17,7 @@ export function npmScripts(root, place) {
   return (script) => (script === "start" ? `${npm} start --` : `${npm} run -s ${script} --`);
 }
 
-/** npx keeps what it fetched in a folder of its own, which says from where. @param {string} root of the package */
+/** Under npx, reads the install URL from the package.json in npx's cache. @param {string} root of the package */
 export function installedCommand(root) {
   const project = path.resolve(root, "../..");
   if (path.basename(path.dirname(project)) !== "_npx") return "kubarium";

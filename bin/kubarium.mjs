@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-/** `kubarium`: the programs and the page that .ci/prepare.mjs has built. In a checkout it builds what is missing. */
+/** The `kubarium` executable. Runs the build from .ci/prepare.mjs; in a checkout, builds it first if it is missing. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import process from "node:process";
@@ -11,14 +11,14 @@ const root = fileURLToPath(new URL("..", import.meta.url));
 const program = new URL("../dist/server/main.mjs", import.meta.url);
 const isCheckout = existsSync(new URL("../.ci/prepare.mjs", import.meta.url));
 
-/** @returns {boolean} whether there is a program now */
+/** @returns {boolean} whether the build succeeded */
 function build() {
   if (!isCheckout) {
     process.stderr.write("Kubarium is not built, and its sources are not here: install it again.\n");
     return false;
   }
   process.stderr.write("Building Kubarium. This takes a minute, once.\n");
-  // What the program prints may be read by another program: the build says nothing there.
+  // The program's stdout may be piped, so send build output to stderr.
   return [[".ci/bootstrap.mjs"], [".ci/prepare.mjs", "--always"]].every(
     (args) => spawnSync(process.execPath, args, { cwd: root, stdio: ["ignore", 2, 2] }).status === 0,
   );
