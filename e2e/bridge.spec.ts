@@ -30,7 +30,7 @@ async function call(method: string, path: string, body?: unknown): Promise<{ sta
 
 const map = (name: string) => ({ apiVersion: "v1", kind: "ConfigMap", metadata: { name } });
 
-/** Asks, and goes on once the server has taken it: it says so by "100 Continue", right before the tab gets it. */
+/** Sends a request and waits for "100 Continue", which the server sends just before forwarding it to the tab. */
 async function askUntilTaken(path: string): Promise<{ answer: Promise<{ status: number; body: any }> }> {
   const asked = request(server.api + path, { headers: { expect: "100-continue" } });
   const answer = once(asked, "response").then(async ([response]: IncomingMessage[]) => ({
@@ -62,7 +62,7 @@ async function* follow(path: string): AsyncGenerator<string> {
 
 let opened = 0;
 
-/** Opens a tab, and goes on once the server asks this one: that of the test before may still be there. */
+/** Opens a tab and waits until the server forwards requests to it: the previous test's tab may still be attached. */
 async function openPage(page: Page): Promise<void> {
   await page.goto(await server.address());
   await page.evaluate(() => kubarium.ready);
@@ -118,7 +118,10 @@ test("serves the cluster of the tab, paused too, and the session can be lived th
   await openPage(page);
   await page.evaluate(() => kubarium.pause());
   const events = follow(`${MAPS}?watch=true`);
-  /** The next event. Events may come after the answer, and until something is asked again no time passes by itself. */
+  /**
+   * Returns the next event. Events may follow the response, and virtual time does not advance by itself between
+   * requests.
+   */
   const next = async (): Promise<string | undefined> => {
     let event: IteratorResult<string> | undefined;
     const coming = events.next().then((result) => (event = result));

@@ -1,4 +1,4 @@
-/** Other engines: a run is the same to the byte in those of Chromium, Firefox and Safari, and the page comes up. */
+/** Checks that the page loads and that runs are byte-identical in the engines of Chromium, Firefox and Safari. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -37,7 +37,7 @@ test("lives the same run in JavaScriptCore as in Node", () => {
 });
 
 test.describe("lives lessons, and whatever else is done, as Node does", () => {
-  // What Node lives is lived once for all engines, which take their turns.
+  // The engines are tested serially, so that the reference runs in Node are computed only once.
   test.describe.configure({ mode: "default", timeout: SLOWEST });
   let runs: readonly Run[] = [];
 

@@ -1,4 +1,4 @@
-/** Parts of the simulation that come after the stage: without one nobody gets a wrong answer, but is told. */
+/** Lazy modules load after the stage. A missing module must produce an error, never a wrong result. */
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Locator } from "@playwright/test";
@@ -43,7 +43,7 @@ test("a terminal opens before the parts are there, and its first line waits for 
   await page.evaluate(() => window.kubarium.ready);
   await page.keyboard.press("`");
   await expect(row(/^~ \$\s*$/)).toHaveCount(1);
-  // The cluster lives on.
+  // The cluster keeps running.
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   await expect(page.locator("section[data-host=worker-1]")).toHaveAttribute("data-actual", "off");
 

@@ -1,4 +1,4 @@
-/** The built folder under any path of any host; and without the host, once it was visited. */
+/** The build works under any path of any host, and offline after the first visit. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -46,7 +46,8 @@ test("works in any folder, offline after one visit, and a new build takes the pl
     await page.reload();
     await expect(page).toHaveTitle("Kubarium 2");
     await page.evaluate(() => kubarium.ready);
-    // Now and then Chromium lets a new worker wait for minutes, though it asked not to: until the page is left.
+    // Chromium sometimes keeps a new service worker waiting for minutes despite `skipWaiting`, until the page is
+    // left.
     const arrived = async (): Promise<boolean> =>
       (await isWaiting(page)) || (await builds(page)).at(-1) === "another";
     await expect.poll(arrived).toBe(true);

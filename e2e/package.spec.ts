@@ -1,4 +1,4 @@
-/** The programs as users have them: in a checkout; and packed, installed in an empty folder without a network. */
+/** Tests the executables as users get them: in a checkout, and packed and installed offline in an empty folder. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -37,7 +37,7 @@ test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const run = (...args: string[]) =>
   spawnSync("npx", ["--offline", "kubarium", ...args], { cwd: folder, encoding: "utf8" });
 
-/** A program that serves: what it has said, and its cluster. */
+/** A running server: its output, and kubectl for its cluster. */
 interface Served {
   readonly said: string;
   readonly kubectl: (...args: string[]) => string;
@@ -57,7 +57,7 @@ async function serving(line: string, act: (served: Served) => Promise<void>): Pr
     await act({
       said,
       kubectl(...words) {
-        // Without a file kubectl would ask whatever answers at its default address.
+        // Without a kubeconfig, kubectl would contact whatever listens on its default address.
         expect(existsSync(KUBECONFIG)).toBe(true);
         return execFileSync(KUBECTL, words, { env: { HOME: folder, KUBECONFIG }, encoding: "utf8" });
       },

@@ -19,7 +19,7 @@ export default defineConfig({
   globalSetup: "./fixtures/serve.ts",
   fullyParallel: true,
   forbidOnly: CI,
-  // Most tests wait for something now and then.
+  // Most tests spend part of their time waiting.
   workers: 3,
   reporter: "list",
   // What is slow is measured elsewhere: a busy machine fails no test.
@@ -29,8 +29,8 @@ export default defineConfig({
     ...devices["Desktop Chrome"],
     viewport: { width: 1280, height: 720 },
     baseURL: process.env["E2E_URL"],
-    // Pictures and copies of the page at every step take a third of the processor. Who looks for the cause of a
-    // failure gets them with `--trace on`.
+    // Screenshots and DOM snapshots at every step take a third of the CPU. Use `--trace on` to get them for
+    // debugging.
     trace: { mode: "retain-on-failure", screenshots: false, snapshots: false },
     screenshot: "only-on-failure",
     contextOptions: { reducedMotion: "reduce" },

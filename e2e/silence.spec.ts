@@ -1,4 +1,4 @@
-/** A worker that does not answer: the page says so, takes it back, and offers to stop it and go back. */
+/** The page warns of an unresponsive worker, clears the warning on recovery, and offers to stop it and rewind. */
 import { expect, test } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { hang } from "./fixtures/hang";

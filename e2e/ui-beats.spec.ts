@@ -1,4 +1,4 @@
-/** The stage tells who decided what: a sentence at a time, in the order in which it happened. */
+/** The stage narrates the components' decisions in order, one caption at a time. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,4 @@
-/** A class: a teacher, and students who follow on their own devices, answer, and go their own way for a while. */
+/** A class: a teacher, and students who follow on their own devices, answer quizzes, and branch off temporarily. */
 import { expect, test as base, type BrowserContext, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
 import { startClassServer, twoFreePorts, withNats, type ClassServer } from "./fixtures/class-server";
@@ -106,7 +106,7 @@ async function playClass(device: Device, teacher: Page, server: ClassServer): Pr
   await areTogether(teacher, early, other, late);
   expect(await faults(late)).toEqual([]);
 
-  // Whoever closes it by mistake is asked before.
+  // Closing the teacher's tab needs confirmation.
   const asked = teacher.waitForEvent("dialog");
   await teacher.close({ runBeforeUnload: true });
   const question = await asked;

@@ -1,4 +1,4 @@
-/** What a back row sees of three stories and four lessons: each sentence with its picture, none of it cut off. */
+/** In three stories and four lessons, each caption and its picture are legible from the back row and not clipped. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import type { CaptionView } from "../src/worker/protocol/protocol";
@@ -15,7 +15,7 @@ interface Story {
   readonly end?: (page: Page) => Promise<void>;
 }
 
-/** How a worker dies is told in `ui-beats.spec.ts`. */
+/** Worker failure is covered in `ui-beats.spec.ts`. */
 const STORIES: Readonly<Record<string, Story>> = {
   "a leader dies": {
     begin: (page: Page) =>
@@ -53,7 +53,7 @@ interface Told {
   readonly said: string;
 }
 
-/** The next sentence that is told. */
+/** Waits for the next caption. */
 async function nextAfter(page: Page, { said: before }: Told): Promise<Told> {
   const told = await page.waitForFunction((last) => {
     const caption = document.querySelector<HTMLElement>("#stage .caption");
@@ -84,7 +84,7 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
   });
 }
 
-/** What a lesson asks for first, and the button that does it. */
+/** The first task of each lesson, and the button that performs it. */
 const ASKED = [
   ["01-want-three-have-three", '[data-pod^="default/web-"]', "Delete pod"],
   ["03-who-told-whom", "", "Type it"],

@@ -1,4 +1,4 @@
-/** The teacher's console: a second window that knows what comes, and acts on the stage. */
+/** The teacher's console: a second window that previews upcoming steps and controls the stage. */
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -36,7 +36,7 @@ test("the console foretells what the stage then shows, and acts on it", async ({
   await stage.keyboard.press("PageDown");
   await expect(dark).toBeHidden();
 
-  // Whatever has the focus under it: that hears of no click and no key.
+  // The focused element under the blackout must receive neither clicks nor keys.
   await stage.keyboard.press("?");
   const help = stage.getByRole("dialog");
   await expect(help).toBeVisible();

@@ -1,4 +1,4 @@
-/** A number is asked: first a guess, then what each value does, and then one of them on the stage. */
+/** What if with a numeric parameter: a guess, the result for each value, then one scenario on the stage. */
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

@@ -1,4 +1,4 @@
-/** The chart of copies ends a story, and can be used without a mouse. */
+/** The replica chart ends a story, and works without a mouse. */
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,4 @@
-/** Inside the components: the ways in and out, an action that is followed with one key, and whether it all fits. */
+/** The inside view of components: entering and leaving, following an action with one key, and layout. */
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

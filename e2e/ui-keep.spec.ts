@@ -1,4 +1,4 @@
-/** What was done is kept in the browser, and can be sent: by a link, by a file. */
+/** Sessions are saved in the browser, and can be shared by link or file. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
@@ -47,7 +47,7 @@ test("a reload in mid-failure offers to go on, and a second tab goes on with a c
 
   const other = await context.newPage();
   await open(other);
-  // What another tab has open is not offered, but can be opened: as a copy.
+  // A session that is open in another tab is not offered for resuming, but can be opened as a copy.
   await other.getByRole("button", { name: "Keep and share" }).click();
   await other.locator("[data-kept]").getByRole("button", { name: "Open" }).click();
   await expect.poll(() => hash(other)).toBe(before);
@@ -183,13 +183,13 @@ test("a reload right after an action keeps it", async ({ page }) => {
   await kill(page, "worker-2", 1);
   await kept(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
-  // The worker has answered all that was asked before this.
+  // Wait until the worker has responded to all earlier requests.
   await hash(page);
   await page.reload();
   await expect(offer(page)).toContainText("2 things done");
 });
 
-/** Of all squares of 16 pixels, by how much the colour of the most different one differs (0 to 255). */
+/** The largest colour difference (0 to 255) among all 16-pixel squares. */
 const difference = (page: Page, pictures: readonly Buffer[]): Promise<number> =>
   page.evaluate(
     async (all) => {

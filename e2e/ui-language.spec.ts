@@ -1,4 +1,4 @@
-/** Another language: the page speaks it, and the cluster knows nothing of that. */
+/** Switching the language translates the page and does not affect the cluster. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
@@ -20,7 +20,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   await expect(page.locator("html")).toHaveAttribute("lang", "de");
   await expect(page.locator("[data-caption=power-lost]")).toContainText("worker-2 hat keinen Strom mehr.");
 
-  // Scripts are told the same in every language.
+  // The scripting API returns the same text in every language.
   const health = await page.evaluate(() => window.kubarium.scene().health.sentence);
   await expect(page.locator("[data-health]")).toHaveText(health);
   expect(health).toContain("changes are saved");
@@ -48,7 +48,7 @@ test("German from the address, and back to English by keyboard, with the same cl
   await page.keyboard.press("Escape");
   await expect(lessons).toBeFocused();
 
-  // From now on it is English here, and the address does not say otherwise.
+  // English is now the stored language, and the URL no longer overrides it.
   expect(new URL(page.url()).search).toBe("");
   expect(await page.evaluate(() => localStorage.getItem("kubarium.language"))).toBe("en");
 });

@@ -1,4 +1,4 @@
-/** Lessons as learners take them: with the mouse, with the keyboard, on a phone; and one of a teacher's own. */
+/** Takes lessons with the mouse, with the keyboard and on a phone, and loads a teacher's custom lesson. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { marked } from "marked";
@@ -7,7 +7,7 @@ import { test } from "./fixtures/tab";
 
 const panel = (page: Page) => page.locator(".lesson");
 
-/** Without the director nothing is told slowly, and the lesson says at once why. */
+/** Without the director, captions do not slow playback and the lesson shows its explanation at once. */
 const hurry = (page: Page) => page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
 
 test("a lesson waits for the guess, sees what is done, and says why", async ({ page }) => {
@@ -61,7 +61,7 @@ test("a lesson fits on a phone", async ({ page }) => {
   const names = () => pods.evaluateAll((all) => all.map((pod) => pod.getAttribute("data-pod")));
   const before = await names();
   await panel(page).getByRole("button", { name: "Show me" }).click();
-  // While it is told of.
+  // The new pod is in view while its caption is shown.
   await expect(async () => {
     const created = (await names()).find((name) => !before.includes(name));
     await expect(page.locator(`[data-pod="${created}"]`)).toBeInViewport({ timeout: 1000 });
@@ -285,7 +285,7 @@ test("a clicker shows commands and their answers, and keeps its keys", async ({ 
   await panel(page).getByRole("button", { name: "That is my guess" }).click();
   await panel(page).getByRole("button", { name: "Show me" }).waitFor();
   await hurry(page);
-  // A sentence that is being told takes a click of its own.
+  // A caption on screen consumes one key press.
   await expect(async () => {
     await page.keyboard.press("PageDown");
     await expect(page.locator("#dock-kubectl")).toBeVisible({ timeout: 3000 });

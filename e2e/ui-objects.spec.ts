@@ -1,4 +1,4 @@
-/** The view Objects: a rolling update before a class, and the way to any object by keyboard. */
+/** The Objects view: presenting a rolling update, and reaching any object by keyboard. */
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,4 @@
-/** The view Sequence, with the keyboard alone. */
+/** The Sequence view, by keyboard only. */
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

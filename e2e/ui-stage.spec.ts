@@ -1,4 +1,4 @@
-/** The stage alone, over scenes made by hand: what it draws, and what it asks of the worker. */
+/** The stage in isolation, with fixture scenes: its rendering and its requests to the worker. */
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
@@ -33,7 +33,7 @@ test("shows the three truths", async ({ page }) => {
   await expect(ghost).toHaveAttribute("data-fill", "none");
   await expect(page.locator('[data-workload="Deployment/default/web"] [data-count=actual]')).toHaveText("2");
   await expect(page.getByRole("status")).toHaveText(/etcd 3 of 3 · changes are saved/);
-  // The top bar of a tablet has no room for it.
+  // The health facts do not fit in the top bar of a tablet.
   await page.setViewportSize({ width: 820, height: 1180 });
   const facts = page.locator(".health-fact:visible");
   await expect(facts).toContainText(["actually down"]);
@@ -72,7 +72,7 @@ test("one menu, by mouse and keyboard, with the kubectl of each entry", async ({
     await expect(title).toHaveText((await other.getAttribute("data-pod"))?.split("/")[1] ?? "");
   }
   const crash = page.getByRole("menuitem", { name: /Crash its container/ });
-  // No kubectl does that: `kill 1` in a container asks its program to end, and it ends well.
+  // There is no kubectl equivalent: `kill 1` in a container makes the program exit cleanly.
   await expect(crash).not.toContainText("kubectl");
   await crash.click();
   expect(await sent(page)).toContainEqual({

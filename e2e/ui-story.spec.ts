@@ -1,7 +1,4 @@
-/**
- * The user story, through the page, on a real cluster: each test does what a user would do and asserts what the
- * user would see and what the API says.
- */
+/** The user story on a real cluster: each test acts through the page, and asserts on both the page and the API. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
@@ -12,7 +9,7 @@ const card = (page: Page, host: string): Locator => page.locator(`section[data-h
 const health = (page: Page): Locator => page.getByRole("status");
 const readyWeb = (page: Page): Locator => page.locator('[data-pod^="default/web-"][data-fill=full]');
 
-/** Reads an object from the simulated API server; the clock runs as far as the answer needs. */
+/** Reads an object from the simulated API server, advancing the clock until the response arrives. */
 async function get<T>(page: Page, path: string): Promise<T> {
   const answer: ApiAnswer = await page.evaluate(
     (asked) => window.kubarium.request({ method: "GET", path: asked }),

@@ -1,4 +1,4 @@
-/** For an audience each task of each lesson is seen whole, with its lines to type and its help, in both languages. */
+/** When presenting, every lesson task is fully visible with its commands and help, in both languages. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";

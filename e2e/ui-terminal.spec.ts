@@ -1,4 +1,4 @@
-/** The terminal in the page, on a real cluster: a person types, and sees what the class sees. */
+/** The page's terminal on a real cluster: typed commands and their visible effects. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -102,7 +102,7 @@ test("a key that does harm asks, and no line that is typed answers", async ({ pa
   await page.keyboard.press("Escape");
   await expect(question).toBeHidden();
   await expect(card.locator(".name")).toBeFocused();
-  // The menu that Enter opens is not led to harm by letters either: W asks why, and Enter opens the menu again.
+  // Stray letters are also harmless in the menu that Enter opens: W opens Why, and Enter reopens the menu.
   await run(page, "");
   await run(page, "pwd");
   await expect(page.getByRole("tab", { name: "Why" })).toHaveAttribute("aria-selected", "true");

@@ -1,4 +1,4 @@
-/** Any moment of a run: looking back changes nothing, and to act there begins another future. */
+/** The timeline: viewing the past changes nothing, and acting in the past starts a new branch. */
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
@@ -12,7 +12,7 @@ const now = (page: Page): Promise<number> => page.evaluate(() => window.kubarium
 const hash = (page: Page): Promise<string> =>
   page.evaluate(() => window.kubarium.history().then((answer) => answer.hash));
 
-/** All that the stage says of machines and pods. */
+/** The state of all machines and pods as the stage shows it. */
 const stage = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
     [...document.querySelectorAll<HTMLElement>("section[data-host], [data-pod]")].map((element) => {

@@ -1,7 +1,4 @@
-/**
- * What is shown is what is true: at random instants of random runs, the stage's elements say what the API's
- * objects say (believed) and what the machines do (actual).
- */
+/** At random instants of random runs, the stage matches the API objects (believed) and the machines (actual). */
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import type { ApiAnswer, Command } from "../src/worker/protocol/protocol";
@@ -138,7 +135,7 @@ for (const seed of [1, 2, 3]) {
         (span) => window.kubarium.runUntil(window.kubarium.scene().time + span),
         random(60_000) * 1000,
       );
-      // An answer takes a moment, in which things go on; in one of a few tries nothing does.
+      // State can change while a request is in flight, so retry until it does not.
       await expect(async () => {
         const pods = (await list<PodObject>(page, "/api/v1/pods")).filter(isDrawn);
         const nodes = await list<NodeObject>(page, "/api/v1/nodes");

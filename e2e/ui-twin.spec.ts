@@ -1,4 +1,4 @@
-/** Somebody's own cluster, from the file in which kubectl wrote it. */
+/** A twin of a user's cluster, loaded from a kubectl dump. */
 import { readFileSync } from "node:fs";
 import { expect, test as cold, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -79,7 +79,7 @@ async function openDump(page: Page, items: readonly object[]): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-// With a worker that has no late part yet.
+// Uses a worker that has not loaded any lazy module.
 cold(
   "a cluster that kubectl wrote into a file stands on the stage, each pod where it was",
   async ({ page }) => {
@@ -95,7 +95,7 @@ cold(
         ["search-0", WORKERS[0]],
       ]),
     );
-    // Names as people say them, and the zones that the file names.
+    // Node names are shortened, and zones come from the dump.
     await expect(page.locator(`section[data-host="${WORKERS[0]}"] .name`)).toHaveText("10-0-1-17");
     await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
     await mark.click();

@@ -1,4 +1,4 @@
-/** The switch between the views, and what can be taken away. */
+/** Switching between views, and exporting them. */
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures/tab";

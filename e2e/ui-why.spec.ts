@@ -1,4 +1,4 @@
-/** "Why?" on a real cluster: what stands in the way, and the chain of causes that one can follow back in time. */
+/** The Why panel on a real cluster: blocking reasons, and the causal chain that leads back in time. */
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -26,18 +26,18 @@ test("why a pod is not served leads back to the plug that was pulled", async ({ 
   await expect(page.locator(".beat-path circle")).toHaveCount(3);
   expect(await faults(page, "[data-inspector]")).toEqual([]);
 
-  // By keyboard to the instant of a hop; the answer stays meanwhile.
+  // Jump to the time of a hop by keyboard; the explanation stays visible.
   await hops.first().press("Enter");
   await expect(page.getByText("Looking back at")).toBeVisible();
   await expect(hops.first()).toHaveAttribute("aria-current", "time");
   await expect(hops).toHaveCount(3);
 
-  // What the control plane cannot know is not told while the truth is hidden.
+  // While the actual state is hidden, causes unknown to the control plane are omitted.
   await page.keyboard.press("h");
   await expect(hops).toHaveCount(2);
   await expect(panel).not.toContainText("power");
 
-  // W asks for what is selected.
+  // W explains the selection.
   await page.getByRole("button", { name: "Back to now" }).click();
   await worker.locator(".name").first().click();
   await page.keyboard.press("w");

@@ -1,4 +1,4 @@
-/** Words can be asked for where they stand, and read and searched in Help. */
+/** Glossary terms can be looked up inline, and browsed and searched in Help. */
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
@@ -13,7 +13,7 @@ test("a word of a lesson is explained by mouse and by keyboard, and stays text",
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(said).toBeHidden();
-  // It is marked where it comes first, and the answers are there to be chosen.
+  // Only a term's first occurrence is marked, and never inside a quiz answer.
   await expect(pods).toHaveCount(1);
   await expect(lesson.locator("label .asked-word")).toHaveCount(0);
 
