@@ -13,13 +13,13 @@ import { objectsCase } from "./objects";
 import { crowdCase, insideCase, pageCase, timeCase } from "./page";
 import { sequenceCase } from "./sequence";
 
-/** One measurement (or some that belong together), run in a process of its own. */
+/** A group of related measurements, run in its own process. */
 export interface Case {
   readonly name: string;
   readonly run: () => Measurement[] | Promise<Measurement[]>;
 }
 
-/** Keeps what was measured alive until its heap has been weighed. */
+/** Adds the heap size, keeping the measured object reachable until then. */
 function withHeap(name: string, alive: unknown, figures: Measurement[]): Measurement[] {
   const value = heapMb();
   return alive === undefined ? figures : [...figures, { name: `${name}.heap_mb`, value, unit: "MB" }];
@@ -34,7 +34,7 @@ function kernelCase(): Measurement[] {
   return withHeap("kernel", kernel, [{ name: "kernel.events_per_s", value, unit: "events/s" }]);
 }
 
-/** A lesson's length of history: boot, a workload of 30 pods, a node that dies and comes back. */
+/** Replays a lesson-length history: boot, 30 pods, and a node that fails and recovers. */
 function replayCase(): Measurement[] {
   const session = new Cluster(config({ workers: 4 }));
   session.boot();
@@ -55,7 +55,7 @@ function replayCase(): Measurement[] {
   return withHeap("replay", replayed, [{ name: "replay.virtual_s_per_wall_s", value, unit: "s/s" }]);
 }
 
-/** From create until all are Ready. */
+/** Measures the time from creating a Deployment until all its pods are Ready. */
 function deploy(replicas: number): { cluster: Cluster; wallMs: number; cpuMs: number } {
   const cluster = booted(config({ workers: Math.max(3, Math.ceil(replicas / 20)) }));
   const spent = cost(() => {
@@ -65,7 +65,7 @@ function deploy(replicas: number): { cluster: Cluster; wallMs: number; cpuMs: nu
   return { cluster, ...spent };
 }
 
-/** Twice: the first time the engine has yet to compile what runs; the second is what a user meets from then on. */
+/** Runs twice: cold, including JIT compilation, then warm, which is the steady state for users. */
 function deployCase(replicas: number): Measurement[] {
   const name = `deploy.${replicas}`;
   const { cpuMs: coldCpuMs } = deploy(replicas);
@@ -99,7 +99,7 @@ function nodesCase(nodes: number): Measurement[] {
   return withHeap(name, cluster, [{ name: `${name}.wall_ms`, value: wallMs, unit: "ms" }]);
 }
 
-/** Scaling up and down again and again must leave nothing behind. */
+/** Checks that repeated scaling does not leak memory. */
 function churnCase(): Measurement[] {
   const cluster = booted(config({ workers: 3 }));
   createDeployment(cluster, "web", 0);
@@ -111,11 +111,11 @@ function churnCase(): Measurement[] {
         cluster.kernel.runUntil(cluster.kernel.now + 60 * SECOND);
       }
     }
-    // Events of the API live for an hour.
+    // Event objects expire after an hour.
     cluster.kernel.runUntil(cluster.kernel.now + 4000 * SECOND);
     return heapMb();
   };
-  // What is kept on purpose (newest facts, what event recorders remember) has filled up by then.
+  // Bounded buffers (recent facts, event recorder caches) are full by then.
   const before = rounds(50);
   return [{ name: "churn.heap_growth_mb", value: rounds(20) - before, unit: "MB" }];
 }
@@ -129,7 +129,7 @@ export const CASES: readonly Case[] = [
   { name: "replay.hour", run: hourCase },
   { name: "futures", run: futuresCase },
   { name: "try", run: tryCase },
-  // Six machines with 183 pods, and 500 with 5,000: each worker has two more of DaemonSets.
+  // Six machines with 183 pods, and 500 with 5,000. Each worker adds two DaemonSet pods.
   twinCase("twin.183", { masters: 3, workers: 3, pods: 172 }),
   twinCase("twin.5000", { masters: 3, workers: 497, pods: 4000 }),
   ...DEPLOY_SIZES.map((n) => ({ name: `deploy.${n}`, run: () => deployCase(n) })),

@@ -4,12 +4,12 @@ import { MS, SECOND, type Micros } from "../sim/kernel/time";
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
 
-/** A cluster without the opening workload and without users, unless told otherwise. */
+/** Returns a config that by default has no initial workload and no traffic. */
 export function config(of: Partial<ClusterConfig>): ClusterConfig {
   return { seed: 1, masters: 3, workers: 3, cloud: true, workload: "none", traffic: 0, ...of };
 }
 
-/** A cluster that has booted: all its nodes are Ready. */
+/** Boots a cluster until all nodes are Ready. */
 export function booted(of: ClusterConfig): Cluster {
   const cluster = new Cluster(of);
   const nodes = of.masters + of.workers;
@@ -18,7 +18,7 @@ export function booted(of: ClusterConfig): Cluster {
   return cluster;
 }
 
-/** Runs in small steps until something is the case. Throws when it is not within `limit`. */
+/** Advances in small steps until the condition holds. Throws after `limit`. */
 export function runUntil(
   cluster: Cluster,
   limit: Micros,
@@ -35,7 +35,7 @@ export function runUntil(
   }
 }
 
-/** Sends a request as the operator and waits for the answer. Throws when it is not a success. */
+/** Sends a request as the operator and waits for the response. Throws unless it is 2xx. */
 export function request(cluster: Cluster, spec: HttpRequestSpec): void {
   const id = `bench-${cluster.kernel.now}`;
   const answers: number[] = [];
@@ -69,7 +69,6 @@ export function createDeployment(cluster: Cluster, name: string, replicas: numbe
   });
 }
 
-/** Scales a Deployment. */
 export function scaleDeployment(cluster: Cluster, name: string, replicas: number): void {
   request(cluster, {
     method: "PATCH",
@@ -79,7 +78,7 @@ export function scaleDeployment(cluster: Cluster, name: string, replicas: number
   });
 }
 
-/** Runs until a Deployment has so many ready replicas, and no others. */
+/** Runs until a Deployment has exactly this many replicas, all ready. */
 export function untilReady(cluster: Cluster, name: string, replicas: number): void {
   const { recorded } = cluster;
   runUntil(cluster, 1200 * SECOND, `${name} has ${replicas} ready replicas`, () => {

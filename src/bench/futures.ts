@@ -6,7 +6,7 @@ import { cost, type Measurement } from "./measure";
 const FUTURES = 16;
 const LENGTH = 10 * MINUTE;
 
-/** One past, and in each of its futures a machine dies: another one, or the same a minute later. */
+/** Replays one history per scenario and powers off a machine, varying the machine and then the minute. */
 export function futuresCase(): Measurement[] {
   const past = new Cluster(config({}));
   past.boot();

@@ -1,4 +1,4 @@
-/** The chart of an hour in which twelve things were done and a workload never came to rest. */
+/** Benchmarks the Gap chart after an hour with twelve actions and a workload that keeps restarting. */
 import type { Measurement } from "./measure";
 import { anHour, inBrowser, longestTaskMs, type Handle } from "./page";
 
@@ -18,7 +18,7 @@ export const gapCase = (): Promise<Measurement[]> =>
     await button.click();
     await page.locator("[data-gap]").waitFor();
     await button.click();
-    // The machines take their room back first.
+    // Wait for the machines to expand into the freed space.
     await page.waitForTimeout(3000);
     let opening = 0;
     const longest = await longestTaskMs(page, async () => {

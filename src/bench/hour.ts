@@ -6,7 +6,7 @@ import { cost, type Measurement } from "./measure";
 
 const HOUR = 3600 * SECOND;
 
-/** What a user does within the reference hour, one thing every five minutes: twelve in all. */
+/** The twelve user actions of the reference hour, one every five minutes. */
 const ACTIONS: readonly ((session: Cluster) => void)[] = [
   (s) => createDeployment(s, "shop", 6),
   (s) => createDeployment(s, "blog", 3),
@@ -50,7 +50,7 @@ function hour(): Cluster {
   return session;
 }
 
-/** Living through the reference hour again, with rounds noted as in the page. */
+/** Replays the reference hour, recording rounds as the page does. */
 export function hourCase(): Measurement[] {
   const session = hour();
   let replayed: Cluster | undefined;

@@ -1,4 +1,4 @@
-/** What the API costs over HTTP, on loopback. */
+/** Benchmarks the API over HTTP on loopback. */
 import { Agent, request as httpRequest } from "node:http";
 import process from "node:process";
 import { serve, type RunningServer } from "../server/serve";
@@ -12,7 +12,7 @@ interface Client {
   readonly agent: Agent;
 }
 
-/** `speed` 1000 is more than can be kept up with: full pace. */
+/** A `speed` of 1000 cannot be reached, so the simulation runs as fast as it can. */
 async function open(workers: number, speed: number): Promise<Client> {
   const config = { seed: 1, masters: 1, workers, cloud: false, workload: "none", traffic: 0 } as const;
   const server = await serve({ config, speed, port: 0 }, (error) => {
@@ -27,7 +27,7 @@ interface Sent {
   readonly body?: string;
 }
 
-/** @returns how long the answer is, once it is there */
+/** @returns the size of the response body in bytes */
 function send({ server, agent }: Client, path: string, { method = "GET", accept, body }: Sent = {}) {
   return new Promise<number>((resolve, reject) => {
     const headers = { authorization: `Bearer ${server.token}`, ...(accept === undefined ? {} : { accept }) };
@@ -47,7 +47,7 @@ function send({ server, agent }: Client, path: string, { method = "GET", accept,
 const map = (name: string): string =>
   JSON.stringify({ apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data: { key: "value" } });
 
-/** One create after the other, at full pace. */
+/** Sequential creates at full speed. */
 export async function createsCase(): Promise<Measurement[]> {
   const client = await open(2, 1000);
   const many = async (prefix: string, count: number): Promise<void> => {
@@ -61,7 +61,7 @@ export async function createsCase(): Promise<Measurement[]> {
   return [{ name: "http.creates_per_s", value, unit: "creates/s" }];
 }
 
-/** A pod that nobody schedules. */
+/** A pod that is never scheduled. */
 const pod = (name: string): string =>
   JSON.stringify({
     apiVersion: "v1",
@@ -70,7 +70,7 @@ const pod = (name: string): string =>
     spec: { schedulerName: "nobody", containers: [{ name: "web", image: "kubarium/web:1.0" }] },
   });
 
-/** A list of many pods as kubectl asks for it. */
+/** Lists many pods as a Table, as kubectl does. */
 export async function tableCase(): Promise<Measurement[]> {
   const pods = 10_000;
   const client = await open(2, 1000);
@@ -95,7 +95,7 @@ export async function tableCase(): Promise<Measurement[]> {
   ];
 }
 
-/** 50 watchers and 500 requests a second for 30 seconds, one of them a write of what all of them watch. */
+/** 50 watchers and 500 requests per second for 30 seconds. One request in 50 writes the watched object. */
 export async function loadCase(): Promise<Measurement[]> {
   const seconds = 30;
   const client = await open(2, 1);
@@ -147,7 +147,7 @@ function patch({ server, agent }: Client, path: string, body: string): Promise<v
   });
 }
 
-/** @returns how to stop it */
+/** @returns a function that stops the watch */
 function watch({ server }: Client, onEvent: () => void): () => void {
   const headers = { authorization: `Bearer ${server.token}` };
   const r = httpRequest(`${server.url}${MAPS}?watch=true&fieldSelector=metadata.name%3Dhot`, { headers });

@@ -16,7 +16,7 @@ function* sleeper(host: Host): Task {
   for (;;) yield rng.between(1 * MS, 20 * MS);
 }
 
-/** A kernel at work: half of its tasks sleep and wake, half call another host over the network. */
+/** Creates a kernel under load: half of its tasks sleep and wake, half call another host over the network. */
 export function busyKernel(): Kernel {
   const kernel = new Kernel({ seed: 1 });
   const hosts = Array.from({ length: HOSTS }, (_, i) =>

@@ -17,14 +17,14 @@ const USAGE = `usage: npm run bench -- [--json] [--only CASE]… | --twin PLACE
 cases: ${CASES.map((c) => c.name).join(", ")}
 `;
 
-/** A megabyte of heap for each node of the largest cluster would be too little to be sure of. */
+/** The largest cluster may need more than 1 MB of heap per node. */
 const HEAP_FLAG = "--max-old-space-size=6144";
 
 interface Options {
   readonly json: boolean;
   readonly only: readonly string[];
   readonly twin: string | undefined;
-  /** Set by ourselves for the process of one case. */
+  /** Internal: the case that this child process runs. */
   readonly run: string | undefined;
   readonly help: boolean;
 }
@@ -55,7 +55,7 @@ function matches(name: string, wanted: string): boolean {
   return name === wanted || name.startsWith(`${wanted}.`);
 }
 
-/** @returns the figures of one case, or undefined when it failed (it has said why) */
+/** @returns the measurements of a case, or undefined if it failed (the child prints the error) */
 function measured(name: string): Measurement[] | undefined {
   const child = spawnSync(process.execPath, [HEAP_FLAG, fileURLToPath(import.meta.url), "--run", name], {
     encoding: "utf8",

@@ -2,20 +2,18 @@ import process from "node:process";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-/** One figure, as printed. */
 export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
 }
 
-/** What a piece of work took: wall time, and processor time of this process (garbage collection included). */
+/** Wall time and this process's CPU time, including garbage collection. */
 export interface Cost {
   readonly wallMs: number;
   readonly cpuMs: number;
 }
 
-/** Runs some work and tells what it took. */
 export function cost(work: () => void): Cost {
   const cpu = process.cpuUsage();
   const began = performance.now();
@@ -25,7 +23,7 @@ export function cost(work: () => void): Cost {
   return { wallMs, cpuMs: (user + system) / 1000 };
 }
 
-/** Processor time of this process so far, in milliseconds. */
+/** Total CPU time of this process so far. */
 export function spent(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
@@ -33,7 +31,7 @@ export function spent(): number {
 
 let collect: (() => void) | undefined;
 
-/** Megabytes that are alive after a full collection. */
+/** Heap usage after a full garbage collection. */
 export function heapMb(): number {
   if (collect === undefined) {
     setFlagsFromString("--expose-gc");

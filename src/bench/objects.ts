@@ -1,4 +1,4 @@
-/** The view Objects with 12 workloads and 500 pods. */
+/** Benchmarks the Objects view with 12 workloads and 500 pods. */
 import type { Page } from "@playwright/test";
 import type { Measurement } from "./measure";
 import { inBrowser, longestTaskMs, openWith } from "./page";
@@ -11,7 +11,7 @@ declare const kubarium: {
 };
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
-/** Beside web with its 3. Those with 8 pods have the most cards. */
+/** In addition to the 3 replicas of web. Workloads with 8 pods render the most cards. */
 const REPLICAS = [8, 8, 8, 8, 8, 76, 76, 76, 76, 76, 77];
 const PODS = 500;
 
@@ -30,7 +30,7 @@ async function addWorkload(page: Page, name: string, replicas: number): Promise<
   await send(page, "POST", "/api/v1/namespaces/default/services", { metadata, spec });
 }
 
-/** From the click to the first cards, and to all pods. */
+/** Times from the click until the first card, and until all pods are rendered. */
 const switchMs = (page: Page): Promise<number[]> =>
   page.getByRole("button", { name: "Objects", exact: true }).evaluate(async (button: HTMLElement, pods) => {
     const began = performance.now();

@@ -1,4 +1,4 @@
-/** What users feel in the page itself: as built, in Chromium. */
+/** Benchmarks the responsiveness of the built page in Chromium. */
 import { chromium, type Browser, type Page } from "@playwright/test";
 import { build, preview, type PreviewServer } from "vite";
 import { launchOptions } from "../../.ci/chromium.mjs";
@@ -17,11 +17,11 @@ const ACTIONS: readonly Command[] = [
   { type: "set-traffic", requestsPerSecond: 20 },
 ];
 const TWELVE = [...ACTIONS, ...ACTIONS];
-/** How often a thing is done that is measured by its middle. */
+/** Number of samples for a median. */
 const TIMES = 5;
 const LOOKS = 200;
 
-/** What the cases use of the page's handle. */
+/** The subset of `window.kubarium` that the benchmarks use. */
 export interface Handle {
   readonly ready: Promise<void>;
   scene(): { readonly time: number; readonly openedAt: number };
@@ -56,7 +56,7 @@ export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>
 const middle = (values: readonly number[], share = 0.5): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length * share)] ?? 0;
 
-/** Megabytes that are alive in the page, the worker's not among them. */
+/** The page's heap usage after garbage collection, excluding the worker. */
 async function pageHeapMb(page: Page): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send("HeapProfiler.collectGarbage");
@@ -67,7 +67,7 @@ async function pageHeapMb(page: Page): Promise<number> {
 
 const wait = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** An hour of a cluster passes, with twelve things done. */
+/** Runs one virtual hour with twelve actions. */
 export async function anHour(page: Page): Promise<void> {
   await page.evaluate(
     async ({ actions, hour }) => {
@@ -82,7 +82,7 @@ export async function anHour(page: Page): Promise<void> {
   );
 }
 
-/** How long until the cluster stands before the last action. */
+/** Time to rewind to before the last action. */
 const undoMs = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const began = performance.now();
@@ -90,7 +90,7 @@ const undoMs = (page: Page): Promise<number> =>
     return performance.now() - began;
   });
 
-/** Going back in an hour's history, looking at any instant of it, and what keeping it costs. */
+/** Measures undo, scrubbing and memory use with an hour of history. */
 export const timeCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
     await page.goto(url);
@@ -108,7 +108,7 @@ export const timeCase = (): Promise<Measurement[]> =>
         const began = performance.now();
         void kubarium.goTo(openedAt + (((i * 37) % count) / count) * (time - openedAt));
         await frame();
-        // What is posted in a frame comes after it was drawn.
+        // A message posted during a frame is delivered after the paint.
         await new Promise((resolve) => {
           const { port1, port2 } = new MessageChannel();
           port1.onmessage = resolve;
@@ -123,11 +123,11 @@ export const timeCase = (): Promise<Measurement[]> =>
     const last: number[] = [];
     for (let i = 0; i < TIMES; i++) {
       await page.evaluate((host) => kubarium.run({ type: "power-off", host }), "worker-3");
-      // Time to think, as people need it.
+      // User think time.
       await wait(5000);
       last.push(await undoMs(page));
     }
-    // Right after an undo nothing stands ready.
+    // No standby replay is ready right after an undo.
     const hour = await undoMs(page);
     return [
       { name: "back.last_ms", value: middle(last), unit: "ms" },
@@ -151,14 +151,14 @@ interface TraceEvent {
 
 const CATEGORIES = ["toplevel", "disabled-by-default-devtools.timeline", "__metadata"];
 
-/** The longest task of the page's own thread, by processor time: how long `work` ever keeps a user waiting. */
+/** CPU time of the longest main-thread task during `work`, which is the worst input delay. */
 export async function longestTaskMs(page: Page, work: () => Promise<unknown>): Promise<number> {
   const browser = page.context().browser() as Browser;
   await browser.startTracing(page, { categories: CATEGORIES });
   await work();
   const trace = await browser.stopTracing();
   const { traceEvents } = JSON.parse(trace.toString("utf8")) as { traceEvents: readonly TraceEvent[] };
-  // Chromium draws parts of its own window in processes like that of a page.
+  // Chromium's own UI also runs in renderer processes, so find the page's.
   const started = traceEvents.find(({ name }) => name === "TracingStartedInBrowser");
   const of = started?.args.data?.frames?.[0]?.processId;
   const main = traceEvents.find(({ pid, args }) => pid === of && args.name === "CrRendererMain")?.tid;
@@ -167,7 +167,7 @@ export async function longestTaskMs(page: Page, work: () => Promise<unknown>): P
   return Math.max(...tasks.map(({ tdur = 0 }) => tdur)) / 1000;
 }
 
-/** A minute of use. */
+/** Simulates a short user session. */
 async function use(page: Page): Promise<void> {
   await page.keyboard.press("k");
   for (let i = 0; i < 10; i++) await page.getByRole("button", { name: "One more web" }).click();
@@ -178,7 +178,7 @@ async function use(page: Page): Promise<void> {
   await wait(5000);
 }
 
-/** From the address to the first click that the stage answers; a minute of use; and the page opened once more. */
+/** Measures the time from navigation to the first handled click, then a user session, then a reload. */
 export const pageCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
     const began = performance.now();
@@ -210,7 +210,7 @@ export async function openWith(page: Page, url: string, workers: number): Promis
   await wait(3000);
 }
 
-/** The same minute of use with 20 workers. */
+/** The same user session with 20 workers. */
 export const crowdCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
     await openWith(page, url, 20);
@@ -218,7 +218,7 @@ export const crowdCase = (): Promise<Measurement[]> =>
     return [{ name: "crowd.longest_task_ms", value: await longestTaskMs(page, () => use(page)), unit: "ms" }];
   });
 
-/** From the key to the picture. */
+/** Time from the key press until the view is rendered. */
 const openingMs = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const began = performance.now();
@@ -227,7 +227,7 @@ const openingMs = (page: Page): Promise<number> =>
     return performance.now() - began;
   });
 
-/** A scale is followed through all components, among 500 workers. */
+/** Follows a scale-up through all components in a cluster of 500 workers. */
 export const insideCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
     await openWith(page, url, 500);

@@ -1,10 +1,10 @@
-/** The view Sequence with 2,000 messages. */
+/** Benchmarks the Sequence view with 2,000 messages. */
 import type { Measurement } from "./measure";
 import { inBrowser, longestTaskMs, type Handle } from "./page";
 
 declare const kubarium: Handle;
 
-/** From the click to the picture. */
+/** Time from the click until the diagram is rendered. */
 async function openingMs(): Promise<number> {
   const began = performance.now();
   document.querySelector<HTMLElement>("[data-depth=messages]")?.click();

@@ -1,4 +1,4 @@
-/** `kubarium try` on seven sound workloads, as a user runs it: 13 futures. */
+/** Benchmarks `kubarium try` end to end on seven healthy workloads (13 scenarios). */
 import { execFileSync } from "node:child_process";
 import type { Measurement } from "./measure";
 

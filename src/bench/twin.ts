@@ -18,7 +18,7 @@ async function madeUp(size: Size): Promise<ClusterConfig> {
   return twinConfig(twin, hash.value);
 }
 
-/** From files to a cluster that stands as they say, and ten more minutes of it; processor time. */
+/** Measures the CPU time to read a dump, boot its twin, and run it for ten minutes. */
 async function lived(name: string, read: () => Promise<ClusterConfig>): Promise<Measurement[]> {
   const begun = spent();
   const config = await read();
