@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { onConsole, ringStage, turnAway } from "./bell";
 
-it("is heard by stages that were there, and by those that open later", async () => {
+it("notifies stages that are already open, and those opened later", async () => {
   const heard: string[] = [];
   const stage = (name: string): Promise<unknown> => new Promise<void>(onConsole).then(() => heard.push(name));
   const early = [stage("one"), stage("other")];
@@ -12,7 +12,7 @@ it("is heard by stages that were there, and by those that open later", async () 
   expect(heard).toEqual(["one", "other", "late"]);
 });
 
-it("tells consoles that wait, and those that open later, that another stage leads", async () => {
+it("notifies current and later consoles that another stage leads", async () => {
   const turnedAway: string[] = [];
   const waits = (name: string): Promise<() => void> =>
     new Promise((heard) => {

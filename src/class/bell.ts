@@ -1,14 +1,14 @@
 /**
- * How the windows of one browser find each other: the teacher's console rings, and a stage that hears it begins to tell
- * it everything. Until then nothing of a class has to be loaded.
+ * Discovery between the windows of one browser. The teacher's console announces itself, and a stage then starts
+ * publishing to it. No other class code needs to load before that.
  */
 
 const NAME = "kubarium.bell";
 type Ring = "console" | "stage" | "elsewhere";
 
 /**
- * Calls the stages of this browser, also those that open later. `turnedAway`: has one heard it, though another stage
- * leads its class? @returns a function that ends it
+ * Announces a console to this browser's stages, including those opened later. The callback gets true if a stage
+ * replies that another one leads its class. @returns a function that stops announcing
  */
 export function ringStage(turnedAway: (isSo: boolean) => void = () => undefined): () => void {
   const channel = new BroadcastChannel(NAME);
@@ -21,7 +21,7 @@ export function ringStage(turnedAway: (isSo: boolean) => void = () => undefined)
   return () => channel.close();
 }
 
-/** Tells every console of this browser that another stage leads the class. @returns a function that ends it */
+/** Notifies this browser's consoles that another stage leads the class. @returns a function that stops it */
 export function turnAway(): () => void {
   const channel = new BroadcastChannel(NAME);
   const tell = (): void => channel.postMessage("elsewhere" satisfies Ring);
@@ -30,7 +30,7 @@ export function turnAway(): () => void {
   return () => channel.close();
 }
 
-/** Tells once that a console is open in this browser. */
+/** Calls the listener once, when a console is open in this browser. */
 export function onConsole(heard: () => void): void {
   const channel = new BroadcastChannel(NAME);
   channel.onmessage = ({ data }: MessageEvent<Ring>) => {

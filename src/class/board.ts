@@ -1,45 +1,45 @@
-/** What a lesson says at this moment, ready to be shown: on the stage's side, and on the devices of a class. */
+/** The current content of a lesson, ready for display beside the stage and on students' devices. */
 
 export interface Board {
   readonly lesson: string;
   readonly step: number;
   readonly steps: number;
   readonly phase: "prepare" | "predict" | "work" | "why";
-  /** Texts are Markdown with all names filled in; "" for none. */
+  /** Texts are Markdown with placeholders resolved; "" for none. */
   readonly title: string;
   readonly see: string;
   readonly question: BoardQuestion | null;
-  /** What is to be done; "" before the question is answered. */
+  /** The instructions; "" until the question is answered. */
   readonly task: string;
-  /** "" before it is reached. */
+  /** The explanation; "" until that phase is reached. */
   readonly why: string;
-  /** What is to be reached; undefined before there is something to do, and where nothing is. */
+  /** Undefined before the task starts, and for steps without goals. */
   readonly goals?: Goals;
 }
 
-/** A device that tries it alone looks by itself which of them are met there. */
+/** The goals of a step. A device that works independently evaluates them on its own cluster. */
 export interface Goals {
-  /** Names the step: each time that it begins, it has another name. */
+  /** Identifies this run of the step; changes each time the step starts. */
   readonly at: string;
   readonly checks: readonly {
     /** Markdown. */
     readonly text: string;
-    /** As a lesson's file has it. */
+    /** In the syntax of lesson files. */
     readonly condition: string;
   }[];
-  /** What the names in braces stand for. */
+  /** Values of the placeholders in braces. */
   readonly names: Readonly<Record<string, string | number | boolean | undefined>>;
-  /** Nothing is to be done but to wait. */
+  /** True if the step only requires waiting. */
   readonly waits: boolean;
 }
 
 export interface BoardQuestion {
-  /** Names it for those who answer: another time the same question has another one. */
+  /** Referenced by answers; changes each time the question is asked. */
   readonly id: string;
   readonly text: string;
   readonly answers: readonly string[];
-  /** Number of the right answer; null as long as the class must not know it. */
+  /** Index of the correct answer; null until it is revealed. */
   readonly right: number | null;
-  /** It is asked what to break: no answer is right, and the stage shows what comes of each. */
+  /** The question asks what to break: no answer is correct, and the stage shows the result of each. */
   readonly breaks?: true;
 }

@@ -1,4 +1,4 @@
-/** Whether there is a connection, for all who want to know. */
+/** An observable connection flag. */
 export class Connected {
   readonly #tellers = new Set<(connected: boolean) => void>();
   #is = false;
@@ -7,7 +7,7 @@ export class Connected {
     return this.#is;
   }
 
-  /** Tells it at once, and whenever it changes. @returns a function that ends it */
+  /** Calls the listener immediately and on each change. @returns an unsubscribe function */
   listen(tell: (connected: boolean) => void): () => void {
     this.#tellers.add(tell);
     tell(this.#is);
@@ -20,7 +20,7 @@ export class Connected {
     for (const tell of this.#tellers) tell(is);
   }
 
-  /** Nobody is told any more. */
+  /** Removes all listeners. */
   close(): void {
     this.#tellers.clear();
   }

@@ -1,30 +1,30 @@
 /**
- * What a class is told, in order: enough for every device in it to live the teacher's cluster to the byte. Late joiners
- * read it from the newest `begin`; of entries that replace each other (`replaces`) they need only the last.
+ * Entries of the class logs. They let every device replay the teacher's cluster exactly. Late joiners read from the
+ * latest `begin`, and need only the last entry for each compaction key.
  */
 import type { InsideState } from "../shared/components";
 import type { ViewState } from "../shared/views";
 import type { CaptionView, ClusterConfig, HistoryEntry, Stand } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
-/** Version of the log's entries; devices of another one say so. */
+/** Version of the entry format. Devices with another version report the mismatch. */
 export const LOG_FORMAT = 1;
 
-/** What is told of the cluster. */
+/** Entries about the cluster. */
 export type ClusterEntry =
-  /** Another cluster, or another session: what came before it is not needed any more. */
+  /** A new cluster or session. All earlier entries are obsolete. */
   | {
       readonly t: "begin";
       readonly format: typeof LOG_FORMAT;
-      /** Build of the simulation: another one may live it differently. */
+      /** Hash of the simulation's build. Another build may replay differently. */
       readonly engine: string;
       readonly config: ClusterConfig;
     }
-  /** The history became: its first `kept` entries, and then these. Each comes before the stand that has it. */
+  /** Truncates the history to `kept` entries and appends these. Precedes the `stand` entry that includes them. */
   | { readonly t: "history"; readonly kept: number; readonly entries: readonly HistoryEntry[] }
   /**
-   * About once a second while time passes, and when something of it changes. `looking`: the stage shows an earlier
-   * instant (µs) and what was told then, while the cluster waits.
+   * The playback position, sent about once a second while playing, and on changes. `looking`: the cluster is paused
+   * while the stage shows an earlier time (µs) and its caption.
    */
   | {
       readonly t: "stand";
@@ -34,62 +34,62 @@ export type ClusterEntry =
 
 export type ClassEntry =
   | ClusterEntry
-  /** What the lesson says at this moment; null: there is none. */
+  /** The current lesson content; null without a lesson. */
   | { readonly t: "board"; readonly board: Board | null }
-  /** Which component is open on the teacher's stage, and at which station. */
+  /** The component and station that are open on the teacher's stage. */
   | { readonly t: "inside"; readonly inside: InsideState }
-  /** Which view it shows, and whether the chart of the gap is open. */
+  /** The teacher's current view, and whether the Gap chart is open. */
   | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean }
-  /** How many chose each answer of a question: the teacher shows it to all. */
+  /** Votes per answer of a question, revealed by the teacher. */
   | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
-  /** Those who try it themselves are asked to come back, once for each `id`: a log can be told again. */
+  /** Asks students who work independently to follow again. Applied once per `id`, as a log may be redelivered. */
   | { readonly t: "come-back"; readonly id: string };
 
-/** What a student's device says of itself: all of it each time, every ten seconds and when it changes. */
+/** The full status of a student's device, sent every ten seconds and on changes. */
 export interface StudentEntry {
-  /** Random, chosen by the device: no name. */
+  /** An anonymous random ID, chosen by the device. */
   readonly who: string;
-  /** Follows no more, but tries it alone. */
+  /** True if the student works independently instead of following. */
   readonly alone: boolean;
-  /** What it chose of the question on the board. */
+  /** The student's answer to the current question. */
   readonly answer?: { readonly question: string; readonly choice: number };
-  /** Which goals of the board it has reached alone; `at` names their step. */
+  /** The goals reached independently; `at` identifies their step. */
   readonly met?: { readonly at: string; readonly goals: readonly boolean[] };
 }
 
-/** What passes between the stage and the teacher's console. */
+/** Messages between the stage and the teacher's console. */
 export type DeskEntry =
   | { readonly t: "desk"; readonly desk: Desk }
   | { readonly t: "do"; readonly deed: DeskDeed };
 
-/** What only the teacher sees. */
+/** State shown only to the teacher. */
 export interface Desk {
-  /** For the teacher to say: Markdown, "" for nothing. */
+  /** Speaker notes in Markdown; "" for none. */
   readonly say: string;
-  /** Number of the right answer, before the class knows it. */
+  /** Index of the correct answer, even before it is revealed. */
   readonly right: number | null;
-  /** So many devices follow; so many others try it alone. */
+  /** Numbers of devices that follow, and that work independently. */
   readonly follow: number;
   readonly alone: number;
-  /** So many of all these have answered, and so many chose each answer. */
+  /** Number of devices that have answered, and votes per answer. */
   readonly answered: number;
   readonly counts: readonly number[];
-  /** So many of those who try it alone have reached each goal of the step, and so many all of them. */
+  /** Numbers of independent students who have reached each goal of the step, and all of its goals. */
   readonly met?: readonly number[];
   readonly solved?: number;
-  /** Has the class been shown what was chosen? */
+  /** Whether the votes have been revealed. */
   readonly shown: boolean;
-  /** Wall time since the class began, in ms, when this was written: clocks of devices differ. */
+  /** Wall time since the class began (ms), when this was written. Relative, because device clocks differ. */
   readonly elapsed: number;
-  /** The screen is dark: all eyes on the teacher. */
+  /** Whether the screen is blacked out. */
   readonly dark: boolean;
-  /** What students open; "" where no other device can come in. */
+  /** The students' join URL; "" if other devices cannot connect. */
   readonly address: string;
-  /** That address stands on the stage. */
+  /** Whether the stage shows the join URL. */
   readonly inviting: boolean;
 }
 
-/** What a console can ask of the stage: what a presenter does there with a key or a click. */
+/** Remote-control actions that a console sends to the stage, matching the presenter's keys and clicks. */
 export type DeskDeed =
   | "play"
   | "pause"
@@ -97,21 +97,21 @@ export type DeskDeed =
   | "previous-beat"
   | "undo"
   | "blackout"
-  /** Shows how students come in, or hides it again. */
+  /** Toggles the join instructions. */
   | "invite"
   | "show-answers"
   | "bring-back"
-  /** Another stage is to lead: this one steps back. */
+  /** Makes this stage step down, so that another can lead. */
   | "hand-over"
-  /** Of the lesson. */
+  /** Lesson controls. */
   | "next-step"
   | "show-me";
 
-/** Of the entries that one replaces, late joiners need none: see `Replaces` in `kept-log.ts`. */
+/** Compaction rule of each log: late joiners skip superseded entries. See `Replaces`. */
 export const REPLACED = {
   class: ({ t }: ClassEntry) => (t === "begin" ? "all" : t === "history" ? undefined : t),
   students: ({ who }: StudentEntry) => `who ${who}`,
-  // What was asked of the stage must not be done again when that is opened anew.
+  // Actions must not run again when the stage is reopened.
   desk: ({ t }: DeskEntry) => (t === "do" ? "passing" : t),
 } as const;
 

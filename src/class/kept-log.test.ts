@@ -7,8 +7,8 @@ const reader = (log: KeptLog<string>, from = 0): string[] => {
   return heard;
 };
 
-describe("KeptLog", () => {
-  it("hands what was and what comes to each reader, in one order", async () => {
+describe("MemoryLog", () => {
+  it("delivers past and new entries to every reader in the same order", async () => {
     const log = new KeptLog<string>();
     await log.append("a");
     const early = reader(log);
@@ -25,7 +25,7 @@ describe("KeptLog", () => {
     expect(reader(log)).toEqual(["1 a"]);
   });
 
-  it("keeps for late joiners only what they need", async () => {
+  it("compacts superseded entries for late joiners", async () => {
     const log = new KeptLog<string>((entry) =>
       entry === "begin" ? "all" : entry.startsWith("stand") ? "stand" : undefined,
     );
@@ -33,7 +33,7 @@ describe("KeptLog", () => {
     expect(reader(log)).toEqual(["3 begin", "5 done", "6 stand 2"]);
   });
 
-  it("keeps nothing of what is for listeners alone, nor of what is to be forgotten", async () => {
+  it("retains neither transient nor forgotten entries", async () => {
     const log = new KeptLog<string>((entry) => (entry === "click" ? "passing" : entry));
     const present = reader(log);
     for (const entry of ["state", "click", "other"]) await log.append(entry);

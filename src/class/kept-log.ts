@@ -1,12 +1,12 @@
-/** A log in memory: what the server of a class has, and a window that others listen to. */
+/** An in-memory log with compaction, used by the class server and by the leading browser window. */
 import type { Log } from "./log";
 
-/** Somebody else has added an entry meanwhile, or may not add any. */
+/** An append failed because of a concurrent append or missing permission. */
 export class Refused extends Error {}
 
 /**
- * What an entry does to those before it. `all`: nobody needs them any more; a word: nor the last with that word.
- * `passing`: it is for those who listen now, and is not kept.
+ * Returns an entry's compaction key. An entry supersedes the previous one with the same key. `all` supersedes all
+ * earlier entries; `passing` is delivered to current readers but not stored.
  */
 export type Replaces<Entry> = (entry: Entry) => "all" | "passing" | string | undefined;
 
@@ -17,9 +17,9 @@ export interface Kept<Entry> {
 
 export class KeptLog<Entry> implements Log<Entry> {
   readonly #replaces: Replaces<Entry>;
-  /** By their numbers, which are also their order. */
+  /** By sequence number, in order. */
   readonly #kept = new Map<number, Entry>();
-  /** The number of the last entry with each word. */
+  /** Sequence number of the latest entry for each key. */
   readonly #words = new Map<string, number>();
   readonly #readers = new Set<(entry: Entry, number: number) => void>();
   #last = 0;
@@ -33,7 +33,7 @@ export class KeptLog<Entry> implements Log<Entry> {
     return this.#last;
   }
 
-  /** How many entries a late joiner gets. */
+  /** The number of entries that a late joiner receives. */
   get size(): number {
     return this.#kept.size;
   }
@@ -56,7 +56,7 @@ export class KeptLog<Entry> implements Log<Entry> {
     return Promise.resolve(this.#last);
   }
 
-  /** Late joiners do not need this entry any more. */
+  /** Drops an entry that late joiners no longer need. */
   forget(number: number): void {
     const entry = this.#kept.get(number);
     if (entry === undefined) return;

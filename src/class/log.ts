@@ -1,28 +1,28 @@
-/** The log of a class, whoever carries it: entries in one order, the same for all. */
+/** A totally ordered log of a class, independent of the transport. */
 import type { ClassEntry, DeskEntry, StudentEntry } from "./entry";
 
 export interface Log<Entry> {
   /**
-   * Adds an entry. `after`: only if that is the number of the last one, so that of two who lead one is refused: then it
-   * rejects with `Refused`. @returns the entry's number
+   * Appends an entry. If `after` is set and is not the last sequence number, rejects with `Refused`, which fences
+   * off a second leader. @returns the entry's sequence number
    */
   append(entry: Entry, after?: number): Promise<number>;
   /**
-   * Hands over the entries after this number, in order, and those that come, until the returned function is called;
-   * 0: from the newest beginning. It connects again by itself and leaves out none.
+   * Delivers existing and new entries after `from` in order, until the returned function is called. 0 starts at the
+   * latest `begin`. Reconnects automatically, without gaps.
    */
   read(from: number, heard: (entry: Entry, number: number) => void): () => void;
 }
 
-/** The logs of a class. Whoever may not read or write one is refused by whoever carries it. */
+/** The logs of a class. The transport enforces read and write permissions. */
 export interface ClassLogs {
   /** The teacher writes, all read. */
   readonly class: Log<ClassEntry>;
-  /** Students write, the teacher reads; of each device the last entry counts. */
+  /** Students write, the teacher reads. Only each device's last entry counts. */
   readonly students: Log<StudentEntry>;
   /** Between the stage and the teacher's console. */
   readonly desk: Log<DeskEntry>;
-  /** Is there a connection? Told at once, and whenever it changes. @returns a function that ends it */
+  /** Reports the connection state immediately and on each change. @returns an unsubscribe function */
   onConnected(tell: (connected: boolean) => void): () => void;
   close(): void;
 }

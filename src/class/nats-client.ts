@@ -1,6 +1,6 @@
 /**
- * What a class is told is a stream of JetStream. An entry's subject names its kind. What devices say of themselves is
- * not kept: each says all of it again every ten seconds.
+ * NATS transport of a class. The class log is a JetStream stream with one subject per entry type. Student status is
+ * not stored, since each device resends it in full every ten seconds.
  */
 import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClient } from "@nats-io/jetstream";
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
@@ -10,22 +10,22 @@ import type { NatsOffer } from "./offer";
 import { studentEntry } from "./student-entry";
 
 const RETRY_MS = 1000;
-/** A server that is shared gets its space back: no class lasts longer. */
+/** Frees space on a shared server. No class lasts longer. */
 const MAX_AGE_MS = 24 * 3600 * 1000;
-/** An entry that comes twice, as nobody heard that it was added, is known for so long. */
+/** Window for deduplicating entries that are resent after a lost acknowledgement. */
 const KNOWN_MS = 120_000;
-/** A page that leads may be busy for seconds. One that is connected and silent for so long is asleep. */
+/** A leading page may be busy for seconds. After this long without a response it is considered suspended. */
 export const SILENT_MS = 20_000;
-/** So often JetStream may not be there before its stream is taken to be gone. */
+/** After this many "JetStream not enabled" errors, the stream is considered gone. */
 const MAX_MISSED = 10;
-/** JetStream's code for an entry that does not come right after the one that it names. */
+/** JetStream's error code for a mismatch of the expected last sequence number. */
 const WRONG_LAST_SEQUENCE = 10_071;
-/** What the one who leads is told by another who is to lead. */
+/** The message that asks the current leader to step down. */
 const HAND_OVER = "hand-over";
-/** Entries that a late joiner asks for at once. */
+/** Entries fetched per request when catching up. */
 const BATCH = 200;
 
-/** A whole class must not try again in the same moment, nor too often. */
+/** Backoff with jitter, so that a whole class does not retry at once. */
 const later = (tries = 1): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, RETRY_MS * Math.min(tries, 5) * (0.5 + Math.random())));
 
@@ -38,12 +38,12 @@ export async function connectNats(
     servers: server,
     user,
     pass: password,
-    // So that students cannot listen to what the teacher is answered.
+    // A per-user inbox keeps students from subscribing to the teacher's replies.
     inboxPrefix: `_INBOX.${user}`,
-    // Servers behind that one are not open to the page.
+    // The page cannot reach other members of the NATS cluster.
     ignoreClusterUpdates: true,
     maxReconnectAttempts: -1,
-    // Or two refused logins in a row end it for good, while the page says that it tries again.
+    // Otherwise two consecutive auth failures stop reconnecting, while the page still shows that it is retrying.
     ignoreAuthErrorAbort: true,
     reconnectDelayHandler: () => RETRY_MS * (0.5 + 4 * Math.random()),
     pingInterval: 10_000,
@@ -56,14 +56,14 @@ export class NatsClient {
   readonly #connection: NatsConnection;
   readonly #js: JetStreamClient;
   readonly #stream: string;
-  /** All subjects of a class begin with this. */
+  /** Subject prefix of this class. */
   readonly #subject: string;
   readonly #tell: (connected: boolean) => void;
   #online: Promise<void> = Promise.resolve();
-  /** Answers others who want to lead, as long as this page does. */
+  /** Responds to other candidates while this page leads. */
   #leads: Subscription | undefined;
   readonly #handOver = new Set<() => void>();
-  /** Number of the last entry of each kind that the next one replaces. */
+  /** Sequence number of the latest entry for each compaction key. */
   readonly #newest = new Map<string, number>();
 
   constructor(connection: NatsConnection, room: string, tell: (connected: boolean) => void) {
@@ -104,7 +104,7 @@ export class NatsClient {
           this.#leads = undefined;
           throw new Refused("somebody else leads this class", { cause: error });
         }
-        // Such an entry will never be taken: it is too long, for example.
+        // Not retryable: the entry is too large, for example.
         if (name === "JetStreamApiError" || name === "InvalidArgumentError") throw error;
         if (this.#connection.isClosed()) throw error;
         await later();
@@ -112,7 +112,7 @@ export class NatsClient {
     }
   }
 
-  /** Goes on by itself, whatever breaks, also when the stream is another one than before. */
+  /** Resumes after any failure, including a recreated stream. */
   readClass(from: number, heard: (entry: ClassEntry, number: number) => void): () => void {
     let messages: ConsumerMessages | undefined;
     let open = true;
@@ -153,7 +153,7 @@ export class NatsClient {
     let number = 0;
     const subscription = this.#connection.subscribe(`${this.#subject}.students`, {
       callback(error, message) {
-        // Whoever may not listen is told so here.
+        // Permission errors arrive here.
         const entry = error ? undefined : entryIn(message.string());
         if (entry) heard(entry, ++number);
       },
@@ -161,12 +161,12 @@ export class NatsClient {
     return () => subscription.unsubscribe();
   }
 
-  /** Asks whoever leads to step back, also when their page came from another server. */
+  /** Asks the leader to step down, even if its page came from another server. */
   askToHandOver(): void {
     this.#connection.publish(`${this.#subject}.lead`, HAND_OVER);
   }
 
-  /** Tells when somebody else wants to lead instead of this page. */
+  /** Subscribes to requests for this page to step down. */
   onHandOver(asked: () => void): () => void {
     this.#handOver.add(asked);
     return () => void this.#handOver.delete(asked);
@@ -176,12 +176,12 @@ export class NatsClient {
     return jetstreamManager(this.#connection, { checkAPI: false });
   }
 
-  /** No rollup of the subject: with that, nats-server 2.9 moves readers past other entries that they have not had. */
+  /** Avoids a subject rollup, with which nats-server 2.9 makes readers skip other undelivered entries. */
   async #deleteReplaced(kind: string, by: number): Promise<void> {
     const old = this.#newest.get(kind);
     this.#newest.set(kind, by);
     if (old === undefined) return;
-    // One that stays only takes space.
+    // A failed delete only wastes space.
     await (await this.#manager()).streams.deleteMessage(this.#stream, old, false).catch(() => false);
   }
 
@@ -195,7 +195,9 @@ export class NatsClient {
     this.#tell(false);
   }
 
-  /** Where nobody listens, NATS says so at once. It asks again, as who leads may leave without an answer. */
+  /**
+   * NATS fails a request immediately if there are no responders. Retries, as the leader may leave without replying.
+   */
   async #isAnswered(subject: string): Promise<boolean> {
     let again: ReturnType<typeof setInterval> | undefined;
     return new Promise<boolean>((resolve) => {
@@ -209,7 +211,7 @@ export class NatsClient {
     }).finally(() => clearInterval(again));
   }
 
-  /** Rejects when somebody else leads. */
+  /** Rejects if another page leads. */
   async #takeLead(): Promise<void> {
     if (this.#leads) return;
     const subject = `${this.#subject}.lead`;

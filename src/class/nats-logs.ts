@@ -1,7 +1,6 @@
 /**
- * The logs of a class in a NATS server, which the page reaches through its own. The desk is a matter of the page's own
- * server, as the teacher's console is; but who leads is agreed upon in NATS, as a class may have several servers. What
- * speaks NATS is fetched when a page needs it.
+ * Class logs in NATS, proxied by the page's server. The console log stays on that server, like the teacher's
+ * console. Leadership is decided in NATS, since a class may have several servers. The NATS client is loaded lazily.
  */
 import { Connected } from "./connected";
 import type { ClassEntry, StudentEntry } from "./entry";
@@ -12,7 +11,7 @@ import type { NatsOffer } from "./offer";
 import { ServerLogs } from "./server-logs";
 import { NATS_PATH } from "./wire";
 
-/** First pause before it is tried again, and the longest, in milliseconds. */
+/** Initial and maximum retry delay. */
 const RETRY_MS = 1000;
 const RETRY_MAX_MS = 10_000;
 
@@ -39,7 +38,7 @@ export class NatsLogs implements ClassLogs {
   #reachesOwn = false;
   #closed = false;
 
-  /** @param token of the teacher, for the desk */
+  /** @param token the teacher's token, for the console log */
   constructor(origin: string, offer: NatsOffer, token?: string) {
     this.#own = token === undefined ? undefined : new ServerLogs(origin, token);
     this.desk = this.#own ? this.#deskOf(this.#own) : NO_DESK;
@@ -70,15 +69,15 @@ export class NatsLogs implements ClassLogs {
           this.#tell();
         });
       } catch {
-        // A whole class must not come back in the same moment.
+        // Jitter keeps a whole class from reconnecting at once.
         await new Promise((resolve) => setTimeout(resolve, pause * (0.5 + Math.random() / 2)));
-        // Nobody waits for it any more.
+        // No caller needs the client after closing.
         if (this.#closed) return new Promise(() => {});
       }
     }
   }
 
-  /** A server that was started anew knows its teacher no more, though NATS is still there. */
+  /** Requires both connections: a restarted server no longer knows its teacher, even if NATS is reachable. */
   #tell(): void {
     this.#connected.set(this.#reachesNats && (this.#own === undefined || this.#reachesOwn));
   }

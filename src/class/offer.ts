@@ -1,29 +1,29 @@
-/** What a page is told that comes from the server of a class: who it is in it, and how it takes part. */
+/** The role and connection details that a class server gives to a page. */
 
-/** Where the server of a class answers. */
+/** Base path of the class server's endpoints. */
 export const CLASS_PATH = "/class";
-/** The element in the page by which the server of a class tells it to follow. */
+/** Name of the meta element with which a class server puts the page into follow mode. */
 export const CLASS_META = "kubarium-class";
 
-/** The header in which a console shows its key there. */
+/** The request header that carries a console's key. */
 export const CLASS_KEY_HEADER = "kubarium-class-key";
 
 export type Role = "teacher" | "console" | "student";
 
 export interface ClassOffer {
   readonly role: Role;
-  /** What the class opens: the QR code on the stage says it. */
+  /** The students' join URL, shown as a QR code on the stage. */
   readonly address: string;
-  /** What the teacher opens on a phone, with a key; only the teacher is told. */
+  /** URL and key of the console for the teacher's phone. Sent only to the teacher. */
   readonly console?: string;
-  /** Shown when a log is opened; students need none. */
+  /** Authenticates access to the logs. Students need none. */
   readonly token?: string;
-  /** The logs are carried by NATS, through the page's own server. */
+  /** Set if the logs are in NATS, proxied by the page's server. */
   readonly nats?: NatsOffer;
 }
 
 export interface NatsOffer {
-  /** Names the logs of one class among others. */
+  /** Identifies this class on a shared NATS server. */
   readonly room: string;
   readonly user: string;
   readonly password: string;

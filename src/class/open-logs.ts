@@ -1,11 +1,11 @@
-/** How a page comes to the logs of its class. */
+/** Selects and opens the transport for a page's class logs. */
 import type { ClassLogs } from "./log";
 import { NatsLogs } from "./nats-logs";
 import { CLASS_KEY_HEADER, CLASS_PATH, type ClassOffer } from "./offer";
 import { ServerLogs } from "./server-logs";
 import { openTabLogs } from "./tab-logs";
 
-/** The logs of an offer; without one, those of this browser's windows. */
+/** Opens the logs of an offer or, without one, the logs shared between this browser's windows. */
 export function openLogs(offer?: ClassOffer): ClassLogs {
   if (offer === undefined) return openTabLogs();
   const { token, nats } = offer;
@@ -13,8 +13,8 @@ export function openLogs(offer?: ClassOffer): ClassLogs {
 }
 
 /**
- * Asks the class's server, from which this page came, who it is there: the teacher's console with a key, else a
- * student. Rejects while nobody answers, and with the server's words when the key is a wrong one.
+ * Requests this page's role from the class server: console with a key, otherwise student. Rejects if the server is
+ * unreachable, or with its message if the key is wrong.
  */
 export async function askOffer(key?: string): Promise<ClassOffer> {
   const headers = key === undefined ? {} : { [CLASS_KEY_HEADER]: key };

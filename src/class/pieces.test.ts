@@ -8,7 +8,7 @@ const history = (kept: number, lengths: readonly number[]): Extract<ClassEntry, 
   entries: lengths.map((length) => ({ at: 0, command: "x".repeat(length) })) as never,
 });
 
-it("tells a long history in pieces, each after the one before it", () => {
+it("splits a long history into consecutive chunks", () => {
   const entry = history(3, [10, 200_000, 200_000, 10, 900_000, 10]);
   const pieces = piecesOf(entry) as (typeof entry)[];
   expect(pieces.map(({ kept, entries }) => [kept, entries.length])).toEqual([
@@ -21,7 +21,7 @@ it("tells a long history in pieces, each after the one before it", () => {
 });
 
 it.each([history(3, []), history(0, [5, 5]), { t: "begin" } as ClassEntry])(
-  "leaves others whole",
+  "leaves other entries unchanged",
   (entry) => {
     expect(piecesOf(entry)).toEqual([entry]);
   },

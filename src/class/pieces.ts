@@ -1,9 +1,9 @@
 import type { ClassEntry } from "./entry";
 
-/** Long messages hold up what comes after them, and carriers have limits. In characters of JSON. */
+/** In characters of JSON. Large messages delay later ones, and transports limit their size. */
 const MAX_LENGTH = 256 * 1024;
 
-/** What says the same as an entry, in pieces that any carrier takes: a history that was opened may be long. */
+/** Splits a long history entry, such as that of an opened file, into chunks that fit any transport. */
 export function piecesOf(entry: ClassEntry): readonly ClassEntry[] {
   if (entry.t !== "history" || entry.entries.length < 2) return [entry];
   const pieces: ClassEntry[] = [];

@@ -1,14 +1,14 @@
-/** The logs that the server of a class keeps, for a page that came from it. */
+/** WebSocket client for the logs on the class server that served this page. */
 import { Connected } from "./connected";
 import { REPLACED, type ClassEntry, type DeskEntry, type LogName, type StudentEntry } from "./entry";
 import { Refused, type Replaces } from "./kept-log";
 import type { ClassLogs, Log } from "./log";
 import { BEAT_MS, LOG_PATH, LOG_PROTOCOL, type ToPage, type ToServer } from "./wire";
 
-/** First pause before it is tried again, and the longest, in milliseconds. */
+/** Initial and maximum retry delay. */
 const RETRY_MS = 500;
 const RETRY_MAX_MS = 10_000;
-/** A connection on which nothing came for so long is taken to be gone: a network that is away does not say so. */
+/** A connection idle for this long is considered dead, since network loss raises no event. */
 const SILENCE_MS = 3 * BEAT_MS;
 
 interface Reader {
@@ -17,7 +17,7 @@ interface Reader {
   last: number;
 }
 
-/** An entry that is not known to be in its log. */
+/** An append that has not been acknowledged. */
 interface Adding {
   readonly message: Extract<ToServer, { t: "append" }>;
   readonly word: string | undefined;
@@ -32,19 +32,19 @@ export class ServerLogs implements ClassLogs {
 
   readonly #url: string;
   readonly #protocols: string[];
-  /** The connection, or the attempt at one. */
+  /** The open or connecting socket. */
   #socket: WebSocket | undefined;
   readonly #connected = new Connected();
-  /** Of the logs whose numbers are known here. */
+  /** Identifies the log instance that the known sequence numbers belong to. */
   #life = "";
   readonly #readers = new Map<number, Reader>();
-  /** The first of each is on its way, the others wait for it: so their order stays, whatever breaks. */
+  /** One queue per log. Only the head is in flight, which preserves order across failures. */
   readonly #adding: Record<LogName, Adding[]> = { class: [], students: [], desk: [] };
-  /** Begins anywhere: the server knows an entry that comes twice by its number, whoever else sends some. */
+  /** Starts at a random value, because the server deduplicates appends by ID across all clients. */
   #ids = Math.floor(Math.random() * 2 ** 40);
   #pause = RETRY_MS;
   #retry: ReturnType<typeof setTimeout> | undefined;
-  /** By the clock, which unlike timers goes on while a device sleeps. */
+  /** Wall-clock time, which unlike timers advances while a device sleeps. */
   #heardAt = Date.now();
   readonly #watch = setInterval(() => this.#checkSilence(), BEAT_MS / 4);
   readonly #online = (): void => this.#connect();
@@ -105,7 +105,7 @@ export class ServerLogs implements ClassLogs {
       adding.failed(new Error("there is no connection to the class"));
       return;
     }
-    // After an hour without a network only the last word of a device counts.
+    // Coalesce queued entries: after a long outage only the latest state matters.
     const old = waiting.findIndex(({ word }, i) => i > 0 && word === adding.word && isState(word));
     const [replaced] = old < 0 ? [] : waiting.splice(old, 1);
     const added = (number: number): void => {
@@ -138,13 +138,13 @@ export class ServerLogs implements ClassLogs {
   #lose(): void {
     this.#socket = undefined;
     this.#connected.set(false);
-    // Nobody wants a click to be done later.
+    // Drop transient entries: a click must not take effect later.
     for (const waiting of Object.values(this.#adding))
       for (const adding of waiting.filter(({ word }) => word === "passing")) {
         waiting.splice(waiting.indexOf(adding), 1);
         adding.failed(new Error("the connection to the class broke"));
       }
-    // A whole class must not come back in the same moment.
+    // Jitter keeps a whole class from reconnecting at once.
     this.#retry = setTimeout(() => this.#connect(), this.#pause * (0.5 + Math.random() / 2));
     this.#pause = Math.min(this.#pause * 2, RETRY_MAX_MS);
   }
@@ -166,7 +166,7 @@ export class ServerLogs implements ClassLogs {
         this.#begin(message.life);
         return;
       case "alive":
-        // Whoever is sent away at once comes back ever more slowly.
+        // Reset only on a heartbeat, so that a client that is dropped immediately keeps backing off.
         this.#pause = RETRY_MS;
         return;
       case "entry": {
@@ -184,7 +184,7 @@ export class ServerLogs implements ClassLogs {
     }
   }
 
-  /** Goes on where the last connection ended. */
+  /** Resumes reads and pending appends from the previous connection. */
   #begin(life: string): void {
     if (this.#life !== life && this.#life !== "")
       for (const reader of this.#readers.values()) reader.last = 0;
@@ -194,7 +194,7 @@ export class ServerLogs implements ClassLogs {
     this.#connected.set(true);
   }
 
-  /** Takes the entry off that was on its way, and sends the next. */
+  /** Dequeues the in-flight append and sends the next. */
   #answered(id: number): Adding | undefined {
     const waiting = Object.values(this.#adding).find(([first]) => first?.message.id === id);
     const adding = waiting?.shift();
@@ -203,6 +203,6 @@ export class ServerLogs implements ClassLogs {
   }
 }
 
-/** Does the last entry with this word stand for all before it? */
+/** True if the latest entry with this key supersedes the earlier ones. */
 const isState = (word: string | undefined): boolean =>
   word !== undefined && word !== "all" && word !== "passing";

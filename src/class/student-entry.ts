@@ -1,4 +1,4 @@
-/** What comes from a student's device may be anything. */
+/** Validates untrusted entries from students' devices. */
 import type { StudentEntry } from "./entry";
 
 const WHO = /^[\w-]{8,64}$/;
@@ -23,7 +23,7 @@ function metIn(value: unknown): StudentEntry["met"] {
   return isName(at) && isList && goals.every((met) => typeof met === "boolean") ? { at, goals } : undefined;
 }
 
-/** @returns an entry with what belongs into it and nothing else; undefined when it is none */
+/** @returns the entry without unknown fields, or undefined if it is invalid */
 export function studentEntry(value: unknown): StudentEntry | undefined {
   const said = (value ?? {}) as Unknown<StudentEntry>;
   const { who, alone } = said;

@@ -1,17 +1,17 @@
-/** What a window does that leads a class: it keeps the logs for the other windows of its browser. */
+/** The leading window's side of a class: hosts the logs for the browser's other windows. */
 import { REPLACED, type LogName } from "./entry";
 import { KeptLog, type Kept, type Replaces } from "./kept-log";
 
-/** `leader`: when that window began to lead, which names it. */
+/** `leader` identifies a window by the time at which it began to lead. */
 export type Message =
-  /** What came after these numbers, which this leader gave? */
+  /** Polls for entries after these sequence numbers, which `leader` assigned. */
   | {
       readonly t: "ask";
       readonly leader: number;
       readonly from: Readonly<Partial<Record<LogName, number>>>;
     }
   | { readonly t: "here"; readonly leader: number }
-  /** All that is needed of what came after one number, up to another. */
+  /** All retained entries after `from`, up to `to`. */
   | {
       readonly t: "told";
       readonly leader: number;
@@ -25,12 +25,12 @@ export type Message =
 
 const replaced = (log: LogName): Replaces<unknown> => REPLACED[log] as Replaces<unknown>;
 
-/** Is it only for those who listen now? */
+/** True if the entry is for current readers only. */
 export const isPassing = ({ log, entry }: Extract<Message, { t: "add" }>): boolean =>
   replaced(log)(entry) === "passing";
 
 export class Keeper {
-  /** Also tells apart two windows that began in the same millisecond. */
+  /** The random fraction distinguishes windows that start in the same millisecond. */
   readonly leader = Date.now() + Math.random();
   readonly logs = {
     class: new KeptLog(replaced("class")),

@@ -5,7 +5,7 @@ import type { ClassLogs } from "./log";
 import { openTabLogs } from "./tab-logs";
 
 const windows: ClassLogs[] = [];
-/** What a window of the browser opens. */
+/** Opens the logs as a new browser window would. */
 function opened(): ClassLogs {
   const logs = openTabLogs();
   windows.push(logs);
@@ -19,7 +19,7 @@ const config = { masters: 1, workers: 1, seed: 1 } as never;
 const begin = (engine: string): ClassEntry => ({ t: "begin", format: 1, engine, config });
 const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
 
-/** In short: which engine begins, and how much of the history is kept. */
+/** Collects the engine of each `begin` entry and the `kept` count of each `history` entry. */
 function readClass({ class: log }: ClassLogs): string[] {
   const heard: string[] = [];
   log.read(0, (entry) => {
@@ -38,8 +38,8 @@ function readDeeds({ desk }: ClassLogs): string[] {
 const connected = (logs: ClassLogs): Promise<void> =>
   new Promise((resolve) => void logs.onConnected((is) => is && resolve()));
 
-describe("the logs between windows", () => {
-  it("tell all to a reader that was there before, and to one that comes late", async () => {
+describe("TabLogs", () => {
+  it("delivers all entries to early and late readers", async () => {
     const early = readClass(opened());
     const stage = opened();
     let last = await stage.class.append(begin("a"));
@@ -48,7 +48,7 @@ describe("the logs between windows", () => {
     for (const heard of [early, late]) await expect.poll(() => heard).toEqual(["a", "1", "2"]);
   });
 
-  it("begin anew for readers when the window that leads is reloaded", async () => {
+  it("restarts readers when the leading window reloads", async () => {
     const heard = readClass(opened());
     const stage = opened();
     await stage.class.append(history(1), await stage.class.append(begin("old")));
@@ -59,7 +59,7 @@ describe("the logs between windows", () => {
     await expect.poll(() => heard).toEqual(["old", "1", "new", "2"]);
   });
 
-  it("refuse a second window that wants to lead, and entries of one that does not", async () => {
+  it("rejects a second leader, and class entries from a follower", async () => {
     const stage = opened();
     await stage.class.append(begin("a"));
     const other = opened();
@@ -67,7 +67,7 @@ describe("the logs between windows", () => {
     await expect(other.class.append(begin("b"))).rejects.toThrow(Refused);
   });
 
-  it("carry clicks to the stage that is there, and to none that opens later", async () => {
+  it("delivers actions to the current stage, but not to one opened later", async () => {
     const desk = opened();
     await expect(desk.desk.append({ t: "do", deed: "undo" })).rejects.toThrow("no window leads");
     const stage = opened();
@@ -78,7 +78,7 @@ describe("the logs between windows", () => {
     await expect.poll(() => deeds).toEqual(["play"]);
   });
 
-  it("keep what a student says until somebody leads", async () => {
+  it("queues student entries until there is a leader", async () => {
     const said = opened().students.append({ who: "x", alone: false });
     const stage = opened();
     const heard: string[] = [];
@@ -88,7 +88,7 @@ describe("the logs between windows", () => {
     await expect.poll(() => heard).toEqual(["x"]);
   });
 
-  it("say when nobody leads any more", async () => {
+  it("reports a disconnect when the leader closes", async () => {
     const states: boolean[] = [];
     opened().onConnected((is) => states.push(is));
     const stage = opened();

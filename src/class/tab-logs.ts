@@ -1,6 +1,6 @@
 /**
- * The logs of a class between the windows of one browser. The window that leads keeps them; the others ask it every
- * second for what they have not heard. So it does not matter which is opened first, is reloaded or closed.
+ * Class logs shared between the windows of one browser. The leading window hosts them, and the others poll it every
+ * second for missed entries, so windows can open, reload and close in any order.
  */
 import { Connected } from "./connected";
 import type { ClassEntry, DeskEntry, LogName, StudentEntry } from "./entry";
@@ -10,20 +10,20 @@ import { isPassing, Keeper, type Message } from "./tab-keeper";
 
 const CHANNEL = "kubarium.class";
 const ASK_MS = 1000;
-/** So many questions without an answer: nobody leads any more. A hidden window asks seldom, so time does not count. */
+/** Missed polls until the leader is considered gone. Not a timeout, because hidden windows poll rarely. */
 const PATIENCE = 3;
-/** Whoever leads already has so long to say so; of two that begin at once, one waits longer. */
+/** Time for an existing leader to respond. Randomized to break ties between simultaneous candidates. */
 const BEFORE_LEADING_MS = 200;
 
 interface Reader {
   readonly log: LogName;
   readonly heard: (entry: unknown, number: number) => void;
-  /** Whose numbers it knows, and the last of them. */
+  /** The leader that assigned the sequence numbers, and the last number read. */
   leader: number;
   last: number;
 }
 
-/** An entry on its way to the window that leads. */
+/** An append that the leader has not acknowledged. */
 interface Adding {
   readonly message: Extract<Message, { t: "add" }>;
   readonly added: (number: number) => void;
@@ -52,10 +52,10 @@ class TabLogs implements ClassLogs {
   readonly #readers = new Set<Reader>();
   readonly #adding = new Map<string, Adding>();
   readonly #connected = new Connected();
-  /** Who leads, as far as this window has heard; 0: nobody. */
+  /** ID of the known leader; 0 for none. */
   #leader = 0;
   #unanswered = 0;
-  /** This window leads. */
+  /** Set while this window leads. */
   #keeper: Keeper | undefined;
 
   constructor() {
@@ -96,7 +96,7 @@ class TabLogs implements ClassLogs {
     });
   }
 
-  /** Nobody will hear these entries. */
+  /** Rejects the matching appends as undeliverable. */
   #giveUp(which: (message: Adding["message"]) => boolean): void {
     for (const [id, { message, failed }] of this.#adding) {
       if (!which(message)) continue;
@@ -112,7 +112,7 @@ class TabLogs implements ClassLogs {
     return () => void this.#readers.delete(reader);
   }
 
-  /** To all windows; this one hears it as the others do. */
+  /** Broadcasts to all windows, including this one. */
   #post(message: Message): void {
     this.#channel?.postMessage(message);
     queueMicrotask(() => this.#hear(message));
@@ -138,7 +138,7 @@ class TabLogs implements ClassLogs {
       this.#adding.get(message.id)?.added(message.number);
       this.#adding.delete(message.id);
     } else if (message.leader >= this.#leader) {
-      // Of two windows that lead, the later one stays.
+      // If two windows lead, the newer one wins.
       this.#follow(message.leader);
       if (message.t === "told") this.#tell(message);
     }
@@ -149,7 +149,7 @@ class TabLogs implements ClassLogs {
     if (leader === this.#leader) return;
     this.#leader = leader;
     if (this.#keeper?.leader !== leader) this.#keeper = undefined;
-    // What was asked of a window that is gone must not be done by another, later.
+    // A new leader must not run actions that were sent to its predecessor.
     this.#giveUp(isPassing);
     if (leader !== 0) {
       this.#ask();
@@ -161,7 +161,7 @@ class TabLogs implements ClassLogs {
   #tell({ leader, log, from, to, entries }: Extract<Message, { t: "told" }>): void {
     for (const reader of this.#readers) {
       if (reader.log !== log) continue;
-      // Something before it was not heard: the answer to the next question has that, too.
+      // Earlier entries are missing; the next poll fetches them too.
       if (from > (reader.leader === leader ? reader.last : 0)) continue;
       if (reader.leader !== leader) Object.assign(reader, { leader, last: 0 });
       for (const { entry, number } of entries) {

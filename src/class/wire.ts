@@ -1,22 +1,22 @@
-/** Between a page and the logs that the server of its class keeps: texts of JSON on one WebSocket. */
+/** The protocol between a page and the class server's logs: JSON messages over one WebSocket. */
 import type { LogName } from "./entry";
 import { CLASS_PATH } from "./offer";
 
 export const LOG_PATH = `${CLASS_PATH}/log`;
-/** Leads to the NATS server of the class, if it has one. */
+/** Proxies to the class's NATS server, if any. */
 export const NATS_PATH = `${CLASS_PATH}/nats`;
-/** Names the protocol; a token is asked for as a second one, as browsers let a page say nothing else at first. */
+/** The WebSocket subprotocol. A token is sent as a second one, since browsers cannot set handshake headers. */
 export const LOG_PROTOCOL = "kubarium.class";
-/** How often the server gives a sign of life, in milliseconds. */
+/** Interval of the server's heartbeats. */
 export const BEAT_MS = 10_000;
 
 export type ToServer =
-  /** Tell what came after `from`, and what comes. `id` names this reader. */
+  /** Subscribes to existing and new entries after `from`. `id` identifies the reader. */
   | { readonly t: "read"; readonly id: number; readonly log: LogName; readonly from: number }
   | { readonly t: "stop"; readonly id: number }
   | {
       readonly t: "append";
-      /** A page that did not hear whether an entry was added sends it again, with the same number. */
+      /** Idempotency key: an unacknowledged append is resent with the same ID. */
       readonly id: number;
       readonly log: LogName;
       readonly entry: unknown;
@@ -24,7 +24,7 @@ export type ToServer =
     };
 
 export type ToPage =
-  /** The first message. `life` is another one when the logs have begun anew: so have their numbers. */
+  /** The first message. `life` is an epoch that changes when the logs, and so their numbering, restart. */
   | { readonly t: "hello"; readonly life: string }
   | { readonly t: "alive" }
   | { readonly t: "entry"; readonly id: number; readonly number: number; readonly entry: unknown }
