@@ -1,4 +1,4 @@
-/** What an exercise is, and how one is written down. */
+/** Exercise types and their file format. */
 
 /** Something that happens while a line runs, in this order. */
 export type Moment =
@@ -12,10 +12,10 @@ export type Moment =
 /** A line that the learner types, and what comes of it. */
 export interface Step {
   readonly line: string;
-  /** Typed again and again, until the answer is as it should be. */
+  /** Retry the command until its output matches. */
   readonly again: boolean;
   readonly moments: readonly Moment[];
-  /** What no line of the answer may have in it. */
+  /** Strings that no output line may contain. */
   readonly never: readonly string[];
 }
 

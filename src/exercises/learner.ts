@@ -3,9 +3,9 @@ import { SECOND } from "../sim/kernel/time";
 import { PageTerminal, type TypedLine } from "../sim/testing/page-terminal";
 import type { Exercise, Moment, Step } from "./exercise";
 
-/** Longest that a learner waits for an answer, in virtual seconds. */
+/** The maximum wait for output, in virtual seconds. */
 const PATIENCE = 300;
-/** Between reading an answer and typing on. */
+/** The pause between reading output and typing the next command. */
 const BREATH = 1;
 /** Between looking and looking again. */
 const PAUSE = 3;
@@ -28,7 +28,7 @@ class Reader {
     this.#typed = typed;
   }
 
-  /** Looks for an answer below the last one that was found. */
+  /** Searches for the expected line below the previous match. */
   finds(expected: string): boolean {
     const lines = this.#typed.screen.split("\n");
     const at = lines.findIndex((line, i) => i >= this.#next && isAnswer(line, expected));
