@@ -1,15 +1,15 @@
-/** An experiment, as data: one past, several things that may happen next, and what came of each. */
+/** Data types of an experiment: one history, several scenarios, and the result of each. */
 import type { Command, HistoryEntry } from "../sim/cluster/commands";
 import type { TwinFault } from "../scene/twin-faults";
 import type { Reason } from "../scene/why/reasons";
 
-/** The id of a command that nobody has carried out yet: each gets one of its own then. */
+/** Replaced by a unique ID when the command is applied. */
 export const UNNAMED = "what-if";
 
-/** How long a future is lived, unless somebody asks for more (µs). */
+/** In microseconds. */
 export const LENGTH = 600e6;
 
-/** Numbers of a workload that can be asked: as the API calls them, in the order in which they are offered. */
+/** Workload settings that an experiment can vary, by API field name, in display order. */
 export const KNOBS = [
   "replicas",
   "tolerationSeconds",
@@ -21,57 +21,57 @@ export const KNOBS = [
 ] as const;
 export type Knob = (typeof KNOBS)[number];
 
-/** They decide how long people get no answer, rather than how many copies there are. */
+/** Knobs that affect how long requests fail, rather than the replica count. */
 export const ABOUT_ANSWERS: ReadonlySet<Knob> = new Set(["periodSeconds", "averageUtilization"]);
 
-/** `value`: as the API has it; of `maxUnavailable` in percent. */
+/** `value` is in the API's unit, and in percent for `maxUnavailable`. */
 export interface Setting {
   readonly knob: Knob;
   readonly workload: string;
   readonly value: number;
 }
 
-/** What may befall a workload. */
+/** A fault to inject into a workload. */
 export type Fate =
-  /** The machine that has most of it loses its power. */
+  /** The machine with most of its pods loses power. */
   | "lost"
-  /** All its pods are renewed. */
+  /** A rollout replaces all its pods. */
   | "renewed"
-  /** All its machines are emptied at once, and as many others come. */
+  /** All its machines are drained at once, and as many new ones are added. */
   | "replaced"
-  /** The program in one of its pods runs on, and answers nobody any more. */
+  /** One of its pods keeps running but stops responding. */
   | "hung"
-  /** More and more people ask it. */
+  /** Its traffic keeps rising. */
   | "rushed";
 
-/** What happens in a future, for those who put it into words. */
+/** Describes a scenario for labels and reports. */
 export type What =
-  /** They lose their power, or freeze. */
+  /** The hosts lose power or freeze. */
   | { readonly key: "lose"; readonly hosts: readonly string[]; readonly zone?: string }
   | { readonly key: "drain"; readonly host: string }
   | { readonly key: "fill-disk"; readonly host: string }
   | { readonly key: "lose-pod"; readonly workload: string; readonly pod: string }
-  /** All its pods are renewed, as `kubectl rollout restart` does. */
+  /** Replaces all pods, as `kubectl rollout restart` does. */
   | { readonly key: "restart"; readonly workload: string }
-  /** As somebody says it. */
+  /** A free-text description. */
   | { readonly key: "told"; readonly text: string }
-  /** Without a value it stays as it is now. */
+  /** Without a value, the setting is unchanged. */
   | ({ readonly key: "set"; readonly value?: number; readonly fate: Fate } & Omit<Setting, "value">);
 
-/** One future: the same past, and then something else. */
+/** A sequence of steps applied after replaying the shared history. */
 export interface Variation {
-  /** Names it among its like, as `lose worker-1`. */
+  /** Unique within an experiment, such as `lose worker-1`. */
   readonly id: string;
   readonly what: What;
-  /** Workloads that count; where it is not said, all but the cluster's own. */
+  /** The workloads to evaluate. Defaults to all non-system workloads. */
   readonly only?: readonly string[];
-  /** Nothing is set in it. */
+  /** Marks the baseline, which changes no setting. */
   readonly isNow?: true;
-  /** Is so when the future begins: it is set before, and has had its time. */
+  /** A setting that is applied and allowed to settle before the scenario starts. */
   readonly first?: Setting;
-  /** How long it is lived (µs), if not as long as others. */
+  /** Overrides the default duration (µs). */
   readonly length?: number;
-  /** What is done, so long after the future has begun (µs), in this order. */
+  /** The steps in order, each with its offset from the scenario's start (µs). */
   readonly steps: readonly Step[];
 }
 
@@ -80,90 +80,90 @@ export type Step = { readonly after: number } & (
   | { readonly befalls: string; readonly fate: Fate }
 );
 
-/** How people fare who ask a workload, from best to worst. What really runs decides, not what the cluster believes. */
+/** A workload's availability to clients, from best to worst. Based on actual state, not reported status. */
 export const FARES = ["declared", "fewer", "failing", "gone"] as const;
 export type Fare = (typeof FARES)[number];
 
-/** From then on (µs since the future began) it is so. */
+/** The availability starting at `from` (µs since the scenario began). */
 export interface Stretch {
   readonly from: number;
   readonly fare: Fare;
 }
 
-/** A future that is still being lived: for how long it has been (µs), and its strip until then. */
+/** Elapsed time (µs) and availability timeline of a running scenario. */
 export interface Progress {
   readonly lived: number;
   readonly strip: readonly Stretch[];
 }
 
-/** Some workloads by their ids, as `Deployment/default/web`; those that fare worst first. */
+/** Workload IDs such as `Deployment/default/web`, worst affected first. */
 export interface Named {
   readonly names: readonly string[];
 }
 
-/** The one thing to say of a future. Times in µs. */
+/** The possible headline results of a scenario. Times are in µs. */
 export interface Findings {
-  /** `after`: so long after the future began. */
+  /** `after` is the time since the scenario began. */
   readonly "gone-for-good": Named & { readonly after: number };
   readonly gone: Named & { readonly time: number };
-  /** For so long some requests fail, one in `every`; `after`: they still do so long after the future began. */
+  /** One in `every` requests fails for `time`. `after` is set if they still fail that long after the start. */
   readonly fails: Named & { readonly time: number; readonly every: number; readonly after?: number };
   readonly "short-for-good": Named & { readonly missing: number; readonly after: number };
   readonly short: Named & { readonly missing: number; readonly time: number };
-  /** A drain has not ended. */
+  /** A drain did not finish. */
   readonly stuck: object;
-  /** kubectl did not even begin to drain. */
+  /** kubectl refused to start the drain. */
   readonly refused: object;
-  /** A rollout has come to a halt before its end. */
+  /** A rollout stalled. */
   readonly halted: object;
-  /** Nobody could change anything; `time` is undefined where that stays so. */
+  /** The cluster could not be changed. `time` is undefined if it never recovered. */
   readonly frozen: { readonly time?: number };
-  /** A twin does not work well enough to tell. */
+  /** The twin does not work well enough to evaluate. */
   readonly "no-verdict": object;
   /** The setting or the fault did not take effect. The first ground is the reason. */
   readonly "not-run": object;
   readonly nothing: object;
 }
 
-/** Why that is so, and what else there is to say. */
+/** Explanations and additional notes for a finding. */
 export interface Grounds {
-  /** There is only one copy of it. */
+  /** The workload has a single replica. */
   readonly "one-copy": object;
-  /** All copies were on what was lost. */
+  /** All replicas ran on the lost machines. */
   readonly together: { readonly copies: number };
-  /** All copies ended before a new one worked. */
+  /** All replicas stopped before a new one was ready. */
   readonly "ended-first": { readonly copies: number };
-  /** A rollout has not ended after so long, and goes on. */
+  /** A rollout is still progressing after `length`. */
   readonly "rolls-on": { readonly length: number };
-  /** The same of a drain: pods take long to end. */
+  /** A drain is still progressing, because pods terminate slowly. */
   readonly "drains-on": { readonly length: number };
-  /** It is a pod of its own: nobody replaces it. */
+  /** A bare pod, which no controller replaces. */
   readonly unkept: object;
-  /** Something led its pods that is not here: nobody replaces them. */
+  /** The pods' controller is absent, so they are not replaced. */
   readonly unled: object;
-  /** Others are not as declared either. */
+  /** Other workloads are degraded too. */
   readonly others: { readonly count: number };
-  /** Nobody answers for helpers of the cluster itself; `time` is undefined where that stays so. */
+  /** System workloads are unavailable. `time` is undefined if they never recovered. */
   readonly helpers: Named & { readonly time?: number };
-  /** For so long some requests fail, one in `every`. */
+  /** One in `every` requests fails for `time`. */
   readonly fails: { readonly time: number; readonly every: number };
-  /** It had so many copies at first, and so many at most. */
+  /** Initial and peak replica counts. */
   readonly grown: { readonly from: number; readonly to: number };
-  /** It has all its copies again after so long; `time` is undefined where it has not after `length`. */
+  /** Time until all replicas were back; undefined if that did not happen within `length`. */
   readonly back: { readonly time?: number; readonly length: number };
-  /** What ran there runs on every machine. */
+  /** The lost machine ran only pods that run on every machine. */
   readonly everywhere: object;
-  /** A master is lost, and the others are a majority. */
+  /** A master is lost, but the others keep quorum. */
   readonly "other-masters": object;
-  /** What stands in its way, as "Why" says it. */
+  /** The blocker, as diagnosed by "Why". */
   readonly why: { readonly reason: Reason };
-  /** Nobody can change anything meanwhile; `time` is undefined where that stays so. */
+  /** The cluster could not be changed meanwhile. `time` is undefined if it never recovered. */
   readonly frozen: { readonly time?: number };
-  /** A twin's scheduler or controllers never led. */
+  /** A twin's scheduler or controllers never acquired leadership. */
   readonly "no-leader": object;
-  /** Pods of these were ready in the dump, and do not work in its twin. */
+  /** These workloads had ready pods in the dump that do not work in the twin. */
   readonly "not-started": Named;
-  /** No copy of these worked when the future began. */
+  /** These workloads were already down when the scenario began. */
   readonly "was-down": Named;
   /** The API, kubectl or the simulation rejected a command, with this message. */
   readonly "command-failed": { readonly text: string };
@@ -184,7 +184,7 @@ export interface Grounds {
   readonly "not-cordoned": object;
   /** These nodes were cordoned before the rollout. */
   readonly cordoned: { readonly hosts: readonly string[] };
-  /** In kubectl's words. */
+  /** kubectl's error message. */
   readonly said: { readonly text: string };
 }
 
@@ -192,33 +192,32 @@ type Told<T> = { readonly [K in keyof T]: { readonly key: K; readonly values: T[
 export type Finding = Told<Findings>;
 export type Ground = Told<Grounds>;
 
-/** What came of a variation. */
 export interface Future {
   readonly id: string;
-  /** When it began, after the past had ended (µs): something may have been set before. */
+  /** Start offset from the end of the shared history (µs). A setting may have been applied in between. */
   readonly begins: number;
-  /** How long it is (µs). */
+  /** Duration (µs). */
   readonly length: number;
-  /** From then on all was at rest, so the remainder was not lived. */
+  /** The time at which the cluster was stable and the run stopped early. */
   readonly restsFrom?: number;
-  /** From 0 on, the worst that holds for any workload but the cluster's own. Empty without a verdict. */
+  /** Timeline of the worst availability among non-system workloads, from 0. Empty without a verdict. */
   readonly strip: readonly Stretch[];
   readonly finding: Finding;
   readonly grounds: readonly Ground[];
-  /** What failed a twin's self-check, if anything. */
+  /** Failures of a twin's self-check, if any. */
   readonly faults?: readonly TwinFault[];
-  /** A drain was refused, or it or a rollout did not end, whatever else came of it. */
+  /** Set if a drain was refused, or a drain or rollout did not finish, regardless of the finding. */
   readonly undone?: true;
-  /** The fewest copies of a workload that answered, for those that had fewer than declared. */
+  /** Minimum number of serving replicas, for each workload that fell below its desired count. */
   readonly least: Readonly<Record<string, number>>;
-  /** What there is to say of each of those alone. */
+  /** The individual verdict for each of those workloads. */
   readonly byWorkload?: Readonly<Record<string, Pick<Future, "finding" | "grounds">>>;
-  /** Where it is `undone`: the workloads that are in the way, and why. */
+  /** If `undone` is set: the blocking workloads, with reasons. */
   readonly blockers?: Readonly<Record<string, readonly Ground[]>>;
-  /** When it was worst (µs since it began). */
+  /** The time of the worst availability (µs since the start). */
   readonly worstAt: number;
-  /** All that was done in the run, the past included: who lives it again comes to the same. */
+  /** The run's full history, including the shared part. Replaying it reproduces the result. */
   readonly entries: readonly HistoryEntry[];
-  /** Of the run at its end. */
+  /** The run's final hash. */
   readonly hash: string;
 }

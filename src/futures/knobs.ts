@@ -1,19 +1,19 @@
-/** Numbers that can be asked: "what if web had another number of copies?" has a future for each value. */
+/** Parameter sweeps: builds one scenario for each value of a workload setting, such as its replica count. */
 import type { Scene, WorkloadView } from "../scene/types";
 import type { Fate, Knob, Variation } from "./experiment";
 
 interface Ask {
-  /** Of this workload it can be asked. */
+  /** Whether the knob applies to a workload. */
   readonly of: (workload: WorkloadView) => boolean;
-  /** The value of today; undefined where nobody knows it. */
+  /** The current value, if known. */
   readonly now?: (workload: WorkloadView) => number | undefined;
-  /** Those that show what it does. `want`: so many copies are declared. */
+  /** Representative values to try. `want` is the desired replica count. */
   readonly values: (want: number) => readonly number[];
-  /** What befalls the workload then. */
+  /** The fault to inject. */
   readonly fate: Fate;
-  /** So often, every half a minute; once unless told. */
+  /** Number of injections, 30 seconds apart. Defaults to 1. */
   readonly times?: number;
-  /** How long that takes (µs), if not as long as others: a minute, or some times five, for round times above it. */
+  /** Overrides the default duration (µs). Use one minute or a multiple of five, for round axis labels. */
   readonly length?: (want: number) => number;
 }
 
@@ -21,13 +21,13 @@ const MINUTE = 60e6;
 
 const hasCopies = ({ kind }: WorkloadView): boolean => kind === "Deployment" || kind === "StatefulSet";
 
-/** Of many copies: none, half, and all but one or two. */
+/** All counts up to `want`; above five, only 0, 1, half and the top three. */
 const upTo = (want: number): readonly number[] =>
   want <= 5
     ? Array.from({ length: want + 1 }, (_, i) => i)
     : [0, 1, Math.floor(want / 2), want - 2, want - 1, want];
 
-/** By the field of `given` that has the value of today: who has none cannot be asked. */
+/** Reads the current value from the view. The knob does not apply to workloads without the field. */
 const given = (knob: keyof NonNullable<WorkloadView["given"]>): Pick<Ask, "of" | "now"> => ({
   of: (workload) => workload.given?.[knob] !== undefined,
   now: (workload) => workload.given?.[knob],
@@ -36,7 +36,7 @@ const given = (knob: keyof NonNullable<WorkloadView["given"]>): Pick<Ask, "of" |
 const ASKS: Readonly<Record<Knob, Ask>> = {
   replicas: { of: hasCopies, now: ({ want }) => want, values: () => [1, 2, 3, 4, 6, 8], fate: "lost" },
   tolerationSeconds: { ...given("tolerationSeconds"), values: () => [0, 30, 60, 120, 600], fate: "lost" },
-  // Pods are renewed within a minute.
+  // A rollout finishes within a minute.
   maxUnavailable: {
     of: ({ kind }) => kind === "Deployment",
     values: () => [0, 25, 50, 75, 100],
@@ -48,7 +48,7 @@ const ASKS: Readonly<Record<Knob, Ask>> = {
     now: (workload) => workload.given?.minAvailable,
     values: upTo,
     fate: "replaced",
-    // Where one has to leave after the other, each takes 10 s.
+    // Sequential evictions take 10 s each.
     length: (want) => (want <= 5 ? MINUTE : Math.ceil(want / 25) * 5 * MINUTE),
   },
   periodSeconds: {
@@ -72,7 +72,7 @@ const ASKS: Readonly<Record<Knob, Ask>> = {
   },
 };
 
-/** Workloads of which a number can be asked: those of people before the cluster's own. */
+/** Lists the workloads that a knob applies to, user workloads first. */
 export function workloadsWith(knob: Knob, workloads: Scene["workloads"]): readonly string[] {
   return Object.values(workloads)
     .filter((workload) => ASKS[knob].of(workload) && workload.reallyReady > 0)
@@ -80,10 +80,7 @@ export function workloadsWith(knob: Knob, workloads: Scene["workloads"]): readon
     .map(({ id }) => id);
 }
 
-/**
- * A future for each value, in their order, and one in which all stays as it is. `view`: the workload as the scene has
- * it.
- */
+/** Returns one scenario per value, in order, plus the unchanged baseline. `view` is the workload in the scene. */
 export function turning(knob: Knob, workload: string, view?: WorkloadView): readonly Variation[] {
   const { values, fate, times = 1, length } = ASKS[knob];
   const now = view && ASKS[knob].now?.(view);

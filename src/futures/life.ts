@@ -1,5 +1,5 @@
 import { Late } from "../shared/late";
 import type { liveFuture } from "./living/live";
 
-/** Lives a future. No stage needs it to open. */
+/** The scenario runner. Loaded lazily, since the stage opens without it. */
 export const futureLife = new Late<typeof liveFuture>("what lives futures");

@@ -1,11 +1,11 @@
-/** What can be asked of a cluster: "what if each machine loses its power?" is one question, with a future for each. */
+/** The "What if" questions. Each expands to one scenario per target, such as a power loss for each machine. */
 import type { HostView, Scene, WorkloadView } from "../scene/types";
 import { drainLine } from "../shared/kubectl-drain";
 import { restartLine, ROLLED_OUT } from "../shared/kubectl-rollout";
 import type { Command } from "../sim/cluster/commands";
 import { UNNAMED, type Variation, type What } from "./experiment";
 
-/** Whom it happens to, one after the other, and what. */
+/** Each names a fault and the kind of its targets. */
 export const QUESTIONS = [
   "lose worker",
   "lose zone",
@@ -18,10 +18,9 @@ export const QUESTIONS = [
 ] as const;
 export type Question = (typeof QUESTIONS)[number];
 
-/** What of a scene questions are made from. */
+/** The part of a scene needed to expand a question. */
 export type Asked = Pick<Scene, "hosts" | "pods" | "workloads">;
 
-/** Columns of the terminal in which a line is typed. */
 const WIDTH = 200;
 
 export const typing = (line: string): Command => ({
@@ -85,11 +84,10 @@ export function deletePodCommand(pod: { readonly namespace: string; readonly nam
 const restarting = (workload: string): Variation =>
   one(`restart ${workload}`, { key: "restart", workload }, typing(restartLine(workload)));
 
-/** Those of the cluster itself come last. */
 const peopleFirst = (workloads: Asked["workloads"]): readonly WorkloadView[] =>
   Object.values(workloads).sort((a, b) => Number(a.system) - Number(b.system));
 
-/** One of each kind of machine comes first: of hundreds, most are alike. */
+/** Puts one machine of each type first, since most in a large cluster are alike. */
 function mixed(machines: readonly HostView[]): readonly HostView[] {
   const seen = new Set<string>();
   const firsts = machines.filter(({ cpuMilli, memoryBytes, zone }) => {
@@ -99,11 +97,11 @@ function mixed(machines: readonly HostView[]): readonly HostView[] {
   return [...new Set([...firsts, ...machines])];
 }
 
-/** This question if the cluster has somebody to ask it of; else the first for which it has. */
+/** Returns the wanted question if it has targets, otherwise the first one that does. */
 export const applicable = (wanted: Question, asked: Asked): Question =>
   [wanted, ...QUESTIONS].find((question) => variationsFor(question, asked).length > 0) ?? wanted;
 
-/** The futures that answer a question; none where there is nobody to ask it of. */
+/** Expands a question into scenarios; empty if it has no targets. */
 export function variationsFor(question: Question, asked: Asked): readonly Variation[] {
   const machines = Object.values(asked.hosts)
     .filter(

@@ -1,4 +1,4 @@
-/** Which future is worse. */
+/** Ranks scenario results by severity. */
 import type { Finding, Findings, Future } from "./experiment";
 
 /** The worst first. */
@@ -20,6 +20,6 @@ const ORDER: readonly (keyof Findings)[] = [
 const timeOf = ({ values }: Finding): number => ("time" in values ? (values.time ?? Infinity) : 0);
 const countOf = ({ values }: Finding): number => ("names" in values ? values.names.length : 0);
 
-/** For `sort`: the worst comes first, and those that are as bad in the order in which they were. */
+/** A comparator that puts the worst result first, and keeps the order of ties. */
 export const byHarm = ({ finding: a }: Future, { finding: b }: Future): number =>
   ORDER.indexOf(a.key) - ORDER.indexOf(b.key) || timeOf(b) - timeOf(a) || countOf(b) - countOf(a) || 0;

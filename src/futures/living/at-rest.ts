@@ -25,7 +25,7 @@ function mayRestart(cluster: Cluster, pod: Pod): boolean {
   });
 }
 
-/** Of the workers. While it grows, something may yet run out of it. */
+/** Total memory use of the workers. While it grows, an OOM kill is still possible. */
 export function memoryInUse({ kernel }: Cluster): number {
   let bytes = 0;
   for (const host of kernel.network.hosts.values())
@@ -44,7 +44,7 @@ export function isAtRest(cluster: Cluster, deadline: Micros): boolean {
     if (isMachinePart(pod) || isPodTerminal(pod)) return true;
     const node = pod.spec.nodeName ?? "";
     const isEnding = pod.metadata.deletionTimestamp !== undefined;
-    // The others there wait for their tolerations to end.
+    // Other pods on a dead node are waiting for their tolerations to expire.
     if (kernel.network.hosts.get(node)?.powered === false)
       return isEnding || controllerOf(pod)?.kind === "DaemonSet";
     const isTainted = recorded.nodes.get(node)?.spec.taints?.some(({ effect }) => effect === "NoExecute");

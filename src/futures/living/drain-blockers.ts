@@ -1,4 +1,4 @@
-/** Whose pods keep a drain from ending. */
+/** Finds the workloads whose pods block a drain. */
 import { isMachinePart } from "../../scene/machine-part";
 import { sourceOf } from "../../scene/source";
 import { works } from "../../scene/standing";
@@ -13,7 +13,7 @@ import { hasFailed, type CommandLog, type ShellRun } from "./command-log";
 
 export type DrainLog = Pick<CommandLog, "refusedEvictions"> & { readonly lines: readonly ShellRun[] };
 
-/** It was told to end, has time left for that, and its kubelet will say when it has. */
+/** True if the pod is terminating within its grace period, and its kubelet is up to report the end. */
 function isInGrace(cluster: Cluster, pod: Pod): boolean {
   const { network, now } = cluster.kernel;
   const host = network.hosts.get(pod.spec.nodeName ?? "");
@@ -23,16 +23,16 @@ function isInGrace(cluster: Cluster, pod: Pod): boolean {
 const workloadsWith = ({ recorded }: Cluster, is: (pod: Pod) => boolean): ReadonlySet<string> =>
   new Set([...recorded.pods.values()].filter(is).map((pod) => workloadOf(recorded, pod)));
 
-/** Is a drain only slow? A budget may keep a pod until another one of the same workload has ended. */
+/** True if a drain is merely slow. A budget may hold a pod until another of the same workload has terminated. */
 export function waitsForGrace(cluster: Cluster, host: string, log: DrainLog): boolean {
   const ending = workloadsWith(cluster, (pod) => pod.spec.nodeName === host && isInGrace(cluster, pod));
-  // A replacement that fits nowhere never frees the budget.
+  // An unschedulable replacement never frees the budget.
   const unplaced = workloadsWith(cluster, (pod) => !pod.spec.nodeName);
   const blockers = Object.keys(drainBlockers(cluster, host, log));
   return ending.size > 0 && blockers.every((id) => ending.has(id) && !unplaced.has(id));
 }
 
-/** Is a rollout only slow? These kinds make the new pod when the old one has ended. */
+/** True if a rollout is merely slow: these kinds create the new pod only after the old one has terminated. */
 export const rollsAfterGrace = (cluster: Cluster, id: string): boolean =>
   /^(?:StatefulSet|DaemonSet)\//.test(id) && workloadsWith(cluster, (pod) => isInGrace(cluster, pod)).has(id);
 

@@ -1,4 +1,4 @@
-/** What may befall a workload, wherever its pods are: as the commands that bring it about. */
+/** Translates a workload fault into commands, based on where its pods run. */
 import { actualPods } from "../../scene/actual";
 import { hostUid } from "../../scene/pod-timers";
 import { actualOf } from "../../scene/pod-view";
@@ -12,11 +12,11 @@ import { deletePodCommand, drainCommand } from "../questions";
 import { RESTARTED_AT, rolloutStateOf } from "./rollout-state";
 import { change } from "./settings";
 
-/** So many requests a second come on top, and so many come at most. */
+/** Increment and cap, in requests per second. */
 const MORE = 50;
 export const MAX_REQUEST_RATE = 1000;
 
-/** Its pods that really work, by their names. */
+/** The workload's pods that are actually ready, sorted by name. */
 function working({ recorded, kernel: { network } }: Cluster, workload: string): readonly Pod[] {
   const works = (pod: Pod): boolean => {
     const host = network.hosts.get(pod.spec.nodeName ?? "");
@@ -27,7 +27,7 @@ function working({ recorded, kernel: { network } }: Cluster, workload: string): 
     .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
 }
 
-/** @returns none where nothing of it works */
+/** @returns no commands if the workload has no ready pod */
 function fateCommands(cluster: Cluster, workload: string, fate: Fate): readonly Command[] {
   const pods = working(cluster, workload);
   const count = new Map<string, number>();

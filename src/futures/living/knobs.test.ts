@@ -11,7 +11,7 @@ const WEB = "Deployment/default/web";
 const world = new World({ masters: 1 });
 const scene = () => new SceneBuilder(world.cluster).snapshot();
 
-/** The ends of a number's values. */
+/** Runs a knob's first and last scenario. */
 function ends(knob: Knob): readonly Future[] {
   const past = { history: world.cluster.history, time: world.now };
   const variations = turning(knob, WEB, scene().workloads[WEB]);
@@ -25,10 +25,10 @@ function ends(knob: Knob): readonly Future[] {
   });
 }
 
-it("asks numbers only of those that have them", () => {
+it("offers a knob only for workloads that have the setting", () => {
   const askable = (): readonly Knob[] =>
     KNOBS.filter((knob) => workloadsWith(knob, scene().workloads).includes(WEB));
-  // Nothing restarts a copy that hangs: its time to end counts for nobody.
+  // A hung replica is never restarted here, so its grace period has no effect.
   expect(KNOBS.filter((knob) => !askable().includes(knob))).toEqual([
     "terminationGracePeriodSeconds",
     "averageUtilization",
@@ -56,20 +56,20 @@ it("asks numbers only of those that have them", () => {
   expect(askable()).toEqual(KNOBS);
 });
 
-it.each(KNOBS)("%s makes a difference to those who ask", (knob) => {
+it.each(KNOBS)("%s changes the finding", (knob) => {
   const [least, most] = ends(knob);
   expect(least).toBeDefined();
   expect([least?.finding.key, most?.finding.key]).not.toContain("not-run");
   expect(least?.finding).not.toEqual(most?.finding);
 });
 
-it("says of each number in the README what happens then", () => {
+it("documents every knob in the README", () => {
   const [, table = ""] = readFileSync("src/futures/README.md", "utf8").split("## Numbers that can be asked");
   const [rows = ""] = table.split("## ");
   expect([...rows.matchAll(/`(\w+)`/g)].map(([, knob]) => knob)).toEqual(KNOBS);
 });
 
-it("has a future as it is now among the values", () => {
+it("includes exactly one baseline scenario per knob", () => {
   const view = scene().workloads[WEB];
   const nows = KNOBS.map((knob) => turning(knob, WEB, view).filter(({ isNow }) => isNow).length);
   expect(nows).toEqual(KNOBS.map(() => 1));

@@ -12,7 +12,7 @@ import { liveFuture, type Past } from "./live";
 import { liveRollouts } from "./rollouts";
 import { isRefused } from "./verdict";
 
-/** A small cluster in which these lines were typed, and all that follows from them has happened. */
+/** Runs the commands in a small cluster and lets it settle. */
 function after(...lines: readonly string[]): {
   readonly past: Past;
   readonly ask: (q: Question) => readonly Variation[];
@@ -42,7 +42,7 @@ function live(past: Past, variation: Variation | undefined, length?: number): Fu
   }
 }
 
-/** What there is to say, without figures. */
+/** Reduces a result to its non-numeric parts. */
 const told = ({ strip, finding, grounds }: Future): unknown => ({
   fares: strip.map(({ fare }) => fare),
   finding: finding.key,
@@ -50,7 +50,7 @@ const told = ({ strip, finding, grounds }: Future): unknown => ({
   grounds: grounds.map(({ key }) => key),
 });
 
-/** Within double quotes of a shell. */
+/** Escaped for a double-quoted shell string. */
 const OWNED = JSON.stringify({
   metadata: {
     ownerReferences: [
@@ -68,10 +68,10 @@ const OWNED = JSON.stringify({
 const one = "Deployment/default/one";
 const two = "Deployment/default/two";
 
-it("says who is missed when a machine dies, for how long and why", () => {
+it("reports which workloads a machine failure affects, for how long and why", () => {
   const { past, ask } = after(
     "kubectl create deployment one --image=nginx --port=80",
-    // As an operator's: it stands under something else.
+    // Give it an owner, like a Deployment managed by an operator.
     `kubectl patch deployment one -p "${OWNED}"`,
     "kubectl create deployment two --image=nginx --port=80 --replicas=2",
     "kubectl expose deployment two",
@@ -80,7 +80,7 @@ it("says who is missed when a machine dies, for how long and why", () => {
   const hasOne = futures.find(({ least }) => least[one] === 0);
   const hasNot = futures.find((future) => future !== hasOne);
   expect(hasOne?.least).toMatchObject({ [one]: 0, [two]: 1 });
-  // Requests go on to the pod that is gone until the node is known to be silent.
+  // Requests still go to the lost pod until the node is marked unreachable.
   expect(hasOne && told(hasOne)).toEqual({
     fares: ["declared", "gone", "declared"],
     finding: "gone",
@@ -94,7 +94,7 @@ it("says who is missed when a machine dies, for how long and why", () => {
     grounds: expect.arrayContaining(["fails"]),
   });
 
-  // Who waits less for a silent machine has a new copy sooner.
+  // A shorter toleration brings a replacement sooner.
   const [later, atOnce] = turning("tolerationSeconds", one).map((variation) => () => live(past, variation));
   const ends = [atOnce, later].map((lived) => lived?.().strip.at(-1));
   expect(ends).toEqual([
@@ -103,13 +103,13 @@ it("says who is missed when a machine dies, for how long and why", () => {
   ]);
   expect((ends[1]?.from ?? 0) - (ends[0]?.from ?? 0)).toBeGreaterThan(20 * SECOND);
 
-  // Whoever lives it again comes to the same.
+  // Replaying the history gives the same hash.
   const { entries = [], hash, restsFrom = LENGTH } = hasOne ?? {};
   const again = Cluster.replay({ ...past.history, entries, checkpoints: [] }, past.time + restsFrom);
   expect(again.hash()).toBe(hash);
 });
 
-it("says what keeps a drain from its end, and what nobody replaces", () => {
+it("reports drain blockers and pods that are not replaced", () => {
   const { past, ask } = after(
     "kubectl create deployment two --image=nginx --replicas=2",
     "kubectl create poddisruptionbudget all --selector=app=two --min-available=2",
@@ -128,7 +128,7 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
     expect.objectContaining({ ...lost, grounds: expect.arrayContaining(["unkept"]) }),
   );
 
-  // Who asks about one of the cluster's own helpers is told of it first.
+  // A system workload becomes the headline finding when it is the scenario's target.
   const helper = ask("lose-pod workload").find(({ id }) => id.endsWith("/metrics-server"));
   expect(told(live(past, helper, 60 * SECOND))).toMatchObject({ finding: "gone", grounds: ["one-copy"] });
 
@@ -136,7 +136,7 @@ it("says what keeps a drain from its end, and what nobody replaces", () => {
   expect(told(live(past, master, 60 * SECOND))).toMatchObject({ fares: ["declared"], finding: "frozen" });
 });
 
-it("misses the one copy on a frozen machine for minutes, and on a full disk for seconds", () => {
+it("loses a single replica for minutes on a frozen machine, and for seconds on a full disk", () => {
   const { past, ask } = after(
     "kubectl cordon worker-2",
     "kubectl create deployment shop --image=nginx:1.27 && kubectl rollout status deployment shop",
@@ -151,7 +151,7 @@ it("misses the one copy on a frozen machine for minutes, and on a full disk for 
   expect(missed(evicted)).toBeLessThan(60);
 });
 
-it("says why one of three masters is not missed", () => {
+it("explains why losing one of three masters has no effect", () => {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 3, workers: 1, workload: "none", traffic: 0 });
   cluster.boot();
   cluster.kernel.runUntil(60 * SECOND);
@@ -160,7 +160,7 @@ it("says why one of three masters is not missed", () => {
   expect(told(future)).toMatchObject({ finding: "nothing", grounds: ["other-masters"] });
 });
 
-it("blames no machine for copies that fail by themselves, and names the pod that holds up a drain", () => {
+it("does not blame a machine for self-failing replicas, and names the pod that blocks a drain", () => {
   const patch = (name: string, spec: object): string =>
     `kubectl patch deployment ${name} -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
   const readinessProbe = { exec: { command: ["cat", "/ok"] }, periodSeconds: 2 };
@@ -183,7 +183,7 @@ it("blames no machine for copies that fail by themselves, and names the pod that
   });
 });
 
-it("says that copies ran together only where they did", () => {
+it("reports co-located replicas only if they were co-located", () => {
   const { past, ask } = after(
     "kubectl create deployment frail --image=busybox --replicas=2 -- sh -c 'sleep 100; exit 1'",
   );
@@ -192,17 +192,17 @@ it("says that copies ran together only where they did", () => {
   expect([finding.key, grounds.some(({ key }) => key === "together")]).toEqual(["gone", false]);
 });
 
-it("counts the copies that are missed at the end, not those that have come back", () => {
+it("counts only the replicas still missing at the end", () => {
   const { past, ask } = after(
     "kubectl create deployment many --image=nginx --replicas=6",
-    // Three are lost with a machine, and stay in the books.
+    // Three pods are lost with the machine, but still count against the quota.
     "kubectl create quota few --hard=count/pods=8",
   );
   const { finding } = live(past, ask("lose worker")[0]);
   expect(finding).toMatchObject({ key: "short-for-good", values: { missing: 1 } });
 });
 
-it("says which rollout does not end, and which leaves nobody to answer", () => {
+it("reports rollouts that stall or cause downtime", () => {
   const labelSelector = { matchLabels: { app: "apart" } };
   const rule = { labelSelector, topologyKey: "kubernetes.io/hostname" };
   const apart = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [rule] } };
@@ -230,7 +230,7 @@ it("says which rollout does not end, and which leaves nobody to answer", () => {
     "kubectl scale deployment apart --replicas=2",
     "kubectl create deployment swapped --image=nginx --replicas=2",
     patch("swapped", { strategy: { type: "Recreate", rollingUpdate: null } }),
-    // Nothing asks its copies whether they have begun.
+    // Its replicas have no readiness probe.
     `echo '${JSON.stringify(fine)}' | kubectl create -f -`,
     "kubectl create deployment held --image=nginx",
     "kubectl rollout pause deployment held",
@@ -247,7 +247,7 @@ it("says which rollout does not end, and which leaves nobody to answer", () => {
   ]);
   const halted = futures.filter(({ undone }) => undone);
   expect(halted.map(({ id }) => id)).toEqual([found[0]?.[0]]);
-  // By then one sees the pod that waits.
+  // The waiting pod is visible by then.
   expect(halted[0]?.worstAt).toBeGreaterThan(5 * SECOND);
 });
 
@@ -268,7 +268,7 @@ const workload = (
   return `echo '${JSON.stringify(object)}' | kubectl apply -f - && kubectl create service clusterip ${name} --tcp=80`;
 };
 
-it("gives rollouts in one life the verdicts of separate lives", () => {
+it("gives rollouts the same verdicts in a shared run as in separate runs", () => {
   const { past, ask } = after(
     workload("Deployment", "one", { replicas: 2 }),
     workload("Deployment", "two", { strategy: { type: "Recreate" } }),
@@ -288,13 +288,13 @@ it("gives rollouts in one life the verdicts of separate lives", () => {
   expect(of("one").restsFrom).toBeLessThan(120 * SECOND);
 });
 
-it("does not end before a late probe has had its say", () => {
+it("does not stop early while a delayed liveness probe may still fail", () => {
   const livenessProbe = { tcpSocket: { port: 81 }, initialDelaySeconds: 120 };
   const { past, ask } = after(workload("Deployment", "one", {}, {}, { livenessProbe }));
   expect(live(past, ask("restart workload")[0], 200 * SECOND).restsFrom).toBeUndefined();
 });
 
-it("tells a slow drain from a stuck one, and a copy that no machine takes", () => {
+it("distinguishes a slow drain from a stuck one, and reports an unschedulable replica", () => {
   const spread = { maxSkew: 1, topologyKey: "kubernetes.io/hostname", whenUnsatisfiable: "DoNotSchedule" };
   const topologySpreadConstraints = [{ ...spread, labelSelector: { matchLabels: { app: "two" } } }];
   const lifecycle = { preStop: { sleep: { seconds: 700 } } };
@@ -308,7 +308,7 @@ it("tells a slow drain from a stuck one, and a copy that no machine takes", () =
   expect(grounds.some((ground) => ground.key === "why" && isRefused(ground.values.reason))).toBe(true);
 });
 
-it("lets a long grace period excuse a slow rollout, but no budget that blocks for good", () => {
+it("accepts a rollout slowed by a grace period, but not a permanently blocking budget", () => {
   const slow = { terminationGracePeriodSeconds: 900 };
   const pinned = { ...slow, nodeSelector: { "kubernetes.io/hostname": "worker-1" } };
   const lifecycle = { preStop: { sleep: { seconds: 700 } } };

@@ -13,31 +13,31 @@ import { withUnjudged } from "./unjudged";
 import { verdictOf } from "./verdict";
 import { Watch } from "./watch";
 
-/** How often it is looked how all fare… */
+/** Interval between availability samples. */
 const EVERY: Micros = SECOND;
-/** …and how often in the first minute, unless a machine is lost: a pod may be replaced in less than a second. */
+/** Used in the first minute, unless a machine is lost: a pod may be replaced in under a second. */
 const CLOSELY: Micros = 100 * MS;
 
-/** What was set takes effect meanwhile: pods are replaced one after the other. */
+/** Time for a setting to take effect, as pods are replaced one at a time. */
 const SETTLE: Micros = 2 * MINUTE;
 
-/** The moment at which futures part: a history, lived until then. */
+/** The shared starting point of scenarios: a history, replayed up to `time`. */
 export interface Past {
   readonly history: History;
   readonly time: Micros;
 }
 
-/** A future ends when all has been as declared for so long, and nothing is waited for. */
+/** A scenario stops early once all workloads have been healthy for this long, with nothing pending. */
 const REST: Micros = 30 * SECOND;
-/** Others have lasting pressure, or are whatever a lesson says. */
+/** Other kinds of scenario apply lasting pressure, or run arbitrary steps from a lesson. */
 const MAY_REST: ReadonlySet<What["key"]> = new Set(["lose", "drain", "lose-pod", "restart"]);
 
 export interface LifeOptions extends ClusterOptions {
-  /** Called at each look. The strip until then is made only for those who ask. */
+  /** Called after each sample. The timeline is only computed if `strip` is called. */
   readonly onProgress?: (lived: Micros, strip: () => Future["strip"]) => void;
 }
 
-/** Lives one future from its very beginning, a stretch at a time: whoever runs it can do other things between. */
+/** Replays the history, then runs a scenario. Yields regularly, so that the caller can interleave other work. */
 export function* liveFuture(
   { history, time }: Past,
   variation: Variation,
@@ -48,7 +48,7 @@ export function* liveFuture(
   return yield* liveOn(cluster, cluster.kernel.now, variation, length, options);
 }
 
-/** Lives a future from where a cluster stands. @param past when the futures parted */
+/** Runs a scenario from the cluster's current state. @param past the time of the branch point */
 export function* liveOn(
   cluster: Cluster,
   past: Micros,

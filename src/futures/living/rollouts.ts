@@ -1,4 +1,4 @@
-/** Rollouts leave a cluster as they found it, so most can be lived one after the other in one life. */
+/** Rollouts leave the cluster as they found it, so most can run in sequence on a single replay. */
 import { SceneBuilder } from "../../scene/scene-builder";
 import { workloadOf } from "../../scene/workload-views";
 import type { Pod } from "../../sim/api/types";
@@ -7,7 +7,7 @@ import { LENGTH, type Future, type Variation } from "../experiment";
 import { nodesToCordon, runCordoned } from "./cordoned-rollout";
 import { liveOn, type LifeOptions, type Past } from "./live";
 
-/** Its fate depends on where pods stand, which earlier rollouts change. */
+/** True if the pod's result depends on pod placement, which earlier rollouts change. */
 const dependsOnPlace = ({ spec }: Pod): boolean =>
   (spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim ?? volume.ephemeral) ||
   spec.containers.some(({ ports = [] }) => ports.some(({ hostPort }) => hostPort)) ||
@@ -19,7 +19,7 @@ const dependsOnPlace = ({ spec }: Pod): boolean =>
     (rules) => (rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []).length > 0,
   );
 
-/** Where a worker is more than half full, it matters for all where pods stand. */
+/** Once a worker is more than half full, placement matters for every workload. */
 const hasRoom = (cluster: Cluster): boolean =>
   Object.values(new SceneBuilder(cluster).snapshot().hosts).every(
     ({ kind, node, cpuMilli, memoryBytes }) =>
@@ -55,7 +55,7 @@ export function* liveRollouts(
       shared ??= yield* freshCluster();
       future = yield* liveOn(shared, past.time, variation, length, options);
       if (future.restsFrom === undefined) shared = undefined;
-      // What goes wrong is lived again alone, so that its file shows nothing else.
+      // Rerun a failing scenario in isolation, so that its saved history contains nothing else.
       const isWell = !future.undone && ["nothing", "short", "not-run"].includes(future.finding.key);
       if (!isWell && future.begins > 0) future = undefined;
     }

@@ -1,11 +1,11 @@
-/** A number of a workload, as the command that sets it. */
+/** Translates a workload setting into the command that applies it. */
 import { autoscalerOf, budgetOf } from "../../scene/given";
 import type { Container, Deployment, Probe, StatefulSet, Toleration } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
 import { UNNAMED, type Setting } from "../experiment";
 
-/** Of a node that is not ready, or silent: each pod bears them for a while. */
+/** Every pod tolerates these taints for a limited time. */
 const GONE = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
 const http = (request: HttpRequestSpec): Command => ({ type: "http", id: UNNAMED, request });
@@ -29,7 +29,7 @@ function keeperOf({ recorded }: Cluster, workload: string): Deployment | Statefu
   return workload.startsWith("StatefulSet/") ? recorded.statefulSets.get(key) : recorded.deployments.get(key);
 }
 
-/** Each of its probes asks so often. */
+/** Sets the period of all readiness and liveness probes. */
 function probing(containers: readonly Container[], periodSeconds: number): readonly Container[] {
   const often = (probe: Probe): Probe => ({ ...probe, periodSeconds });
   return containers.map(({ readinessProbe, livenessProbe, ...container }) => ({
@@ -39,7 +39,7 @@ function probing(containers: readonly Container[], periodSeconds: number): reado
   }));
 }
 
-/** Its disruption budget keeps so many copies; it gets one if it has none. */
+/** Sets `minAvailable` on the workload's PodDisruptionBudget, creating one if needed. */
 function budgeting(cluster: Cluster, workload: string, minAvailable: number): Command | undefined {
   const keeper = keeperOf(cluster, workload);
   if (keeper === undefined) return undefined;
@@ -48,7 +48,7 @@ function budgeting(cluster: Cluster, workload: string, minAvailable: number): Co
   const budget = budgetOf(cluster.recorded, keeper);
   if (budget !== undefined)
     return patch(`${path}/${budget.metadata.name}`, { minAvailable, maxUnavailable: null });
-  // One of its name may keep other pods.
+  // A budget with this name may already cover other pods.
   let free = name;
   while (cluster.recorded.podDisruptionBudgets.get(`${namespace}/${free}`) !== undefined) free += "-copies";
   const body = {
@@ -60,7 +60,7 @@ function budgeting(cluster: Cluster, workload: string, minAvailable: number): Co
   return http({ method: "POST", path, headers: { "content-type": "application/json" }, body });
 }
 
-/** Its autoscaler aims at so much of the CPU that its copies request. */
+/** Sets the target CPU utilization of the workload's autoscaler. */
 function aiming(cluster: Cluster, workload: string, averageUtilization: number): Command | undefined {
   const keeper = keeperOf(cluster, workload);
   const autoscaler = keeper && autoscalerOf(cluster.recorded, keeper);
@@ -72,7 +72,7 @@ function aiming(cluster: Cluster, workload: string, averageUtilization: number):
   return patch(`${path}/${metadata.name}`, { metrics });
 }
 
-/** @returns undefined where there is nothing of which it could be set */
+/** @returns undefined if the object to change does not exist */
 export function settingCommand(cluster: Cluster, { knob, workload, value }: Setting): Command | undefined {
   const pods = keeperOf(cluster, workload)?.spec.template.spec;
   const podsWith = (spec: object): Command => change(workload, { template: { spec } });

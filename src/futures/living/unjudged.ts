@@ -1,11 +1,11 @@
-/** What did not run when a future began cannot be missed in it. A verdict says so, or is not given. */
+/** Workloads that were down before a scenario began cannot be evaluated. The verdict lists them, or is withheld. */
 import type { TwinFault } from "../../scene/twin-faults";
 import type { Future, Ground } from "../experiment";
 import type { Watch } from "./watch";
 
 type Verdict = Pick<Future, "finding" | "grounds" | "strip" | "faults">;
 
-/** @param only the workloads that are asked about, if not all */
+/** @param only the workloads to evaluate, if not all */
 export function withUnjudged(
   verdict: Verdict,
   watch: Watch,
@@ -25,7 +25,7 @@ export function withUnjudged(
   const grounds: Ground[] = [];
   if (stalled.length > 0) grounds.push({ key: "not-started", values: { names: stalled } });
   if (down.length > 0) grounds.push({ key: "was-down", values: { names: down } });
-  // Harm to a workload that was whole was seen all the same.
+  // Harm to a workload that started healthy is still a valid finding.
   const harmed = "names" in finding.values ? finding.values.names : [];
   if (stalled.length > 0 && (harmed.length === 0 || harmed.some((id) => stalled.includes(id))))
     return none(grounds);

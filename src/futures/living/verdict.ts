@@ -1,4 +1,4 @@
-/** What there is to say of a future that was lived: the worst first, and why. */
+/** Derives a finished scenario's verdict: its most severe finding, and the reasons. */
 import type { Reason, ReasonKey } from "../../scene/why/reasons";
 import { whyWorkload, worst as worstOf } from "../../scene/why/workload";
 import { sourceOf, subjectOf } from "../../scene/source";
@@ -26,21 +26,21 @@ import {
 import { rolloutStateOf } from "./rollout-state";
 import { hasNumber, worse, type Since, type Watch } from "./watch";
 
-/** What a workload went through. */
+/** A workload's availability during the scenario. */
 interface Course {
   readonly id: string;
   readonly looks: readonly Since[];
   readonly worst: Fare;
-  /** How long it fared so, or worse than declared. */
+  /** Total time spent unavailable, failing, and in any degraded state. */
   readonly gone: Micros;
   readonly failing: Micros;
   readonly troubled: Micros;
   readonly last: Since;
-  /** So many copies were missing at most. */
+  /** Peak number of missing replicas. */
   readonly missing: number;
 }
 
-/** They say how it stands, not why. */
+/** These describe a state, not its cause. */
 const NO_GROUNDS: ReadonlySet<ReasonKey> = new Set(["lacks", "as-declared", "rolling"]);
 
 function courseOf(id: string, looks: readonly Since[], length: Micros): Course {
@@ -58,14 +58,14 @@ function courseOf(id: string, looks: readonly Since[], length: Micros): Course {
   };
 }
 
-/** Those that fared worst first. */
+/** Sorts the worst affected first. */
 const byTrouble = (a: Course, b: Course): number =>
   FARES.indexOf(b.worst) - FARES.indexOf(a.worst) ||
   b.gone - a.gone ||
   b.troubled - a.troubled ||
   (a.id < b.id ? -1 : 1);
 
-/** What a verdict is made of. */
+/** The inputs of a verdict. */
 export interface Lived extends DrainLog {
   readonly cluster: Cluster;
   readonly what: What;
@@ -96,7 +96,7 @@ export function verdictOf(
     least: Object.fromEntries(
       troubled.map(({ id, looks }) => [
         id,
-        // A copy that works may still be one that no Service knows; one that begins works soon.
+        // A ready replica may be in no Service's endpoints, and a starting one will be ready soon.
         Math.min(...looks.map(({ fare, ready }) => (fare === "gone" ? 0 : Math.max(1, ready)))),
       ]),
     ),
@@ -112,7 +112,7 @@ const drainsOn = (lived: Lived): boolean =>
 function isUndone(lived: Lived): boolean {
   const { cluster, what, lines, length } = lived;
   if (drainsOn(lived)) return false;
-  // Where a number is asked, nothing but drains is typed.
+  // The only shell commands in knob scenarios are drains.
   if (what.key === "drain" || what.key === "set") return lines.some(({ code }) => code !== 0);
   if (what.key !== "restart") return false;
   // A slow rollout keeps reporting progress. `rollout status` fails once a Deployment exceeds its progress deadline.
@@ -132,10 +132,10 @@ function blockersOf(lived: Lived): NonNullable<Future["blockers"]> {
   return what.key === "drain" ? drainBlockers(cluster, what.host, lived) : {};
 }
 
-/** Until then one sees what stands in the way. */
+/** Time after the last progress until the blocker is visible. */
 const SEEN = 5 * SECOND;
 
-/** When what was typed has got no further, though nobody is missed; 0 where it has. */
+/** The time at which a command stalled without affecting availability; 0 if none did. */
 function haltedAt(lived: Lived): Micros {
   const begun = lived.cluster.kernel.now - lived.length;
   const halted = Math.max(...lived.lines.map(({ progressAt }) => progressAt)) - begun + SEEN;
@@ -179,7 +179,7 @@ function findingOf(lived: Lived, troubled: readonly Course[]): Finding {
   return frozen === undefined ? { key: "nothing", values: {} } : { key: "frozen", values: frozen };
 }
 
-/** For how long nobody could change anything; undefined when that was always possible. */
+/** The time during which the cluster could not be changed; undefined if it always could. */
 function frozenOf({ watch, length }: Lived): { readonly time?: Micros } | undefined {
   const turns = watch.frozen;
   if (!turns.some(({ is }) => is)) return undefined;
@@ -219,7 +219,7 @@ function* mainGrounds(lived: Lived, { key }: Finding, troubled: readonly Course[
   const copies = worst?.looks[0]?.ready ?? 0;
   switch (key) {
     case "gone":
-      // Nothing was lost: what happened to all at once is what was asked.
+      // No machine was lost: the scenario itself hit all replicas at once.
       if (what.key === "set" && what.fate !== "lost") return;
       if (what.key === "restart") yield { key: "ended-first", values: { copies } };
       else if (copies === 1) yield { key: "one-copy", values: {} };
@@ -273,13 +273,13 @@ function* mainGrounds(lived: Lived, { key }: Finding, troubled: readonly Course[
 const why = (reason: Reason | undefined): readonly Ground[] =>
   reason === undefined ? [] : [{ key: "why", values: { reason } }];
 
-/** Did all copies run on what was taken away? */
+/** True if all replicas ran on the removed machines. */
 function wereTogether(hosts: readonly string[], what: What): boolean {
   if (what.key === "lose") return hosts.every((host) => what.hosts.includes(host));
   return hosts.length === 1 && (!("host" in what) || hosts[0] === what.host);
 }
 
-/** Why a pod that was told to leave a machine is still there. */
+/** Explains why a terminating pod is still on the machine. */
 function lingering(cluster: Cluster, host: string): Reason | undefined {
   const source = sourceOf(cluster, undefined);
   const told = source
@@ -297,11 +297,11 @@ function drainError(lived: Lived): string | undefined {
   return refusals[0] ?? lines.find(hasFailed)?.lastError;
 }
 
-/** Copies do not come back: a replacement cannot be made, or cannot be scheduled. */
+/** True if a replacement pod cannot be created or scheduled. */
 export const isRefused = ({ key }: Reason): boolean =>
   key === "too-big" || key === "not-made" || key === "fits-nowhere";
 
-/** What the cluster's own helpers went through: a second thing to say, as few people ask them. */
+/** Outages of system workloads are secondary notes, since few clients use them. */
 function* helpersIn(all: readonly Course[]): Generator<Ground> {
   const helpers = all.filter(({ worst }) => worst === "gone");
   if (helpers.length === 0) return;
@@ -313,14 +313,14 @@ function* helpersIn(all: readonly Course[]): Generator<Ground> {
   };
 }
 
-/** Requests go on to pods that do not answer, until the cluster knows. */
+/** Requests keep going to dead pods until the cluster detects the failure. */
 function failuresOf(troubled: readonly Course[]): Grounds["fails"] | undefined {
   const [worst] = troubled.toSorted((a, b) => b.failing - a.failing);
   const look = worst?.looks.find(({ fare }) => fare === "failing");
   return worst && look && { time: worst.failing, every: Math.round(look.endpoints / look.dead) };
 }
 
-/** For how long some or all requests got no answer, and what part of them. */
+/** The duration and share of failed requests. */
 function unanswered(
   { looks, failing, gone, last }: Course,
   length: Micros,
@@ -334,19 +334,19 @@ function unanswered(
   return { time, every: Math.round(time / lost), ...(goesOn && { after: length }) };
 }
 
-/** How an autoscaler changed the number of copies. */
+/** The change in replica count caused by an autoscaler. */
 function* growth(watch: Watch, workload: string): Generator<Ground> {
   const ready = (watch.workloads.get(workload) ?? []).map((look) => look.ready);
   yield { key: "grown", values: { from: ready[0] ?? 0, to: Math.max(...ready) } };
 }
 
-/** When it was as declared again. */
+/** The time at which the workload fully recovered. */
 const backOf = (course: Course | undefined, length: Micros): Grounds["back"] => ({
   length,
   ...(course?.last.fare === "declared" && { time: course.last.from }),
 });
 
-/** What stands in the way of a workload now. */
+/** The workload's current blocker. */
 function reasonFor(cluster: Cluster, id: string): Reason | undefined {
   const [kind = "", namespace = "", name = ""] = id.split("/");
   const source = sourceOf(cluster, undefined);

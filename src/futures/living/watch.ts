@@ -11,25 +11,24 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND, type Micros } from "../../sim/kernel/time";
 import { FARES, type Fare, type Stretch, type What } from "../experiment";
 
-/** How one workload fares at an instant. */
+/** The availability of one workload at an instant. */
 export interface Look {
   readonly fare: Fare;
-  /** Copies that really work, of so many. */
+  /** Replicas that actually work, out of `want`. */
   readonly ready: number;
   readonly want: number;
-  /** Of the pods to which its Services send requests, so many do not answer. */
+  /** Service endpoints that do not respond, out of `endpoints`. */
   readonly dead: number;
   readonly endpoints: number;
-  /** Does the cluster believe that a copy works? */
+  /** Whether the API reports a ready replica. */
   readonly believed: boolean;
 }
 
-/** A look that holds from then on (µs since the watch began). */
+/** A sample that holds starting at `from` (µs since monitoring began). */
 export interface Since extends Look {
   readonly from: Micros;
 }
 
-/** What is counted of a workload's pods. */
 interface Count {
   ready: number;
   endpoints: number;
@@ -39,7 +38,7 @@ interface Count {
 
 const NONE: Count = { ready: 0, endpoints: 0, dead: 0, believed: false };
 
-/** Programs take up to so long to begin. Where no probe asks them, they are believed to work at once. */
+/** Programs need up to this long to start. Without a probe they are reported ready immediately. */
 const BEGINNING: Micros = 10 * SECOND;
 
 export const worse = (a: Fare, b: Fare): Fare => (FARES.indexOf(a) > FARES.indexOf(b) ? a : b);
@@ -51,7 +50,7 @@ function served({ recorded }: Cluster): ReadonlySet<string> {
     const service = recorded.services.get(
       `${metadata.namespace}/${metadata.labels?.["kubernetes.io/service-name"]}`,
     );
-    // By such a one members find each other. Clients ask another.
+    // Such Services are for peer discovery; clients use another.
     if (service?.spec.publishNotReadyAddresses === true) continue;
     for (const { conditions, targetRef } of endpoints ?? [])
       if (conditions?.ready !== false && targetRef?.kind === "Pod")
@@ -60,7 +59,6 @@ function served({ recorded }: Cluster): ReadonlySet<string> {
   return pods;
 }
 
-/** How many copies are declared of each workload that says so. */
 function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
   const { deployments, statefulSets, replicaSets, replicationControllers } = recorded;
   const wanted = new Map<string, number>();
@@ -72,7 +70,7 @@ function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
   };
   for (const [kind, table] of Object.entries(kinds))
     for (const { metadata, spec } of table.values())
-      // The sets of others are theirs: pods count for whoever stands above.
+      // Skip owned ReplicaSets: their pods count for the owner.
       if (kind !== "ReplicaSet" || !metadata.ownerReferences?.some(({ controller }) => controller))
         wanted.set(`${kind}/${metadata.namespace}/${metadata.name}`, spec.replicas ?? 1);
   for (const { metadata, status } of recorded.daemonSets.values())
@@ -80,23 +78,22 @@ function declared({ recorded }: Cluster): ReadonlyMap<string, number> {
   return wanted;
 }
 
-/** What part of all requests fails is told as so many of these. */
+/** The failure rate is rounded to a fraction with this denominator. */
 const PARTS = 20;
 
 const DECLARED = new Set(["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController"]);
-/** They belong to a machine, or end. */
+/** Pods of these kinds are tied to a machine, or run to completion. */
 const UNCOUNTED = new Set(["Job", "CronJob", "Node"]);
 const kindOf = (workload: string): string => workload.slice(0, workload.indexOf("/"));
 
-/** Does it say how many copies there should be? Others are pods alone, or of a kind that nothing here leads. */
+/** False for bare pods, and for kinds whose controller is not simulated. */
 export const hasNumber = (workload: string): boolean => DECLARED.has(kindOf(workload));
 
-/** Is it one of those that help the cluster itself, rather than people? */
 export const isHelper = (workload: string): boolean => workload.split("/")[1] === "kube-system";
 
 /**
- * Watches how those fare who ask the workloads of a cluster. It only looks. What was not as declared when the watch
- * began is nobody's doing, and does not count.
+ * Samples the availability of a cluster's workloads without changing the cluster. Degradation that existed when
+ * monitoring began does not count.
  */
 export class Watch {
   readonly #cluster: Cluster;
@@ -105,18 +102,18 @@ export class Watch {
   readonly #about: string | undefined;
   readonly #begun: Micros;
   readonly #workloads = new Map<string, Since[]>();
-  /** How it was when the watch began. */
+  /** The first sample of each workload. */
   readonly #before = new Map<string, Look>();
-  /** To which workload a pod belongs. */
+  /** Caches each pod's workload ID. */
   readonly #owners = new WeakMap<Pod, string>();
-  /** Where the pods of these workloads were when the watch began. */
+  /** Pod placement when monitoring began. */
   readonly #places: readonly { readonly workload: string; readonly host: string }[];
   readonly #down: readonly string[];
   readonly #frozen: { readonly from: Micros; readonly is: boolean }[] = [];
 
-  /** `only`: workloads that are asked about; else all are. `what` is about to happen. */
+  /** `only` lists the workloads to evaluate, by default all. `what` is the scenario about to run. */
   constructor(cluster: Cluster, only?: readonly string[], what?: What) {
-    // What people outside are answered counts, too.
+    // Also count the responses to external users.
     this.#byPeople = what?.key === "set" && what.fate === "rushed";
     this.#about = what !== undefined && "workload" in what ? what.workload : undefined;
     this.#cluster = cluster;
@@ -136,28 +133,28 @@ export class Watch {
       .filter(({ workload, host }) => host !== "" && this.#workloads.has(workload));
   }
 
-  /** Machines on which a workload ran when the watch began; without one: any of them. */
+  /** The machines that initially ran a workload, or any workload if `id` is omitted. */
   hostsOf(id?: string): readonly string[] {
     const places = this.#places.filter(({ workload }) => id === undefined || workload === id);
     return [...new Set(places.map(({ host }) => host))];
   }
 
-  /** By the ids of the workloads. */
+  /** Samples by workload ID. */
   get workloads(): ReadonlyMap<string, readonly Since[]> {
     return this.#workloads;
   }
 
-  /** Workloads that should have had a working copy when the watch began, and had none. */
+  /** Workloads that initially wanted replicas but had none working. */
   get down(): readonly string[] {
     return this.#down;
   }
 
-  /** Since when nobody can write anything, or can again. */
+  /** The times at which writes became impossible, or possible again. */
   get frozen(): readonly { readonly from: Micros; readonly is: boolean }[] {
     return this.#frozen;
   }
 
-  /** Since when all is as declared, and can be changed; undefined while it is not. */
+  /** The time since which all workloads are healthy and writes succeed; undefined if they do not. */
   get wellSince(): Micros | undefined {
     const last = [...this.#workloads.values()].flatMap((looks) => looks.slice(-1));
     const frozen = this.#frozen.at(-1);
@@ -165,12 +162,12 @@ export class Watch {
     return last.reduce((since, { from }) => Math.max(since, from), frozen.from);
   }
 
-  /** Do people ask it, rather than the cluster itself, or is it what they ask about? */
+  /** True for user workloads, and for those that the scenario targets explicitly. */
   isAsked(workload: string): boolean {
     return this.#only !== undefined || workload === this.#about || !isHelper(workload);
   }
 
-  /** To be called often: nothing is known of the time between two looks. */
+  /** Call frequently: changes between two samples are missed. */
   look(): void {
     const { recorded, kernel } = this.#cluster;
     recorded.refresh();
@@ -179,9 +176,9 @@ export class Watch {
     const wanted = declared(this.#cluster);
     for (const id of new Set([...this.#workloads.keys(), ...wanted.keys(), ...counts.keys()])) {
       if (this.#only?.has(id) === false || UNCOUNTED.has(kindOf(id))) continue;
-      // Without a Service only its own machine misses it.
+      // A DaemonSet without a Service only matters to its own machine.
       if (kindOf(id) === "DaemonSet" && !this.#workloads.has(id) && !counts.get(id)?.endpoints) continue;
-      // Of pods that nobody keeps here as many are missed as there were.
+      // For unmanaged pods, the initial count is the desired count.
       const want = wanted.get(id) ?? (hasNumber(id) ? 0 : Infinity);
       const look = this.#judge(id, want, counts.get(id) ?? NONE);
       const known = this.#workloads.get(id);
@@ -196,7 +193,7 @@ export class Watch {
     if (this.#frozen.at(-1)?.is !== is) this.#frozen.push({ from, is });
   }
 
-  /** At each instant the worst that holds for any of them, but for the cluster's own. */
+  /** The timeline of the worst availability among the evaluated workloads. */
   strip(): readonly Stretch[] {
     const own = [...this.#workloads].filter(([id]) => this.isAsked(id)).map(([, looks]) => looks);
     const turns = [...new Set([0, ...own.flat().map(({ from }) => from)])];
@@ -232,7 +229,7 @@ export class Watch {
     return counts;
   }
 
-  /** Who has too much to do answers late, or not at all. */
+  /** Adds failed user requests: an overloaded workload responds late or not at all. */
   #asAnswered(look: Look): Look {
     const { total, ok } = this.#byPeople ? this.#cluster.machines.users.outcomes() : { total: 0, ok: 0 };
     if (ok === total) return look;
@@ -245,7 +242,7 @@ export class Watch {
     const want = before === undefined ? declaredNow : Math.min(declaredNow, before.ready);
     const hasService = (before?.endpoints ?? endpoints) > 0;
     const answering = hasService ? endpoints - dead : ready;
-    // Who wants none has none; but those who ask its Service see that nobody answers.
+    // Zero replicas may be intended, but are still an outage for the Service's clients.
     const isWanted = want > 0 || (hasService && (before?.ready ?? 0) > 0);
     let fare: Fare = "declared";
     if (isWanted && answering <= 0) fare = "gone";
@@ -268,8 +265,8 @@ const isSame = (a: Look | undefined, b: Look): boolean =>
   a.believed === b.believed;
 
 /**
- * It answers again, at this time. If copies were only beginning, whoever came meanwhile is soon answered: to them, some
- * requests have failed.
+ * Called when a workload responds again. A short outage in which replicas were only starting counts as failing
+ * requests, since clients are served soon.
  */
 function forgive(looks: Since[], now: Micros): void {
   const begun = looks.findLastIndex(({ fare }) => fare !== "gone") + 1;
