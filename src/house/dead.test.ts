@@ -2,7 +2,7 @@ import { parseSync } from "vite";
 import { expect, it } from "vitest";
 import { FILES, isNode, isProduct, placeOf, textOf, walk } from "./code";
 
-/** Called by the language or by React; what overrides a method is called by its package. */
+/** Called implicitly by the runtime or React. Likewise, overrides are called by the base class's package. */
 const CALLED_FROM_OUTSIDE: ReadonlySet<string> = new Set([
   "constructor",
   "getDerivedStateFromError",
@@ -19,7 +19,7 @@ interface Member {
 const nameIn = (key: unknown): string | undefined =>
   isNode(key) && key.type === "Identifier" ? String(key["name"]) : undefined;
 
-/** What others can call of the classes of a file. The compiler watches what is private. */
+/** The public members of a file's classes. The compiler already reports unused private ones. */
 function membersOf(file: string, source: string): Member[] {
   const members: Member[] = [];
   if (!/\bclass\b/.test(source)) return members;
@@ -32,7 +32,7 @@ function membersOf(file: string, source: string): Member[] {
   return members;
 }
 
-/** Adds the names that patterns take out of objects: `const { name } = …`. */
+/** Collects destructured names: `const { name } = …`. */
 function noteTaken(file: string, source: string, names: Set<string>): void {
   walk(parseSync(file, source).program, (node) => {
     if (node.type !== "ObjectPattern" || !Array.isArray(node["properties"])) return;
@@ -40,7 +40,7 @@ function noteTaken(file: string, source: string, names: Set<string>): void {
   });
 }
 
-/** Members whose name is read from no object. Only files with a name that is left are searched for patterns. */
+/** Finds members whose name is never read. Only files that mention a candidate are parsed for destructuring. */
 function deadIn(sources: readonly (readonly [file: string, source: string])[]): string[] {
   const read = new Set<string>();
   for (const [, source] of sources)
@@ -53,12 +53,12 @@ function deadIn(sources: readonly (readonly [file: string, source: string])[]): 
   return left.filter(({ name }) => !read.has(name)).map(({ place }) => place);
 }
 
-it("has no methods that nobody calls but their tests", () => {
+it("has no methods that only tests call", () => {
   const files = FILES.filter((file) => /(?<!\.test)\.tsx?$/.test(file));
   expect(deadIn(files.map((file) => [file, textOf(file)]))).toEqual([]);
 });
 
-it("finds those of a class", () => {
+it("detects unused class members", () => {
   const one = "export class A { used = 1; taken() {} dead() {} get gone() { return 1; } override by() {} }";
   const other = "const { taken } = a; a.used = 2; const b = { dead: 1 };";
   const found = deadIn([

@@ -9,9 +9,9 @@ import type { ApiObject } from "../sim/api/types";
 import { FILES, isProduct, textOf } from "./code";
 
 /**
- * Every field that is served is checked, or something acts on it, or it is here: a type and those of its fields that
- * take any value. They are free text, or only real drivers and machines read them, or Kubernetes v1.36 has closed the
- * gate of what they are for. What is said of devices and in expressions is here because nobody checks it yet.
+ * Every served field must be validated, acted on, or listed here. Each line is a type and its fields that accept any
+ * value: free text, fields read only by real drivers and machines, or fields whose feature gate is off in Kubernetes
+ * v1.36. Device and expression fields are listed because they are not validated yet.
  */
 const FREE = `
 v1.AWSElasticBlockStoreVolumeSource fsType readOnly
@@ -104,27 +104,27 @@ v1.VsphereVirtualDiskVolumeSource fsType storagePolicyID storagePolicyName
 v1.WindowsSecurityContextOptions gmsaCredentialSpec gmsaCredentialSpecName runAsUserName
 `;
 
-/** The parts of the simulation that act on objects; those that only know the schema, or print all of it, do not. */
+/** Modules that act on objects, excluding those that only define the schema or print it. */
 const ACTING = /^src\/(?:sim|world)\/(?!kubectl\/|sites\/|testing\/|etcdctl|api\/(?:schema|types))/;
 
-/** `core/v1.Container stdin`: a field of a type, by the path that leads to it first. */
+/** A field of a type, such as `core/v1.Container stdin`, with the first path that reaches it. */
 interface Field {
   readonly name: string;
-  /** What the field is in: the name of the field that has this type. */
+  /** The name of the enclosing field. */
   readonly parent: string;
   readonly path: readonly string[];
 }
 
 const isStruct = (shape: Shape): shape is StructShape => typeof shape === "object" && "struct" in shape;
 
-/** The struct that a value is, or that its items are. */
+/** The struct type of a value, or of its items. */
 function structIn(shape: Shape): StructShape | undefined {
   if (typeof shape === "string") return undefined;
   if (isStruct(shape)) return shape;
   return structIn("list" in shape ? shape.list : shape.map);
 }
 
-/** Each field of each type that a kind is made of, once. */
+/** Collects each field reachable from a kind, once. */
 function fieldsOf(kind: ResourceDefinition, known: Map<string, Field>): void {
   const root = shapeOf(kind.apiVersion, kind.kind);
   const queue =
@@ -148,7 +148,7 @@ const sample = (shape: Shape): unknown => {
   return shape === "any" || shape === "object" ? {} : "a";
 };
 
-/** An object that has one field and what leads there. */
+/** Builds an object with only this field and its ancestors. */
 function withField(shape: Shape, path: readonly string[]): unknown {
   if (typeof shape === "string") return sample(shape);
   if ("list" in shape) return [withField(shape.list, path)];
@@ -157,7 +157,7 @@ function withField(shape: Shape, path: readonly string[]): unknown {
   return name === undefined ? {} : { [name]: withField(shape.fields[name] as Shape, rest) };
 }
 
-/** Notes the fields that somebody asks for by name; who copies or compares all of them asks for none. */
+/** Records the fields that are read by name. Copying or comparing whole objects does not count. */
 function watched(value: unknown, shape: Shape, read: Set<string>): unknown {
   if (typeof value !== "object" || value === null || typeof shape === "string") return value;
   let listed: string | symbol | undefined;
@@ -204,12 +204,12 @@ function ask(kind: ResourceDefinition, shape: StructShape, path: readonly string
     try {
       attempt();
     } catch {
-      /* half an object */
+      /* The object is incomplete. */
     }
   }
 }
 
-/** The fields that no rule asked for, when it was shown an object that has them. */
+/** The fields that no validation rule reads from an object that has them. */
 function unasked(
   known: ReadonlyMap<string, Field>,
   fields: readonly (readonly [ResourceDefinition, string])[],
@@ -222,7 +222,7 @@ function unasked(
   return [...known.keys()].filter((key) => !read.has(key));
 }
 
-it("has a rule or a use for each field, or says that it is free", () => {
+it("validates, uses or explicitly exempts every field", () => {
   const known = new Map<string, Field>();
   const fields: [ResourceDefinition, string][] = [];
   for (const kind of resources) {
@@ -242,7 +242,7 @@ it("has a rule or a use for each field, or says that it is free", () => {
           .match(/[A-Za-z]\w*/g),
       ),
   );
-  // A name that several types have means this one where the name of what it is in stands, too.
+  // A name shared by several types only counts if its parent's name appears too.
   const isUsed = ({ name, parent, path }: Field): boolean => {
     const isPlain = count.get(name) === 1 || path.length === 1 || name === "kind";
     return name === "apiVersion" || words.some((set) => set.has(name) && (isPlain || set.has(parent)));

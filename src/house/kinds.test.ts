@@ -9,13 +9,13 @@ import { CONTROLLERS } from "../sim/controllers/table";
 import { describerOf } from "../sim/kubectl/describe/describe";
 import { KINDS } from "../ui/i18n/kinds";
 
-/** From the least rights to the most; each has those of the one before it. */
+/** In ascending order of privilege; each includes the previous one. */
 const ROLES = ["view", "edit", "admin"] as const;
 type Role = (typeof ROLES)[number] | "nobody";
 
 /**
- * Who may read and who may write a kind, and why, if it is not `view` and `edit` in namespaces and nobody outside.
- * As upstream has it: what other clusters refuse is refused here.
+ * Read and write roles, with a reason, for kinds that differ from the default (`view` and `edit` if namespaced,
+ * otherwise none). Matches upstream.
  */
 const RIGHTS: Readonly<Record<string, readonly [reads: Role, writes: Role, why: string]>> = {
   "ControllerRevision.apps": ["view", "nobody", "only controllers write them"],
@@ -32,10 +32,10 @@ const RIGHTS: Readonly<Record<string, readonly [reads: Role, writes: Role, why: 
   "Secret.": ["edit", "edit", "who reads a token can act as its account"],
 };
 
-/** No client sends them in protobuf: their schemas are JSON in more than one form. */
+/** Clients never send these as protobuf: their schemas contain JSON of varying shape. */
 const WITHOUT_NUMBERS: ReadonlySet<string> = new Set(["CustomResourceDefinition.apiextensions.k8s.io"]);
 
-/** The real kubectl, too, describes these field by field. */
+/** The real kubectl also uses the generic describer for these. */
 const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
   "APIService.apiregistration.k8s.io",
   "ControllerRevision.apps",
@@ -62,7 +62,7 @@ const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
   "VolumeAttachment.storage.k8s.io",
 ]);
 
-/** Whose role upstream gives another name, or to several controllers. */
+/** Controllers whose upstream role has another name or is shared. */
 const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
   "bootstrap-signer-controller": "bootstrap-signer",
   "certificatesigningrequest-approving-controller": "certificate-controller",
@@ -89,10 +89,10 @@ const ROLES_OF_CONTROLLERS: Readonly<Record<string, string>> = {
   "taint-eviction-controller": "node-controller",
   "token-cleaner-controller": "token-cleaner",
 };
-/** It makes the tokens with which the others come. */
+/** This controller issues the tokens that the others authenticate with. */
 const WITHOUT_ROLE = new Set(["serviceaccount-token-controller"]);
 
-/** The first role that may do this with a kind. */
+/** The least privileged role that allows the verb on a kind. */
 function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Role {
   const found = ROLES.find((role) =>
     BOOTSTRAP_ROLES.filter(({ labels }) => labels?.[`rbac.authorization.k8s.io/aggregate-to-${role}`])
@@ -105,7 +105,7 @@ function firstThatMay(verb: string, { group, resource }: ResourceDefinition): Ro
   return found ?? "nobody";
 }
 
-/** What is missing of a kind, and where it belongs. */
+/** Lists the missing parts of a kind's implementation, and where to add them. */
 function lacksOf(kind: ResourceDefinition): string[] {
   const { apiVersion, virtual, namespaced } = kind;
   const name = `${kind.kind}.${kind.group}`;
@@ -126,13 +126,13 @@ function lacksOf(kind: ResourceDefinition): string[] {
   return lacks.filter(([is]) => is).map(([, what]) => what);
 }
 
-describe("a kind of the API", () => {
+describe("API kinds", () => {
   it.each(resources.map((kind) => [`${kind.kind} ${kind.apiVersion}`, kind] as const))(
-    "%s lacks nothing, or this file says why",
+    "%s is fully implemented or exempted here",
     (_name, kind) => expect(lacksOf(kind)).toEqual([]),
   );
 
-  it("is named here and in Help only if it is there", () => {
+  it("lists only existing kinds here and in Help", () => {
     const names = new Set(resources.map(({ kind, group }) => `${kind}.${group}`));
     const listed = [...Object.keys(RIGHTS), ...WITHOUT_NUMBERS, ...WITHOUT_DESCRIBER];
     const kinds = new Set(resources.map(({ kind }) => kind));

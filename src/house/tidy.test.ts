@@ -1,17 +1,17 @@
-/** House rules that neither the formatter, the linter nor the compiler checks. */
+/** Conventions that the formatter, linter and compiler do not check. */
 import { existsSync, readdirSync } from "node:fs";
 import { parseSync } from "vite";
 import { describe, expect, it } from "vitest";
 import { FILES, isNode, placeOf, textOf, walk, type SyntaxNode } from "./code";
 
-/** The formatter wraps code at 110; comments and texts get a little air. */
+/** The formatter wraps code at 110; comments and strings may be slightly longer. */
 const MAX_COLUMNS = 120;
-/** Prose gets some more; only tables, pictures and lines that are typed may be longer. */
+/** The limit for Markdown. Tables, images and commands are exempt. */
 const MAX_PROSE = 132;
 const UNWRAPPED = /^(?:\||!\[| {4}|\$ )/;
 const MAX_LINES = 500;
 const MAX_TEST_LINES = 800;
-/** The fuzzer runs simulated worlds from outside. */
+/** The fuzzer is exempt: it drives the simulation from outside. */
 const IN_SIMULATION = /^src\/(sim|world|scene)\/(?!testing\/fuzz\/)/;
 
 /** Powers of big integers are exact everywhere; those of floating-point numbers are not. */
@@ -19,7 +19,7 @@ function isBigInt(node: unknown): boolean {
   return isNode(node) && typeof node["value"] === "bigint";
 }
 
-/** What may not be written in the simulated world, where the same seed must give the same run on every engine. */
+/** Bans constructs that could make a seed run differently on different engines. */
 function bannedInSimulation(node: SyntaxNode): string | undefined {
   if (node["async"] === true) return "async function: write a generator task";
   if (node.type === "AwaitExpression") return "await: yield an effect";
@@ -58,11 +58,11 @@ function inspectText(file: string, source: string): string[] {
   return found;
 }
 
-it("keeps lines and files short and work finished", () => {
+it("limits line and file length, and rejects markers of unfinished work", () => {
   expect(FILES.flatMap((file) => inspectText(file, textOf(file)))).toEqual([]);
 });
 
-it("keeps the simulated world a function of its seed", () => {
+it("keeps the simulation deterministic", () => {
   const ours = FILES.filter((file) => IN_SIMULATION.test(file) && /(?<!\.test)\.ts$/.test(file));
   expect(ours.length).toBeGreaterThan(0);
   expect(ours.flatMap((file) => inspectSimulation(file, textOf(file)))).toEqual([]);
@@ -74,7 +74,7 @@ it("names files in kebab-case and has no barrels", () => {
   expect(code.filter((name) => /^index\.tsx?$/.test(name))).toEqual([]);
 });
 
-it("introduces each room of the simulation with a README", () => {
+it("has a README for each simulation module", () => {
   const rooms = readdirSync("src/sim", { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect(rooms.map((room) => `src/sim/${room.name}/README.md`).filter((file) => !existsSync(file))).toEqual(
     [],
@@ -88,7 +88,7 @@ describe("the checks themselves", () => {
     ["const x = 2 ** 3;", "**"],
     ["items.sort();", "sort without"],
     ["items.toSorted();", "sort without"],
-  ])("catch %s", (source, why) => {
+  ])("reject %s", (source, why) => {
     expect(inspectSimulation("a.ts", source).join()).toContain(why);
   });
 
@@ -97,11 +97,11 @@ describe("the checks themselves", () => {
     "const s = 'async () => 2 ** 3';",
     "const n = 10n ** 3n;",
     "/** sort() */ const a = 1;",
-  ])("let %s pass", (source) => {
+  ])("accept %s", (source) => {
     expect(inspectSimulation("a.ts", source)).toEqual([]);
   });
 
-  it("catch long lines, long files and leftovers", () => {
+  it("reject long lines, long files and leftover markers", () => {
     expect(inspectText("a.ts", "x".repeat(121))).toEqual(["a.ts:1: 121 columns"]);
     expect(inspectText("a.ts", "\n".repeat(500))).toEqual(["a.ts: 501 lines, at most 500"]);
     expect(inspectText("a.ts", "// TODO later")).toHaveLength(1);

@@ -2,11 +2,11 @@ import { parseSync } from "vite";
 import { describe, expect, it } from "vitest";
 import { FILES, isNode, isProduct, placeOf, textOf, walk, type SyntaxNode } from "./code";
 
-/** So short a function says no more than its name does. */
+/** Shorter functions are too trivial to count as duplicates. */
 const LEAST = 40;
 
 interface Found {
-  /** What it does, whatever it and its parameters are called. */
+  /** The code, normalized to ignore the names of the function and its parameters. */
   readonly sense: string;
   readonly file: string;
   readonly start: number;
@@ -21,7 +21,7 @@ function functionIn(node: SyntaxNode): SyntaxNode | undefined {
   return isNamed && init.type === "ArrowFunctionExpression" ? init : undefined;
 }
 
-/** The functions of a file that have names. Methods are left out: most depend on their object. */
+/** The named functions of a file. Methods are skipped, since most depend on their object. */
 function functionsOf(file: string, source: string): Found[] {
   const found: Found[] = [];
   walk(parseSync(file, source).program, (node) => {
@@ -43,7 +43,7 @@ function functionsOf(file: string, source: string): Found[] {
   return found;
 }
 
-/** Groups of functions with the same sense. */
+/** Groups functions with the same normalized code. */
 function repeated(functions: readonly Found[]): Found[][] {
   const groups = new Map<string, Found[]>();
   for (const found of functions) {
@@ -54,8 +54,8 @@ function repeated(functions: readonly Found[]): Found[][] {
   return [...groups.values()].filter(({ length }) => length > 1);
 }
 
-describe("functions that are the same but for names", () => {
-  it("exist once: what several rooms need is in src/shared, or in the lowest of them", () => {
+describe("duplicate functions", () => {
+  it("do not exist: shared code belongs in src/shared or the lowest common module", () => {
     const functions = FILES.filter(isProduct).flatMap((file) => functionsOf(file, textOf(file)));
     expect(functions.length).toBeGreaterThan(1000);
     const places = repeated(functions).map((group) =>
@@ -64,7 +64,7 @@ describe("functions that are the same but for names", () => {
     expect(places).toEqual([]);
   });
 
-  it("are found under other names, and however they are written", () => {
+  it("are detected despite different names and formatting", () => {
     const one =
       "function isBig(order: Order): boolean {\n  return order.spec.amount > order.spec.least * 2 + 1000;\n}";
     const same = "const grand = (o: Order) =>\n  o.spec.amount > o.spec.least * 2 + 1000;";

@@ -5,11 +5,11 @@ import type { Shape } from "../sim/api/schema/shape";
 import { shapeOf } from "../sim/api/schema/shapes";
 import { FILES, isProduct, textOf } from "./code";
 
-/** Rooms that check, complete, print or describe what fields say, and do nothing about it. */
+/** Modules that validate, default, print or describe fields without acting on them. */
 const IDLE_ROOMS =
   /^src\/sim\/(?:api\/(?:defaults|patch|printing|rules|schema|types|validation|warnings)|apiserver\/admission\/pod-security|kubectl|terminal)\b/;
 
-/** Types, and fields of types, that need nothing to act on them, and why. */
+/** Types and fields that need no implementation, by reason. */
 const NOTHING_TO_DO: Readonly<Record<string, string>> = {
   "a warning is given for every object":
     "MutatingWebhook ValidatingWebhook ValidatingAdmissionPolicySpec ValidatingAdmissionPolicyBindingSpec " +
@@ -62,21 +62,21 @@ const NOTHING_TO_DO: Readonly<Record<string, string>> = {
 
 const excused = new Set(Object.values(NOTHING_TO_DO).flatMap((names) => names.split(" ")));
 
-/** Every word of the code that can make a field matter. */
+/** All tokens in the code that can act on a field. */
 const words = new Set(
   FILES.filter(
     (file) => /^src\/(?:sim|world)\//.test(file) && isProduct(file) && !IDLE_ROOMS.test(file),
   ).flatMap((file) => textOf(file).match(/[$\w-]+/g) ?? []),
 );
 
-/** The type of what is in a field; "": it has no fields. */
+/** The struct type of a field; "" for scalars. */
 function structOf(shape: Shape): string {
   if (typeof shape === "string") return "";
   if ("list" in shape) return structOf(shape.list);
   return "map" in shape ? structOf(shape.map) : shape.struct;
 }
 
-/** All fields that clients can set, by their types, but for those within a field that nothing acts on. */
+/** All fields that clients can set, by type, except those nested in an ignored field. */
 function fieldsOfKinds(): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   const seen = new Set<Shape>();
@@ -105,7 +105,7 @@ const isListed = (name: string): boolean => {
   return UNHEEDED[type]?.[field] !== undefined;
 };
 
-it("has a part of the simulation that acts on each field, or a warning, or a reason here", () => {
+it("implements, warns about or exempts every field", () => {
   const silent = [...fields].filter(([name]) => {
     const field = name.slice(name.indexOf(".") + 1);
     return !words.has(field) && !isListed(name) && !excused.has(name);
@@ -113,7 +113,7 @@ it("has a part of the simulation that acts on each field, or a warning, or a rea
   expect(silent.map(([name, path]) => `${name} (${path})`)).toEqual([]);
 });
 
-it("warns of fields that there are", () => {
+it("lists only existing fields", () => {
   const listed = Object.entries(UNHEEDED).flatMap(([type, of]) => Object.keys(of).map((f) => `${type}.${f}`));
   expect([...listed, ...excused].filter((name) => !fields.has(name))).toEqual([]);
 });

@@ -4,12 +4,12 @@ import { KUBERNETES_VERSION, minorOf } from "../sim/api/version";
 import { FILES, isProduct, placeOf, textOf, walk } from "./code";
 
 const RELEASE = minorOf(KUBERNETES_VERSION);
-/** The whole version, or the release in what a client calls itself. Other programs may have the same release. */
+/** Matches the full version, or the minor release in a user agent. Other programs may share the release number. */
 const STATED = new RegExp(
   `(?:^|[^\\d.])v?${KUBERNETES_VERSION.slice(1).replaceAll(".", "\\.")}(?!\\d)|kube[\\w-]*/v?${RELEASE}`,
 );
 
-/** Where product code has the version as a text of its own. */
+/** Finds string literals that hard-code the version. */
 function literals(file: string, source: string): string[] {
   if (!source.includes(RELEASE)) return [];
   const found: string[] = [];
@@ -21,7 +21,7 @@ function literals(file: string, source: string): string[] {
   return found;
 }
 
-/** What comments, pages and texts say of the simulated release, where it is another one. */
+/** Finds mentions of a Kubernetes release other than the simulated one. */
 function outdated(file: string, source: string): string[] {
   return [...source.matchAll(/\b(?:Kubernetes|kubectl) v(1\.\d+)/g)]
     .filter(([, release]) => release !== RELEASE)
@@ -29,21 +29,21 @@ function outdated(file: string, source: string): string[] {
 }
 
 describe("the version of Kubernetes", () => {
-  it("stands in sim/api/version.ts alone: components ask versionOf(process)", () => {
+  it("is defined only in sim/api/version.ts; components call versionOf(process)", () => {
     const code = FILES.filter(
       (file) => isProduct(file) && !/^src\/(?:sim\/api\/version|ui\/i18n\/)/.test(file),
     );
     expect(code.flatMap((file) => literals(file, textOf(file)))).toEqual([]);
   });
 
-  it("is what comments, pages and the product's Help say", () => {
+  it("matches comments, docs and Help", () => {
     const said = FILES.filter(
       (file) => !/^src\/(?:exercises|world\/[^/]+\/(?:sites|exercises))\//.test(file),
     );
     expect(["README.md", ...said].flatMap((file) => outdated(file, textOf(file)))).toEqual([]);
   });
 
-  it("is found wherever it is written", () => {
+  it("is detected in any string literal", () => {
     const whole = KUBERNETES_VERSION;
     for (const text of [`"Version: ${whole}"`, `"${whole.slice(1)}"`, `\`kube-probe/${RELEASE} \${1}\``])
       expect(literals("a.ts", `const a = ${text};`), text).toHaveLength(1);
