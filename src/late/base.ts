@@ -1,4 +1,4 @@
-/** The simulation without other products: the tests of the core begin with it. */
+/** Loads the simulation without third-party products. The setup file of the core tests. */
 import { world } from "../sim/world";
 import { IMAGES } from "../world/base/images";
 import { internetOf } from "../world/base/internet";

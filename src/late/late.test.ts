@@ -6,10 +6,10 @@ import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { SECOND } from "../sim/kernel/time";
 import { loadParts } from "./load";
 
-/** As `mayNeedParts` tells them from the others. */
+/** The command types that `mayNeedParts` selects. */
 type Said = "fault" | `${"http" | "shell"}${string}`;
 
-/** What is done to a cluster without a request or a line of a shell: one of each kind, and what mends it. */
+/** One of each command that needs no request or shell line, and the commands that undo them. */
 const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[]>> = {
   "power-off": [{ type: "power-off", host: "worker-1" }],
   "crash-container": [{ type: "crash-container", namespace: "kube-system", pod: "etcd-master-2" }],
@@ -31,14 +31,14 @@ const BEFALLS: Readonly<Record<Exclude<Command["type"], Said>, readonly Command[
   "add-worker": [{ type: "add-worker" }],
   "set-traffic": [{ type: "set-traffic", requestsPerSecond: 5 }],
   "write-file": ["a", "b"].map((name) => ({ type: "write-file", path: `/root/${name}`, text: "a-1\n" })),
-  // Long enough for pods to be moved away.
+  // Long enough for pods to be evicted.
   heal: [{ type: "heal", a: "worker-2", b: "*" }],
   "power-on": [{ type: "power-on", host: "worker-1" }],
   "remove-worker": [{ type: "remove-worker", host: "worker-3" }],
   "remove-file": [{ type: "remove-file", path: "/root/b" }],
 };
 
-/** Each needs something of another part. */
+/** Each line needs a different lazy module. */
 const LINES = [
   "grep -o '[a-z]' a | tee b",
   "kubectl explain pod.spec.nodeName",
@@ -46,7 +46,7 @@ const LINES = [
   "kubectl apply -f https://k8s.io/examples/pods/storage/pv-claim.yaml",
 ];
 
-it("is the same run whether the parts come late or were there from the start", async () => {
+it("gives the same run with lazy and eager loading", async () => {
   const faults: string[] = [];
   const onFault = (error: Error, program: string): void => void faults.push(`${program}: ${error.message}`);
   const cluster = new Cluster(DEFAULT_CONFIG, { onFault });
@@ -64,7 +64,7 @@ it("is the same run whether the parts come late or were there from the start", a
   }
   // A terminal shows its prompt before anything is typed.
   expect(cluster.machines.terminals.session("1").shell.state.cwd).toBe("/root");
-  // Nothing of that has missed a part.
+  // None of these commands needed a lazy module.
   expect(faults).toEqual([]);
 
   expect(await loadParts()).toEqual([]);

@@ -1,9 +1,9 @@
-/** The same parts as `whole.ts` has, one by one as they come: for the page's worker, which opens the stage first. */
+/** Loads the optional modules asynchronously, so that the browser's worker can open the stage first. */
 import "./units";
 
 const PARTS = import.meta.glob("./parts/*.ts");
 
-/** Fetches all parts. @returns the names of those that cannot be had */
+/** Fetches all lazy modules. @returns the names of those that failed to load */
 export async function loadParts(): Promise<readonly string[]> {
   const lost: string[] = [];
   const fetched = Object.entries(PARTS).map(([file, load]) =>

@@ -15,10 +15,10 @@ const GET = { method: "GET", path: "/version" } as const;
 const LINE: Command = { type: "shell", id: "line-1", session: "1", line: "ls", width: 80 };
 const PLUG: Command = { type: "power-off", host: "worker-1" };
 
-/** The one on which the first cluster of a session begins. */
+/** The branch of a session's first cluster. */
 const branch = 2;
 
-/** Requests of each kind, in an order in which a session takes them. `late.test.ts` has the other commands. */
+/** Requests of each type, in a valid order. `lazy-loading.test.ts` covers the other commands. */
 function examples(now: number): Examples {
   const time = now + 5 * SECOND;
   const stand: Stand = { time, hash: "", playing: false, speed: 0, beat: null };
@@ -75,7 +75,7 @@ function examples(now: number): Examples {
 const faults = vi.spyOn(console, "error");
 afterAll(() => faults.mockRestore());
 
-it("answers without a late part whatever does not wait for them", () => {
+it("needs no lazy module for requests that do not wait for them", () => {
   let wall = 0;
   const session = new Session(() => wall++);
   const ask = (request: Asked): void => {

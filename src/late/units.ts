@@ -1,4 +1,4 @@
-/** What a cluster boots with: the traits of products, and the names of their services. Their code comes late. */
+/** Product data needed at boot: traits and service names. The products' code loads lazily. */
 import { world, type InstalledUnit, type Traits } from "../sim/world";
 
 const units = import.meta.glob<readonly InstalledUnit[]>("../world/*/units.ts", {

@@ -1,6 +1,6 @@
 /**
- * The whole simulation at once, for everybody but the page's worker: whoever imports this has every part there is.
- * Tests begin with it, but for the core's: see `base.ts`.
+ * Imports all optional modules eagerly, for every entry point except the browser's worker. Also the setup file of
+ * tests, except the core's: see `base.ts`.
  */
 import "./units";
 

@@ -1,4 +1,4 @@
-/** What is said of the API's types: `kubectl explain` shows it. */
+/** Descriptions of API types, for `kubectl explain`. */
 import table from "virtual:kubernetes-descriptions";
 import { descriptions } from "../../sim/api/schema/descriptions";
 

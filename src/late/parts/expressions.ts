@@ -1,4 +1,4 @@
-/** What reads Go's regular expressions: those of `grep`, of custom kinds, and others that people write. */
+/** The engine for Go regular expressions, used for `grep`, custom resources and other user-supplied patterns. */
 import { RE2JS, RE2JSSyntaxException } from "re2js";
 import { expressionLibrary } from "../../shared/expression";
 

@@ -1,4 +1,4 @@
-/** What guards a cluster once somebody asks for it. */
+/** Opt-in policy and security features. */
 import { celProblem, celValue } from "../../sim/api/cel/cel";
 import { schemaRuleProblems } from "../../sim/api/cel/rule-check";
 import { ruleErrors } from "../../sim/api/cel/schema-rules";

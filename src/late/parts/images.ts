@@ -1,4 +1,4 @@
-/** The images of all products: what people's own pods run. */
+/** The container images of all products, which users' pods run. */
 import { world } from "../../sim/world";
 import { registriesOf, type ImagesModule } from "../../world/base/registries";
 

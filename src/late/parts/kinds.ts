@@ -1,4 +1,4 @@
-/** What a cluster and its scene need only once there are objects of kinds that few clusters have. */
+/** Simulation and scene code that is only needed for less common kinds. */
 import { Doors, shutOutBy } from "../../scene/doors";
 import { lore } from "../../scene/lore";
 import { wayViews } from "../../scene/way-views";

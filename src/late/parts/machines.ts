@@ -1,4 +1,4 @@
-/** What administrators use on the machines of a cluster, and beginners to have one. */
+/** Tools for administering machines and setting up a cluster. */
 import { checkCommandLine } from "../../sim/cluster/settings/check-command-line";
 import { settingsChecker } from "../../sim/cluster/settings/startup";
 import { isFlag } from "../../sim/cluster/settings/tables";

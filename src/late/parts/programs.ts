@@ -25,7 +25,7 @@ import { sshServer } from "../../sim/terminal/sshd";
 import { serveSsh } from "../../sim/terminal/programs/ssh-server";
 import { su, sudo, visudo } from "../../sim/terminal/programs/sudo";
 
-/** What any system can have. */
+/** Programs that any machine or container may have. */
 const anywhere: ReadonlyMap<string, ShellProgram> = new Map<string, ShellProgram>([
   ...tools,
   ["awk", awk],

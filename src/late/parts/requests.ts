@@ -1,4 +1,4 @@
-/** What only people and their tools ask for: API servers, kubelets, and the page. */
+/** API server, kubelet and page features that only users and their tools request. */
 import { inspect } from "../../scene/inspect";
 import { inspector } from "../../scene/inspector";
 import { applyJsonPatch } from "../../sim/api/patch/json-patch";

@@ -1,4 +1,4 @@
-/** What opens saved sessions. */
+/** The reader for saved sessions. */
 import { readSession } from "../../sim/cluster/read-session";
 import { sessionReader } from "../../sim/cluster/saved";
 

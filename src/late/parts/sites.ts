@@ -1,4 +1,4 @@
-/** What programs find on the internet. */
+/** The contents of the simulated internet. */
 import texts from "virtual:sites";
 import { world } from "../../sim/world";
 import { internetOf } from "../../world/base/internet";

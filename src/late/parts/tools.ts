@@ -1,4 +1,4 @@
-/** The tools of all products: what people type beside kubectl. */
+/** The command-line tools of all products, besides kubectl. */
 import { world, type Tool } from "../../sim/world";
 import type { Release } from "../../world/kit/releases";
 

@@ -1,4 +1,4 @@
-/** What somebody's own cluster begins with, read from its dump. */
+/** Restores a twin of a real cluster from its dump. */
 import { checkTwin, twinFaultsOf } from "../../scene/twin-check";
 import { twinFaults } from "../../scene/twin-faults";
 import { twinSettling } from "../../sim/cluster/cluster";

@@ -1,4 +1,4 @@
-/** What exercises call now and then on any machine. */
+/** Programs that exercises occasionally run on any machine. */
 import { accountTools } from "../../sim/terminal/programs/accounts";
 import { gzipped } from "../../sim/terminal/files";
 import { capsh } from "../../sim/terminal/programs/capsh";
