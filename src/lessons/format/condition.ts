@@ -17,20 +17,20 @@ import {
 } from "./properties";
 import { readSpan } from "./span";
 
-/** Something that can be read of a cluster. */
+/** An operand of a condition. */
 export type Value =
   | { readonly kind: "plain"; readonly value: string | number | boolean }
-  /** A property of something on the stage; `name` may have `{…}` in it. */
+  /** A property of an object on the stage. `name` may contain `{…}` placeholders. */
   | {
       readonly kind: "read";
-      /** What the name can stand for: the first of which there is one. */
+      /** Candidate kinds for the name; the first match wins. */
       readonly subjects: readonly Subject[];
       readonly name: string;
       readonly property: string;
     }
-  /** What the same property was when the step began. */
+  /** The same property's value at the start of the step. */
   | { readonly kind: "before" }
-  /** What a line prints in the terminal. */
+  /** The output of a shell command. */
   | { readonly kind: "line"; readonly line: string };
 
 export type Comparison =
@@ -44,21 +44,21 @@ export type Comparison =
   | "prints"
   | "does not print";
 
-/** When it must be so. */
+/** The timing requirement of a condition. */
 export type When =
-  /** At the moment when one looks. */
+  /** At the time of evaluation. */
   | { readonly kind: "now" }
-  /** From the beginning of the step on. */
+  /** Throughout the step. */
   | { readonly kind: "always" }
-  /** At any time; what is marked `then` counts only afterwards. */
+  /** At any time. A `then` only counts after the earlier ones were met. */
   | { readonly kind: "first" | "then" }
-  /** So many seconds after the learner began to act, at the latest. */
+  /** Within this many seconds of the learner's first action. */
   | { readonly kind: "within"; readonly seconds: number }
-  /** Now, and for so many seconds without a break. */
+  /** Continuously for this many seconds, up to now. */
   | { readonly kind: "for"; readonly seconds: number };
 
 export interface Condition {
-  /** As it stands in the file. */
+  /** The source text. */
   readonly text: string;
   readonly when: When;
   readonly left: Value;
@@ -79,13 +79,11 @@ const COMPARISONS: readonly Comparison[] = [
   "prints",
   "does not print",
 ];
-/** The right side is a part of a text. */
 const PARTS: ReadonlySet<string> = new Set(["has", "prints", "does not print"]);
 const COMPARED = new RegExp(`^(?<left>.+?) (?<comparison>${COMPARISONS.join("|")}) (?<right>.+)$`);
 const NUMBER = /^(?<number>-?\d+(?:\.\d+)?) ?(?<unit>%)?$/;
 const READ = /^(?:(?<kind>[a-z]+) )?(?<name>[\w{}][\w{}/-]*)\.(?<property>[a-z-]+)$/i;
 
-/** Signs that mean the same, as people also write them. */
 const SIGNS: readonly (readonly [RegExp, string])[] = [
   [/ (?:!=|≠) /, " is not "],
   [/ (?:>=|=>|≥) /, " at least "],
@@ -96,7 +94,7 @@ const SIGNS: readonly (readonly [RegExp, string])[] = [
   [/ is (at least|at most|more than|less than) /, " $1 "],
 ];
 
-/** Longer ones are none: what reads them would take its time. */
+/** Longer conditions are truncated to bound the parsing time. */
 const LONGEST = 1000;
 
 export function readCondition(text: string, line: number, findings: Findings): Condition | undefined {
@@ -113,7 +111,7 @@ export function readCondition(text: string, line: number, findings: Findings): C
   if (comparison === "")
     return findings.add(line, "wrong-condition", { text: said, at: rest, near: nearComparison(rest) });
   const a = readValue(left, line, findings, said);
-  // What is printed is text, whatever it looks like.
+  // Output is always compared as text.
   const b: Value | undefined = PARTS.has(comparison)
     ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
     : readValue(right, line, findings, said);
@@ -123,7 +121,7 @@ export function readCondition(text: string, line: number, findings: Findings): C
   return { text: said, when, left: a, comparison: comparison as Comparison, right: b };
 }
 
-/** Whether the left side asks for anything: `web is 3` would never be so. */
+/** Rejects a constant left side: `web is 3` could never be true. */
 function isAsked(left: Value, text: string, at: string, line: number, findings: Findings): boolean {
   if (left.kind === "read" || left.kind === "line" || (left.kind === "plain" && isOpen(left.value)))
     return true;
@@ -131,13 +129,13 @@ function isAsked(left: Value, text: string, at: string, line: number, findings: 
   return false;
 }
 
-/** What `{…}` stands for is known only in the lesson. */
+/** Placeholders are only resolved while the lesson runs. */
 const isOpen = (value: string | number | boolean): boolean => String(value).includes("{");
 
 const GIVEN: Readonly<Record<string, Takes>> = { number: "number", boolean: "yes or no" };
 const ORDERS: ReadonlySet<Comparison> = new Set(["at least", "at most", "more than", "less than"]);
 
-/** What the left side can be compared with, where the right side is something else: that would never be so. */
+/** Returns the expected type if the two sides can never match. */
 function misfit(left: Value, comparison: Comparison, right: Value): Takes | "no order" | undefined {
   if (left.kind !== "read" || PARTS.has(comparison)) return undefined;
   const takes = left.subjects.map((subject) => takesOf(subject, left.property));
@@ -152,7 +150,7 @@ function whenOf(word: string | undefined, timed: string | undefined, seconds: nu
   return seconds === undefined ? { kind: "now" } : { kind: timed === "for" ? "for" : "within", seconds };
 }
 
-/** Of `web.ready atleast 3`: `at least`. */
+/** Suggests an operator, such as `at least` for `web.ready atleast 3`. */
 function nearComparison(text: string): string {
   const words = text.split(" ").slice(1);
   const pairs = words.map((word, i) => `${word} ${words[i + 1] ?? ""}`);

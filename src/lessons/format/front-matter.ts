@@ -1,4 +1,4 @@
-/** The lines between `---` at the beginning of a lesson: what it is, and which cluster it wants. */
+/** Parses a lesson's YAML front matter: its metadata and cluster configuration. */
 import { Lexer, parseDocument, Parser } from "yaml";
 import { readConfig } from "../../sim/cluster/config";
 import { DEFAULT_CLUSTER } from "../../sim/cluster/default-cluster";
@@ -12,15 +12,15 @@ import type { Findings } from "./problem";
 
 export type Head = Omit<Lesson, "steps">;
 
-/** More would be too many to look at while one learns. */
+/** A learner cannot keep track of more. */
 const MOST_WORKERS = 20;
 
 const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
 
-/** The longest that is read, in characters. */
+/** In characters; the rest is ignored. */
 const LONGEST = 4000;
 
-/** Its content, or what the reader of YAML says of it. */
+/** Returns the parsed value, or the parser's error message. */
 function readYaml(text: string): unknown {
   try {
     const head = text.slice(0, LONGEST);
@@ -35,7 +35,7 @@ function readYaml(text: string): unknown {
   }
 }
 
-/** To YAML a colon or a `#1` within a title would be more than a letter of it. */
+/** Text fields to quote automatically: YAML would treat a colon or `#1` in a title as syntax. */
 const PLAIN =
   /^(title|subject|cures):[ \t]+(?!["'|>[{&*!%@`#])(\S.*?)(?:[ \t]+#[ \t].*)?[ \t]*$(?!\n[ \t]+\S)/gm;
 
@@ -44,13 +44,13 @@ const quoted = (text: string): string =>
 
 const MINUTES = /^\s*(\d+(?:\.\d+)?)(?:\s*min(?:utes)?)?\s*$/;
 
-/** A text, whatever was given for it. */
+/** Converts any YAML value to a string. */
 function textOf(given: unknown): string {
   if (typeof given === "string") return given;
   return given === undefined || given === null ? "" : shown(given);
 }
 
-/** `text` begins at the line after the first `---`; there may be none. */
+/** `text` starts on the line after the opening `---`, and is undefined without front matter. */
 export function readHead(text: string | undefined, findings: Findings): Head {
   const content = text === undefined ? "" : readYaml(quoted(text));
   if (text === undefined || typeof content !== "object" || content === null) {
@@ -93,7 +93,7 @@ function readKind(kind: unknown, line: number, findings: Findings): Pick<Head, "
   return {};
 }
 
-/** `towards the CKA / storage`: the name, and a part where the course has some. */
+/** Parses `towards the CKA / storage` into a course name and an optional part. */
 function readCourse(text: string): Course {
   const [name = "", ...part] = text.split("/");
   return { name: name.trim(), part: part.join("/").trim() };

@@ -1,9 +1,9 @@
-/** `show: inside kubelet on worker-2`: which component a step opens. */
+/** Parses the component that a step opens, as in `show: inside kubelet on worker-2`. */
 import { placeOfPath, type InsidePlace } from "../../shared/components";
 
 const MANAGER = "kube-controller-manager";
 
-/** What a lesson can say, each with its path as an address has it. */
+/** Maps component names in lessons to their URL paths. */
 export const INSIDE_NAMES: ReadonlyMap<string, string> = new Map([
   ["api server", "kube-apiserver"],
   ["etcd", "etcd"],
@@ -22,7 +22,7 @@ export const INSIDE_NAMES: ReadonlyMap<string, string> = new Map([
   ["kube-proxy", "kube-proxy"],
 ]);
 
-/** Its host may still be a `{name}`. */
+/** The returned host may still be a `{name}` placeholder. */
 export function readInside(said: string): InsidePlace | undefined {
   const words = said.split(/\s+/).join(" ");
   const [, name = "", host] = /^inside (?:the )?(.+?)(?: on (\S+))?$/i.exec(words) ?? [];

@@ -1,4 +1,4 @@
-/** What a lesson is once its file has been read. */
+/** Types of a parsed lesson. */
 import type { InsidePlace } from "../../shared/components";
 import type { ViewState } from "../../shared/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
@@ -6,34 +6,34 @@ import type { Knob } from "../../futures/experiment";
 import type { Condition } from "./condition";
 import type { Move } from "./move";
 
-/** The newest form of lessons' files that is known here. */
+/** The newest supported version of the lesson format. */
 export const FORMAT = 1;
 
 export interface Answer {
   /** Markdown. */
   readonly text: string;
   readonly right: boolean;
-  /** What it does to the cluster, where the question is what to break: then no answer is right. */
+  /** The moves of an answer to a `break` question, which has no correct answer. */
   readonly moves?: readonly Move[];
 }
 
-/** Asked before anything is done; the run waits for the answer. */
+/** Asked before the task. The run waits for the answer. */
 export interface Question {
   /** Markdown. */
   readonly text: string;
   readonly answers: readonly Answer[];
 }
 
-/** Is it asked what to break? All answers are then lived, each in a future of its own. */
+/** True if the question asks what to break. Each answer then runs as its own scenario. */
 export const isToBreak = ({ answers }: Question): boolean => answers.some(({ moves }) => moves !== undefined);
 
 export interface Check {
-  /** What the learner reads: Markdown. */
+  /** The learner-facing label, in Markdown. */
   readonly text: string;
   readonly condition: Condition;
 }
 
-/** What people try in an incident, and what does not end it. */
+/** A common attempt that does not resolve an incident. */
 export interface WrongWay {
   /** Markdown, for the debrief. */
   readonly text: string;
@@ -43,51 +43,50 @@ export interface WrongWay {
 /** The step lets time pass. */
 export interface Wait {
   readonly seconds: number;
-  /** No longer than that, and only until all checks are met; else the step is not over before. */
+  /** True: a timeout, and the step ends once all checks are met. False: a minimum duration. */
   readonly isMost: boolean;
 }
 
-/** A number of a workload: the learner guesses, and then sees what each value of it does. */
+/** A workload setting whose effect the learner predicts, and then sees for each value. */
 export interface Asked {
   readonly knob: Knob;
-  /** As `Deployment/default/web`. */
+  /** For example `Deployment/default/web`. */
   readonly workload: string;
 }
 
-/** The row of machines that a step lights. `hands`: both. */
+/** The row of machines that a step highlights. `hands` highlights both. */
 export const SHOWN = ["masters", "workers", "hands"] as const;
 export type Shown = (typeof SHOWN)[number];
 
-/** See, predict, do it, look what happens, understand. Texts are Markdown; "" for none. */
+/** A step of a lesson: observe, predict, act, watch, explain. Texts are Markdown; "" for none. */
 export interface Step {
   readonly title: string;
-  /** What the stage shows when the step begins: a row of machines, the inside of a component, or another view. */
+  /** The stage's initial focus: a row of machines, the inside of a component, or another view. */
   readonly show: Shown | undefined;
   readonly inside: InsidePlace | undefined;
   readonly view: ViewState | "gap" | undefined;
-  /** Done to the cluster when the step begins. */
+  /** Applied when the step begins. */
   readonly setup: readonly Move[];
-  /** Stands there from the beginning. */
+  /** The introduction, shown from the start. */
   readonly see: string;
   readonly question: Question | undefined;
-  /** Stands there once the question is answered: what is to be done. */
+  /** The instructions, shown once the question is answered. */
   readonly task: string;
   readonly checks: readonly Check[];
-  /** What learners may do instead, and what they are told then. */
+  /** Anticipated mistakes, with their feedback. */
   readonly mistakes: readonly Check[];
   readonly wrongWays: readonly WrongWay[];
   readonly wait: Wait | undefined;
   readonly ask: Asked | undefined;
   readonly hint: string;
-  /** How it can be done, for those who ask to be shown. */
+  /** The reference solution, shown on request. */
   readonly moves: readonly Move[];
-  /** Comes when all checks are met. */
+  /** The explanation, shown once all checks are met. */
   readonly why: string;
-  /** What a teacher may say meanwhile: only the teacher's console shows it. */
+  /** Speaker notes, shown only on the teacher's console. */
   readonly say: string;
 }
 
-/** What a step has that says nothing. */
 export const EMPTY_STEP: Step = {
   title: "",
   show: undefined,
@@ -115,13 +114,13 @@ export interface Course {
 }
 
 export interface Lesson {
-  /** An incident is one step: a complaint, checks and a debrief. */
+  /** An incident is a single step with a symptom, checks and a debrief. */
   readonly kind?: "incident";
   readonly title: string;
-  /** What it teaches, in the terms that people search for. */
+  /** The topic, in common search terms. */
   readonly subject?: string;
   readonly minutes: number;
-  /** What people believe before it. */
+  /** The misconception that the lesson corrects. */
   readonly cures: string;
   readonly courses: readonly Course[];
   readonly cluster: ClusterConfig;

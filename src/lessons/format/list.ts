@@ -1,9 +1,9 @@
-/** The list in a block: answers, or checks. */
+/** Parses the Markdown list in a block, such as answers or checks. */
 
 export interface Item {
   readonly text: string;
   readonly line: number;
-  /** Between `[x]` or `[ ]`; undefined without such a box. */
+  /** True for `[x]`, false for `[ ]`, undefined without a checkbox. */
   readonly ticked: boolean | undefined;
 }
 
@@ -16,20 +16,20 @@ function itemOf(rest: string, line: number): Item & { rows: string[] } {
   return { text: "", line, ticked, rows: [box?.["rest"] ?? rest] };
 }
 
-/** The hints of an incident, in the order in which they are given: each item of a list is one. */
+/** Splits an incident's hints, one per list item, in display order. */
 export function hintsIn(text: string): readonly string[] {
   const { before, items } = readList(text, 0);
   return [before, ...items.map((item) => item.text)].filter((hint) => hint !== "");
 }
 
-/** @returns the items with their lines, and what stands before them */
+/** @returns the items with their line numbers, and the text before them */
 export function readList(text: string, first: number): { before: string; items: readonly Item[] } {
   const before: string[] = [];
   const items: ReturnType<typeof itemOf>[] = [];
   for (const [i, row] of text.split("\n").entries()) {
     const rest = ITEM.exec(row)?.groups?.["rest"];
     if (rest !== undefined) items.push(itemOf(rest, first + i));
-    // What belongs to an item may be indented under it.
+    // Continuation lines may be indented.
     else (items.at(-1)?.rows ?? before).push(row.replace(/^ {1,4}/, ""));
   }
   return {

@@ -1,4 +1,4 @@
-/** What is done to a cluster, one a line: `$ kubectl …` at the terminal, `power off worker-2` on the stage. */
+/** Parses moves, one per line: shell commands (`$ kubectl …`) and stage actions (`power off worker-2`). */
 import { UNNAMED } from "../../futures/experiment";
 import { LOSSY_LINK, SLOW_DISK, SLOW_LINK, VERY_SLOW_DISK, type FaultName } from "../../shared/faults";
 import type { Command } from "../../worker/protocol/protocol";
@@ -10,11 +10,11 @@ import { readSpan } from "./span";
 
 export type Move =
   | { readonly kind: "typed"; readonly line: string }
-  /** `make` is asked once the names in it are known. */
+  /** A stage action. Its command is built once its placeholders are resolved. */
   | { readonly kind: "done"; readonly text: string }
   | { readonly kind: "wait"; readonly seconds: number }
   | { readonly kind: "until"; readonly condition: Condition }
-  /** From here on `{name}` stands for what the value is now. */
+  /** Binds `{name}` to the current value. */
   | { readonly kind: "let"; readonly name: string; readonly value: Value };
 
 type Maker = (first: string, second: string) => Command;
@@ -49,7 +49,7 @@ const sendRequest: Maker = (service, host) => ({
   host: host || "worker-1",
 });
 
-/** How each fault is said, and its way back. A process comes before its machine. */
+/** Patterns that start and end each fault. The process patterns come before the machine patterns. */
 const FAULTS: readonly (readonly [FaultName, on: string, off?: string])[] = [
   ["process-frozen", `freeze ${HOST} on ${HOST}`, `resume ${HOST} on ${HOST}`],
   ["machine-frozen", `freeze ${HOST}`, `resume ${HOST}`],
@@ -71,7 +71,7 @@ const faultMaker =
     on,
   });
 
-/** What can be done on the stage, in the words of its menus. */
+/** Stage actions, worded like the stage's menus. */
 const DEEDS: readonly (readonly [string, Maker])[] = [
   [`power off ${HOST}`, (host) => ({ type: "power-off", host })],
   [`power on ${HOST}`, (host) => ({ type: "power-on", host })],
@@ -98,7 +98,7 @@ const DEEDS: readonly (readonly [string, Maker])[] = [
 ];
 const PATTERNS = DEEDS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
 
-/** The command of a deed, once every `{…}` in it has become a name. */
+/** Builds the command of a stage action whose placeholders are resolved. */
 export function commandOf(text: string): Command | undefined {
   for (const { pattern, make } of PATTERNS) {
     const found = pattern.exec(text);
@@ -107,9 +107,9 @@ export function commandOf(text: string): Command | undefined {
   return undefined;
 }
 
-/** Opens a here-document: what follows is typed, too, up to its last word. */
+/** Opens a here-document: lines up to its delimiter belong to the command. */
 const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
-/** What a line can begin with. */
+/** The valid first words of a move. */
 const VERBS = ["wait", "let", ...new Set(DEEDS.map(([pattern]) => pattern.split(" ", 1)[0] as string))];
 
 export function readMoves(text: string, first: number, findings: Findings): readonly Move[] {
@@ -133,7 +133,7 @@ export function readMoves(text: string, first: number, findings: Findings): read
 }
 
 function readMove(row: string, line: number, findings: Findings): Move | undefined {
-  // Whatever can be done begins with a small letter; people begin a line with a capital.
+  // Moves are lowercase, but authors often capitalize a line.
   const text = row.charAt(0).toLowerCase() + row.slice(1);
   const seconds = text.startsWith("wait ") ? readSpan(text.slice("wait ".length)) : undefined;
   if (seconds !== undefined) return { kind: "wait", seconds };
@@ -147,7 +147,7 @@ function readMove(row: string, line: number, findings: Findings): Move | undefin
     return value && { kind: "let", name, value };
   }
   if (commandOf(text) !== undefined) return { kind: "done", text };
-  // Whoever forgot the sign still meant the terminal.
+  // Suggest the `$` prefix if it was probably forgotten.
   const near = /^(?:kubectl|ssh|etcdctl|curl) /.test(text)
     ? `$ ${text}`
     : nearest(text.split(" ", 1)[0] ?? "", VERBS);

@@ -1,18 +1,18 @@
-/** Which known word may have been meant by one that is not known. */
+/** Suggests the closest known word for a misspelled one. */
 import { editDistance } from "../../shared/edit-distance";
 
-/** Two neighbours in each other's place: one slip, though two characters differ. */
+/** Detects two transposed neighbouring characters, which count as one edit. */
 function isSwapped(a: string, b: string): boolean {
   let at = 0;
   while (at < a.length && a[at] === b[at]) at += 1;
   return at < a.length && a.slice(0, at) + (a[at + 1] ?? "") + (a[at] ?? "") + a.slice(at + 2) === b;
 }
 
-/** "" when none is near. */
+/** Returns "" if no word is close enough. */
 export function nearest(word: string, known: Iterable<string>): string {
   const lower = word.toLowerCase();
   let best = "";
-  // A short word is soon another one.
+  // Allow fewer edits in short words.
   let least = Math.min(2, Math.floor(lower.length / 3)) + 1;
   if (lower.length > 40) return best;
   for (const one of known) {

@@ -1,4 +1,4 @@
-/** How a lesson's text is made up: steps under their headings, and in each of them texts and blocks between fences. */
+/** Splits a lesson into steps by heading, and each step into prose and fenced blocks. */
 import { nearest } from "./nearest";
 import type { Findings } from "./problem";
 
@@ -6,7 +6,7 @@ export interface Part {
   /** The word after the opening fence; "" for text between blocks. */
   readonly block: string;
   readonly text: string;
-  /** Where the text begins. */
+  /** The first line of the text. */
   readonly line: number;
 }
 
@@ -19,7 +19,7 @@ export interface Section {
 const HEADING = /^ {0,3}(?:#{1,2}[ \t]+|##(?=[^#\s]))(?<title>.*)$/;
 const FENCE = /^ {0,3}(?<ticks>`{3,}|~{3,})[ \t]*(?<word>[^`]*)$/;
 
-/** Code that is only to be read may say what it is. */
+/** Language tags allowed on display-only code blocks. */
 const SHOWN: ReadonlySet<string> = new Set([
   "",
   "text",
@@ -36,7 +36,7 @@ const SHOWN: ReadonlySet<string> = new Set([
   "toml",
 ]);
 
-/** What stands between two fences. */
+/** A fenced block. */
 interface Fenced {
   readonly ticks: string;
   readonly word: string;
@@ -63,7 +63,7 @@ class Outline {
     if (fenced !== undefined) {
       if (ticks?.startsWith(fenced.ticks) && said === "") this.#close();
       else if (ticks !== undefined && this.#blocks.includes(said)) {
-        // Where another block of the lesson begins, this one should have ended.
+        // Another lesson block starts here, so the current one lacks its closing fence.
         this.end();
         this.#fenced = { ticks, word: said, line, rows: [] };
       } else fenced.rows.push(row);
@@ -78,7 +78,7 @@ class Outline {
     }
   }
 
-  /** The end of the text; or of a block that nobody closed. */
+  /** Ends the text, or an unclosed block. */
   end(): void {
     if (this.#fenced !== undefined) {
       this.#findings.add(this.#fenced.line, "open-block", { block: this.#fenced.word });
@@ -124,7 +124,10 @@ class Outline {
   }
 }
 
-/** @param first number of the first row. @param blocks those that a lesson knows; other code is only to be read */
+/**
+ * @param first the line number of the first row
+ * @param blocks the known block types; other blocks are display-only code
+ */
 export function readOutline(
   rows: readonly string[],
   first: number,

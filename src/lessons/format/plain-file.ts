@@ -1,16 +1,16 @@
 /**
- * A lesson's file, made plain. Programs that write letters put other quotes, dashes, blanks and bullets into it than
- * the format has; where these can only mean one thing, they are taken for it. Lines stay the lines they were.
+ * Normalizes the quotes, dashes, spaces and bullets that word processors put into a lesson file, where they are
+ * unambiguous. Line numbers are preserved.
  */
 
-/** Other blanks and quotes, as in a word or a condition. */
+/** Replaces typographic spaces and quotes with ASCII. */
 export const plainText = (text: string): string =>
   text
     .replaceAll(/[\u00A0\u2007\u2009\u202F]/g, " ")
     .replaceAll(/[“”„‟«»]/g, '"')
     .replaceAll(/[‘’‚‛]/g, "'");
 
-/** What is typed at a terminal: there, a long dash was two short ones. */
+/** For shell commands, also turns a long dash back into two hyphens. */
 export const plainCode = (text: string): string =>
   plainText(text)
     .replaceAll(/(^|\s)[–—](?=[a-z])/gi, "$1--")
@@ -19,7 +19,7 @@ export const plainCode = (text: string): string =>
 const DASHES = /^[ \t\u00A0]*[-–—]{1,4}[ \t\u00A0]*$/;
 const FENCE =
   /^[ \t\u00A0]*["“”„«»]?(?<ticks>`{3,}|~{3,}|[´‘’']{3})["“”„«»]?[ \t\u00A0]*(?<word>[\w-]*)["“”„«»]?[ \t\u00A0]*$/;
-/** A heading or an item of a list, and the blanks of any kind around its sign. */
+/** A heading or list marker, with any surrounding whitespace. */
 const SIGN = /^[ \t\u00A0]*(?<sign>#{1,6}|[-*+]|\d{1,3}[.)])[ \t\u00A0]+/;
 const BULLET = /^[ \t\u00A0]*[•·▪◦‣●○][ \t\u00A0]*/;
 
@@ -34,14 +34,14 @@ function plainRow(row: string): string {
     .replaceAll(/`[^`]+`/g, plainCode);
 }
 
-/** The head is YAML, which takes no tabs. */
+/** The front matter is YAML, which forbids tabs for indentation. */
 const plainHead = (row: string): string =>
   row.replace(/^[ \t\u00A0]+/, (blanks) => blanks.replaceAll("\t", "  ").replaceAll("\u00A0", " "));
 
 export interface PlainFile {
-  /** Between the lines `---`; undefined when there is none. */
+  /** The front matter, if any. */
   readonly head: string | undefined;
-  /** Number of the first line after it. */
+  /** The line number at which the body starts. */
   readonly first: number;
   readonly rows: readonly string[];
 }
@@ -52,7 +52,7 @@ export function plainFile(file: string): PlainFile {
   const end = rows.findIndex((row, i) => i > begin && DASHES.test(row));
   if (begin < 0 || end < 0 || !DASHES.test(rows[begin] as string))
     return { head: undefined, first: 1, rows: rows.map(plainRow) };
-  // Lines above the head count, too.
+  // Keep leading blank lines, to preserve line numbers.
   const head = [...rows.slice(0, begin).map(() => ""), ...rows.slice(begin + 1, end).map(plainHead)];
   return { head: head.join("\n"), first: end + 2, rows: rows.slice(end + 1).map(plainRow) };
 }

@@ -1,19 +1,19 @@
-/** What is wrong in a lesson's file, told so that whoever wrote it can mend it. The page has the words for each key. */
+/** Errors in a lesson file, with the details that its author needs. The UI has a message for each key. */
 import type { Takes } from "./properties";
 
 export interface Problems {
-  /** The file does not begin with `---`, or the lines between are no YAML: `said`. */
+  /** The file does not start with `---`, or the YAML is invalid; `said` is the parser's error. */
   readonly "no-front-matter": { readonly said: string };
   readonly "other-format": { readonly format: string };
   readonly "missing-field": { readonly field: string };
   readonly "wrong-field": { readonly field: string; readonly takes: string };
-  /** `near`: what may have been meant; "" when that is not to be guessed. `known`: all that there are. */
+  /** `near` is a suggestion, or "" if there is none. `known` lists all valid names. */
   readonly "unknown-field": { readonly field: string; readonly near: string; readonly known: string };
   readonly "unknown-block": { readonly block: string; readonly near: string; readonly known: string };
   readonly "open-block": { readonly block: string };
   readonly "second-block": { readonly block: string };
   readonly "no-answers": object;
-  /** Of several answers exactly one is right. */
+  /** Exactly one answer must be correct. */
   readonly "right-answers": { readonly count: number };
   readonly "same-answer": { readonly text: string };
   readonly "no-condition": { readonly text: string };
@@ -24,7 +24,7 @@ export interface Problems {
     readonly near: string;
     readonly known: string;
   };
-  /** The left side is never that; `takes` is what it can be, or that it knows no more and less. */
+  /** A type mismatch. `takes` is the left side's type, or "no order" if it cannot be ordered. */
   readonly "wrong-value": {
     readonly text: string;
     readonly value: string;
@@ -44,7 +44,7 @@ export type Problem = {
   [K in keyof Problems]: { readonly line: number; readonly key: K; readonly values: Problems[K] };
 }[keyof Problems];
 
-/** Gathers what is wrong, so that one look at a file finds all of it. */
+/** Collects problems, so that one pass reports them all. */
 export class Findings {
   readonly problems: Problem[] = [];
 

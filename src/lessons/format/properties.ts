@@ -1,8 +1,7 @@
-/** What can be read of the things on the stage, as those who write lessons name it. `judge` reads it. */
+/** The properties that lesson conditions can use. They are evaluated in src/lessons/judge. */
 import { own } from "../../shared/own";
 import { nearest } from "./nearest";
 
-/** What a property can be compared with. */
 export type Takes = "number" | "yes or no" | "text";
 
 export const PROPERTIES = {
@@ -38,7 +37,7 @@ export const PROPERTIES = {
     ready: "yes or no",
     status: "text",
     schedulable: "yes or no",
-    /** But for those of the machine itself. */
+    /** Excludes system pods. */
     pods: "number",
   },
   service: { endpoints: "number", address: "text" },
@@ -47,15 +46,15 @@ export const PROPERTIES = {
     members: "number",
     alive: "number",
     writes: "yes or no",
-    /** Has a member a slow disk? */
+    /** Whether any member has a slow disk. */
     slow: "yes or no",
     leaders: "number",
-    /** Whom a majority follows: the leader of the latest term. */
+    /** The leader of the latest term, which the majority follows. */
     leader: "text",
   },
   scheduler: {
     leader: "text",
-    /** Those that take any pod: ready, and without a taint. */
+    /** Workers that accept any pod: ready and untainted. */
     workers: "number",
   },
   controllers: { leader: "text" },
@@ -75,7 +74,7 @@ export type Subject = keyof typeof PROPERTIES;
 
 const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, name);
 
-/** Of everything that can have a name: is there one? */
+/** The existence check, available on every named subject. */
 export const THERE = "there";
 const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "service"]);
 
@@ -86,14 +85,13 @@ export const propertiesOf = (subject: Subject): readonly string[] => [
   ...Object.keys(PROPERTIES[subject]),
 ];
 
-/** What the property of such a thing can be compared with. */
 export const takesOf = (subject: Subject, property: string): Takes | undefined =>
   property === THERE ? "yes or no" : own<Takes>(PROPERTIES[subject], property);
 
-/** Words that can stand before a name. */
+/** The kinds that can qualify a name. */
 export const SUBJECTS: readonly string[] = [...NAMED];
 
-/** `user.ok` is no workload: `users.ok` may have been meant. */
+/** Suggests a misspelled subject, such as `users.ok` for `user.ok`. */
 export function nearestProperty(name: string, property: string): string {
   const others = Object.keys(PROPERTIES).filter(
     (subject) => isSubject(subject) && !hasName(subject) && propertiesOf(subject).includes(property),
@@ -102,7 +100,7 @@ export function nearestProperty(name: string, property: string): string {
   return subject && `${subject}.${property}`;
 }
 
-/** What a name can stand for, the likeliest first. `{…}` is known only in the lesson. */
+/** The kinds that a name may refer to, most likely first. Placeholders are only resolved at run time. */
 export function subjectsOf(kind: string | undefined, name: string): readonly Subject[] {
   if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
   if (name === "you") return [name, "workload"];

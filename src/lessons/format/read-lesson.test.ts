@@ -58,11 +58,11 @@ it.each([
   ['"Quoted: by hand"', "Quoted: by hand"],
   ["Short # a note", "Short"],
   ["Longer\n  than a line", "Longer than a line"],
-])("takes a title as it is written: %s", (written, title) => {
+])("reads a title verbatim: %s", (written, title) => {
   expect(read(FILE.replace("My own", written)).title).toBe(title);
 });
 
-it("reads which number is asked", () => {
+it("parses an ask block", () => {
   const asking = (text: string) =>
     readLesson(FILE.replace("```do", `\`\`\`ask\n${text}\n\`\`\`\n\n\`\`\`do`));
   expect(asking("replicas of shop/cart")).toMatchObject({
@@ -71,7 +71,7 @@ it("reads which number is asked", () => {
   expect(asking("colour of web")).toMatchObject({ problems: [{ key: "wrong-field" }] });
 });
 
-it("reads what can be broken", () => {
+it("parses a break block", () => {
   const breaking = (text: string) =>
     readLesson(FILE.replace(/```question[^]*?```/, `\`\`\`break\n${text}\n\`\`\``));
   const two = "What?\n\n- A worker\n  power off worker-1\n\n- All\n  wait 3 s\n  $ kubectl delete pods --all";
@@ -100,7 +100,7 @@ it("reads what can be broken", () => {
   });
 });
 
-it("reads what a lesson has", () => {
+it("parses front matter and steps", () => {
   expect(PLAIN).toMatchObject({
     title: "My own",
     courses: [
@@ -142,7 +142,7 @@ it.each<[string, (file: string) => string]>([
   ],
   ["tabs", (file) => file.replace("  masters", "\tmasters").replaceAll("\n- ", "\n-\t")],
   ["other quotes round a condition", (file) => file.replace("`web.ready is 5`", "‘web.ready is 5’")],
-])("is the same with %s", (_, change) => {
+])("parses identically with %s", (_, change) => {
   const changed = change(FILE);
   expect(changed).not.toBe(FILE);
   expect(read(changed)).toEqual(PLAIN);
@@ -180,7 +180,7 @@ it.each<[string, string, string, object]>([
   ],
   ["two are right", "[ ] Nothing", "[x] Nothing", { line: 15, key: "right-answers" }],
   ["two are the same", "[ ] Nothing", "[ ] Five pods", { line: 15, key: "same-answer" }],
-])("says where %s, and what may be meant", (_, text, instead, problem) => {
+])("reports the line and a suggestion when %s", (_, text, instead, problem) => {
   const changed = FILE.replace(text, instead);
   expect(changed).not.toBe(FILE);
   expect(readLesson(changed)).toMatchObject({ ok: false, problems: [problem] });
@@ -188,7 +188,7 @@ it.each<[string, string, string, object]>([
 
 const LONGEST = 100_000;
 
-/** As long as a file may be, full of this. */
+/** Repeats `part` up to the maximum file length. */
 const fullOf = (part: string, before: string, after = ""): string =>
   (before + part.repeat(LONGEST)).slice(0, LONGEST - after.length) + after;
 
@@ -197,7 +197,7 @@ const firstProblem = (file: string): string | undefined => {
   return reading.ok ? undefined : reading.problems[0]?.key;
 };
 
-// What took the square of their length would not come to an end here.
+// A quadratic parser would time out on these inputs.
 it.each<[string, string | undefined, string]>([
   ["* a\n", "long-text", "no-condition"],
   ["_a_b ", "long-text", "wrong-condition"],
@@ -211,7 +211,7 @@ it.each<[string, string | undefined, string]>([
   ["a is ", "long-text", "wrong-condition"],
   ["\t", "no-steps", "wrong-condition"],
   ["“", "long-text", "wrong-condition"],
-])("reads the longest files full of %j", (part, ofText, ofCheck) => {
+])("handles a maximum-length file of %j", (part, ofText, ofCheck) => {
   const head = FILE.slice(0, FILE.indexOf("## Look"));
   expect(firstProblem(fullOf(part, head))).toBe(ofText);
   expect(firstProblem(fullOf(part, "---\n", "\n---\nLook."))).toBe("no-front-matter");
@@ -219,7 +219,7 @@ it.each<[string, string | undefined, string]>([
   expect(firstProblem(`${head}\`\`\`check\n- ${words}\`${condition}\`\n\`\`\``)).toBe(ofCheck);
 });
 
-it("reads no longer ones", () => {
+it("rejects a file above the maximum length", () => {
   expect(readLesson("a".repeat(LONGEST + 1))).toMatchObject({ problems: [{ key: "long-file" }] });
 });
 
@@ -229,31 +229,34 @@ it.each([
   "users.constructor is 3",
   "web.ready is constructor",
   "machine constructor.there is no",
-])("takes `%s` for what it says", (condition) => {
+])("does not resolve `%s` through the object prototype", (condition) => {
   const file = FILE.replace("web.ready is 5", condition);
   const reading = readLesson(file);
   if (reading.ok) expect(reading.lesson.steps[0]?.checks[0]?.condition.right.kind).toBe("plain");
   else expect(reading.problems).toMatchObject([{ line: 24 }]);
 });
 
-it.each(["title", "minutes", "course", "cures", "cluster"])("takes anything for `%s`", (field) => {
-  for (const given of [
-    "{toString: 1}",
-    "[{toString: 1}]",
-    "{constructor: 1, __proto__: 2}",
-    "constructor",
-    "",
-  ])
-    expect(() => readLesson(`---\n${field}: ${given}\n---\nLook.`)).not.toThrow();
-});
+it.each(["title", "minutes", "course", "cures", "cluster"])(
+  "does not throw on odd values of `%s`",
+  (field) => {
+    for (const given of [
+      "{toString: 1}",
+      "[{toString: 1}]",
+      "{constructor: 1, __proto__: 2}",
+      "constructor",
+      "",
+    ])
+      expect(() => readLesson(`---\n${field}: ${given}\n---\nLook.`)).not.toThrow();
+  },
+);
 
-it("says of any name what is wrong with it", () => {
+it("does not throw on a subject named constructor", () => {
   const head = ["---", "format: 1", "title: t", "minutes: 1", "---", "Look."];
   const file = [...head, "```check", "- It is there `constructor.ready is 3`", "```"].join("\n");
   expect(() => readLesson(file)).not.toThrow();
 });
 
-it("reads what the stage shows, and leaves it out of the text", () => {
+it("parses the show directive and removes it from the text", () => {
   const step = (line: string) => FILE.replace("See **web**.", `${line}\n\nSee **web**.`);
   expect(PLAIN.steps[0]!.show).toBeUndefined();
   expect(read(step("show: masters")).steps[0]).toEqual({ ...PLAIN.steps[0], show: "masters" });
@@ -288,7 +291,7 @@ it("reads what the stage shows, and leaves it out of the text", () => {
   });
 });
 
-it("knows how to make a disk slow, and quick again", () => {
+it("parses the moves that slow and repair a disk", () => {
   const factors = ["slow", "mend"].map((verb) => commandOf(`${verb} disk of master-1`));
   expect(factors).toMatchObject([{ type: "slow-disk", host: "master-1", factor: 50 }, { factor: 1 }]);
 });

@@ -1,4 +1,4 @@
-/** A lesson's file, read: a head, steps under `##`, and fenced blocks for what the player does. */
+/** Parses a lesson file: front matter, steps under `##` headings, and fenced blocks that control the player. */
 import { KNOBS } from "../../futures/experiment";
 import { viewOfPath, VIEWS } from "../../shared/views";
 import { readCondition } from "./condition";
@@ -27,13 +27,13 @@ export type Reading =
   | { readonly ok: true; readonly lesson: Lesson }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** In characters. Nobody reads more in a few minutes; and whatever reads a text has its limits. */
+/** In characters. More cannot be read in a few minutes, and the limits bound the parsers' work. */
 const LONGEST_FILE = 100_000;
 const LONGEST_TEXT = 8000;
 
 type Draft = { -readonly [K in keyof Step]: Step[K] };
 
-/** What a fence holds, by the word after it; each once in a step. */
+/** Parsers by block type. Each type may appear once per step. */
 const BLOCKS = {
   setup: (step: Draft, { text, line }: Part, findings: Findings) =>
     void (step.setup = readMoves(text, line, findings)),
@@ -57,7 +57,7 @@ const BLOCKS = {
   why: (step: Draft, { text }: Part) => void (step.why = text),
   say: (step: Draft, { text }: Part) => void (step.say = text),
 };
-/** A step has one of them. */
+/** Mutually exclusive within a step. */
 const ASKS: ReadonlySet<string> = new Set(["question", "break"]);
 type Block = keyof typeof BLOCKS;
 const NAMES = Object.keys(BLOCKS) as readonly Block[];
@@ -82,7 +82,7 @@ export function readLesson(file: string): Reading {
   return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson: { ...about, steps } };
 }
 
-/** What a file says at its top, for lists of many: that takes a fifth of the time. */
+/** Parses only the front matter, for lesson lists. Five times as fast as a full parse. */
 export const headOf = (file: string): Head => readHead(plainFile(file).head, new Findings());
 
 function readStep({ title, parts }: Section, findings: Findings): Step {
@@ -94,7 +94,7 @@ function readStep({ title, parts }: Section, findings: Findings): Step {
       findings.add(line, "long-text", { length: text.length, most: LONGEST_TEXT });
     else if (block === "") {
       const rest = taken.size === 0 ? readShown(step, part, findings) : text;
-      // What stands after the question is shown once that is answered.
+      // Text after the question is shown once it is answered.
       const place = ["question", "break", "check", "do", "wait", "ask"].some((name) => taken.has(name))
         ? "task"
         : "see";
@@ -139,13 +139,13 @@ function isTwice(answers: readonly Answer[], line: number, findings: Findings): 
   return again !== undefined;
 }
 
-/** Under each answer stand the moves that it makes. */
+/** Each answer is followed by its moves. */
 function readBreak(text: string, line: number, findings: Findings): Question | undefined {
   const { before, items } = readList(text, line);
   const answers = items.map(({ text: item, line: at }): Answer => {
     const [answer = "", ...rows] = item.split("\n");
     const moves = readMoves(rows.join("\n"), at + 1, findings);
-    // A future that is lived elsewhere can be told what to do, but not asked.
+    // A scenario runs separately: it accepts commands, but cannot be queried.
     if (rows.length === 0 || moves.some(({ kind }) => kind === "let" || kind === "until"))
       findings.add(at, "wrong-field", { field: "break", takes: "$ kubectl …, power off …, wait 30 s" });
     return { text: answer, right: false, moves };
@@ -154,7 +154,7 @@ function readBreak(text: string, line: number, findings: Findings): Question | u
   return isTwice(answers, line, findings) ? undefined : { text: before, answers };
 }
 
-/** Under the sentence of each stand its moves. */
+/** Each item is a sentence followed by its moves. */
 function readWrongWays(text: string, line: number, findings: Findings): readonly WrongWay[] {
   const { before, items } = readList(text, line);
   const misfit = { field: "wrong", takes: "- TEXT, $ kubectl …" };
@@ -183,7 +183,7 @@ function readAsked(text: string, line: number, findings: Findings): Asked | unde
   return { knob, workload: `Deployment/${namespace}/${name}` };
 }
 
-/** The condition stands in code at the end: ``Three pods run `web.ready is 3` ``. */
+/** The condition is the trailing code span: ``Three pods run `web.ready is 3` ``. */
 function splitCheck(item: string): { readonly text: string; readonly condition: string } | undefined {
   const text = item.replace(/[‘’´']$/, "`");
   const end = text.length - 1;

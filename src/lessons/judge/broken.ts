@@ -1,14 +1,14 @@
-/** What an answer breaks, as a future that can be lived beside the stage. */
+/** Converts an answer to a `break` question into a scenario that runs separately from the stage. */
 import type { Step, Variation } from "../../futures/experiment";
 import { typing } from "../../futures/questions";
 import { commandOf, type Move } from "../format/move";
 import { withNames, type Names } from "./judge";
 
 const SECOND = 1_000_000;
-/** Before it breaks one sees how it was. */
+/** Shows the healthy state before the fault. */
 const BEFORE = 30 * SECOND;
 
-/** @param text what is done, in plain words */
+/** @param text a plain description of the moves */
 export function brokenBy(moves: readonly Move[], id: string, text: string, names: Names): Variation {
   const steps: Step[] = [];
   let after = BEFORE;

@@ -6,7 +6,7 @@ import { addName, holds, Judge, withNames } from "./judge";
 
 const SECOND = 1_000_000;
 
-/** A scene in which so many of `web` are ready. */
+/** A scene in which `web` has this many ready replicas. */
 function scene(seconds: number, ready: number): Scene {
   const web = {
     id: "Deployment/default/web",
@@ -25,7 +25,7 @@ function read(text: string): Condition {
   return condition as Condition;
 }
 
-/** Looks once a second; the learner begins to act at the first of them. */
+/** Evaluates once a second. The learner starts acting at the first sample. */
 function metAfter(texts: readonly string[], ready: readonly number[]): readonly boolean[] {
   const judge = new Judge(texts.map(read));
   const begin = scene(0, ready[0] ?? 0);
@@ -55,18 +55,18 @@ it.each<[string, readonly number[], boolean]>([
   ["first web.ready is 2", [3, 3], false],
   ["within 2 s web.ready is 4", [3, 3, 4, 3], true],
   ["within 2 s web.ready is 4", [3, 3, 3, 4], false],
-])("%s, of %j ready: %s", (text, ready, met) => {
+])("%s with ready counts %j: %s", (text, ready, met) => {
   expect(metAfter([text], ready)).toEqual([met]);
 });
 
-it("counts what comes then only after what comes first", () => {
+it("counts a `then` only after the `first` was met", () => {
   const texts = ["first web.ready is 2", "then web.ready is 3"];
   expect(metAfter(texts, [3, 3])).toEqual([false, false]);
   expect(metAfter(texts, [3, 2])).toEqual([true, false]);
   expect(metAfter(texts, [3, 2, 3])).toEqual([true, true]);
 });
 
-it("forgets what has not been yet when time goes back", () => {
+it("discards later observations after a rewind", () => {
   const judge = new Judge([read("always web.ready at least 3")]);
   const look = (at: number, ready: number) =>
     judge.look({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];
@@ -75,7 +75,7 @@ it("forgets what has not been yet when time goes back", () => {
   expect(look(1, 3)).toMatchObject({ met: true, lost: false });
 });
 
-it("does not take what a line has not printed yet for another answer", () => {
+it("does not treat pending command output as a mismatch", () => {
   const judge = new Judge([read("always kubectl get pods prints web")]);
   const look = (at: number, printed: string | undefined) =>
     judge.look({ begin: scene(0, 3), scene: scene(at, 3), names: {}, ask: () => printed }, 0)[0];
@@ -84,7 +84,7 @@ it("does not take what a line has not printed yet for another answer", () => {
   expect(look(3, "none")).toMatchObject({ met: false, lost: true });
 });
 
-it("puts in only names that were given", () => {
+it("substitutes only defined names", () => {
   const names = addName({}, "pod", "web-1");
   expect(withNames("{pod} {constructor} {__proto__}", names)).toBe("web-1 {constructor} {__proto__}");
   expect(withNames("{__proto__}", addName(names, "__proto__", "web-2"))).toBe("web-2");
@@ -94,13 +94,13 @@ it.each([
   ["nothing here", true],
   ["web  3/3", false],
   [undefined, false],
-])("knows what a line does not print: %j", (printed, met) => {
+])("evaluates `does not print` on %j", (printed, met) => {
   const now = scene(0, 3);
   const sight = { begin: now, scene: now, names: {}, ask: () => printed };
   expect(holds(read("kubectl get deployments does not print web"), sight)).toBe(met);
 });
 
-it("forgets a break in what must go on holding, when time goes back before it", () => {
+it("discards an interruption of a `for` after rewinding past it", () => {
   const judge = new Judge([read("for 5 s web.ready is 3")]);
   const look = (at: number, ready: number) =>
     judge.look({ begin: scene(0, 3), scene: scene(at, ready), names: {}, ask: () => undefined }, 0)[0];

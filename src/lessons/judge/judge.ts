@@ -1,19 +1,19 @@
 /**
- * Says which checks of a step are met, looking at one instant after the other. All that it remembers are times: when
- * time goes back, what it has seen from then on is forgotten.
+ * Evaluates a step's checks over successive scenes. Its state is only timestamps, so a rewind can discard later
+ * observations.
  */
 import type { HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
 import { readProperty, type Plain } from "./read-property";
 
-/** In microseconds, as all of the cluster's times. */
+/** Virtual time is in microseconds. */
 const SECOND = 1_000_000;
 
-/** What the names in braces stand for. */
+/** Values of the `{name}` placeholders. */
 export type Names = Readonly<Record<string, Plain>>;
 
-/** Any word can be a name, also one that every object has. */
+/** Any word is a valid name, including properties of `Object.prototype`. */
 export const addName = (names: Names, name: string, value: Plain): Names => ({ ...names, [name]: value });
 
 export const withNames = (text: string, names: Names): string =>
@@ -21,11 +21,11 @@ export const withNames = (text: string, names: Names): string =>
     Object.hasOwn(names, name) ? String(names[name]) : whole,
   );
 
-/** Asks for what a line prints; undefined while that is not known. */
+/** Returns a shell command's output, or undefined while it is pending. */
 export type AskLine = (line: string) => string | undefined;
 
 export interface Sight {
-  /** What the step began with. */
+  /** The scene at the start of the step. */
   readonly begin: Scene;
   readonly scene: Scene;
   readonly names: Names;
@@ -59,39 +59,39 @@ const COMPARE: Readonly<Record<Comparison, (a: Plain, b: Plain) => boolean>> = {
   "does not print": (a, b) => a !== undefined && !String(a).includes(String(b)),
 };
 
-/** Is it so in this scene, whenever it ought to be? */
+/** Evaluates a condition in this scene, ignoring its timing. */
 export function holds({ left, comparison, right }: Condition, sight: Sight): boolean {
   return COMPARE[comparison](valueOf(left, sight), valueOf(right, sight, left));
 }
 
-/** What a line prints is not known at once; that is no break in what must go on being so. */
+/** Pending command output does not interrupt an `always` or `for` condition. */
 const isKnown = ({ when, left }: Condition, sight: Sight): boolean =>
   (when.kind !== "always" && when.kind !== "for") ||
   left.kind !== "line" ||
   valueOf(left, sight) !== undefined;
 
-/** Has as much time passed as the step wants, since the learner began to act? */
+/** True if the step's minimum wait has passed since the learner's first action. */
 export const hasWaited = (wait: Wait | undefined, since: number | undefined, time: number): boolean =>
   wait === undefined || wait.isMost || (since !== undefined && time - since >= wait.seconds * SECOND);
 
 export interface Verdict {
   readonly met: boolean;
-  /** It cannot be met any more but by going back: an `always` that was broken, or a time that has passed. */
+  /** True if only a rewind can help: an `always` was violated, or a deadline has passed. */
   readonly lost: boolean;
-  /** What the left side is right now. */
+  /** The current value of the left side. */
   readonly now: Plain;
-  /** Of a `for` that is so right now: since when. */
+  /** The time since which a `for` condition has held, if it holds now. */
   readonly heldSince?: number | undefined;
 }
 
-/** Count only once all `first` and `then` above them have been so. */
+/** These only count once all preceding `first` and `then` conditions were met. */
 const FOLLOWS: ReadonlySet<string> = new Set(["then", "within"]);
 
-/** What is remembered of a condition: when it was first so, and when it first was not. */
+/** The times at which a condition was first true, and first false. */
 interface Seen {
   so: number;
   not: number;
-  /** Of a `for`: when it began to be so, when that ended, when it began again, and so on. */
+  /** For a `for` condition: the times at which it alternately became true and false. */
   changes: number[];
 }
 
@@ -107,7 +107,7 @@ export class Judge {
     this.#seen = conditions.map(() => ({ so: Infinity, not: Infinity, changes: [] }));
   }
 
-  /** `since`: when the learner began to act; undefined before that. */
+  /** `since` is the time of the learner's first action, if any. */
   look(sight: Sight, since: number | undefined): readonly Verdict[] {
     const { time } = sight.scene;
     for (const [i, condition] of this.#conditions.entries()) {
@@ -123,7 +123,7 @@ export class Judge {
     return this.#conditions.map((condition, i) => this.#verdict(condition, i, sight, since));
   }
 
-  /** Time went back: what was seen then or later has not been yet. */
+  /** Discards observations at or after `time`, following a rewind. */
   forgetFrom(time: number): void {
     for (const seen of this.#seen) {
       if (seen.so >= time) seen.so = Infinity;
@@ -132,7 +132,7 @@ export class Judge {
     }
   }
 
-  /** When everything that it follows had been so. */
+  /** The time by which all preceding `first` and `then` conditions were met. */
   #reached(follower: number): number {
     const earlier = this.#conditions
       .slice(0, follower)

@@ -1,4 +1,4 @@
-/** What the properties that lessons name are in a scene. */
+/** Reads the properties used by lesson conditions from a scene. */
 import { own } from "../../shared/own";
 import type {
   HistoryEntry,
@@ -13,14 +13,14 @@ import { hasName, THERE, type PROPERTIES, type Subject } from "../format/propert
 
 export type Plain = string | number | boolean | undefined;
 
-/** What a step has seen before: the scene that it began with. */
+/** The current scene, and the one at the start of the step. */
 interface Sight {
   readonly scene: Scene;
   readonly begin: Scene;
   readonly entries?: readonly HistoryEntry[];
 }
 
-/** What is read, by what it can be compared with. */
+/** Maps property types to TypeScript types. */
 interface Values {
   readonly number: number;
   readonly "yes or no": boolean;
@@ -35,7 +35,7 @@ type Readings<S extends Subject, T> = {
   ) => Values[Properties<S>[P] & keyof Values] | undefined;
 };
 
-/** How a thing is found by its name, and what can be read of it. */
+/** The lookup by name and the property readers of one subject. */
 interface Kind<S extends Subject, T> {
   readonly find: (scene: Scene, name: string) => T | undefined;
   readonly read: Readings<S, T>;
@@ -55,7 +55,7 @@ const etcdLeaders = ({ hosts }: Scene): readonly HostView[] =>
 const takesPods = ({ kind, powered, node }: HostView): boolean =>
   kind === "worker" && powered && node?.word === "Ready" && node.taints.length === 0;
 
-/** There is one of it, and it has no name. */
+/** The lookup for unnamed singletons. */
 const one = (): object => ({});
 
 /** `web`, or `shop/web` in another namespace than `default`. */
@@ -186,7 +186,7 @@ const YOU: Kind<"you", object> = {
   },
 };
 
-/** Who reads them does not know which kind it is: `find` gives `read` what it takes. */
+/** A type-erased `Kind`: `find` always returns the type that `read` expects. */
 interface AnyKind {
   readonly find: (scene: Scene, name: string) => object | undefined;
   readonly read: Readonly<Record<string, (thing: never, sight: Sight) => Plain>>;
@@ -204,7 +204,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   you: YOU,
 };
 
-/** Undefined for what is not there. */
+/** Returns undefined if the object does not exist. */
 export function readProperty(
   subjects: readonly Subject[],
   name: string,
@@ -227,11 +227,11 @@ interface Named {
 const nameOf = ({ namespace, name }: Named): string =>
   namespace === "default" ? name : `${namespace}/${name}`;
 
-/** All of a kind that have a namespace. */
+/** All objects of a namespaced kind. */
 const listOf = (subject: Subject, { workloads, pods, services }: Scene): Readonly<Record<string, Named>> =>
   own<Readonly<Record<string, Named>>>({ workload: workloads, pod: pods, service: services }, subject) ?? {};
 
-/** Of what is not there: the name that may have been meant, or "". Undefined when it is there. */
+/** Suggests a similar name for a missing object, or "". Returns undefined if the object exists. */
 export function missingName(subjects: readonly Subject[], name: string, sight: Sight): string | undefined {
   if (!subjects.some(hasName) || readProperty(subjects, name, THERE, sight) === true) return undefined;
   const namesOf = (subject: Subject): readonly string[] =>
@@ -241,7 +241,7 @@ export function missingName(subjects: readonly Subject[], name: string, sight: S
   return nearest(name, subjects.flatMap(namesOf));
 }
 
-/** Of what is not there: others of its kind that have come since the step began. */
+/** If the object is missing, lists others of its kind created since the step began. */
 export function comeInstead(subjects: readonly Subject[], name: string, sight: Sight): readonly Named[] {
   if (missingName(subjects, name, sight) === undefined) return [];
   return subjects.flatMap((subject) => {

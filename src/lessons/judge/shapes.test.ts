@@ -5,7 +5,7 @@ import { withShapes } from "./shapes";
 
 const FOLDER = `${import.meta.dirname}/..`;
 
-it("says of each name in a question and in what a teacher says which kind it has", () => {
+it("previews every placeholder in questions, tasks and speaker notes", () => {
   const said = readdirSync(FOLDER)
     .filter((name) => /^\d+-.*\.md$/.test(name))
     .flatMap((name) => {

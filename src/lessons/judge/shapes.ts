@@ -1,9 +1,9 @@
-/** What the names in a lesson's texts look like before there is a cluster that has them: `worker-?`, `web-?`. */
+/** Replaces a lesson's placeholders with generic names (`worker-?`, `web-?`) when there is no cluster yet. */
 import type { Lesson } from "../format/lesson";
 import type { Move } from "../format/move";
 import { withNames, type Names } from "./judge";
 
-/** By the property that gives the name. */
+/** By the property that the placeholder is bound to. */
 const SHAPES: Readonly<Record<string, (of: string) => string>> = {
   node: () => "worker-?",
   leader: () => "master-?",
@@ -15,7 +15,7 @@ type Let = Extract<Move, { readonly kind: "let" }>;
 function shapeOf({ name, value }: Let): string {
   if (value.kind === "plain") return String(value.value);
   const shape = value.kind === "read" ? SHAPES[value.property]?.(value.name) : undefined;
-  // Of others an author's own word says most.
+  // Otherwise the author's name for the placeholder is the most informative.
   return shape ?? name;
 }
 

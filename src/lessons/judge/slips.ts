@@ -1,6 +1,6 @@
 /**
- * Usual mistakes: what a learner did that is close to what the step asks for, and is not it. They are found by the
- * step's own moves and conditions, and by what there is; so each lesson has them, also one that knows nothing of this.
+ * Detects common learner mistakes: near misses of a step's task. They are derived from the step's moves and
+ * conditions and from the scene, so lessons need not declare them.
  */
 import { meantPod, type Meant } from "../../shared/meant-pod";
 import type { MarkView, Scene } from "../../worker/protocol/protocol";
@@ -12,19 +12,19 @@ import { holds, withNames, type Sight } from "./judge";
 import { comeInstead } from "./read-property";
 
 export type Slip =
-  /** The lesson's author has foreseen it. */
+  /** Declared by the lesson's author. */
   | { readonly key: "foreseen"; readonly text: string }
   /** There is no such image. */
   | { readonly key: "image"; readonly is: string; readonly wanted: string }
-  /** The same was done to something else than the step is about. */
+  /** The right action on the wrong target. */
   | { readonly key: "other"; readonly is: string; readonly wanted: string }
   | Meant
-  /** It is in another namespace than the one that was asked. */
+  /** The object is in the wrong namespace. */
   | { readonly key: "namespace"; readonly is: string; readonly wanted: string; readonly name: string }
-  /** It has nearly the name that it should have. */
+  /** The object's name is misspelled. */
   | { readonly key: "name"; readonly is: string; readonly wanted: string };
 
-/** What was done since the step began, and what the learner's last line printed. */
+/** The actions since the step began, and the output of the learner's last command. */
 export interface Doing {
   readonly deeds: readonly MarkView[];
   readonly printed: string;
@@ -36,7 +36,7 @@ const linesOf = (moves: readonly Move[]): readonly string[] =>
 const NO_IMAGE: ReadonlySet<string> = new Set(["ErrImagePull", "ImagePullBackOff", "InvalidImageName"]);
 const IMAGE = /(?:\bimage[=:] *|\bset image \S+(?: \S+)? [\w*-]+=)["']?([^\s"']+)/g;
 
-/** A pod that the step asks for waits for an image that the step does not name. */
+/** Detects a new pod that cannot pull an image which the step does not mention. */
 function wrongImage({ setup, moves }: Step, { scene, begin }: Sight): Slip | undefined {
   const named = linesOf([...setup, ...moves]).flatMap((line) =>
     [...line.matchAll(IMAGE)].map(([, image = ""]) => image),
@@ -51,7 +51,7 @@ function wrongImage({ setup, moves }: Step, { scene, begin }: Sight): Slip | und
   return undefined;
 }
 
-/** What can be done to a pod or a machine, in the words of moves, of the terminal and of the stage. */
+/** Actions on a pod or machine, whether from a move, the terminal or the stage. */
 type Verb = "delete" | "crash" | "off";
 const VERBS: readonly (readonly [Verb, RegExp])[] = [
   ["delete", /^kubectl delete pods?\b/],
@@ -61,7 +61,7 @@ const VERBS: readonly (readonly [Verb, RegExp])[] = [
 
 interface Aimed {
   readonly verb: Verb;
-  /** Names among which that of the thing is. */
+  /** Tokens, one of which is the target's name. */
   readonly words: readonly string[];
 }
 
@@ -78,17 +78,17 @@ function aimOf({ deed: { key, values } }: MarkView): Aimed | undefined {
   return isPod ? { verb: "delete", words: values.object.split("/") } : undefined;
 }
 
-/** What stands for a thing where it does not matter which of several it is: a pod's workload, or a machine's name. */
+/** Identifies a target up to interchangeable replicas: a pod's workload, or a machine's name. */
 function familyOf(words: readonly string[], { pods, workloads, hosts }: Scene): string | undefined {
   const pod = Object.values(pods).find(({ name }) => words.includes(name));
   return pod ? workloads[pod.workload]?.name : words.find((word) => Object.hasOwn(hosts, word));
 }
 
-/** Of `let pod = web.pod`: web. */
+/** The value bound to a name, such as `web.pod` in `let pod = web.pod`. */
 const letIn = (moves: readonly Move[], name: string): Value | undefined =>
   moves.flatMap((move) => (move.kind === "let" && move.name === name ? [move.value] : []))[0];
 
-/** The last thing that was done is what the step wants, and was done to another. */
+/** Detects that the last action had the right verb but the wrong target. */
 function otherThing({ moves }: Step, { begin, names }: Sight, { deeds }: Doing): Slip | undefined {
   const last = deeds.map(aimOf).findLast((aim) => aim !== undefined);
   const is = last && familyOf(last.words, begin);
@@ -106,7 +106,7 @@ function otherThing({ moves }: Step, { begin, names }: Sight, { deeds }: Doing):
     : { key: "other", is, wanted: [...new Set(wanted)].join(", ") };
 }
 
-/** What a check asks for is there under another name, or in another namespace; it was made in this step. */
+/** Detects that a required object was created in this step with the wrong name or namespace. */
 function misplaced({ checks }: Step, sight: Sight): Slip | undefined {
   for (const { condition } of checks) {
     const { left } = condition;

@@ -1,4 +1,4 @@
-/** What ends an incident, and what does not. Its own `do` is played with the page. */
+/** Tests which fixes resolve each incident. The reference solution (`do`) is tested through the page. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readMoves, type Move } from "../format/move";
@@ -17,7 +17,7 @@ const incidents = readdirSync(FOLDER)
 
 const SCALE = "wait 2 min\n$ kubectl scale deployment web --replicas=5";
 
-/** A sound way that the file does not know, by the incident's number. */
+/** A valid fix that the lesson file does not list, by incident number. */
 const OTHER_WAYS: Readonly<Record<string, string>> = {
   51: `$ kubectl delete pdb web && kubectl create pdb shop --selector=app=web --min-available=2
     $ kubectl drain worker-2 --ignore-daemonsets`,
@@ -30,7 +30,7 @@ const OTHER_WAYS: Readonly<Record<string, string>> = {
   56: `$ ssh master-1 'sudo kill $(pidof dd)'\n${SCALE}`,
 };
 
-it("knows another way for each incident", () => {
+it("has an alternative fix for each incident", () => {
   expect(incidents.map(({ file }) => file.slice(0, 2))).toEqual(Object.keys(OTHER_WAYS));
 });
 
@@ -38,17 +38,20 @@ describe.each(incidents)("$file", ({ file, lesson }) => {
   const step = lesson.steps[0]!;
   const isEndedBy = (moves: readonly Move[]): boolean => new Student(lesson).do({ ...step, moves });
 
-  it("does not name its cause at the start", () => {
+  it("does not reveal its cause at the start", () => {
     const { title, subject, cures } = lesson;
     const shown = [file, title, subject, cures, step.see, step.task, ...step.checks.map(({ text }) => text)];
     expect(shown.join(" ")).not.toMatch(/budget|disk|runtime|containerd|certificate|webhook|etcd/i);
   });
 
-  it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])("is not ended by $text", ({ moves }) => {
-    expect(isEndedBy(moves)).toBe(false);
-  });
+  it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])(
+    "is not resolved by $text",
+    ({ moves }) => {
+      expect(isEndedBy(moves)).toBe(false);
+    },
+  );
 
-  it("is ended in another way, after a long search", () => {
+  it("is resolved by the alternative fix after a long delay", () => {
     expect(isEndedBy(readMoves(`wait 8 min\n${OTHER_WAYS[file.slice(0, 2)]}`, 1, new Findings()))).toBe(true);
   });
 });

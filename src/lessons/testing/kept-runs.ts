@@ -1,6 +1,6 @@
 /**
- * Runs of lessons as they were played here. Other engines live them again, so nobody has to play them once more for
- * that. What another build of the simulation lived does not count.
+ * Caches lesson runs, so that other engines can replay them without solving the lessons again. Runs from another
+ * build of the simulation are ignored.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { ENGINE } from "../../sim/cluster/engine";
@@ -14,7 +14,7 @@ export function keepRun(run: ToldRun): void {
   writeFileSync(fileOf(run.name), JSON.stringify(run));
 }
 
-/** @returns the run as it was written, if it is kept */
+/** @returns the cached run as JSON, if any */
 export function keptRun(name: string): string | undefined {
   let text: string;
   try {

@@ -14,7 +14,7 @@ const questions = readdirSync(FOLDER)
 const byLength = (answers: readonly Answer[]): readonly Answer[] =>
   answers.toSorted((a, b) => a.text.length - b.text.length);
 
-/** How somebody may choose who has not read the question. */
+/** Ways to guess without reading the question. */
 const HABITS: Readonly<Record<string, (answers: readonly Answer[]) => Answer | undefined>> = {
   first: (answers) => answers[0],
   second: (answers) => answers[1],
@@ -23,7 +23,7 @@ const HABITS: Readonly<Record<string, (answers: readonly Answer[]) => Answer | u
   longest: (answers) => byLength(answers).at(-1),
 };
 
-it.each(Object.keys(HABITS))("who always takes the %s answer is wrong more often than not", (habit) => {
+it.each(Object.keys(HABITS))("always picking the %s answer is wrong more often than not", (habit) => {
   const right = questions.filter((answers) => HABITS[habit]?.(answers)?.right);
   expect(right.length).toBeLessThan(questions.length / 2);
 });

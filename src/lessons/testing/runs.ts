@@ -1,7 +1,6 @@
 /**
- * `node .ci/run-ts.mjs src/lessons/testing/runs.ts` prints, a line each, the runs that every engine has to live in the
- * same way: all lessons as they are solved, and some in which anything is done. It plays only lessons that `npm test --
- * lessons` has not played with this build.
+ * `node .ci/run-ts.mjs src/lessons/testing/runs.ts` prints the runs that every engine must replay identically, one
+ * per line: all solved lessons, and some random runs. Reuses runs that `npm test -- lessons` cached for this build.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import process from "node:process";

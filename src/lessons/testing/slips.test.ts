@@ -1,4 +1,4 @@
-/** Usual mistakes in lessons that know nothing of them, each in a real cluster. */
+/** Tests mistake detection on a running cluster, with lessons that do not declare the mistakes. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import type { PodView, Scene } from "../../scene/types";
@@ -18,7 +18,7 @@ function lessonIn(text: string): Lesson {
 
 const fileOf = (id: string): string => readFileSync(`${import.meta.dirname}/../${id}.md`, "utf8");
 
-/** What is said to somebody who types these lines in the first step. */
+/** Returns the mistake detected after typing these lines in the first step. */
 function told(text: string, lines: (scene: Scene) => readonly string[]): Slip | undefined {
   const lesson = lessonIn(text);
   return new Student(lesson).err(lesson.steps[0]!, lines);
@@ -68,13 +68,13 @@ const CASES: readonly (readonly [string, string, (scene: Scene) => readonly stri
     ["nothing wrong", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
   ];
 
-it.each(CASES)("answers %s", (_, id, lines, slip) => {
+it.each(CASES)("gives the expected feedback for %s", (_, id, lines, slip) => {
   const said = told(fileOf(id), lines);
   if (slip === undefined) expect(said).toBeUndefined();
   else expect(said).toMatchObject(slip);
 });
 
-it("says what the author has foreseen", () => {
+it("reports a mistake declared by the author", () => {
   const block = "```mistake\n- Four are too many. `web.wanted more than 3`\n```\n\n```do";
   const text = fileOf(ONE).replace("```do", block);
   const said = told(text, () => ["kubectl scale deployment web --replicas=4"]);

@@ -1,4 +1,4 @@
-/** Somebody who does a lesson as it says, without the page. */
+/** A scripted student that follows a lesson without the UI. */
 import { SceneBuilder } from "../../scene/scene-builder";
 import type { Scene } from "../../scene/types";
 import { Cluster } from "../../late/whole";
@@ -9,13 +9,13 @@ import { commandOf, type Move } from "../format/move";
 import { slipIn, type Doing, type Slip } from "../judge/slips";
 import { addName, hasWaited, holds, Judge, valueOf, withNames, type Names, type Sight } from "../judge/judge";
 
-/** How often a student looks. The checks of an incident hold for minutes. */
+/** Incidents are polled less often, since their checks hold for minutes. */
 const LOOK_EVERY = { lesson: SECOND / 2, incident: 10 * SECOND };
 
-/** How old an answer of kubectl may be: as in the page. */
+/** Maximum age of cached kubectl output, as in the page. */
 const ASK_EVERY = 3 * SECOND;
 
-/** Longest that anything takes in a lesson. */
+/** No wait in a lesson takes longer. */
 const PATIENCE = 20 * 60 * SECOND;
 
 export class Student {
@@ -27,10 +27,10 @@ export class Student {
   #names: Names = {};
   #begin: Scene;
   #entriesBefore = 0;
-  /** What lines printed when they were asked last. */
+  /** The latest output of each command. */
   readonly #answers = new Map<string, { readonly text: string; readonly at: number }>();
 
-  /** `looked` sees the cluster whenever the student does. */
+  /** The callback receives the cluster after each move and poll. */
   constructor({ cluster, kind }: Lesson, looked: (cluster: Cluster) => void = () => undefined) {
     this.#looked = looked;
     this.#lookEvery = LOOK_EVERY[kind ?? "lesson"];
@@ -100,7 +100,7 @@ export class Student {
     }
   }
 
-  /** Types other lines than the step asks for. @returns what the page would say to that */
+  /** Types these lines instead of the step's solution. @returns the mistake that the page would report */
   err(step: Step, lines: (scene: Scene) => readonly string[]): Slip | undefined {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();
@@ -116,7 +116,7 @@ export class Student {
     return deeds.length > 0 ? slipIn(step, this.#sight, { deeds, printed }) : undefined;
   }
 
-  /** @returns whether that has solved it */
+  /** Plays a step's moves. @returns whether its checks are met */
   do(step: Step): boolean {
     for (const move of step.setup) this.#move(move);
     this.#begin = this.#builder.snapshot();

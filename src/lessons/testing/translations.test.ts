@@ -13,7 +13,7 @@ function lessonIn(path: string): Lesson {
   return reading.lesson;
 }
 
-/** What is done and asked of the cluster, and which texts there are, without their words. */
+/** The language-independent part of a step: moves, conditions, and which texts exist. */
 const wordless = ({
   title,
   see,
