@@ -6,7 +6,7 @@ import { World } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import { leaderOf } from "./path";
 
-it("tells what each part did for a new pod, and credits nobody with the work of another", () => {
+it("attributes each step of a new pod to the right component", () => {
   const world = new World({ masters: 3, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   station.run("create deployment shop --image=nginx:1.27");

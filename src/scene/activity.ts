@@ -1,4 +1,4 @@
-/** What a part did last, read from the trace. Heartbeats and health checks do not count. */
+/** Derives a component's latest activity from the trace, ignoring heartbeats and health checks. */
 import { firstPart } from "../shared/path";
 import { isRecord } from "../shared/record";
 import type { Fact } from "../sim/kernel/trace";
@@ -8,12 +8,12 @@ import type { Source } from "./source";
 import { downOf, roleOf } from "./why/process";
 import { hostTroubles } from "./why/standing";
 
-/** What a fact says that one part did; undefined when it says nothing of that part. */
+/** Extracts a component's action from a fact; undefined if the fact does not concern it. */
 type Reader = (fact: Fact) => Act | undefined;
 
 const nameIn = (subject: string): string => subject.slice(subject.lastIndexOf("/") + 1);
 
-/** Events and leases only accompany the work. */
+/** Writes of Events and Leases do not count as work. */
 const isWork = (fact: Fact): fact is Fact<"object"> =>
   fact.kind === "object" && !["events", "leases"].includes(firstPart(fact.subject));
 
@@ -28,7 +28,7 @@ function written(fact: Fact<"object">): Act {
   return [type === "create" ? "created" : "updated", objectOf(fact)];
 }
 
-/** What the one did who recorded the fact. */
+/** The action of the process that recorded the fact. */
 function ownAct(fact: Fact): Act | undefined {
   const name = nameIn(fact.subject);
   if (isWork(fact)) return ["accepted", objectOf(fact)];
@@ -58,7 +58,7 @@ function etcdReader({ cluster }: Source, host: string): Reader {
       : undefined;
 }
 
-/** All managers of a name write as one user: a write belongs to the one that led at its time. */
+/** All instances of a manager share one user, so attribute a write to the leader at that time. */
 function managerReader({ cluster }: Source, host: string, process: string): Reader {
   const elections = cluster.kernel.trace
     .factsAfter(0)
@@ -71,7 +71,7 @@ function managerReader({ cluster }: Source, host: string, process: string): Read
     isWork(fact) && fact.data.user.endsWith(`:${process}`) && ledAt(fact) ? written(fact) : undefined;
 }
 
-/** Work of a process that others record. */
+/** Reads a process's work from facts that other processes recorded. */
 function readerOf(source: Source, host: string, process: string): Reader {
   switch (process) {
     case "etcd":
@@ -108,7 +108,7 @@ function ofProcess(source: Source, host: string, process: string): Activity {
   const state =
     down.length > 0 ? down : roleOf(source, host, process).filter(({ key }) => key === "stands-by");
   const runs = source.standing && source.cluster.kernel.network.hosts.get(host)?.processes.has(process);
-  // Only a running member can say how far it has come.
+  // Only a running member exposes its revision.
   if (process === "etcd" && !runs) return { state, last: undefined };
   const read = readerOf(source, host, process);
   const isOwn = (fact: Fact): boolean => fact.host === host && fact.process === process;
@@ -135,7 +135,7 @@ function lastForwarded({ cluster, time }: Source, host: string): Activity["last"
   );
 }
 
-/** Undefined for what does no work of its own. */
+/** Returns undefined for passive targets. */
 export function activityOf(source: Source, target: InspectTarget): Activity | undefined {
   if (target.kind === "process") return ofProcess(source, target.host, target.process);
   if (target.kind === "service") {

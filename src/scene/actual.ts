@@ -1,4 +1,4 @@
-/** What really runs on the hosts, as the shims of their containers have it. */
+/** The pods that actually run on each host, read from the container shims. */
 import { isRecord } from "../shared/record";
 import type { Host } from "../sim/kernel/host";
 import type { Process } from "../sim/kernel/process";
@@ -11,13 +11,13 @@ export interface ActualContainer {
   /** A live process on the host. */
   readonly alive: boolean;
   readonly exited: boolean;
-  /** Has it opened a port yet? */
+  /** Whether it has opened a port. */
   readonly listening: boolean;
-  /** It runs, but answers nobody any more. */
+  /** Running, but no longer responding. */
   readonly hangs: boolean;
-  /** Is its program there for one that the simulation does not know? */
+  /** Whether its program is a stand-in for one that is not simulated. */
   readonly standsIn: boolean;
-  /** Is its program a server that is known to take nothing but TCP? */
+  /** Whether its program is a server known to accept only TCP. */
   readonly onlyTcp: boolean;
 }
 
@@ -28,14 +28,14 @@ export interface ActualPodState {
   readonly ip: string;
   /** In the host's network, as the pods of the control plane are. */
   readonly hostNetwork: boolean;
-  /** The newest attempt of each. */
+  /** The latest attempt of each container. */
   readonly containers: readonly ActualContainer[];
 }
 
 /** By the uid that the API knows (for static pods: the manifest's). */
 export type ActualPods = ReadonlyMap<string, ActualPodState>;
 
-/** What a program shows of itself is its own: only those of containers have this. */
+/** Each program defines its own view; only container programs have these flags. */
 const shows = ({ view }: Process, what: keyof ProgramView): boolean => isRecord(view) && view[what] === true;
 
 export const standsIn = (process: Process): boolean => shows(process, "standsIn");
@@ -48,7 +48,7 @@ interface Memo {
 const NONE: ActualPods = new Map();
 const memo = new WeakMap<Host, Memo>();
 
-/** The pods that a host really has; the same map as long as nothing changed. */
+/** The pods that actually run on a host. Returns the same map until they change. */
 export function actualPods(host: Host): ActualPods {
   if (!host.powered) return NONE;
   const shims = shimsOf(host);

@@ -2,19 +2,19 @@ import { MINUTE, type Micros } from "../sim/kernel/time";
 import type { Outlook } from "./outlook";
 import type { CaptionView } from "./types";
 
-/** After so long a kubelet says that its PLEG is not healthy, and that the pressure on its disk is over. */
+/** Delays until a kubelet reports an unhealthy PLEG, and the end of disk pressure. */
 const PLEG = 3 * MINUTE;
 const PRESSURE = 5 * MINUTE;
 
-/** What follows from a fault some time after it began or ended. */
+/** Tracks the delayed effects of faults that began or ended. */
 export class Aftermath {
-  /** When each fault last began or ended, by `key fault target`. */
+  /** The last start or end time of each fault, by `key fault target`. */
   readonly #times = new Map<string, Micros>();
-  /** When a kubelet will have more to say, by the target of the fault. */
+  /** The time of the kubelet's next expected report, by fault target. */
   readonly #waits = new Map<string, Micros>();
   readonly #shuttingDown = new Set<string>();
 
-  /** Takes note of a caption. @returns it as it is told after the faults before it */
+  /** Records a caption. @returns the caption, adjusted for earlier faults */
   told(caption: CaptionView): CaptionView {
     const { key, values, at } = caption;
     if (key === "fault-began" || key === "fault-ended") {
@@ -41,7 +41,7 @@ export class Aftermath {
     return awake < MINUTE / 3 ? { ...caption, key: "woke-late" } : caption;
   }
 
-  /** Most that follows at all does so within a minute. */
+  /** Most effects appear within a minute. */
   outlook(now: Micros): Outlook {
     const waits = [...this.#waits.values()];
     return {

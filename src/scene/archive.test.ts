@@ -7,7 +7,7 @@ import { keepRecords } from "./archive";
 import { inspect } from "./inspect";
 import type { Row } from "./inspect-types";
 
-/** Time passes, and somebody looks now and then. */
+/** Advances time, updating the archive every ten seconds. */
 function pass(world: World, seconds: number): void {
   for (let i = 0; i < seconds; i += 10) {
     world.run(10 * SECOND);
@@ -33,12 +33,12 @@ describe("inspect, at an earlier time", () => {
   world.scale("web", 0);
   pass(world, 60);
 
-  it("shows what was recorded then", () => {
+  it("shows the version recorded at that time", () => {
     expect(inspect(world.cluster, { kind: "workload", id }, before).object).toEqual(then.object);
     expect(inspect(world.cluster, { kind: "workload", id }).object).not.toEqual(then.object);
   });
 
-  it("shows what is not there any more", () => {
+  it("shows an object that was deleted since", () => {
     expect(inspect(world.cluster, { kind: "pod", uid }).object).toBeNull();
     const shown = inspect(world.cluster, { kind: "pod", uid }, before);
     expect([shown.title, shown.object]).toEqual([podThen.title, podThen.object]);
@@ -46,7 +46,7 @@ describe("inspect, at an earlier time", () => {
     expect(shown.why).toEqual(podThen.why);
   });
 
-  it("says of a pod that is gone what it was, and what led there", () => {
+  it("shows the last state and causes of a deleted pod", () => {
     const { title, summary, why } = inspect(world.cluster, { kind: "pod", uid });
     expect(title).toBe(podThen.title);
     expect(rows(summary)).toMatchObject({
@@ -57,7 +57,7 @@ describe("inspect, at an earlier time", () => {
     expect(inspect(world.cluster, { kind: "pod", uid: "nobody" }).title).toBe("nobody");
   });
 
-  it("shows nothing of what came later", () => {
+  it("omits later events and objects", () => {
     const shown = inspect(world.cluster, { kind: "pod", uid }, world.cluster.openedAt);
     expect(shown.events.every(({ at }) => at <= world.cluster.openedAt)).toBe(true);
     expect(inspect(world.cluster, { kind: "workload", id }, 0).object).toBeNull();

@@ -3,16 +3,16 @@ import { decode, StoredValue } from "../sim/apiserver/storage/stored-value";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Micros } from "../sim/kernel/time";
 
-/** Versions of objects that are kept; when there are more, the older half goes. */
+/** Above this many versions, the older half is dropped. */
 const MOST_VERSIONS = 10_000;
 
-/** A version of an object, from its time on until the next; undefined: it was deleted. */
+/** A version of an object, valid from `at` until the next one. `object` is undefined after deletion. */
 interface Version {
   readonly at: Micros;
   readonly object: ApiObject | undefined;
 }
 
-/** What was recorded at one time. */
+/** The stored objects at one point in time. */
 export interface Records {
   /** `subject` as facts name it: `pods/default/web-1`, `nodes/worker-1`. */
   readonly get: (subject: string) => ApiObject | undefined;
@@ -22,17 +22,17 @@ export interface Records {
   readonly events: () => readonly Event[];
 }
 
-/** Every version of every object that facts told of, so that one can look into the past of a cluster. */
+/** Stores every object version seen in the trace, for inspecting a cluster's past. */
 class Archive {
   readonly #cluster: Cluster;
   readonly #versions = new Map<string, Version[]>();
   #lastFact = 0;
   #count = 0;
-  /** With more versions than this the older ones go; objects that live keep one each. */
+  /** The compaction threshold. Each existing object keeps at least one version. */
   #limit = MOST_VERSIONS;
-  /** Nothing is known of the time before. */
+  /** The earliest time that can be queried. */
   #since: Micros = 0;
-  /** `Recorded.startedOver` when etcd was last read whole. */
+  /** `Recorded.startedOver` at the last full read of etcd. */
   #startedOver: number | undefined;
 
   constructor(cluster: Cluster) {
@@ -45,9 +45,9 @@ class Archive {
     for (const { kind, subject, at, data } of trace.factsAfter(this.#lastFact)) {
       if (kind !== "object") continue;
       const { prev, next, type } = data;
-      // What a twin begins with was written by nobody.
+      // A twin's initial objects have no write in the trace.
       if (prev && !this.#versions.has(subject)) this.#add(subject, { at: 0, object: prev });
-      // Of what happened too long ago, facts hold no objects any more.
+      // Old facts no longer hold their objects.
       if (next !== undefined || type === "delete") this.#add(subject, { at, object: next });
     }
     this.#lastFact = trace.lastFact;
@@ -55,7 +55,7 @@ class Archive {
     if (this.#count > this.#limit) this.#forgetOld();
   }
 
-  /** No fact tells of what a twin begins with, nor of what a restored backup brings and takes. */
+  /** Reads the changes that leave no facts: a twin's initial objects, and restored backups. */
   #readEtcd(): void {
     const { recorded, kernel } = this.#cluster;
     recorded.refresh();
@@ -80,7 +80,7 @@ class Archive {
     return [...this.#versions.keys()];
   }
 
-  /** Undefined for a time so long ago that it was forgotten. */
+  /** Returns undefined if that time has been compacted. */
   at(time: Micros): Records | undefined {
     if (time < this.#since) return undefined;
     const get = (subject: string): ApiObject | undefined =>
@@ -99,7 +99,7 @@ class Archive {
     };
   }
 
-  /** A pod as it was recorded last before this time. */
+  /** The last version of a pod at or before this time. */
   lastOf(uid: string, time: Micros): Pod | undefined {
     for (const [subject, versions] of this.#versions) {
       if (!subject.startsWith("pods/")) continue;
@@ -141,26 +141,26 @@ function archiveOf(cluster: Cluster): Archive {
   return archive;
 }
 
-/** Notes what was written since the last call. Facts grow slim with age: to be called every now and then. */
+/** Archives the writes since the last call. Call it regularly, since old facts drop their objects. */
 export const keepRecords = (cluster: Cluster): void => archiveOf(cluster).follow();
 
-/** A pod that is gone, as it was recorded last before a time; undefined when that is not known any more. */
+/** The last version of a deleted pod at or before a time; undefined if it has been compacted. */
 export function lastRecordOf(cluster: Cluster, uid: string, time: Micros): Pod | undefined {
   keepRecords(cluster);
   return archiveOf(cluster).lastOf(uid, time);
 }
 
-/** What was recorded at a time; undefined when that is not known any more. */
+/** The stored objects at a time; undefined if it has been compacted. */
 export function recordsAt(cluster: Cluster, time: Micros): Records | undefined {
   keepRecords(cluster);
   return archiveOf(cluster).at(time);
 }
 
-/** Those of an object that are kept, the oldest first. */
+/** The retained versions of an object, oldest first. */
 export function versionsOf(cluster: Cluster, subject: string): readonly Version[] {
   keepRecords(cluster);
   return archiveOf(cluster).versionsOf(subject);
 }
 
-/** Of every object of which a version is kept. */
+/** The subjects of all objects with a retained version. */
 export const subjectsOf = (cluster: Cluster): readonly string[] => archiveOf(cluster).subjects();

@@ -5,7 +5,7 @@ import type { CaptionView } from "./types";
 
 const [GONE, WAITS] = ["11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"];
 
-it("counts the new pods anew when the one that had a machine is gone", () => {
+it("recounts created pods when the scheduled one is gone", () => {
   const values = { pods: ["web-a", "web-b"], owner: "ReplicaSet" };
   const told = { key: "pods-created", about: [GONE, WAITS], values: { ...values, placed: 1 } };
   const seen = { pods: new Map([[WAITS, { recorded: true, node: "" }]]), workloads: new Map() };

@@ -1,4 +1,4 @@
-/** A beat as the picture shows it that it is told with: it counts what can be seen there, and nothing else. */
+/** Reconciles a beat with the scene shown beside it, so that it counts only what is visible. */
 import { handsIn, handsOf } from "../shared/hands";
 import { firstPart } from "../shared/path";
 import type { BeatKey } from "./beats";
@@ -8,7 +8,7 @@ import type { CaptionView, PodView } from "./types";
 type Beat = Extract<CaptionView, { readonly key: BeatKey }>;
 type Of<K extends BeatKey> = Extract<CaptionView, { readonly key: K }>;
 
-/** What is so for as long as the sentence says it; all other beats tell what somebody did. */
+/** Beats that describe an ongoing state. All others describe a past action. */
 const STANDS: ReadonlySet<string> = new Set<BeatKey>([
   "cloud-silent",
   "link-bad",
@@ -36,10 +36,10 @@ const STANDS: ReadonlySet<string> = new Set<BeatKey>([
   "users-fail",
 ]);
 
-/** Does a beat speak of how things stand, so that it goes on being counted while it is on the stage? */
+/** True if a beat describes a state, and so is recounted while it is displayed. */
 export const tellsHowItStands = ({ key }: CaptionView): boolean => STANDS.has(key);
 
-/** @returns the beat as it is true in this picture; undefined when nothing of it is */
+/** @returns the part of the beat that is true in this scene, or undefined if none is */
 export function asSeen(beat: CaptionView, seen: Seen): CaptionView | undefined {
   const counted = counts(beat as Beat, seen);
   return isTrue(counted, seen) ? counted : undefined;
@@ -78,7 +78,7 @@ function counts(beat: Beat, seen: Seen): Beat {
   }
 }
 
-/** Without those of whom it is not so any more. Lists of its values that have one for each pod go with them. */
+/** Drops pods that no longer match, along with their entries in per-pod lists. */
 function stillSo(beat: Beat, { pods }: Seen): Beat {
   if (!isOfPods(beat.key)) return beat;
   const isSo = POD_TRUTHS[beat.key];
@@ -93,7 +93,7 @@ function stillSo(beat: Beat, { pods }: Seen): Beat {
   return withHands({ ...beat, about, values: Object.fromEntries(values) as unknown } as Beat);
 }
 
-/** Without kubelets of whose pods nothing is told any more. */
+/** Drops kubelets whose pods are no longer mentioned. */
 function withHands(beat: Beat): Beat {
   if (beat.besides === undefined || !("nodes" in beat.values)) return beat;
   const { nodes } = beat.values;
@@ -104,14 +104,14 @@ function withHands(beat: Beat): Beat {
   return { ...rest, ...handsIn(ways) } as Beat;
 }
 
-/** A controller creates and deletes a few at a time: it has compared how many it will be. */
+/** Controllers create and delete in batches, so take the total from the controller's comparison. */
 function withRest<B extends Of<"pods-created" | "pods-deleted">>(beat: B): B {
   const [does, all] = beat.compared?.action ?? [];
   const isMore = (does === "create" || does === "delete") && Number(all) > beat.values.pods.length;
   return isMore ? { ...beat, values: { ...beat.values, all: Number(all) } } : beat;
 }
 
-/** With all others that belong together with these and of whom the same is so: people count what they see. */
+/** Adds matching pods of the same owners, since viewers count all that they see. */
 function withAll(beat: Of<"pods-ready" | "pods-unplaced">, { pods }: Seen): Beat {
   const isSo = POD_TRUTHS[beat.key];
   const told = uidsIn(beat.about);

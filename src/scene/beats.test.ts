@@ -4,7 +4,7 @@ import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 
-it("tells what happened in a moment so that the pictures of it never run backwards", () => {
+it("orders beats so that their scenes never go back in time", () => {
   const world = new World();
   world.scale("web", 8);
   world.run(40 * SECOND);
@@ -36,7 +36,7 @@ it("tells what happened in a moment so that the pictures of it never run backwar
   expect(told.map(({ until }) => until)).toEqual(told.map(({ until }) => until).toSorted((a, b) => a - b));
 });
 
-it("counts what can be seen for as long as it is on the stage", () => {
+it("keeps a displayed beat's count in sync with the scene", () => {
   const world = new World({ traffic: 0, workload: "none" });
   const builder = new SceneBuilder(world.cluster);
   const waiting = (): number =>
@@ -49,7 +49,7 @@ it("counts what can be seen for as long as it is on the stage", () => {
     spec: { replicas: 3, selector: { matchLabels: labels }, template },
   };
   world.request({ method: "POST", path: "/apis/apps/v1/namespaces/default/deployments", body });
-  /** What the sentence counts, while time passes. */
+  /** Collects the counts that the beat shows over time. */
   const counted = (): readonly number[] => {
     const counts = new Set<number>();
     for (let passed = 0; passed < 50; passed++) {
@@ -71,11 +71,11 @@ it("counts what can be seen for as long as it is on the stage", () => {
   expect([waiting(), builder.beat?.key]).not.toEqual([0, "pods-unplaced"]);
 });
 
-it("counts all that a controller is about to do, and nothing that came too late", () => {
+it("counts a controller's whole batch, but not pods that came too late", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
-  /** What is told once somebody wants so many. */
+  /** Returns the beats after scaling to this many replicas. */
   const toldOf = (replicas: number, seconds: number): ReadonlyMap<string, unknown> => {
     builder.acted();
     world.scale("web", replicas);
@@ -94,7 +94,7 @@ it("counts all that a controller is about to do, and nothing that came too late"
   expect([...fewer.keys()]).not.toContain("pods-unplaced");
 });
 
-it("tells of each who had a hand in it, and of nobody whose part is not there any more", () => {
+it("lists exactly the actors of the pods that a beat still mentions", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();

@@ -1,6 +1,6 @@
 /**
- * What a class is told, one thing at a time. Of all captions a beat is one that says who decided what; what happens to
- * several at a moment is one beat, and what happens again and again is none.
+ * Selects beats: the captions about decisions that are narrated one at a time. Merges simultaneous events and
+ * suppresses repeats.
  */
 import { handsIn, handsOf } from "../shared/hands";
 import { asSeen } from "./as-seen";
@@ -9,7 +9,7 @@ import type { Seen } from "./truths";
 import type { CaptionView } from "./types";
 
 type Values<K extends TellingKey> = Tellings[K];
-/** For the story alone: these never are beats. */
+/** Captions that appear in the story but never become beats. */
 type Aside =
   | "you-cut-power"
   | "you-gave-power"
@@ -33,12 +33,12 @@ type Aside =
   | "volumes-attached"
   | "volumes-detached"
   | "replicaset-scaled";
-/** What can be a beat. */
+/** Keys of the captions that can become beats. */
 export type BeatKey = Exclude<TellingKey, Aside>;
-/** Names the news in a caption: what has this name already is no beat. */
+/** Computes a deduplication key for each beat. A caption with a known key is suppressed. */
 type Names = { readonly [K in BeatKey]: (values: Values<K>) => string };
 
-/** `web-x7k2p` and `web-q9w4z` are of one family. */
+/** The shared name prefix: `web` for `web-x7k2p` and `web-q9w4z`. */
 const family = ({ pods }: { readonly pods: readonly string[] }): string =>
   (pods[0] ?? "").slice(0, Math.max(0, (pods[0] ?? "").lastIndexOf("-")));
 const host = (values: { readonly host: string }): string => values.host;
@@ -94,7 +94,7 @@ const BEATS: Names = {
   "pods-back": family,
   "pods-unready": family,
   "pods-restarted": family,
-  // First the pull fails, then it is waited for: one news.
+  // A failed pull and its backoff are one event.
   "pods-waiting": (values) =>
     `${family(values)} ${values.reason.replace("ErrImagePull", "ImagePullBackOff")}`,
   "pods-done": family,
@@ -124,10 +124,10 @@ const BEATS: Names = {
   "not-let-out": ({ from, to }) => `${from} ${to}`,
 };
 
-/** The same for whoever does not know yet whether it is a beat. */
+/** The same table, indexable by any caption key. */
 const NEWS: { readonly [K in TellingKey]?: (values: Values<K>) => string } = BEATS;
 
-/** What needs no beat of its own when the other is told at that moment. */
+/** For each key, the simultaneous captions that it makes redundant. */
 const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
   "deployments-done": ["pods-ready", "workloads-settled"],
   "pods-restarted": ["container-died"],
@@ -136,11 +136,11 @@ const SAYS_ALSO: { readonly [K in TellingKey]?: readonly TellingKey[] } = {
   "in-touch": ["link-back"],
 };
 
-/** The power of a zone is one beat, however many machines it has. */
+/** A zone outage is one beat, regardless of its number of machines. */
 const isOfZone = ({ values, at }: CaptionView, other: CaptionView): boolean =>
   "fault" in values && values.fault === "zone-outage" && at === other.at && other.key.startsWith("power-");
 
-/** Does a beat say of the same thing what the other would? */
+/** True if the beat makes the other caption redundant. */
 const covers = (beat: CaptionView, other: CaptionView): boolean =>
   isOfZone(beat, other) ||
   (SAYS_ALSO[beat.key]?.includes(other.key) === true && beat.about.some((id) => other.about.includes(id)));
@@ -151,10 +151,10 @@ const isSystemEnding = (caption: CaptionView): boolean =>
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Two that tell of the same happening to others; undefined when they tell of different things. */
+/** Merges two captions about the same event on different objects; undefined if the events differ. */
 function together(one: CaptionView, other: CaptionView): CaptionView | undefined {
   if (one.key !== other.key) return undefined;
-  // The same again of things that are told of already: nobody is counted twice.
+  // Do not count objects twice when a caption repeats them.
   const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
   const values: Record<string, unknown> = {};
   for (const [field, value] of Object.entries(one.values as Fields)) {
@@ -165,7 +165,7 @@ function together(one: CaptionView, other: CaptionView): CaptionView | undefined
     else return undefined;
   }
   const { compared, path: _path, besides: _besides, ...rest } = one;
-  // What was compared for some of them says nothing of the others.
+  // A comparison for only some of the objects does not apply to the merged caption.
   const isShared = compared?.by === other.compared?.by && compared?.key === other.compared?.key;
   return {
     ...rest,
@@ -177,38 +177,36 @@ function together(one: CaptionView, other: CaptionView): CaptionView | undefined
   } as CaptionView;
 }
 
-/** A beat that waits to be told. */
 interface Waiting {
-  /** All that happened. */
+  /** The full merged caption. */
   readonly heard: CaptionView;
-  /** What of it the picture shows that it is told with; undefined until there is one. */
+  /** The caption reconciled with its scene; undefined until there is a scene. */
   readonly told?: CaptionView;
-  /** By this name it is news. */
+  /** The deduplication key. */
   readonly news: string;
 }
 
 const last = ({ at, until = at }: CaptionView): number => until;
-/** The picture of a beat is that of its end: all that it tells of has happened there. */
+/** A beat is shown with the scene at its end, when all its events have happened. */
 const pictured = ({ heard, told = heard }: Waiting): number => last(told);
 
-/** Chooses the beats, and keeps those that nobody has been told yet. */
+/** Selects beats and queues them until they are narrated. */
 export class Narrator {
   readonly #told = new Set<string>();
   #waiting: Waiting[] = [];
-  /** A workload that is not the system's has had its ending. */
+  /** True once a user workload has had its closing beat. */
   #hasEnded = false;
 
-  /** Has it anything to say? */
   get hasNews(): boolean {
     return this.#waiting.length > 0;
   }
 
-  /** Is there anything of which there is no picture yet? */
+  /** True if a pending beat has no scene yet. */
   get isUnseen(): boolean {
     return this.#waiting.some(({ told }) => told === undefined);
   }
 
-  /** Somebody did something: what was to be said of before is old, and what happens now is news again. */
+  /** Called after a user action: drops pending beats and allows repeats again. */
   acted(): void {
     this.#told.clear();
     this.#hasEnded = false;
@@ -234,7 +232,7 @@ export class Narrator {
     this.#waiting = [...others, { heard: caption, news }];
   }
 
-  /** A story ends with the workloads of its audience, not with coredns. */
+  /** A story ends with the user's workloads, not with coredns. */
   #givesWay(caption: CaptionView): boolean {
     if (!isEnding(caption)) return false;
     const isOfSystem = isSystemEnding(caption);
@@ -246,7 +244,7 @@ export class Narrator {
     return isOfSystem;
   }
 
-  /** There is a picture: what has happened since the last one is told with it, as far as it is true there. */
+  /** Reconciles new beats with this scene, and drops those that are no longer true. */
   see(seen: Seen, now: number): void {
     if (!this.isUnseen) return;
     this.#waiting = this.#waiting.flatMap((one) => {
@@ -258,7 +256,7 @@ export class Narrator {
     });
   }
 
-  /** The next beat: the one whose picture comes first, so that what a class sees never runs backwards. */
+  /** Dequeues the beat with the earliest scene, so that playback never goes backwards. */
   next(): CaptionView | undefined {
     const next = this.#waiting.toSorted(
       (a, b) => pictured(a) - pictured(b) || last(a.heard) - last(b.heard),
@@ -267,7 +265,7 @@ export class Narrator {
     return next?.told;
   }
 
-  /** The newest beat, when there is no time for all: a decision comes before a remark. */
+  /** Skips to the newest beat, preferring a decision to a remark. */
   newest(): CaptionView | undefined {
     const beat = this.#waiting.findLast(({ heard }) => heard.weight === 2) ?? this.#waiting.at(-1);
     this.#waiting = [];

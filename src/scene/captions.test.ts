@@ -6,7 +6,7 @@ import { captionOf } from "./captions";
 import { SceneBuilder } from "./scene-builder";
 import type { CaptionView } from "./types";
 
-/** The story that a world tells from now on. */
+/** Returns a getter for the captions emitted from now on. */
 function story(world: World): () => readonly CaptionView[] {
   const builder = new SceneBuilder(world.cluster);
   const before = builder.snapshot().captions.length;
@@ -14,7 +14,7 @@ function story(world: World): () => readonly CaptionView[] {
 }
 
 describe("captions", () => {
-  it("tell the death of a worker, each sentence under its cause", () => {
+  it("narrate a worker failure, linking each caption to its cause", () => {
     const world = new World();
     const told = story(world);
     world.do({ type: "power-off", host: "worker-2" });
@@ -44,7 +44,7 @@ describe("captions", () => {
     ]);
   });
 
-  it("do not call it done when there are fewer pods", () => {
+  it("do not report a finished rollout after scaling down", () => {
     const world = new World();
     const told = story(world);
     world.scale("web", 1);
@@ -54,7 +54,7 @@ describe("captions", () => {
     expect(keys).not.toContain("deployments-done");
   });
 
-  it("follow a scale request to the pod that it led to", () => {
+  it("link a scale request to the resulting pod", () => {
     const world = new World();
     const told = story(world);
     world.scale("web", 4);
@@ -70,7 +70,7 @@ describe("captions", () => {
     expect(chain.map(({ key }) => key)).toContain("pods-placed");
   });
 
-  it("say what a client outside asked to change, and why it failed", () => {
+  it("report an external client's write and why it failed", () => {
     const world = new World();
     const told = story(world);
     const path = "/api/v1/namespaces/default/configmaps?fieldManager=kubectl-create";
@@ -96,7 +96,7 @@ describe("captions", () => {
     });
   });
 
-  it("say who stands in for a pod of another run", () => {
+  it("name the substitute for a pod from another run", () => {
     const world = new World({ masters: 1, workers: 1 });
     const told = story(world);
     const pod = [...world.cluster.recorded.pods.values()].find((p) => p.metadata.name.startsWith("web-"));
@@ -112,7 +112,7 @@ describe("captions", () => {
     ]);
   });
 
-  it("take the end of a Job's pod for what it is", () => {
+  it("report a finished Job pod as completed, not unready", () => {
     const world = new World();
     const told = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "kubectl create -f job.yaml", width: 80 });
@@ -123,7 +123,7 @@ describe("captions", () => {
     expect(of("pods-unready").filter((pod) => pod.startsWith("once-"))).toEqual([]);
   });
 
-  it("name a namespace that is deleted, before and after what was in it", () => {
+  it("report a namespace deletion before and after its contents", () => {
     const world = new World();
     const line = "kubectl create ns shop\nkubectl create deployment till --image=nginx --replicas=3 -n shop";
     world.do({ type: "shell", id: "a", session: "s", line, width: 80 });
@@ -138,14 +138,14 @@ describe("captions", () => {
     expect(deleted).toHaveLength(3);
   });
 
-  it("say what was typed", () => {
+  it("include typed commands", () => {
     const world = new World();
     const told = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "echo one\necho two", width: 80 });
     expect(told()[0]).toMatchObject({ key: "you-typed", values: { line: "echo one" }, weight: 0 });
   });
 
-  it("say when a majority of etcd is gone and back, and when nobody can be asked", () => {
+  it("report the loss and return of etcd quorum and the API", () => {
     const world = new World({ workers: 1 });
     const told = story(world);
     const masters = ["master-1", "master-2", "master-3"];
@@ -168,7 +168,7 @@ describe("captions", () => {
     ]);
   });
 
-  it("say in one sentence that a machine is cut off", () => {
+  it("report an isolated machine in one caption", () => {
     const world = new World();
     const told = story(world);
     world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" });
@@ -183,14 +183,14 @@ describe("captions", () => {
     ]);
   });
 
-  it("own up to what a bug of ours ended", () => {
+  it("flag a process exit caused by a simulator bug", () => {
     const where = { id: 1, at: 0, cause: 0, event: 1, host: "master-1", process: "etcd" };
     const data = { code: 2, reason: "Error", isFault: true } as const;
     const told = captionOf({ ...where, kind: "process-exit", subject: "master-1/etcd", data });
     expect(told).toMatchObject({ key: "processes-died", values: { code: 2, isFault: true } });
   });
 
-  it("stay silent about what says nothing to people", () => {
+  it("omit facts that are irrelevant to users", () => {
     const where = { id: 1, cause: 0, event: 1, at: 0, host: "", process: "" };
     const fact: Fact = { ...where, kind: "rules", subject: "x", data: { changed: [] } };
     expect(captionOf(fact)).toBeUndefined();

@@ -1,3 +1,4 @@
+/** Converts facts from the trace into captions. */
 import { firstPart } from "../shared/path";
 import type { Command, HttpRequestSpec } from "../sim/cluster/commands";
 import type { Fact } from "../sim/kernel/trace";
@@ -7,7 +8,7 @@ import { shortPodName } from "./pod-name";
 import { requestDeed } from "./request-deed";
 import type { CaptionView } from "./types";
 
-/** What a fact tells, or undefined when it is not worth a sentence. */
+/** Returns the caption for a fact, or undefined if it needs none. */
 export function captionOf(fact: Fact): CaptionView | undefined {
   const sentence = sentenceOf(fact);
   return sentence && ({ id: fact.id, at: fact.at, cause: fact.cause, ...sentence } as CaptionView);
@@ -60,7 +61,7 @@ function sentenceOf(fact: Fact): Sentence | undefined {
   }
 }
 
-/** What a user did; and who it was done to, when a run of another build had given other names. */
+/** Captions a user command, naming substitute targets if a run from another build used other names. */
 function withStandIns(command: Command): Sentence | undefined {
   const { insteadOf } = command;
   const sentence = commandSentence(command);
@@ -100,7 +101,7 @@ function commandSentence(c: Command): Sentence | undefined {
   }
 }
 
-/** The terminal at which lessons type by themselves. */
+/** The terminal session that runs a lesson's scripted commands. */
 const LESSON = "lesson";
 
 const typed = (line: string, session: string): Sentence =>
@@ -120,7 +121,7 @@ function processExit(fact: Fact<"process-exit">): Sentence | undefined {
   return say("processes-died", { host, processes: [process], code, ...ours }, 2, where);
 }
 
-/** The operator's programs come and go as they type; a shell numbers them. */
+/** True for the operator's short-lived programs, which the shell numbers. */
 const isTyped = (fact: Fact): boolean => fact.host === "workstation" || /-\d+$/.test(fact.process);
 
 function processStart(fact: Fact<"process-start">): Sentence | undefined {
@@ -130,7 +131,7 @@ function processStart(fact: Fact<"process-start">): Sentence | undefined {
 }
 
 function leader({ host, process, data }: Fact<"leader">): Sentence | undefined {
-  // What pods agree on among themselves is no affair of the cluster's.
+  // Ignore leader elections between pods.
   if (process.includes("/")) return undefined;
   const about = [`${host}/${process}`];
   const processes = [process];
@@ -141,7 +142,7 @@ function leader({ host, process, data }: Fact<"leader">): Sentence | undefined {
 
 function faultSentence({ subject: target, data: { fault, on } }: Fact<"fault">): Sentence {
   const about = [...new Set([target, firstPart(target)])].filter(Boolean);
-  // How a shutdown ends is told by the power.
+  // The power-off caption already reports the end of a shutdown.
   return say(
     on ? "fault-began" : "fault-ended",
     { fault, target },
@@ -159,7 +160,7 @@ function link(fact: Fact<"link">): Sentence | undefined {
 
 const NOT_FOUND = 404;
 
-/** What a client outside asks the cluster to change; by the name that it gives itself, as `kubectl/v1.36.3 …`. */
+/** Captions a write by an external client, identified by its User-Agent (`kubectl/v1.36.3 …`). */
 function requestSentence(request: HttpRequestSpec): Sentence | undefined {
   const { method, path, headers } = request;
   if (method === "GET") return undefined;
@@ -173,7 +174,7 @@ function answer(fact: Fact<"answer">): Sentence | undefined {
   const { status, error, message = "" } = fact.data;
   if (status === 0) return say("no-answer", { error }, 2, ["workstation"]);
   if (status < 400) return undefined;
-  // Clients ask for what may not be there, and make it then: no news for the whole class.
+  // Clients routinely check for an object before creating it, so a 404 is no beat.
   return say("refused", { status, message }, status === NOT_FOUND ? 0 : 2, ["workstation"]);
 }
 

@@ -4,18 +4,18 @@ interface OfHost {
   readonly host: string;
 }
 
-/** A link, by both its ends; `b` is "*" for everybody else. */
+/** The two ends of a link; `b` is "*" for all other hosts. */
 interface OfLink {
   readonly a: string;
   readonly b: string;
 }
 
-/** An object or a kind of them, as kubectl writes it: `pods/web-1`, `configmaps`. */
+/** An object or resource in kubectl notation: `pods/web-1`, `configmaps`. */
 interface OfObject {
   readonly object: string;
 }
 
-/** What can be done from outside, by key, in a few values: for the marks of the timeline and the names of branches. */
+/** Summaries of user actions by key, for timeline marks and branch names. */
 export interface Deeds {
   "power-off": OfHost;
   "power-on": OfHost;
@@ -43,7 +43,7 @@ export interface Deeds {
   create: OfObject;
   delete: OfObject;
   change: OfObject;
-  /** Something else is asked of an object: `exec`, `binding`. */
+  /** A request to another subresource, such as `exec` or `binding`. */
   ask: OfObject & { readonly subresource: string };
   evict: { readonly name: string };
   scale: { readonly name: string; readonly replicas: number };

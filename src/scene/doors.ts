@@ -1,4 +1,4 @@
-/** Whom firewalls let through, as they stand on the nodes at this instant. */
+/** Reports the traffic that the nodes' current firewall rules block. */
 import { afterFirst as nameOf } from "../shared/path";
 import { serviceOfSlice } from "../sim/api/kinds/endpoint-slice";
 import { controllerOf } from "../sim/api/objects/meta";
@@ -12,13 +12,13 @@ import type { Stopped } from "../sim/node/policy/stopped";
 import { shortPodName } from "./captions/object-caption";
 import { say, type Sentence } from "./captions/say";
 
-/** Nodes by which requests come in that are tried. */
+/** At most this many nodes are tested as entry points for requests. */
 const MOST_NODES = 8;
 
 interface End {
   readonly id: string;
   readonly name: string;
-  /** What its copies have in common: the controller that keeps them. */
+  /** The ID shared by replicas: that of their controller. */
   readonly kept: string;
 }
 
@@ -42,7 +42,7 @@ function* endpointsOfSite({ recorded, kernel: { network } }: Cluster): Generator
   }
 }
 
-/** The addresses that users' requests come from: what came in by another node has that one's. */
+/** Source addresses of user requests. Traffic forwarded by another node has that node's address. */
 function sourcesOf({ kernel: { network } }: Cluster, { spec, status }: Service): readonly string[] {
   const outside = status.loadBalancer?.ingress?.[0]?.ip ?? network.hosts.get("users")?.ip ?? "";
   if (spec.externalTrafficPolicy === "Local") return [outside];
@@ -50,7 +50,7 @@ function sourcesOf({ kernel: { network } }: Cluster, { spec, status }: Service):
   return [outside, ...nodes.map(({ ip }) => ip)];
 }
 
-/** The NetworkPolicies that keep users out of the site; empty while any request can get through, or none is there. */
+/** The NetworkPolicies that block users from the site; empty if any request gets through, or there is no site. */
 export function shutOutBy(cluster: Cluster): readonly string[] {
   const { recorded } = cluster;
   const service = recorded.services.get(SITE);
@@ -70,18 +70,18 @@ export function shutOutBy(cluster: Cluster): readonly string[] {
   return [...found];
 }
 
-/** Tells when the site is shut to its users by NetworkPolicies, and who else does not get through. */
+/** Emits captions when NetworkPolicies block the site's users or other connections. */
 export class Doors {
   readonly #cluster: Cluster;
   #shutBy: readonly string[] = [];
-  /** Who was told not to reach whom, since rules changed last. */
+  /** Blocked connections reported since the last rule change. */
   readonly #told = new Set<string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
-  /** Some firewall has other rules now. */
+  /** Call when any node's firewall rules change. */
   rulesChanged(): Sentence | undefined {
     this.#told.clear();
     const { recorded } = this.#cluster;
@@ -98,7 +98,7 @@ export class Doors {
     return say("users-shut-out", { name, policies, nobody: rules.length === 0 }, 2, about);
   }
 
-  /** A connection was stopped: told once of each two, and of pods that are copies as of one. */
+  /** Captions a blocked connection once per pair of peers, treating replicas as one peer. */
   stopped({ payload, from, to, port }: Message): Sentence | undefined {
     const { way, policies } = payload as Stopped;
     const [sender, receiver] = [this.#end(from), this.#end(to)];
@@ -119,7 +119,7 @@ export class Doors {
     );
   }
 
-  /** One end of a connection: a pod by its short name, or what runs there; "" for nobody that is known. */
+  /** Identifies a peer by its pod's short name, or else by its process; "" if unknown. */
   #end(process: Process | undefined): End {
     if (process === undefined) return { id: "", name: "", kept: "" };
     const pod = this.#cluster.recorded.pods.get(process.host.addressName(process.ip) ?? "");

@@ -5,10 +5,10 @@ import type { EtcdView } from "./types";
 /** Entries that the mini-log shows. */
 const LOG_SHOWN = 14;
 
-/** What etcd itself warns of as "took too long", in microseconds. */
+/** The threshold of etcd's "took too long" warning, in microseconds. */
 const LONG = 100_000;
 
-/** In tenths of a second, so that it does not change with every write; 0 where it is not long. */
+/** Rounds to 100 ms, so that the view does not change with every write; 0 below the threshold. */
 const longTime = (time: number): number => (time < LONG ? 0 : Math.round(time / LONG) * LONG);
 
 /** The etcd member of a master; undefined while it does not run. */

@@ -5,7 +5,7 @@ import type { Records } from "./archive";
 export const timeOf = (e: Event): number =>
   parseTime(e.lastTimestamp ?? e.firstTimestamp ?? e.metadata.creationTimestamp);
 
-/** What was recorded about an object, the newest first. */
+/** The Events about an object, newest first. */
 export function eventsOf(records: Records, object: ApiObject): readonly Event[] {
   const { name, namespace } = object.metadata;
   return records
@@ -19,7 +19,7 @@ export function eventsOf(records: Records, object: ApiObject): readonly Event[] 
     .sort((a, b) => timeOf(b) - timeOf(a) || ((a.reason ?? "") < (b.reason ?? "") ? -1 : 1));
 }
 
-/** @param begins so its message does */
+/** @param begins the required start of the message */
 export const newestEvent = (
   records: Records,
   object: ApiObject,

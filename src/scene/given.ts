@@ -1,4 +1,4 @@
-/** Numbers that people gave a workload, beside its copies: what the API calls them, and how much they are. */
+/** Reads a workload's tunable settings, other than its replica count, by their API field names. */
 import type {
   Container,
   HorizontalPodAutoscaler,
@@ -11,13 +11,13 @@ import type { Recorded } from "../sim/cluster/recorded";
 import { noExecuteToleration } from "./effective-timers";
 import type { Given, PodView } from "./types";
 
-/** What of a workload's object says them. */
+/** The workload fields that the settings come from. */
 interface Keeper {
   readonly metadata: { readonly namespace: string; readonly name: string };
   readonly spec: { readonly template: PodTemplateSpec };
 }
 
-/** The budget that its pods count for. */
+/** The PodDisruptionBudget that selects a workload's pods. */
 export function budgetOf(
   { podDisruptionBudgets }: Recorded,
   { metadata, spec }: Keeper,
@@ -30,7 +30,7 @@ export function budgetOf(
   );
 }
 
-/** The autoscaler that sets its number of copies. */
+/** The autoscaler that targets a Deployment. */
 export function autoscalerOf(
   { horizontalPodAutoscalers }: Recorded,
   { metadata: { namespace, name } }: Keeper,
@@ -41,7 +41,7 @@ export function autoscalerOf(
   );
 }
 
-/** Do people outside ask it? */
+/** True if the workload serves the external users. */
 const isSite = ({ services }: Recorded, { metadata, spec }: Keeper): boolean =>
   SITE.startsWith(`${metadata.namespace}/`) &&
   compileLabelMap(services.get(SITE)?.spec.selector).matches(spec.template.metadata?.labels ?? {});
@@ -53,7 +53,7 @@ const cpuTarget = (autoscaler: HorizontalPodAutoscaler | undefined): number | un
 const periodOf = ({ readinessProbe, livenessProbe }: Container): number | undefined =>
   (readinessProbe ?? livenessProbe)?.periodSeconds;
 
-/** How long its pods stay recorded on a machine that is gone: what the API server gives to those that say nothing. */
+/** The API server's default for how long pods stay on an unreachable node. */
 const USUAL_TOLERATION = 300;
 const UNREACHABLE = "node.kubernetes.io/unreachable";
 

@@ -61,6 +61,6 @@ it.each<[string, Partial<typeof FINE>, HostView[], string]>([
     [master("a", "leader", ["etcd"]), master("b", "follower", ["etcd"])],
     "no-api",
   ],
-])("says whether anything can be written: %s", (_what, standing, hosts, writes) => {
+])("reports whether writes are possible: %s", (_what, standing, hosts, writes) => {
   expect(healthView({ ...FINE, ...standing }, hosts, [], []).writes).toBe(writes);
 });

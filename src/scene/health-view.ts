@@ -1,11 +1,11 @@
 import { hasQuorum, isEtcdFull, type Standing } from "./standing";
 import type { HealthView, HostView, PodView, WorkloadView } from "./types";
 
-/** So many pods can each say that something stands in for their program; more of them say it once. */
+/** From this many stand-in pods on, one notice replaces the per-pod notices. */
 const FEW = 6;
 const NEARLY_ALL = 0.8;
 
-/** How the cluster is as a whole: always true, and made from the views that the stage draws. */
+/** Summarizes the cluster's actual health from the views that the stage draws. */
 export function healthView(
   standing: Standing,
   hosts: Iterable<HostView>,
@@ -37,7 +37,7 @@ export function healthView(
       if (!h.powered || h.faults?.includes("machine-frozen")) nodesReallyDown++;
     }
   }
-  // Who is gone altogether leaves nobody to ask how many members there should be.
+  // With all members down the etcd membership is unknown, so use the number of masters.
   const etcdUp = standing.together;
   const etcdTotal = standing.members > 0 ? standing.members : apiTotal;
   const quorum = leaderTerm >= 0 && 2 * (followers.get(leaderTerm) ?? 0) > etcdTotal;
@@ -45,7 +45,7 @@ export function healthView(
   let podsWanted = 0;
   for (const w of workloads) {
     podsWanted += w.want;
-    // What is still to go after scaling down, or surges in a roll-out, makes up for nothing that is missing elsewhere.
+    // Surplus pods from a scale-down or rollout must not offset missing pods elsewhere.
     podsReady += Math.min(w.want, w.believedReady);
   }
   let podsReallyReady = 0;

@@ -2,7 +2,7 @@ import { FAULT_TARGETS } from "../shared/faults";
 import { firstPart } from "../shared/path";
 import type { FaultView, HostFault, HostView, LinkView } from "./types";
 
-/** Adds to each machine what is wrong with it. A bad link counts for the end that has more of them. */
+/** Adds the active faults to each host's view. A degraded link is attributed to the end that has more of them. */
 export function addFaults(
   hosts: Map<string, HostView>,
   faults: readonly FaultView[],

@@ -20,7 +20,7 @@ interface Memo {
   readonly view: HostView;
 }
 
-/** What the pods bound to a node ask for, and how many there are. */
+/** Total requests, limits and count of the pods bound to a node. */
 interface Load {
   cpu: number;
   memory: number;
@@ -31,7 +31,7 @@ interface Load {
 
 const NO_LOAD: Load = { cpu: 0, memory: 0, cpuLimits: 0, memoryLimits: 0, pods: 0 };
 
-/** The views of all hosts: machines, and what stands around them. */
+/** Builds the views of all hosts: cluster machines and the hosts around them. */
 export class HostViews {
   readonly #cluster: Cluster;
   readonly #memo = new Map<string, Memo>();
@@ -59,7 +59,7 @@ export class HostViews {
   #one(host: Host, index: number, node: Node | undefined, lease: Lease | undefined, load: Load): HostView {
     const known = this.#memo.get(host.name);
     const signature = signatureOf(host);
-    // Masters show counters that always move; the others change only with what they are made of.
+    // Only workers are memoized: masters show counters that change constantly.
     const fixed = host.kind === "worker";
     if (
       fixed &&
@@ -152,7 +152,7 @@ function nodeView(cluster: Cluster, host: Host, node: Node, lease: Lease | undef
   };
 }
 
-/** Changes when a process starts, freezes or ends, the power goes or comes, or use changes visibly. */
+/** Changes when a process starts, freezes or exits, the power changes, or resource use changes visibly. */
 function signatureOf(host: Host): number {
   let s = (host.powered ? host.boots : -host.boots) * host.disk.slowdown;
   for (const p of host.processes.values()) {

@@ -1,7 +1,7 @@
 import type { LoopView } from "./types";
 import type { Reason, Why } from "./why/reasons";
 
-/** What the inspector asks for. */
+/** The subject of an inspection. */
 export type InspectTarget =
   | { readonly kind: "pod"; readonly uid: string }
   | { readonly kind: "host"; readonly host: string }
@@ -9,11 +9,11 @@ export type InspectTarget =
   | { readonly kind: "workload"; readonly id: string }
   | { readonly kind: "service"; readonly id: string }
   | { readonly kind: "policy"; readonly id: string }
-  /** Of any kind, as facts name it: `configmaps/default/settings`. */
+  /** An object of any kind, by its trace subject: `configmaps/default/settings`. */
   | { readonly kind: "object"; readonly id: string }
   | { readonly kind: "volume"; readonly id: string };
 
-/** What a row of the summary is about. */
+/** The label key of a summary row. */
 export type RowKey =
   | "kind"
   | "name"
@@ -25,22 +25,22 @@ export type RowKey =
   | "node"
   | "ip"
   | "phase"
-  /** When it must have ended, once it was deleted. */
+  /** The termination deadline of a deleted pod. */
   | "end"
   | "qos-class"
   | "image"
-  /** Containers in which something stands in for a program that is not known. */
+  /** Containers that run a stand-in for an unknown program. */
   | "stand-in"
   | "size"
   | "class"
   | "access"
-  /** The volume behind a claim, and what becomes of it without the claim; "" for none yet. */
+  /** A claim's volume and its reclaim policy; "" for none yet. */
   | "volume"
   | "policy"
-  /** Machines that have its disk; "" for none. */
+  /** The machines that the disk is attached to; "" for none. */
   | "attached"
   | "address"
-  /** Since when a machine has power, and a process runs; "" when not. */
+  /** A machine's boot time, and a process's start time; "" if it is not running. */
   | "power"
   | "state"
   | "boots"
@@ -49,7 +49,7 @@ export type RowKey =
   | "memory"
   | "pid";
 
-/** With a name: a field that a component shows of itself. */
+/** An "own" row is a named field from a component's own view. */
 export type Row = readonly [key: RowKey, value: string] | readonly [key: "own", value: string, name: string];
 
 export type ActKey =
@@ -73,26 +73,26 @@ export type ActKey =
   | "forwarded"
   | "endpoints";
 
-/** Something that a part did, with the names that its sentence needs. */
+/** An action of a component, with the arguments for its message. */
 export type Act = readonly [key: ActKey, first?: string, second?: string];
 
 export interface Activity {
-  /** Why it does not work now: it is down, cut off, or stands by. */
+  /** Reasons for being inactive: down, isolated or on standby. */
   readonly state: readonly Reason[];
-  /** Undefined when the trace does not tell. `ago` is in microseconds. */
+  /** Undefined if the trace has no activity. `ago` is in microseconds. */
   readonly last: { readonly act: Act; readonly ago: number } | undefined;
 }
 
-/** What ties an object to others; "" for nothing. */
+/** A link from an object to others; "" for none. */
 export type Relation = readonly [
   key: "owner" | "selector" | "clusterIP" | "external" | "ports" | "endpoints",
   value: string,
 ];
 
-/** Answer to `inspect`. */
+/** The result of `inspect`. */
 export interface Inspection {
   readonly title: string;
-  /** The machine on which the process of that title is. */
+  /** The machine of an inspected process. */
   readonly host?: string;
   readonly summary: readonly Row[];
   /** The object as recorded in etcd; null where there is none (a process, a host without Node). */
@@ -115,8 +115,8 @@ export interface Inspection {
   readonly why: Why;
   readonly activity?: Activity;
   readonly relations?: readonly Relation[];
-  /** What the object says, in plain words. */
+  /** A plain-language explanation of the object. */
   readonly says?: readonly Reason[];
-  /** Of a process that controls something. */
+  /** The control loops of a controller process. */
   readonly loops?: readonly LoopView[];
 }

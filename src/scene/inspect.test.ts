@@ -4,7 +4,7 @@ import { KubectlStation } from "../sim/testing/kubectl";
 import { World } from "../sim/testing/world";
 import { inspect } from "./inspect";
 
-it("says of a stand-in, and of no modelled program, which checks it is spared", () => {
+it("explains skipped checks for stand-ins, but not for modelled programs", () => {
   const world = new World({ masters: 1, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   station.run("run shop --image=ghcr.io/acme/shop:1");

@@ -55,8 +55,8 @@ const NOTHING: Inspection = {
 };
 
 /**
- * What the inspector shows of one thing: as recorded in etcd, and as it runs; `at` an earlier time only as recorded.
- * Costs no simulated time.
+ * Returns a target's stored and actual state for the inspector; with `at`, only its stored state at that time. Takes
+ * no simulated time.
  */
 export function inspect(cluster: Cluster, target: InspectTarget, at?: Micros): Inspection {
   const source = sourceOf(cluster, at);
@@ -119,7 +119,7 @@ function serviceRelations(source: Source, { metadata, spec, status }: Service): 
     ["external", spec.externalName ?? (status.loadBalancer?.ingress ?? []).map(({ ip }) => ip).join(", ")],
     ["ports", (spec.ports ?? []).map(({ port, targetPort }) => `${port} → ${targetPort ?? port}`).join(", ")],
   ];
-  // The slices are at hand only as they are now.
+  // EndpointSlices are only available for the present.
   if (source.standing === undefined) return relations;
   const endpoints = [...source.cluster.recorded.endpointSlices.values()]
     .filter(
@@ -145,7 +145,7 @@ function inspectPod(source: Source, uid: string): Inspection {
   return pod === undefined ? inspectGone(source, uid) : { ...shownOf(source, pod), why: whyPod(source, pod) };
 }
 
-/** Who still looks at a pod that is gone sees what was known of it, and can ask what led there. */
+/** Shows a deleted pod's last known state, and keeps its causes reachable. */
 function inspectGone(source: Source, uid: string): Inspection {
   const pod = lastRecordOf(source.cluster, uid, source.time);
   if (pod === undefined) return { ...NOTHING, title: uid };
@@ -173,7 +173,7 @@ function shownOf(source: Source, pod: Pod): Inspection {
   return { ...base, summary, relations, ...(hasStandIn && { says: [because("stand-in", {})] }) };
 }
 
-/** Containers of images whose programs nobody here knows. */
+/** Lists the containers whose programs are not simulated. */
 function standIns({ standing, cluster }: Source, { metadata, spec }: Pod): Row[] {
   if (standing === undefined) return [];
   const processes = cluster.kernel.network.hosts.get(spec.nodeName ?? "")?.processes;
@@ -229,7 +229,7 @@ function inspectProcess(source: Source, hostName: string, name: string): Inspect
   };
 }
 
-/** Numbers, words and flags that a component shows of itself. */
+/** The scalar fields and getters of a component's view. */
 function plainFields(view: Record<string, unknown>): Row[] {
   const rows: Row[] = [];
   const names = new Set(Object.keys(view));

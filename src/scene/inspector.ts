@@ -1,5 +1,5 @@
 import { Late } from "../shared/late";
 import type { inspect } from "./inspect";
 
-/** Says what there is to know of one thing, and why it is so: late, as nobody asks before the stage is open. */
+/** The inspector's data source. Loaded lazily, since it is not needed before the stage opens. */
 export const inspector = new Late<typeof inspect>("what explains things");

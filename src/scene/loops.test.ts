@@ -5,7 +5,7 @@ import { inspect } from "./inspect";
 import { leaderOf } from "./path";
 import { SceneBuilder } from "./scene-builder";
 
-it("says what the controller had compared, and who deletes or evicts", () => {
+it("reports the controller's comparison, and which controller deletes or evicts", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   const of = (key: string) => builder.snapshot().captions.findLast((caption) => caption.key === key);
@@ -20,7 +20,7 @@ it("says what the controller had compared, and who deletes or evicts", () => {
     action: ["create", 2, "pod"],
   });
 
-  // To write down how things stand is no decision.
+  // A status update is not a decision.
   expect(of("deployments-done")).toMatchObject({ values: { names: ["web"], wants: [5] } });
   expect(of("deployments-done")?.compared).toBeUndefined();
 

@@ -20,7 +20,7 @@ function controllersOf(view: unknown): readonly ControllerView[] {
   return controllers.filter(isController);
 }
 
-/** The control loops of a process, as it shows them; none of a process that has none, or only stands by. */
+/** The control loops in a process's view; empty for other processes and for standbys. */
 export function loopsOf(view: unknown): readonly LoopView[] {
   return controllersOf(view).map(({ name, queueLength, processing, lastDecision }) => ({
     name,
@@ -29,19 +29,19 @@ export function loopsOf(view: unknown): readonly LoopView[] {
   }));
 }
 
-/** Two look after the addresses of a Service, each in a kind of its own. */
+/** Two controllers maintain a Service's addresses, each in its own resource. */
 const ADDRESSES: ReadonlyMap<string, string> = new Map([
   ["endpoints-controller", "endpoints"],
   ["endpointslice-controller", "endpointslices"],
 ]);
 
-/** Who writes down how things stand has decided nothing by that. */
+/** A status update is not a decision. */
 const isReport = ({ prev, next }: ObjectFact): boolean =>
   next?.metadata.generation !== undefined &&
   next.metadata.generation === prev?.metadata.generation &&
   "status" in next;
 
-/** What a controller had compared when it wrote this; undefined when none did. */
+/** The comparison that led a controller to this write; undefined if there is none. */
 export function comparedFor(cluster: Cluster, { kind, subject, data, at }: Fact): Compared | undefined {
   if (kind !== "object" || data.user !== `system:${MANAGER}` || isReport(data)) return undefined;
   const [host = "", process = ""] = leaderOf(cluster, MANAGER)?.split("/") ?? [];

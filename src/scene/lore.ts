@@ -1,4 +1,4 @@
-/** What is told and explained of NetworkPolicies: fetched late, as few clusters have any. */
+/** Captions and explanations for NetworkPolicies. Loaded lazily, since few clusters have any. */
 import { Late } from "../shared/late";
 import type { Cluster } from "../sim/cluster/cluster";
 import type { Doors, shutOutBy } from "./doors";

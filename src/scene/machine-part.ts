@@ -4,12 +4,12 @@ import type { Pod, PodTemplateSpec } from "../sim/api/types";
 export const isMirror = ({ metadata }: Pod): boolean =>
   metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 
-/** Is it what each machine has a kube-proxy by? */
+/** True for the pod spec of kube-proxy. */
 export const isProxy = (namespace: string, spec: PodTemplateSpec["spec"]): boolean =>
   namespace === "kube-system" &&
   spec?.hostNetwork === true &&
   spec.containers.some(({ name }) => name === "kube-proxy");
 
-/** Is a pod drawn as a process of its machine? */
+/** True if a pod is drawn as a process of its machine. */
 export const isMachinePart = (pod: Pod): boolean =>
   isMirror(pod) || isProxy(pod.metadata.namespace, pod.spec);

@@ -5,7 +5,7 @@ import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
 import { messageView } from "./message-view";
 
-it("draws as users' traffic what users ask and are answered, and nothing else", () => {
+it("classifies only user requests and their responses as traffic", () => {
   const world = new World({ masters: 1, workers: 2, traffic: 2 });
   const { trace } = world.cluster.kernel;
   const ends = { traffic: new Set<boolean>(), call: new Set<boolean>() };

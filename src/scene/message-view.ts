@@ -8,9 +8,9 @@ import type { Process } from "../sim/kernel/process";
 import type { Stopped } from "../sim/node/policy/stopped";
 import type { MessageShape, MessageView } from "./types";
 
-/** The port of a component, by what its messages have: another program may listen on the same one elsewhere. */
+/** Component ports, keyed by process name and port, since another program may use the same port on another host. */
 const listenerOf = new Map(Object.values(PORTS).map((each) => [`${each.by} ${each.port}`, each]));
-/** The host that stands for everyone who uses what runs in the cluster. */
+/** The host that represents the end users of the cluster's applications. */
 const USERS = "users";
 
 interface Look {
@@ -20,7 +20,7 @@ interface Look {
   readonly subject: string;
 }
 
-/** How a message is drawn. The payloads' types follow from who listens on which port (`PORTS`). */
+/** Builds the view of a network message. The payload type follows from the listening component (`PORTS`). */
 export function messageView(m: Message): MessageView | undefined {
   if (m.kind === "syn") return stoppedView(m);
   if (m.to === undefined && m.kind !== "datagram") return undefined;
@@ -52,7 +52,7 @@ function viewOf(m: Message, to: string, { shape, code, label, subject }: Look): 
   };
 }
 
-/** A connection that a firewall stopped: where its sender runs, where the packet rules are, or just before a pod. */
+/** A connection blocked by a firewall, drawn as stopping at the node's packet rules or just before the target pod. */
 function stoppedView(m: Message): MessageView {
   const { way, policies } = m.payload as Stopped;
   const by = policies.map(afterFirst);
@@ -90,16 +90,16 @@ function lookOf(m: Message): Look {
   }
 }
 
-/** What is known of it is whom it goes to, and whether users sent it. */
+/** Style of a generic call, for which only the destination and whether it is user traffic are known. */
 function callLook(m: Message, what: string): Look {
   if (isOfUsers(m)) return { shape: "traffic", code: statusCode(m), label: m.kind, subject: "" };
   return { shape: "call", code: statusCode(m), label: `${m.kind} · ${what}`, subject: "" };
 }
 
-/** What the exchange began with that a message belongs to. */
+/** The request that opened the message's exchange. */
 const requestOf = ({ exchange }: Message): unknown => (exchange as Exchange | undefined)?.request;
 
-/** Theirs, or passed on for them by a proxy in a pod, which says whose it is. */
+/** True for messages to or from the users host, and those that a proxy forwards for it (X-Forwarded-For). */
 function isOfUsers(m: Message): boolean {
   const { from, to } = m;
   if (from.host.name === USERS || to?.host.name === USERS) return true;
@@ -108,7 +108,7 @@ function isOfUsers(m: Message): boolean {
   return ip !== undefined && from.host.kernel.network.hosts.get(USERS)?.ip === ip;
 }
 
-/** Of a message to or from an API server. Only an answer has a `response`. */
+/** Decodes a message to or from an API server. `response` is meaningful only for response messages. */
 export const apiCallOf = (m: Message): { request: ApiRequest; response: Partial<ApiResponse> } => ({
   request: requestOf(m) as ApiRequest,
   response: (m.payload ?? {}) as Partial<ApiResponse>,
@@ -139,7 +139,7 @@ function apiLook(m: Message): Look {
   return { shape: reading ? "read" : "write", code: 0, label: `${verb} ${subject}`, subject };
 }
 
-/** A piece of an exec: it has a channel, and is no watch event. */
+/** Exec frames have a channel; watch events do not. */
 function isTalk(payload: unknown): boolean {
   return typeof payload === "object" && payload !== null && "channel" in payload;
 }

@@ -7,7 +7,7 @@ import { sourceOf } from "./source";
 
 const DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-it("takes no custom object for one of the kind whose name it has", () => {
+it("does not mistake a custom resource for a known kind with the same name", () => {
   const world = new World({ masters: 1, workers: 1 });
   const builder = new SceneBuilder(world.cluster);
   const post = (path: string, body: object) =>

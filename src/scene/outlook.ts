@@ -7,18 +7,17 @@ import { isKeptFromApi, hasQuorum, isEtcdFull, works, type Standing } from "./st
 import { renewedAt } from "./true-time";
 import type { PodView, TimerView, WorkloadView } from "./types";
 
-/** What is to be expected if nobody does anything. */
+/** The changes expected without further user action. */
 export interface Outlook {
-  /** When the next wait that matters is over; undefined when nobody waits for a time that is known. */
+  /** End of the next relevant timer, or undefined if there is none. */
   readonly until: Micros | undefined;
-  /** Something is under way that ends by itself, nobody knows when. */
+  /** True if an operation of unknown duration is in progress. */
   readonly unsettled: boolean;
 }
 
-/** Leases by which one of several leads. */
 const LEADERS = ["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"];
 
-/** When the node controller will notice that a node is silent; undefined while it has reason to believe in it. */
+/** The timer until the node controller notices missing heartbeats. Undefined while the kubelet can send them. */
 export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): TimerView | undefined {
   const { recorded } = cluster;
   const ready = recorded.nodes.get(host.name)?.status.conditions?.find(({ type }) => type === "Ready");
@@ -32,7 +31,7 @@ export function silenceTimer(cluster: Cluster, host: Host, standing: Standing): 
   return { name: "node-monitor-grace-period", start, end: start + grace };
 }
 
-/** When others may take over from a leader that is gone. */
+/** Expiry times of leader election leases whose holder is down. */
 function leaderWaits({ recorded, kernel }: Cluster): Micros[] {
   return LEADERS.flatMap((name) => {
     const lease = recorded.leases.get(`kube-system/${name}`);
@@ -53,7 +52,7 @@ export function outlookOf(
   afterFaults: Outlook,
 ): Outlook {
   const { kernel } = cluster;
-  // Without a majority nothing is decided: no wait leads anywhere.
+  // Without quorum or an API server, no timer can take effect.
   if (!hasQuorum(standing) || !standing.api) return { until: undefined, unsettled: false };
   if (isEtcdFull(standing)) return { ...afterFaults, until: undefined };
   const ends = leaderWaits(cluster);
@@ -64,7 +63,8 @@ export function outlookOf(
     const timer = host.kind === "worker" ? silenceTimer(cluster, host, standing) : undefined;
     if (timer === undefined) continue;
     ends.push(timer.end);
-    // The controller looks once per monitor period, and counts from when it saw the last sign of life.
+    // The end is inexact: the controller checks once per monitor period, counting from when it observed the last
+    // heartbeat.
     unsettled = true;
   }
   for (const { system, timers, look } of pods) {

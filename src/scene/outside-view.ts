@@ -3,7 +3,7 @@ import { SITE } from "../sim/cluster/published";
 import { loreOf } from "./lore";
 import type { CloudView, TrafficView } from "./types";
 
-/** How users fare: their requests of the last ten seconds. */
+/** Summarizes user requests over the last ten seconds. */
 export function trafficView(cluster: Cluster): TrafficView {
   const { requestsPerSecond, target } = cluster.machines.users.control;
   const { host, path = "", ip = "" } = target() ?? {};

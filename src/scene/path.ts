@@ -4,7 +4,7 @@ import type { Cluster } from "../sim/cluster/cluster";
 import type { Fact } from "../sim/kernel/trace";
 import type { WriteView } from "./types";
 
-/** The host whose process of this name leads, by its lease or without election; undefined when none does. */
+/** The leading instance of a component, as `host/name`: the lease holder, or one that runs without leader election. */
 export function leaderOf({ recorded, kernel }: Cluster, process: string): string | undefined {
   for (const host of kernel.network.hosts.values()) {
     const view = host.processes.get(process)?.view;
@@ -27,7 +27,7 @@ function actorOf(cluster: Cluster, user: string): string | undefined {
   return controls ? leaderOf(cluster, "kube-controller-manager") : undefined;
 }
 
-/** The processes that had a hand in what a fact tells, in order, as `host/name`. */
+/** The processes involved in a fact, in order, as `host/name`. */
 export function pathOf(cluster: Cluster, { kind, host, process, data }: Fact): readonly string[] {
   if (process === "") return [];
   const here = `${host}/${process}`;
@@ -44,7 +44,7 @@ const METHODS: Readonly<Record<string, string>> = {
   bind: "POST",
 };
 
-/** The request by which an object was written, and the revision that it became. */
+/** The request that wrote an object, and the resulting revision. */
 export function writeOf({ kind, subject, data }: Fact): WriteView | undefined {
   if (kind !== "object") return undefined;
   const { verb, next } = data;

@@ -9,6 +9,6 @@ it.each([
   ["backup-29384756-x7k2p", "backup-29384756-x7k2p"],
   ["backup-29454222-x7k2p", "backup-29454222-x7k2p"],
   ["hello", "hello"],
-])("calls %s %s", (name, short) => {
+])("shortens %s to %s", (name, short) => {
   expect(shortPodName(name)).toBe(short);
 });

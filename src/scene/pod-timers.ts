@@ -8,14 +8,14 @@ import type { TimerView } from "./types";
 
 const NO_TIMERS: readonly TimerView[] = [];
 
-/** The uid that the pod has on its host: a mirror pod names its static pod's. */
+/** The pod's UID on its host. For a mirror pod, this is the UID of its static pod. */
 export function hostUid(pod: Pod): string {
   return pod.metadata.annotations?.["kubernetes.io/config.mirror"] ?? pod.metadata.uid;
 }
 
-/** What a pod's kubelet shows of itself now; undefined: none runs. */
+/** The current view of the pod's kubelet, or undefined if none is running. */
 export const kubeletOf = ({ kernel }: Cluster, { spec }: Pod): KubeletView | undefined =>
-  // The process of this name shows nothing else.
+  // The cast is safe: this process exposes no other view type.
   kernel.network.hosts.get(spec.nodeName ?? "")?.processes.get("kubelet")?.view as KubeletView | undefined;
 
 /** The timers that a pod waits for. */
@@ -46,7 +46,7 @@ export function podTimers(
   return backoffs.length > 0 ? [...(timers ?? []), ...backoffs] : (timers ?? NO_TIMERS);
 }
 
-/** The back-offs that its kubelet has armed; asked for only when the pod is known to wait for one. */
+/** The kubelet's back-off timers for the pod. Queried only if the pod's status reports a back-off. */
 function backoffTimers(pod: Pod, kubelet: KubeletView): readonly TimerView[] {
   const waits = (pod.status.containerStatuses ?? []).some((s) =>
     s.state?.waiting?.reason?.endsWith("BackOff"),

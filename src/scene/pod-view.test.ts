@@ -116,7 +116,7 @@ describe("podView", () => {
     expect([view.look, view.word]).toEqual([look, word]);
   });
 
-  it("shows what nobody has on record as an orphan", () => {
+  it("shows a pod that is missing from etcd as an orphan", () => {
     expect(orphanView(actual({}), "worker-1", 0)).toMatchObject({
       recorded: false,
       look: "unknown",

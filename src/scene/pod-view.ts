@@ -7,7 +7,7 @@ import { isMachinePart } from "./machine-part";
 import { shortPodName } from "./pod-name";
 import type { ActualPod, ContainerView, PodLook, PodView, PodWord, TimerView } from "./types";
 
-/** Where a pod belongs on the stage; found by the builder from owners and hosts. */
+/** A pod's placement on the stage, derived from its owners and host. */
 export interface PodPlace {
   readonly workload: string;
   readonly slot: number;
@@ -26,7 +26,7 @@ const WAITING_BAD = new Set([
   "RunContainerError",
 ]);
 
-/** The view of a pod that etcd has recorded, beside what its host really runs. */
+/** Builds the view of a pod from its object in etcd and its actual state on the host. */
 export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
   const { status } = podSummary(pod);
   const really = actualOf(actual, pod);
@@ -62,7 +62,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
   };
 }
 
-/** The view of a pod that only a host still knows: its object is gone from etcd. */
+/** Builds the view of a pod that still runs on a host but is gone from etcd. */
 export function orphanView(actual: ActualPodState, host: string, slot: number): PodView {
   return {
     uid: actual.uid,
@@ -98,14 +98,14 @@ export function orphanView(actual: ActualPodState, host: string, slot: number): 
   };
 }
 
-/** What really happens: none, starting, running, ready, exited. */
+/** Summarizes a pod's actual state on its host. */
 export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualPod {
   if (actual === undefined) return "none";
   if (actual.containers.length === 0) return "starting";
   const alive = actual.containers.filter((c) => c.alive);
   if (alive.length === 0) return actual.containers.some((c) => c.exited) ? "exited" : "starting";
   if (alive.length < (pod?.spec.containers.length ?? actual.containers.length)) return "running";
-  // A container that declares a port is ready once it listens. A stand-in has opened all that it can.
+  // A container that declares a port is ready once it listens. Stand-ins count as listening.
   const declares = (name: string): boolean =>
     (pod?.spec.containers.find((c) => c.name === name)?.ports ?? []).length > 0;
   return alive.every((c) => !c.hangs && (c.listening || c.standsIn || !declares(c.name)))

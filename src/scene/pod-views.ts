@@ -11,7 +11,7 @@ import type { PodView, TimerView } from "./types";
 import { workloadOf } from "./workload-views";
 import { isMachinePart } from "./machine-part";
 
-/** What a view was made from: as long as these are the same, so is the view. */
+/** A cached view and the inputs that it was built from. */
 interface Memo {
   readonly pod: Pod;
   readonly node: Node | undefined;
@@ -25,7 +25,7 @@ interface Memo {
 export class PodViews {
   readonly #cluster: Cluster;
   readonly #slots: Slots;
-  /** Pods of the picture that goes on, until it is known which of them are still there. */
+  /** Slots inherited from the previous scene, held until the first build shows which pods still exist. */
   #places: Places | undefined;
   #memo = new Map<string, Memo>();
   #orphans = new Map<string, PodView>();
@@ -36,7 +36,7 @@ export class PodViews {
     this.#slots = new Slots(places);
   }
 
-  /** By uid. */
+  /** Returns views by pod UID. */
   build(): Map<string, PodView> {
     const { recorded, kernel } = this.#cluster;
     const actual = new Map<string, ActualPods>();
@@ -75,7 +75,7 @@ export class PodViews {
       known.actual === actual &&
       known.node === node &&
       known.why === why &&
-      // A ReplicaSet is orphaned or adopted without any change of its pods.
+      // A ReplicaSet can be orphaned or adopted without any change to its pods.
       (known.view.workload === "" || known.view.workload === workloadOf(this.#cluster.recorded, pod)) &&
       sameTimers(known.timers, timers)
     ) {
@@ -93,7 +93,7 @@ export class PodViews {
     return { pod, node, actual, timers, why, view };
   }
 
-  /** Static pods run before they are recorded, and without: they are drawn as processes, never as orphans. */
+  /** Static pods can run without a mirror pod. They are drawn as processes, never as orphans. */
   #addOrphans(views: Map<string, PodView>, actual: ReadonlyMap<string, ActualPods>): void {
     const orphans = new Map<string, PodView>();
     for (const [host, pods] of actual) {
@@ -120,7 +120,7 @@ function sameTimers(a: readonly TimerView[], b: readonly TimerView[]): boolean {
   return a.length === b.length && a.every((t, i) => t.name === b[i]?.name && t.end === b[i]?.end);
 }
 
-/** Why it is not where it should be, in the cluster's own words. */
+/** The status message that explains why the pod is not running. */
 function whyNot(pod: Pod): string {
   const scheduled = pod.status.conditions?.find((c) => c.type === "PodScheduled");
   if (scheduled?.status === "False") return scheduled.message ?? scheduled.reason ?? "";
@@ -131,7 +131,7 @@ function whyNot(pod: Pod): string {
   return pod.status.message ?? "";
 }
 
-/** What a probe complains of while it keeps a running pod from being ready; "" for none. */
+/** The failure message of a probe that keeps a running pod unready, or "". */
 function failingProbe(pod: Pod, kubelet: KubeletView | undefined): string {
   if (kubelet === undefined || pod.status.phase !== "Running" || isPodReady(pod)) return "";
   return kubelet.pod(hostUid(pod))?.probes.find(({ complaint }) => complaint !== "")?.complaint ?? "";

@@ -14,7 +14,7 @@ const world = new World({ masters: 1, workers: 2, traffic: 5 });
 const builder = new SceneBuilder(world.cluster);
 const station = new KubectlStation(world);
 
-/** Lets time pass as the page sees it, frame by frame. */
+/** Advances time frame by frame, as the page does. */
 function watch(seconds: number): Scene {
   for (let i = 0; i < seconds * 10; i++) {
     world.run(SECOND / 10);
@@ -35,7 +35,7 @@ const why = (target: InspectTarget) => inspect(world.cluster, target).why;
 const podOf = (label: string): Pod =>
   [...world.cluster.recorded.pods.values()].find(({ metadata }) => metadata.labels?.["app"] === label) as Pod;
 
-it("tells once that users are shut out, and by which policy, and that they are let in again", () => {
+it("captions once which policy blocks users, and captions their recovery", () => {
   watch(5);
   create("deny", { podSelector: { matchLabels: { app: "web" } } });
   const scene = watch(15);
@@ -54,7 +54,7 @@ it("tells once that users are shut out, and by which policy, and that they are l
   });
 });
 
-it("says where a pod's request died, and what would have let it through", () => {
+it("reports where a pod's request was dropped and what would have allowed it", () => {
   station.run("run friend --image=curlimages/curl:8.10.1 --labels=app=friend -- sleep 3600");
   station.run("wait --for=condition=Ready pod/friend --timeout=120s");
   builder.messages();
@@ -68,7 +68,7 @@ it("says where a pod's request died, and what would have let it through", () => 
   ]);
 });
 
-it("says what a policy means", () => {
+it("explains a policy's rules", () => {
   const ports = [{ port: 8000, endPort: 8080 }];
   create("some", { podSelector: {}, ingress: [{ from: [{ namespaceSelector: {} }], ports }] });
   world.run(SECOND);

@@ -3,7 +3,7 @@ import type { NetworkPolicy } from "../sim/api/types";
 import type { Recorded } from "../sim/cluster/recorded";
 import type { PolicyView } from "./types";
 
-/** Whom NetworkPolicies select: worked out again only when something was written. */
+/** Views of NetworkPolicies and the pods they select, recomputed only when the etcd revision changes. */
 export class PolicyViews {
   readonly #recorded: Recorded;
   #revision = -1;

@@ -24,7 +24,7 @@ const EXPECTED: Readonly<Record<string, readonly string[]>> = {
   cloud: ["cloud"],
 };
 
-/** The processes of a host, those that should run but do not included. */
+/** Views of a host's expected processes, including those that are not running. */
 export function processViews(cluster: Cluster, host: Host): ProcessView[] {
   const names = (EXPECTED[host.kind] ?? []).filter(
     (n) => cluster.config.cloud || n !== "cloud-controller-manager",
@@ -65,7 +65,7 @@ function roleOf(name: string, process: Process | undefined): ProcessRole {
   }
 }
 
-/** The one thing to know about a component, from what it shows of itself. */
+/** Extracts a component's key metric from its process view. */
 function detailOf(name: string, view: unknown): ProcessDetail | undefined {
   if (typeof view !== "object" || view === null) return undefined;
   const v = view as Record<string, unknown>;
@@ -86,7 +86,7 @@ function detailOf(name: string, view: unknown): ProcessDetail | undefined {
   }
 }
 
-/** Times that a container of the control plane was started again since the host has power. */
+/** Restart count of a control plane container since the host was powered on. */
 function restartsOf(host: Host, name: string): number {
   if (!host.powered) return 0;
   let attempts = 0;

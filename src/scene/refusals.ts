@@ -1,4 +1,7 @@
-/** What an API server refused to the workstation. It is read off the kept messages, so telling changes no run. */
+/**
+ * Captions workstation requests that an API server rejected. Reads only traced messages, so it cannot affect the
+ * run.
+ */
 import { baseName } from "../shared/path";
 import { roundOfRefusal } from "../sim/apiserver/request-round";
 import { outcomeOf } from "../sim/cluster/calls";
@@ -8,7 +11,7 @@ import type { CaptionView } from "./types";
 
 const NOT_FOUND = 404;
 
-/** For the answer to a button or a client, and for the end of a typed program. */
+/** Handles error responses to buttons and clients, and terminal commands that exit with code 1. */
 export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
   const { id, at, cause } = fact;
   const failed = fact.kind === "process-exit" && fact.host === "workstation" && fact.data.code === 1;
@@ -19,7 +22,7 @@ export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
   const start = trace
     .factsAfter(0)
     .findLast((one) => one.id < id && one.kind === "process-start" && one.subject === fact.subject);
-  /** Only the last try of a request counts. */
+  /** Only the last attempt of a request counts. */
   const tried = new Set<string>();
   for (const sent of trace.messagesSince(0).reverse()) {
     if (start && sent.sent < start.at) break;
@@ -39,7 +42,7 @@ export function refusalOf(trace: Trace, fact: Fact): CaptionView | undefined {
     });
     const name = request.method === "POST" ? `${sent.id}` : `${request.method} ${request.path}`;
     if (answer ? sent.received !== at || status !== answer.status : tried.has(name)) continue;
-    // Clients ask for what may not be there, and go on.
+    // Clients routinely probe for objects that may not exist.
     const isExpected = status === NOT_FOUND && request.method !== "POST" && (!failed || tried.size > 0);
     tried.add(name);
     if (status < 400 || isExpected) continue;

@@ -10,11 +10,14 @@ interface Body {
   };
 }
 
-/** `/apis/apps/v1/namespaces/default/deployments/web/scale`, in its parts. */
+/**
+ * Captures resource, name and subresource of a path such as
+ * `/apis/apps/v1/namespaces/default/deployments/web/scale`.
+ */
 const PATH =
   /^\/(?:api\/[^/]+|apis\/[^/]+\/[^/]+)\/(?:namespaces\/[^/]+\/)?([^/]+)(?:\/([^/]+))?(?:\/([^/]+))?$/;
 
-/** What a request does, as far as possible as kubectl would say it. */
+/** Describes a request as a user action, in kubectl's terms where possible. */
 export function requestDeed({ method, path, body }: HttpRequestSpec): Deed {
   const [plain = path] = path.split("?");
   const [, resource, name, subresource] = PATH.exec(plain) ?? [];

@@ -10,7 +10,7 @@ import type { PodView, Scene, SceneDelta } from "./types";
 type Table = Record<string, { readonly [key: string]: unknown }>;
 const SECTIONS = ["hosts", "pods", "workloads", "services", "links"] as const;
 
-/** What a page does with a delta, in the plainest way. */
+/** Minimal reference implementation of applying a delta. */
 function fold(scene: Scene, delta: SceneDelta): Scene {
   const next = { ...scene, ...delta } as unknown as Record<string, unknown>;
   for (const s of SECTIONS) {
@@ -27,7 +27,7 @@ function fold(scene: Scene, delta: SceneDelta): Scene {
   return next as unknown as Scene;
 }
 
-/** Slots depend on what was seen before; everything else only on the cluster. */
+/** Slots depend on earlier frames; everything else depends only on the cluster. */
 function withoutSlots(scene: Scene): unknown {
   const pods = Object.fromEntries(Object.entries(scene.pods).map(([id, p]) => [id, { ...p, slot: 0 }]));
   return { ...scene, pods, captions: [] };
@@ -52,7 +52,7 @@ function mishap(world: World, rng: Rng): void {
 }
 
 describe("SceneBuilder", () => {
-  it.each([1, 2, 3])("seed %i: deltas add up to the scene, and the scene is true", (seed) => {
+  it.each([1, 2, 3])("seed %i: applied deltas equal a fresh snapshot and match the cluster", (seed) => {
     const world = new World({ seed });
     const rng = new Rng(seed, "scene");
     const builder = new SceneBuilder(world.cluster);
@@ -66,7 +66,7 @@ describe("SceneBuilder", () => {
     }
   });
 
-  it("gives no pod another's slot, and none two", () => {
+  it("keeps pod slots stable and unique", () => {
     const world = new World();
     const builder = new SceneBuilder(world.cluster);
     const first = builder.snapshot();
@@ -80,7 +80,7 @@ describe("SceneBuilder", () => {
     expect(new Set(places).size).toBe(places.length);
   });
 
-  it("says nothing when nothing changed, and tells of messages once", () => {
+  it("emits an empty delta when nothing changed, and each message once", () => {
     const world = new World();
     const builder = new SceneBuilder(world.cluster);
     builder.snapshot();
@@ -96,7 +96,7 @@ describe("SceneBuilder", () => {
   });
 });
 
-/** Every view against the recorded objects and the hosts themselves. */
+/** Checks every view against the recorded objects and the hosts. */
 function expectTrue(world: World, scene: Scene): void {
   const { recorded, kernel } = world.cluster;
   recorded.refresh();

@@ -33,14 +33,13 @@ import type { CaptionView, MessageView, Scene, SceneDelta } from "./types";
 import { VolumeViews } from "./volume-views";
 import { workloadViews } from "./workload-views";
 
-/** Captions that a scene keeps. */
 const CAPTIONS_KEPT = 300;
-/** Facts whose place in the story is remembered. */
+/** Number of recent facts whose position in the story is retained. */
 const STORY_KEPT = 20_000;
-/** Messages handed to the page per frame at most. */
+/** Maximum messages sent to the page per frame. */
 const MESSAGES_PER_FRAME = 240;
 
-/** Facts after which the cluster as a whole may stand otherwise. */
+/** Fact kinds that can change cluster health. */
 const TURNS = new Set(["power-off", "power-on", "process-exit", "process-start", "link", "fault"]);
 
 type Table<T> = Map<string, T>;
@@ -49,15 +48,15 @@ type Section = keyof Entities;
 type Whole = Pick<Scene, "health" | "traffic" | "cloud">;
 
 /**
- * Builds the scene of a cluster and, frame by frame, what changed of it. It only looks: nothing that it does
- * touches the cluster. Views are memoized on the immutable objects they are made of.
+ * Builds a cluster's scene and its per-frame deltas without affecting the cluster. Views are memoized on the
+ * immutable objects they derive from.
  */
 export class SceneBuilder {
   readonly #cluster: Cluster;
   readonly #pods: PodViews;
   readonly #hosts: HostViews;
   readonly #policies: PolicyViews;
-  /** undefined until there was a NetworkPolicy. */
+  /** Created on the first firewall fact, which requires a NetworkPolicy. */
   #doors: Doors | undefined;
   readonly #volumes = new VolumeViews();
   readonly #tables: { [S in Section]: Table<Entities[S][string]> } = {
@@ -69,32 +68,32 @@ export class SceneBuilder {
     links: new Map(),
     volumes: new Map(),
   };
-  /** undefined until the first picture. */
+  /** Undefined until the first frame. */
   #whole: Whole | undefined;
   #captions: CaptionView[] = [];
-  /** Captions that no scene has yet. */
+  /** Captions not yet included in a delta. */
   #news: CaptionView[] = [];
   readonly #narrator = new Narrator();
   readonly #aftermath = new Aftermath();
   readonly #endings: Endings;
   #beat: CaptionView | null = null;
   #beatChanged = false;
-  /** When it was put on the stage. */
+  /** Time at which the current beat was shown. */
   #beatSince = 0;
   #standing: Standing;
-  /** For each fact the newest caption in its chain of causes, itself included; 0 for none. */
+  /** Maps each fact to the newest caption in its causal chain, itself included; 0 for none. */
   readonly #toldBy = new Map<number, number>();
-  /** Services that were told to have no ready pod. */
+  /** Services already captioned as having no ready pod. */
   readonly #empty = new Set<string>();
-  /** Requests of users that had failed when it was last looked, and whether they still do. */
+  /** Failed user requests at the last check, and whether they are still failing. */
   #failures = 0;
   #failing = false;
   #lastFact = 0;
-  /** Connections of which it was told that they were stopped. */
+  /** Number of blocked connections captioned so far. */
   #stops = 0;
   #messageCursor: number;
 
-  /** `places`: where pods stood in a picture that goes on. */
+  /** @param places pod slots to carry over from the previous scene */
   constructor(cluster: Cluster, places?: Places) {
     this.#cluster = cluster;
     this.#pods = new PodViews(cluster, places);
@@ -103,7 +102,7 @@ export class SceneBuilder {
     this.#endings = new Endings(gapLogOf(cluster));
     this.#messageCursor = cluster.kernel.trace.messageCount;
     this.#standing = standingOf(cluster);
-    // What happened before is known.
+    // Earlier facts produce no beats.
     this.listen();
     this.#narrator.acted();
   }
@@ -113,33 +112,42 @@ export class SceneBuilder {
     return this.#beat;
   }
 
-  /** Takes note of what has happened. @returns whether there is a beat that nobody has been told yet */
+  /**
+   * Processes new facts.
+   * @returns whether a beat is waiting to be shown
+   */
   listen(): boolean {
     const { trace } = this.#cluster.kernel;
     if (trace.lastFact !== this.#lastFact || this.#endings.hasNews) this.#hear();
     return this.#narrator.hasNews;
   }
 
-  /** Somebody did something: beats that were to come are old now. */
+  /** Discards pending beats, which a user action makes stale. */
   acted(): void {
     this.listen();
     this.#narrator.acted();
   }
 
-  /** Is there a beat that needs a picture before it can be told? */
+  /** True if a pending beat cannot be shown until a frame is built. */
   get isUnseen(): boolean {
     this.listen();
     return this.#narrator.isUnseen;
   }
 
-  /** Shows the next beat of which there is a picture. @returns whether there was one */
+  /**
+   * Shows the next beat that has a frame.
+   * @returns whether there was one
+   */
   tell(): boolean {
     const beat = this.#narrator.next();
     if (beat !== undefined) this.#show(beat);
     return beat !== undefined;
   }
 
-  /** Shows the beat that somebody else was told. @returns whether it is another one */
+  /**
+   * Shows a beat chosen by another session.
+   * @returns whether it differs from the current one
+   */
   repeat(beat: CaptionView | null): boolean {
     if (deepEqual(beat, this.#beat)) return false;
     this.#show(beat);
@@ -152,7 +160,7 @@ export class SceneBuilder {
     this.#beatSince = this.#cluster.kernel.now;
   }
 
-  /** While time goes on, what is on the stage is counted anew; it leaves when it is not so any more. */
+  /** Updates the current beat's counts as time advances, and clears it once it no longer holds. */
   #renew(seen: Seen): void {
     const beat = this.#beat;
     if (beat === null || this.#cluster.kernel.now === this.#beatSince || !tellsHowItStands(beat)) return;
@@ -162,7 +170,7 @@ export class SceneBuilder {
     this.#beatChanged = true;
   }
 
-  /** What is to be expected, as of the newest picture. */
+  /** The expected changes, as of the latest frame. */
   outlook(): Outlook {
     return outlookOf(
       this.#cluster,
@@ -195,8 +203,8 @@ export class SceneBuilder {
   }
 
   /**
-   * What changed since the last call of `delta` or `snapshot`. `newest`: there is no time for each beat, so the newest
-   * is told with this picture.
+   * Returns the changes since the last `delta` or `snapshot`.
+   * @param newest skip to the newest beat, when there is no time to show each
    */
   delta(newest = false): SceneDelta {
     const { recorded } = this.#cluster;
@@ -233,7 +241,7 @@ export class SceneBuilder {
     };
   }
 
-  /** What is told with this picture is true in it. */
+  /** Ensures that the beat shown with this frame is true in it. */
   #see(seen: Seen, newest: boolean): void {
     this.#narrator.see(seen, this.#cluster.kernel.now);
     const beat = newest ? this.#narrator.newest() : undefined;
@@ -241,7 +249,7 @@ export class SceneBuilder {
     else this.#show(beat);
   }
 
-  /** Messages that set off since the last call; the important ones first when there are too many. */
+  /** Returns messages sent since the last call. Over the limit, non-quiet messages take priority. */
   messages(): { messages: MessageView[]; skipped: number } {
     const { trace } = this.#cluster.kernel;
     const before = this.#messageCursor;
@@ -261,7 +269,7 @@ export class SceneBuilder {
     return { messages, skipped: trace.messageCount - before - chosen.length };
   }
 
-  /** No fact is noted of each packet that a firewall stops: it is told after the newest fact. */
+  /** Blocked packets emit no facts, so the caption is ordered after the newest fact. */
   #tellStopped(message: Message): void {
     const sentence = this.#doors?.stopped(message);
     if (sentence === undefined) return;
@@ -270,7 +278,7 @@ export class SceneBuilder {
     this.#tell([{ id, at: message.sent, cause, ...sentence } as CaptionView]);
   }
 
-  /** The cluster as a whole, and what lies outside it. */
+  /** Builds the health, traffic and cloud views, reusing unchanged ones. */
   #look(): Whole {
     const { hosts, workloads, pods } = this.#tables;
     const now: Whole = {
@@ -339,7 +347,7 @@ export class SceneBuilder {
     this.#captions = [...this.#captions, ...news].slice(-CAPTIONS_KEPT);
   }
 
-  /** They fail, and did not before. Where policies shut them out, that is told already. */
+  /** Captions the onset of user request failures. Blocking by NetworkPolicies has its own caption. */
   #usersNews(): Sentence | undefined {
     const { failures } = this.#cluster.machines.users;
     if (failures === this.#failures && !this.#failing) return undefined;
@@ -351,7 +359,7 @@ export class SceneBuilder {
     return say("users-fail", { error }, 2, ["users"]);
   }
 
-  /** A Service may have other slices, or be gone itself: then one that empties is no news. */
+  /** Drops the caption for an emptied slice if the Service has other ready endpoints or was deleted. */
   #served(caption: CaptionView | undefined): CaptionView | undefined {
     if (caption?.key !== "service-empty" && caption?.key !== "service-served") return caption;
     const { recorded } = this.#cluster;
@@ -366,7 +374,7 @@ export class SceneBuilder {
     return caption;
   }
 
-  /** Who had a hand in what is told, and by which write. */
+  /** The processes, write and controller comparison behind a caption. */
   #hands(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
     if (weight === 0 || path) return {};
     const wrote = writeOf(fact);
@@ -374,7 +382,7 @@ export class SceneBuilder {
     return { path: pathOf(this.#cluster, fact), ...(wrote && { wrote }), ...(compared && { compared }) };
   }
 
-  /** What follows from a fact for the cluster as a whole; told between this fact and the next. */
+  /** Recomputes cluster health and captions any change, ordered between this fact and the next. */
   #standsOtherwise({ id, at }: Fact, cause: number): CaptionView[] {
     const before = this.#standing;
     this.#standing = standingOf(this.#cluster);
@@ -404,15 +412,15 @@ export class SceneBuilder {
   }
 }
 
-/** Who deletes a pod is told in the sentence itself. */
+/** Adds the deleting controller to a pod deletion caption. */
 function withDeleter(caption: CaptionView): CaptionView {
   if (caption.key !== "pods-deleted" || caption.compared === undefined) return caption;
   return { ...caption, values: { ...caption.values, by: caption.compared.by } };
 }
 
 /**
- * An election is about all who could take part in it. And who ends because nothing can be written is no news beside the
- * lost majority, which is also why a request waits and fails then.
+ * Adjusts a caption for cluster health. An election highlights all members that could take part. Without quorum,
+ * process exits are demoted, and stalled or failed requests mention the lost quorum.
  */
 function inStanding(caption: CaptionView | undefined, standing: Standing): CaptionView | undefined {
   if (caption?.key === "processes-died" && caption.values.code === 1 && !hasQuorum(standing))

@@ -2,7 +2,7 @@ import type { Recorded } from "../sim/cluster/recorded";
 import type { Service } from "../sim/api/types";
 import type { ServiceView } from "./types";
 
-/** A Service as recorded, with how many endpoints of its slices are ready. */
+/** Builds the view of a recorded Service, with its ready endpoint count. */
 export function serviceView(s: Service, recorded: Recorded): ServiceView {
   const { namespace, name } = s.metadata;
   const ingress = (s.status.loadBalancer?.ingress ?? []).map((i) => i.ip ?? i.hostname ?? "");

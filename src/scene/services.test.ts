@@ -4,7 +4,7 @@ import { World } from "../sim/testing/world";
 import { inspect } from "./inspect";
 import { SceneBuilder } from "./scene-builder";
 
-it("tells once that a Service has nobody, why users fail, and that it is mended; nothing when it is deleted", () => {
+it("captions an empty Service, user failures and recovery once, and nothing on deletion", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   const told = () =>
@@ -34,14 +34,14 @@ it("tells once that a Service has nobody, why users fail, and that it is mended;
   expect(told().slice(before)).toEqual(["service-empty", "service-served"]);
 });
 
-it("lists the pods that a Service sends to: a dead one stays until the cluster notices", () => {
+it("keeps a dead pod among a Service's targets until the cluster notices", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   const targets = () => {
     const { services, traffic, pods } = builder.snapshot();
     return services[traffic.service!]!.pods!.map((uid) => pods[uid]!);
   };
-  // The system's pods, which came first, take no slot from them.
+  // System pods, though created first, do not take user pods' slots.
   expect(targets().map(({ slot }) => slot)).toEqual([0, 0, 0]);
   world.cluster.apply({ type: "power-off", host: "worker-2" });
   world.run(10 * SECOND);

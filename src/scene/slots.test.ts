@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Slots } from "./slots";
 
-it("keeps a pod's slot for life and reuses the first free one", () => {
+it("keeps a pod's slot stable and reuses the first free one", () => {
   const s = new Slots();
   expect(["a", "b", "c"].map((uid) => s.place(uid, "w"))).toEqual([0, 1, 2]);
   s.free("b");
@@ -12,7 +12,7 @@ it("keeps a pod's slot for life and reuses the first free one", () => {
   expect(s.place("f", "w")).toBe(3);
 });
 
-it("goes on from a picture that was there", () => {
+it("restores slots from a previous scene", () => {
   const s = new Slots({ a: ["w", 2], b: ["w", 0] });
   expect(["x", "b", "a", "y"].map((uid) => s.place(uid, "w"))).toEqual([1, 0, 2, 3]);
   s.free("b");

@@ -1,18 +1,18 @@
 /** Host and slot of pods, by uid. */
 export type Places = Readonly<Record<string, readonly [host: string, slot: number]>>;
 
-/** The system's pods count from here, so they leave no holes among people's own. */
+/** System pods start at this slot, so they leave no gaps among user pods. */
 const FIRST_SYSTEM_SLOT = 10_000;
 
 /**
- * Places for pods on a host's grid: a pod gets the first free one and keeps it for life; a freed one stays
- * empty until it is needed again, so that nothing on the stage ever moves by itself.
+ * Assigns pods to slots on a host's grid. A pod takes the first free slot and keeps it. Slots are never compacted,
+ * so pods do not move on the stage.
  */
 export class Slots {
   readonly #byHost = new Map<string, (string | undefined)[]>();
   readonly #of = new Map<string, { readonly host: string; readonly slot: number }>();
 
-  /** `places`: where pods stood in the picture that goes on; those that are not there any more are to be freed. */
+  /** @param places slots from the previous scene; the caller must free those of pods that no longer exist */
   constructor(places: Places = {}) {
     for (const [uid, [host, slot]] of Object.entries(places)) {
       const grid = this.#grid(host);

@@ -3,7 +3,7 @@ import { SECOND } from "../sim/kernel/time";
 import { World } from "../sim/testing/world";
 import { SceneBuilder } from "./scene-builder";
 
-it("says how long a write takes while the leader's disk is slow", () => {
+it("reports write latency while the leader's disk is slow", () => {
   const world = new World();
   const builder = new SceneBuilder(world.cluster);
   const leader =

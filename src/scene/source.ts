@@ -3,7 +3,7 @@ import type { Micros } from "../sim/kernel/time";
 import { recordsAt, type Records } from "./archive";
 import { standingOf, type Standing } from "./standing";
 
-/** Where kinds are recorded: the table, which is also the resource. */
+/** The recorded table for each kind, named after its resource. */
 const TABLES = {
   Deployment: "deployments",
   ReplicaSet: "replicaSets",
@@ -22,19 +22,19 @@ const TABLES = {
   PersistentVolume: "persistentVolumes",
 } as const;
 
-/** As facts name the objects of a table. */
+/** A table's resource name in fact subjects. */
 const resourceOf = (table: string): string =>
   table === TABLES.Gateway ? "gateways.gateway.networking.k8s.io" : table.toLowerCase();
 
-/** What is looked at: a cluster as it stands, or as it was at an earlier time. */
+/** The cluster state to inspect, either current or at an earlier time. */
 export interface Source extends Records {
   readonly cluster: Cluster;
   readonly time: Micros;
-  /** How the cluster stands as a whole; undefined for an earlier time, of which only records are known. */
+  /** Cluster health. Undefined for an earlier time, for which only records exist. */
   readonly standing: Standing | undefined;
 }
 
-/** `Deployment/default/web` as facts name it: `deployments/default/web`. */
+/** Builds a fact subject: `Deployment/default/web` → `deployments/default/web`. */
 export function subjectOf(kind: string, namespace: string, name: string): string {
   const table = Object.hasOwn(TABLES, kind) ? TABLES[kind as keyof typeof TABLES] : "";
   return `${resourceOf(table)}/${namespace}/${name}`;
@@ -60,7 +60,7 @@ export function sourceOfNow(cluster: Cluster): Source {
   };
 }
 
-/** Undefined for a time so long ago that it was forgotten. */
+/** Returns undefined if records for that time are no longer retained. */
 export function sourceOf(cluster: Cluster, at: Micros | undefined): Source | undefined {
   if (at === undefined) return sourceOfNow(cluster);
   const records = recordsAt(cluster, at);

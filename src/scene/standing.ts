@@ -6,22 +6,22 @@ import { isBarred, type Network } from "../sim/kernel/network";
 import { say, type Sentence } from "./captions/say";
 import type { FaultView } from "./types";
 
-/** What no single component knows, and everybody should: whether anything can be written, asked, or reached. */
+/** Actual cluster health, which no single component knows: etcd quorum, API availability and connectivity. */
 export interface Standing {
-  /** Members of etcd that have a vote. */
+  /** Number of voting etcd members. */
   readonly members: number;
-  /** The most of them that run and hear each other. */
+  /** Size of the largest group of running voters that can reach each other. */
   readonly together: number;
   readonly api: boolean;
-  /** Machines of the control plane that are on; and all of them. */
+  /** Control plane machines that are powered on; `masters` lists all. */
   readonly mastersUp: readonly string[];
   readonly masters: readonly string[];
-  /** Machines that are on and reach no other one. */
+  /** Powered machines that cannot reach any other. */
   readonly cutOff: ReadonlySet<string>;
   readonly faults?: readonly FaultView[];
 }
 
-/** Does it run, and is not frozen? */
+/** True if the process is alive and not frozen. */
 export function works(host: Host, name: string): boolean {
   const process = host.processes.get(name);
   return process?.alive === true && !process.frozen;
@@ -63,14 +63,14 @@ function etcdOf(up: readonly Host[], network: Network): Pick<Standing, "members"
   return { members: newest?.member.voters.length ?? 0, together: Math.max(0, ...groups) };
 }
 
-/** In one direction at least. */
+/** True if the link is cut in either direction. */
 const isCut = (network: Network, a: Host, b: Host): boolean =>
   network.fault(a, b)?.cut === true || network.fault(b, a)?.cut === true;
 
 const arePeersBarred = (a: Host, b: Host): boolean =>
   isBarred(a, a.ip, b, b.ip, PORTS.etcdPeers.port) || isBarred(b, b.ip, a, a.ip, PORTS.etcdPeers.port);
 
-/** Does its own firewall keep a machine from the load balancer before the API servers? */
+/** True if the host's own firewall blocks the API load balancer. */
 export function isKeptFromApi(host: Host): boolean {
   const door = host.ownFilter && host.kernel.network.hosts.get("load-balancer");
   return door !== undefined && isBarred(host, host.ip, door, door.ip, PORTS.loadBalancer.port);
@@ -85,11 +85,11 @@ function cutOff(up: readonly Host[], network: Network): ReadonlySet<string> {
 export const hasQuorum = ({ members, together }: Pick<Standing, "members" | "together">): boolean =>
   2 * together > members;
 
-/** What there is to tell when the cluster stands otherwise than before. */
+/** Returns captions for a change in cluster health. */
 export function standingNews(before: Standing, now: Standing): Sentence[] {
   const news: Sentence[] = [];
   const { together: alive } = now;
-  // Who is gone altogether leaves nobody to ask how many there should be.
+  // With all members down, the member count is known only from the previous state.
   const members = Math.max(before.members, now.members);
   const all = (process: string): string[] => now.masters.map((host) => `${host}/${process}`);
   if (hasQuorum(before) && !hasQuorum({ ...now, members }))

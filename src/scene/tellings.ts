@@ -7,12 +7,12 @@ interface OfHost {
   readonly host: string;
 }
 
-/** One or more pods, by short name: what happens to several at a moment is told in one sentence. */
+/** Short pod names. Simultaneous events for several pods share one caption. */
 interface OfPods {
   readonly pods: readonly string[];
 }
 
-/** `isFault`: by a bug of ours. */
+/** `isFault`: the exit was caused by a bug in the simulation. */
 interface Ended {
   readonly code: number;
   readonly isFault?: true;
@@ -31,7 +31,10 @@ interface OfWorkload {
   readonly name: string;
 }
 
-/** Workloads are as desired. `gaps`: how each came there; left out where that is only believed. */
+/**
+ * Workloads reached their desired state. `gaps` describes how each converged, and is omitted if that is only
+ * believed.
+ */
 interface Settled {
   readonly names: readonly string[];
   readonly wants: readonly number[];
@@ -45,17 +48,17 @@ interface StoppedOnItsWay {
   readonly policies: readonly string[];
 }
 
-/** `all`: how many its controller creates or deletes one after the other, where that is more. */
+/** `all`: the total that the controller creates or deletes in sequence, if greater. */
 interface OneByOne extends OfPods {
   readonly all?: number;
 }
 
 /**
- * All that the story can tell, by key, with what its sentence needs. The page finds the words. Values that are lists
- * grow when the same happens to others at that moment.
+ * The values of every caption, by key. The page supplies the text. List values grow when simultaneous events are
+ * merged.
  */
 export interface Tellings {
-  // What was done from outside.
+  // User actions.
   "you-cut-power": OfHost;
   "you-gave-power": OfHost;
   "you-killed-process": OfHost & { readonly process: string };
@@ -64,9 +67,9 @@ export interface Tellings {
   "you-removed-worker": OfHost;
   "you-slowed-disk": OfHost & { readonly factor: number };
   "you-set-traffic": { readonly rate: number };
-  /** `byLesson`: at the lesson's own terminal, by nobody's hand. */
+  /** `byLesson`: run automatically in the lesson's own terminal. */
   "you-typed": { readonly line: string; readonly byLesson?: true; readonly noMajority?: true };
-  /** `client`: what it calls itself, "" for the page's own requests, of which `deed` says what they do. */
+  /** `client`: the client's name, or "" for the page's own requests, which `deed` describes. */
   "you-sent": {
     readonly client: string;
     readonly method: string;
@@ -74,14 +77,14 @@ export interface Tellings {
     readonly deed?: Deed;
     readonly noMajority?: true;
   };
-  /** Something else was done, of which `insteadOf` has more to say. */
+  /** Any other action, described further by `insteadOf`. */
   "you-did": object;
-  /** `noMajority`: etcd has none at that moment. */
+  /** `noMajority`: etcd had no quorum at the time. */
   "no-answer": { readonly error: string; readonly noMajority?: true };
   refused: { readonly status: number; readonly message: string; readonly noMajority?: true };
 
-  // Machines, processes and what joins them.
-  /** `known`: the cluster counts it as not ready already. */
+  // Machines, processes and links.
+  /** `known`: the node is already marked not ready. */
   "power-lost": OfHost & { readonly known?: boolean; readonly shutDown?: true };
   "power-back": OfHost;
   "container-died": OfHost & Ended & { readonly pod: string; readonly reason: string };
@@ -90,7 +93,7 @@ export interface Tellings {
   "link-cut": { readonly from: string; readonly to: string };
   "link-bad": { readonly from: string; readonly to: string };
   "link-back": { readonly from: string; readonly to: string };
-  /** All its links at once; they are well again where both numbers are 0. */
+  /** Applies to all of the host's links. Both numbers are 0 when they are restored. */
   "network-set": OfHost & { readonly ms: number; readonly percent: number };
   "fault-began": OfFault;
   "fault-ended": OfFault;
@@ -99,12 +102,12 @@ export interface Tellings {
   "cloud-silent": object;
   "cloud-back": object;
 
-  // Who leads, and whether anything can be written.
+  // Leadership and write availability.
   "leases-lost": OfHost & { readonly processes: readonly string[] };
-  /** They were frozen for longer than their leases last. */
+  /** The processes were frozen for longer than their lease duration. */
   "woke-late": Tellings["leases-lost"];
   "leases-taken": { readonly hosts: readonly string[]; readonly processes: readonly string[] };
-  /** `votes` of `members`; 0 where nobody had to be asked. */
+  /** `votes` out of `members`; 0 if no vote was needed. */
   "etcd-leads": OfHost & { readonly term: number; readonly votes: number; readonly members: number };
   "settings-unsimulated": OfHost & { readonly process: string; readonly settings: readonly string[] };
   "etcd-restored": OfHost & { readonly revision: number };
@@ -130,34 +133,34 @@ export interface Tellings {
   "node-untainted": OfHost;
 
   // Pods.
-  /** `owner`: kind of what keeps them, "" for a pod of one's own. `placed`: how many of them have a machine already. */
+  /** `owner`: the controller's kind, or "" for a bare pod. `placed`: how many are already scheduled. */
   "pods-created": OneByOne & { readonly owner: string; readonly placed?: number };
   "pods-placed": OfPods & { readonly nodes: readonly string[] };
-  /** By hand, and not by a scheduler. */
+  /** Bound manually, not by a scheduler. */
   "pods-bound": OfPods & OfHost;
-  /** Their kubelet does not admit them. */
+  /** Rejected by kubelet admission. */
   "pods-rejected": OfPods & OfHost & { readonly reason: string };
-  /** Kubelets have seen that these are theirs, and begin with them. */
+  /** The kubelets have observed the binding and are starting the pods. */
   "pods-found": OfPods & { readonly nodes: readonly string[] };
   "pods-unplaced": OfPods & { readonly message: string };
   "pods-ready": OfPods & { readonly nodes: readonly string[] };
   "pods-unready": OfPods;
   "pods-restarted": OfPods & { readonly times: number };
-  /** `message`: why, in the kubelet's words, where it says more than the reason. */
+  /** `message`: the kubelet's message, if it adds to the reason. */
   "pods-waiting": OfPods & { readonly reason: string; readonly image?: string; readonly message?: string };
   "pods-done": OfPods;
-  /** `seconds`: how long they put up with their node's taint. */
+  /** `seconds`: how long the pods tolerated the node's taint. */
   "pods-evicted": OfPods & OfHost & { readonly seconds: number };
-  /** By their own kubelet. */
+  /** Terminated by their kubelet. */
   "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
   "pods-preempted": OfPods;
-  /** `by`: the controller that did it, as `replicaset-controller`. */
+  /** `by`: the deleting controller, e.g. `replicaset-controller`. */
   "pods-deleted": OneByOne & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
-  /** Evicted by the API, as a drain does. */
+  /** Evicted through the Eviction API, as in a drain. */
   "pods-moved-on": OfPods & OfHost;
   "pods-gone": OfPods;
 
-  /** They are ready on another machine than before, and so are their volumes. */
+  /** Ready on a different machine, together with their volumes. */
   "pods-back": OfPods & { readonly nodes: readonly string[]; readonly from: string };
 
   // Storage.
@@ -168,40 +171,40 @@ export interface Tellings {
   "volumes-attached": OfClaims & OfHost;
   "volumes-detached": OfClaims & OfHost;
 
-  // What keeps pods, and what leads to them.
+  // Workloads and Services.
   "deployment-made": OfWorkload & { readonly want: number };
   "deployment-scaled": OfWorkload & { readonly want: number; readonly before: number };
   "deployment-image": OfWorkload & { readonly images: string };
   "deployments-done": Settled;
-  /** The same of other kinds, and of a Deployment that was to have fewer. */
+  /** Like "deployments-done", for other kinds and for a Deployment that was scaled down. */
   "workloads-settled": Settled;
   "deployment-gone": OfWorkload;
   "replicaset-made": OfWorkload & { readonly want: number };
   "replicaset-scaled": OfWorkload & { readonly want: number; readonly before: number };
-  /** No ready pod is behind it any more, or one is again. */
+  /** The Service lost its last ready pod, or regained one. */
   "service-empty": OfWorkload;
   "service-served": OfWorkload;
   "service-address": OfWorkload & { readonly address: string };
-  /** It is deleted, and stays until nothing is left in it. */
+  /** The namespace is terminating and remains until it is empty. */
   "namespace-ending": OfWorkload;
   "namespace-gone": OfWorkload;
 
   // NetworkPolicies.
   "policy-made": OfWorkload;
   "policy-gone": OfWorkload;
-  /** `nobody`: the policies let nobody in at all. */
+  /** `nobody`: the policies deny all ingress. */
   "users-shut-out": OfWorkload & { readonly policies: readonly string[]; readonly nobody: boolean };
   "users-let-in": OfWorkload;
-  /** Requests of users fail, and no policy is why. */
+  /** User requests fail for a reason other than a policy. */
   "users-fail": { readonly error: string };
-  /** One does not reach another ("" for an address that nobody here has): the receiver's policies, or the sender's. */
+  /** Blocked by the receiver's or the sender's policies. A name is "" for an unknown address. */
   "not-let-in": StoppedOnItsWay;
   "not-let-out": StoppedOnItsWay;
 }
 
 export type TellingKey = keyof Tellings;
 
-/** A key with its values. */
+/** A caption key with its values. */
 export type Told = {
   readonly [K in TellingKey]: { readonly key: K; readonly values: Tellings[K] };
 }[TellingKey];

@@ -6,7 +6,7 @@ import { silenceTimer } from "./outlook";
 import { podTimers } from "./pod-timers";
 import { standingOf } from "./standing";
 
-/** In seconds: when the waits after a machine's loss end. Each is looked at when the clocks are right again. */
+/** End times, in seconds, of the timers after a machine failure. Each is read once the clocks are correct again. */
 function ends(seconds: number): number[] {
   const world = new World({ masters: 1, workers: 2 });
   const { cluster } = world;
@@ -40,6 +40,6 @@ function ends(seconds: number): number[] {
 
 const right = ends(0);
 
-it.each([172_800, 20, -20])("countdowns are the same where clocks were %i s ahead", (seconds) => {
+it.each([172_800, 20, -20])("countdowns are unchanged when clocks were %i s ahead", (seconds) => {
   expect(ends(seconds)).toEqual(right);
 });

@@ -1,4 +1,7 @@
-/** A wrong clock writes wrong dates. Timers do not go by them, so neither do the rings and the director. */
+/**
+ * Recovers true times from timestamps written by skewed clocks. Timers ignore skew, so countdown rings and the
+ * director must too.
+ */
 import { parseTime } from "../sim/api/notation/time";
 import type { ApiObject, Lease } from "../sim/api/types";
 import type { Cluster } from "../sim/cluster/cluster";
@@ -8,7 +11,7 @@ import { versionsOf } from "./archive";
 
 const written = new WeakMap<ApiObject, Map<string, Micros | undefined>>();
 
-/** When an object first had this date in a field of this name; undefined if no clock was ever set, or nobody knows. */
+/** The true time at which `field` first held `date`. Undefined if no clock was ever skewed, or the time is unknown. */
 export function writtenAt(
   cluster: Cluster,
   object: ApiObject,
@@ -22,19 +25,22 @@ export function writtenAt(
     const { namespace, name } = object.metadata;
     const subject = `${object.kind?.toLowerCase()}s/${namespace ? `${namespace}/` : ""}${name}`;
     const at = versionsOf(cluster, subject).find((one) => JSON.stringify(one).includes(text))?.at;
-    // What a twin begins with was written before it.
+    // A twin's initial objects were written before the run began.
     written.set(object, known.set(text, at ? at - (at % SECOND) : undefined));
   }
   return known.get(text);
 }
 
-/** When a condition of an object turned; 0 if it does not say. */
+/** The true time of a condition's last transition, or 0 if it has none. */
 export const changedAt = (cluster: Cluster, object: ApiObject, date: string | undefined): Micros =>
   date === undefined ? 0 : (writtenAt(cluster, object, "lastTransitionTime", date) ?? parseTime(date));
 
 const renewals = new WeakMap<Lease, Micros>();
 
-/** When its holder renewed a lease: the last time that its clock said so. Remembered, for it may say so again. */
+/**
+ * The true time of a lease renewal: when the holder's clock last showed `renewTime`. Cached, since the clock may
+ * show it again.
+ */
 export function renewedAt(lease: Lease, { clock, kernel: { now } }: Host): Micros {
   const { renewTime } = lease.spec;
   if (renewTime === undefined) return 0;
@@ -46,7 +52,7 @@ export function renewedAt(lease: Lease, { clock, kernel: { now } }: Host): Micro
   return found;
 }
 
-/** When a pod that was told to end has to have ended; 0 if it was not. */
+/** End of a terminating pod's grace period, or 0 if it is not terminating. */
 export function graceEndsAt(cluster: Cluster, pod: ApiObject): Micros {
   const { deletionTimestamp: date, deletionGracePeriodSeconds: seconds = 0 } = pod.metadata;
   if (date === undefined) return 0;

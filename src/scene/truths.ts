@@ -1,22 +1,22 @@
 /**
- * What must be so on the stage while a beat is told: a sentence that the picture contradicts is worse than none.
- * Where a beat only says that something was done, the picture cannot contradict it.
+ * Conditions that must hold on the stage while a beat is shown, since a caption that contradicts the frame is worse
+ * than none. Beats that only report a past event always hold.
  */
 import type { BeatKey } from "./beats";
 import type { Tellings } from "./tellings";
 import type { CaptionView, LinkView, NodeView, PodView, ProcessView, Scene, WorkloadView } from "./types";
 
 type Section = "hosts" | "pods" | "workloads" | "services" | "policies" | "links";
-/** What can be seen at an instant. */
+/** The state shown in one frame. */
 export type Seen = { readonly [S in Section]: ReadonlyMap<string, Scene[S][string]> } & Pick<
   Scene,
   "health" | "traffic" | "cloud"
 >;
 
-/** `about`: the ids that the beat speaks of. */
+/** `about`: the ids that the beat refers to. */
 type Truth<K extends BeatKey> = (values: Tellings[K], seen: Seen, about: readonly string[]) => boolean;
 
-/** Uids of pods, among the ids that a beat is about. */
+/** Matches the pod UIDs among a beat's ids. */
 const UID = /^[\da-f]{8}-[\da-f-]{27}$/;
 export const uidsIn = (about: readonly string[]): readonly string[] => about.filter((id) => UID.test(id));
 
@@ -26,7 +26,7 @@ const isThere: OfPod = (pod) => !isGone(pod);
 const isPlaced: OfPod = (pod) => isThere(pod) && pod?.node !== "";
 const isEnding: OfPod = (pod) => isGone(pod) || pod?.look === "terminating";
 
-/** The same of pods, one by one: who is not so any more is not counted. */
+/** Per-pod conditions. Pods that no longer meet them are not counted. */
 export const POD_TRUTHS = {
   "pods-created": isThere,
   "pods-placed": isPlaced,
@@ -47,7 +47,7 @@ export const POD_TRUTHS = {
   "pods-moved-on": isEnding,
 } satisfies { readonly [K in BeatKey]?: OfPod };
 
-/** There are more than anybody wants by now: what was still done for them is no news. */
+/** True if the workload now has more pods than desired, which makes beats about them stale. */
 const isSurplus = ({ pods, workloads }: Seen, about: readonly string[]): boolean =>
   [...new Set(uidsIn(about).map((uid) => pods.get(uid)?.workload ?? ""))].some((id) => {
     const { replicaSets = [], maxTotal = 0, pods: all = [] } = workloads.get(id) ?? {};
@@ -57,7 +57,7 @@ const isSurplus = ({ pods, workloads }: Seen, about: readonly string[]): boolean
 type PodKey = keyof typeof POD_TRUTHS;
 export const isOfPods = (key: string): key is PodKey => key in POD_TRUTHS;
 
-/** So many are told as the picture shows, and where it shows them. */
+/** Requires the caption's pod count and nodes to match the frame. */
 const ofPods =
   (key: PodKey): Truth<PodKey> =>
   (values, { pods }, about) => {
@@ -70,7 +70,7 @@ const ofPods =
     return uids.length > 0 && uids.length === values.pods.length && uids.every(isSo);
   };
 
-/** People count what they see: of several that belong together, none is left out. */
+/** Viewers count the pods they see, so a caption about several must include every matching pod of the same owner. */
 const ofAllPods =
   (key: "pods-ready" | "pods-unplaced"): Truth<typeof key> =>
   (values, seen, about) => {
@@ -120,7 +120,7 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
   "link-back": ({ from, to }, { links }) => ![...links.values()].some((link) => joins(link, from, to)),
   "network-set": happened,
   "fault-began": isBroken,
-  // What ends with the power is not mended.
+  // A fault that ends through power-off is not a repair.
   "fault-ended": (values, seen, about) =>
     !isBroken(values, seen) && about.every((id) => seen.hosts.get(id)?.powered !== false),
   "woke-late": happened,
@@ -195,9 +195,9 @@ const TRUTHS: { readonly [K in BeatKey]: Truth<K> } = {
 
 type AnyTruth = (values: object, seen: Seen, about: readonly string[]) => boolean;
 
-/** Does the picture show what a beat says? */
+/** True if the frame is consistent with the beat. */
 export function isTrue({ key, values, about }: CaptionView, seen: Seen): boolean {
-  // Each truth takes the values under whose key it stands: the compiler cannot see that the two agree.
+  // The compiler cannot correlate each condition's key with its value type.
   const truths = TRUTHS as Readonly<Partial<Record<string, AnyTruth>>>;
   return truths[key]?.(values, seen, about) ?? true;
 }

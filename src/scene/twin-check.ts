@@ -1,4 +1,7 @@
-/** A twin's self-check: do scheduler and controllers lead, and does each pod work that was ready in the dump? */
+/**
+ * A twin's self-check: the scheduler and controller manager have leaders, and every pod that was ready in the dump
+ * works.
+ */
 import { isRecord } from "../shared/record";
 import { parseTime } from "../sim/api/notation/time";
 import { isPodReady } from "../sim/api/objects/meta";
@@ -19,22 +22,25 @@ import { standingTroubles } from "./why/standing";
 import { workloadOf } from "./workload-views";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];
-/** A container in a crash loop is ready now and then: it counts once it has run for so long. */
+/** A crash-looping container is intermittently ready, so it counts only after running this long. */
 const STEADY = 15 * SECOND;
 const LONGEST_LINE = 600;
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\]/;
 
-/** The ids of what failed when each twin opened. What fails later is somebody's doing. */
+/** Ids that failed the check when each twin opened. Later failures result from user actions. */
 const failed = new WeakMap<Cluster, ReadonlySet<string>>();
 
-/** Checks a twin that is about to open, and keeps the result. @returns whether all works */
+/**
+ * Checks a twin before it opens and stores the result.
+ * @returns whether the check passed
+ */
 export function checkTwin(cluster: Cluster): boolean {
   const ids = new Set([...lacking(sourceOfNow(cluster)).keys(), ...leaderless(cluster)]);
   failed.set(cluster, ids);
   return ids.size === 0;
 }
 
-/** What failed the check and still does not work, the control plane first. Nothing for a cluster that is no twin. */
+/** Returns the check failures that persist, control plane first. Empty if the cluster is not a twin. */
 export function twinFaultsOf(cluster: Cluster): readonly TwinFault[] {
   const ids = failed.get(cluster);
   if (ids === undefined || ids.size === 0) return [];
@@ -60,7 +66,7 @@ function works({ kernel }: Cluster, pod: Pod): boolean {
   return hasJustCrashed !== true && actualOf(actualPods(host).get(hostUid(pod)), pod) === "ready";
 }
 
-/** The dump's ready pods that do not work, by workload. One that was replaced or scaled away is not missing. */
+/** Pods that were ready in the dump but do not work, by workload. Excludes pods that were replaced or scaled away. */
 function lacking(source: Source): ReadonlyMap<string, readonly Pod[]> {
   const { cluster } = source;
   const byWorkload = (pods: readonly Pod[]): ReadonlyMap<string, readonly Pod[]> => {

@@ -1,16 +1,16 @@
 /**
  * The scene: the read model of a cluster that the stage draws.
  *
- * Plain data, structured-clone safe. Three truths stand side by side: *desired* (spec in etcd), *believed*
- * (status in etcd) and *actual* (what runs on the hosts at this instant). All times are virtual microseconds
- * since boot; all ids are stable for the life of what they name.
+ * Plain data, structured-clone safe. It holds three states: *desired* (spec in etcd), *believed* (status in etcd)
+ * and *actual* (running on the hosts right now). Times are virtual microseconds since boot. Ids are stable for an
+ * entity's lifetime.
  */
 
 import type { FaultName } from "../shared/faults";
 import type { Phrase } from "./phrases";
 import type { Told } from "./tellings";
 
-/** How a pod looks on the stage; the table "State encoding" of the design names shape, glyph and word of each. */
+/** A pod's visual state, which determines its shape, glyph and label (see "State encoding" in the design). */
 export type PodLook =
   | "ready"
   | "not-ready"
@@ -21,18 +21,18 @@ export type PodLook =
   | "succeeded"
   | "unknown";
 
-/** The word under a pod's name: mostly its look; `believed`: recorded as running, and nothing runs. */
+/** The label under a pod's name, usually its `PodLook`. `believed` means recorded as running while nothing runs. */
 export type PodWord = PodLook | "believed" | "orphan" | "no-image" | "failed";
 
-/** An armed timer that matters, drawn as a draining ring. */
+/** An active timer, drawn as a draining ring. */
 export interface TimerView {
-  /** Its real name: "node lease", "node-monitor-grace-period", "toleration", "crash-loop back-off", … */
+  /** The Kubernetes term: "node lease", "node-monitor-grace-period", "toleration", "crash-loop back-off", … */
   readonly name: string;
   readonly start: number;
   readonly end: number;
 }
 
-/** What really happens to a pod's containers on its machine, whatever the cluster believes. */
+/** The actual state of a pod's containers on its machine, regardless of recorded status. */
 export type ActualPod = "none" | "starting" | "running" | "ready" | "exited";
 
 export interface ContainerView {
@@ -42,7 +42,7 @@ export interface ContainerView {
   readonly state: string;
   readonly ready: boolean;
   readonly restarts: number;
-  /** Is a process of this container alive on the host right now? */
+  /** Whether a process of this container is alive on the host. */
   readonly alive: boolean;
 }
 
@@ -58,7 +58,7 @@ export interface PodView {
   readonly workload: string;
   /** Uid of the direct owner (ReplicaSet …), or "". */
   readonly owner: string;
-  /** Does the object exist in etcd? false: an orphan that still runs on a host. */
+  /** Whether the object exists in etcd. False for an orphan that still runs on a host. */
   readonly recorded: boolean;
   /** kubectl's STATUS column: Running, Pending, ContainerCreating, CrashLoopBackOff, Terminating … */
   readonly status: string;
@@ -71,18 +71,18 @@ export interface PodView {
   readonly word: PodWord;
   readonly restarts: number;
   readonly ip: string;
-  /** Position in its host's grid; kept for life. The system's pods come last; unscheduled ones wait in a row. */
+  /** Stable position in the host's grid. System pods come last; unscheduled pods wait in a row. */
   readonly slot: number;
   readonly containers: readonly ContainerView[];
   readonly timers: readonly TimerView[];
-  /** Why it is not where it should be, in one sentence of the cluster's own words; "" when it has none. */
+  /** The Kubernetes message that explains why the pod is not running or ready, or "". */
   readonly why: string;
   /** requests in millicores and bytes. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   /** A container is frozen or hangs: its process exists, and does not respond. */
   readonly unresponsive?: boolean;
-  /** A program of it is not modelled: something stands in for it. */
+  /** True if a stand-in replaces a program that is not modelled. */
   readonly standsIn?: boolean;
   /** true for mirror pods of the control plane and other pods of kube-system that the stage draws as processes. */
   readonly system: boolean;
@@ -101,18 +101,16 @@ export interface ProcessView {
   readonly host: string;
   /** kube-apiserver, etcd, kube-scheduler, kubelet, containerd, kube-proxy … */
   readonly name: string;
-  /** Does it run right now? */
   readonly alive: boolean;
-  /** It is there, and does nothing: it has no role then. */
+  /** The process exists but is suspended, and so has no role. */
   readonly frozen?: true;
   readonly role: ProcessRole;
-  /** The one thing to know about it. */
+  /** The component's key metric. */
   readonly detail?: ProcessDetail;
   readonly restarts: number;
   readonly timers: readonly TimerView[];
 }
 
-/** What the stage shows of one etcd member. */
 export interface EtcdView {
   readonly term: number;
   readonly role: "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
@@ -121,9 +119,9 @@ export interface EtcdView {
   readonly applied: number;
   /** Revision of the member's store. */
   readonly revision: number;
-  /** How long a write takes by way of this member, where that is long (microseconds). */
+  /** Write latency through this member in microseconds; set only when slow. */
   readonly writeTime?: number;
-  /** The newest entries, oldest first, at most 14: committed here or not yet. */
+  /** The last 14 entries at most, oldest first, with their commit state on this member. */
   readonly log: readonly { readonly index: number; readonly committed: boolean }[];
 }
 
@@ -133,20 +131,20 @@ export interface FaultView {
   readonly target: string;
 }
 
-/** What a machine can have a sign for. */
+/** Faults that a machine can show a badge for. */
 export type HostFault = FaultName | "slow-link" | "lossy-link";
 
 export interface HostView {
-  /** Its name: `load-balancer`, `workstation`, `users`, `cloud`; machines have any, so ask `kind`. */
+  /** Host name: `load-balancer`, `workstation`, `users` or `cloud`. Machine names are arbitrary, so check `kind`. */
   readonly id: string;
   readonly kind: "master" | "worker" | "load-balancer" | "workstation" | "users" | "cloud";
   readonly ip: string;
   readonly powered: boolean;
-  /** Position within its band (masters, workers); new ones append; kept for life. */
+  /** Stable position within its band (masters, workers). New hosts are appended. */
   readonly index: number;
-  /** Where it stands; "" for what is no machine of the cluster. */
+  /** Empty for hosts that are not cluster machines. */
   readonly zone: string;
-  /** What it has. */
+  /** Capacity. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
   readonly processes: readonly ProcessView[];
@@ -154,11 +152,11 @@ export interface HostView {
   readonly etcd?: EtcdView;
   /** The Node object's view; absent while there is no Node object of this name. */
   readonly node?: NodeView;
-  /** So many times slower is its disk than it should be; absent where it is not. */
+  /** Disk latency multiplier; absent at normal speed. */
   readonly diskSlowdown?: number;
-  /** What else is wrong with it; absent where nothing is. */
+  /** Other active faults; absent if there are none. */
   readonly faults?: readonly HostFault[];
-  /** Really used right now. */
+  /** Actual current usage. */
   readonly cpuUsedMilli: number;
   readonly memoryUsedBytes: number;
 }
@@ -172,7 +170,7 @@ export interface NodeView {
   readonly since: number;
   readonly schedulable: boolean;
   readonly taints: readonly string[];
-  /** Last renewal of the node's Lease, and how long it counts (microseconds); 0/0 without one. */
+  /** Last renewal and duration of the node's Lease in microseconds; both 0 without one. */
   readonly leaseRenewed: number;
   readonly leaseDuration: number;
   readonly cpuAllocatableMilli: number;
@@ -196,24 +194,26 @@ export interface ReplicaSetView {
   readonly ready: number;
   readonly available: number;
   readonly images: readonly string[];
-  /** The one that the Deployment's current template asks for. */
+  /** Whether it matches the Deployment's current template. */
   readonly current: boolean;
 }
 
-/** What holds a roll-out back: both ruler lines, the upper one (new pods wait) or the lower one (old pods stay). */
+/**
+ * The limit that blocks a rollout: `new` (maxSurge, new pods wait), `old` (maxUnavailable, old pods stay) or `both`.
+ */
 export type Held = "paused" | "both" | "new" | "old";
 
-/** Numbers that people gave a workload, as the API calls them. */
+/** User-configured numbers of a workload, under their API names. */
 export interface Given {
-  /** So long its copies wait for a machine that is gone. */
+  /** How long replicas tolerate a lost node. */
   readonly tolerationSeconds?: number;
-  /** How often its copies are asked how they are. */
+  /** Probe interval. */
   readonly periodSeconds?: number;
-  /** So long may a copy take to end that is restarted when it does not answer. */
+  /** Grace period of a replica that is restarted after a failed probe. */
   readonly terminationGracePeriodSeconds?: number;
-  /** So many copies its disruption budget keeps; 0 without one. */
+  /** Replicas that the disruption budget keeps available; 0 without one. */
   readonly minAvailable?: number;
-  /** The CPU at which the autoscaler aims of what people outside ask, in percent of what its copies request. */
+  /** The autoscaler's CPU target for the user-facing workload, in percent of its replicas' requests. */
   readonly averageUtilization?: number;
 }
 
@@ -236,33 +236,33 @@ export interface WorkloadView {
   readonly maxTotal: number;
   readonly minAvailable: number;
   readonly rolling: boolean;
-  /** What holds its roll-out back; "" for nothing. */
+  /** The limit that blocks the rollout, or "". */
   readonly blockedBy: Held | "";
   readonly system: boolean;
   readonly given?: Given;
 }
 
-/** A Service, or what leads to some from outside: an Ingress, a Gateway. */
+/** A Service, Ingress or Gateway. */
 export interface ServiceView {
-  /** `namespace/name`; of the others their kind before it. */
+  /** `namespace/name`, prefixed with the kind for an Ingress or Gateway. */
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
   /** The Service's type, or the kind. */
   readonly type: string;
   readonly clusterIP: string;
-  /** Addresses reachable from outside; `pending` while a load balancer is being made. */
+  /** External addresses; `pending` while a load balancer is being provisioned. */
   readonly external: readonly string[];
   readonly selector: string;
   readonly readyEndpoints: number;
-  /** Of a Service: uids of the pods that its EndpointSlices list as ready. */
+  /** Services only: UIDs of the pods that the EndpointSlices list as ready. */
   readonly pods?: readonly string[];
-  /** Of an Ingress or a Gateway: ids of the Services that it leads to. */
+  /** Ingresses and Gateways only: ids of the backend Services. */
   readonly backends?: readonly string[];
   readonly ports: string;
 }
 
-/** A NetworkPolicy: whom it is about. */
+/** A NetworkPolicy and the pods it selects. */
 export interface PolicyView {
   /** `default/deny-all`. */
   readonly id: string;
@@ -272,29 +272,29 @@ export interface PolicyView {
   readonly pods: readonly string[];
 }
 
-/** A claim and its volume; it stays where its pod was until the next one has it. */
+/** A claim and its volume, drawn at the last pod's position until another pod uses it. */
 export interface VolumeView {
   /** `Volume/default/data-db-0`, after the claim. */
   readonly id: string;
   readonly namespace: string;
   readonly name: string;
-  /** As it is, or as asked for while there is none: `1Gi`. */
+  /** Capacity, or the requested size while unbound: `1Gi`. */
   readonly size: string;
   readonly state: "waiting" | "attaching" | "used" | "free" | "lost";
-  /** Where it is, with its pod's place on that machine's grid; "" for nowhere, -1 for no place of its own. */
+  /** The volume's node ("" for none) and its pod's slot on that node (-1 for none). */
   readonly node: string;
   readonly slot: number;
   /** Uid of the pod that uses it, or waits for it; "" for none. */
   readonly pod: string;
-  /** It lies on that machine itself, and cannot go to another one. */
+  /** True for a node-local volume, which cannot move. */
   readonly tied: boolean;
-  /** Why there is no volume yet, in the cluster's own words. */
+  /** The event message that explains why the claim is unbound. */
   readonly why: string;
-  /** Where it was before it followed its pod to another machine. */
+  /** The previous position, if the volume followed its pod to another machine. */
   readonly from?: { readonly node: string; readonly slot: number };
 }
 
-/** A cut or bad link between two hosts. */
+/** A cut or degraded link between two hosts. */
 export interface LinkView {
   readonly id: string;
   readonly a: string;
@@ -308,40 +308,40 @@ export interface LinkView {
 
 export interface HealthView {
   readonly etcdUp: number;
-  /** Members of etcd that have a vote. */
+  /** Number of voting etcd members. */
   readonly etcdTotal: number;
-  /** Can anything be written? If not, what is missing: a leader, a majority, an API server to ask, or space. */
+  /** Write availability: `ok`, or the missing prerequisite (leader, quorum, API server or space). */
   readonly writes: "ok" | "electing" | "no-quorum" | "no-api" | "no-space";
-  /** What is broken, oldest first; absent where nothing is. */
+  /** Active faults, oldest first; absent if there are none. */
   readonly faults?: readonly FaultView[];
   /** A leader exists and a majority follows it: writes succeed. */
   readonly quorum: boolean;
   readonly apiUp: number;
   readonly apiTotal: number;
-  /** How long a write takes now, where that is long (microseconds). */
+  /** Current write latency in microseconds; set only when slow. */
   readonly writeTime?: number;
   readonly nodesReady: number;
   readonly nodesTotal: number;
-  /** Worker machines that are really dead, hung or cut off though the cluster says Ready. */
+  /** Workers that are down, hung or partitioned but still recorded as Ready. */
   readonly nodesReallyDown: number;
-  /** Of the pods that are wanted, how many the cluster believes Ready. */
+  /** Desired pods that are recorded as Ready. */
   readonly podsReady: number;
   readonly podsWanted: number;
   readonly podsReallyReady: number;
-  /** In nearly all pods something stands in for programs that are not modelled: it need not be said of each. */
+  /** True if nearly all pods run stand-ins, so they need not be marked individually. */
   readonly mostStandIn?: boolean;
 }
 
 export interface TrafficView {
   readonly requestsPerSecond: number;
-  /** Where they ask, if by a name (of an Ingress or a Gateway); "" for the Service's own address. */
+  /** The Ingress or Gateway address that users request; "" for the Service's own address. */
   readonly site: string;
-  /** Id of the Service that they ask, whether it exists or not. */
+  /** Id of the target Service, which may not exist. */
   readonly service?: string;
-  /** Share of users' requests of the last 10 virtual seconds that were answered, 0..1; -1 without any. */
+  /** Success rate of user requests over the last 10 virtual seconds, 0..1; -1 without requests. */
   readonly okShare: number;
   readonly lastError: string;
-  /** NetworkPolicies that let none of them in; empty while any can get through. */
+  /** NetworkPolicies that block all user traffic; empty while any gets through. */
   readonly shutOutBy: readonly string[];
 }
 
@@ -353,19 +353,19 @@ export interface CloudView {
   readonly routes: number;
 }
 
-/** A write as the API server answered it. */
+/** A write acknowledged by the API server. */
 export interface WriteView {
   readonly method: string;
   readonly resource: string;
-  /** 0 where nothing is left that has one. */
+  /** 0 if the object no longer exists. */
   readonly revision: number;
 }
 
-/** The step that every control loop repeats: see, compare, act. */
+/** One iteration of a control loop: observe, compare, act. */
 export interface Compared {
-  /** The controller, as `--controllers` knows it. */
+  /** The controller's name, as in `--controllers`. */
   readonly by: string;
-  /** What it looked at, as `default/web`. */
+  /** The reconciled key, e.g. `default/web`. */
   readonly key: string;
   readonly want: Phrase;
   readonly have: Phrase;
@@ -374,37 +374,37 @@ export interface Compared {
 
 export interface LoopView {
   readonly name: string;
-  /** Keys that wait for it, or are in its hands. */
+  /** Number of keys queued or being processed. */
   readonly queue: number;
   readonly last?: Omit<Compared, "by"> & { readonly at: number };
 }
 
-/** Something that just happened, told with its reasons; the page finds the words for key and values. */
+/** A caption for an event and its causes. The page renders the text from key and values. */
 export type CaptionView = Told & {
-  /** Trace id of what it tells about; grows with time. */
+  /** Trace id of the event; increases with time. */
   readonly id: number;
   readonly at: number;
   /** Trace id of the caption that caused it, or 0: the story is indented by this. */
   readonly cause: number;
   /** 0 = only for the story, 1 = worth the big caption, 2 = must be read (failures, decisions). */
   readonly weight: 0 | 1 | 2;
-  /** Ids of what to highlight: hosts, processes (`host/name`), pod uids, workload ids. */
+  /** Ids to highlight: hosts, processes (`host/name`), pod UIDs, workload ids. */
   readonly about: readonly string[];
-  /** Processes that had a hand in it, in order, as `host/name`; left out of what is only for the story. */
+  /** Processes involved, in order, as `host/name`. Omitted for story-only captions. */
   readonly path?: readonly string[];
-  /** The same of others who did it at that moment, too. */
+  /** Paths of the simultaneous events merged into this caption. */
   readonly besides?: readonly (readonly string[])[];
-  /** The write that it tells of. */
+  /** The write that the caption describes. */
   readonly wrote?: WriteView;
-  /** What a controller had compared when it decided this. */
+  /** The comparison behind the controller's decision. */
   readonly compared?: Compared;
-  /** When the last of what it gathers happened, if it gathers anything. */
+  /** Time of the last merged event, if any were merged. */
   readonly until?: number;
-  /** Names that a command had from a run of another build, each with the one that stood in for it. */
+  /** Names in a command recorded by another build, each paired with its substitute. */
   readonly insteadOf?: readonly (readonly [string, string])[];
 };
 
-/** Who moves on the wire, and in which shape it is drawn. */
+/** The message category, which determines its drawn shape. */
 export type MessageShape =
   | "write"
   | "read"
@@ -413,9 +413,9 @@ export type MessageShape =
   | "raft"
   | "raft-reply"
   | "heartbeat"
-  /** Requests of users, and their answers. */
+  /** User requests and their responses. */
   | "traffic"
-  /** Probes, health checks, metrics, the cloud's own API, and what pods ask of each other. */
+  /** Probes, health checks, metrics, cloud API calls and pod-to-pod requests. */
   | "call"
   | "cri";
 
@@ -433,15 +433,15 @@ export interface MessageView {
   readonly shape: MessageShape;
   /** HTTP status for responses, else 0; for raft replies 1 = accepted, -1 = rejected. */
   readonly code: number;
-  /** Lost on the way: where it died is drawn as ×. */
+  /** Lost in transit; the point of loss is drawn as ×. */
   readonly dropped: boolean;
-  /** A firewall stopped it because of these NetworkPolicies, at its sender's node or at its receiver's. */
+  /** The NetworkPolicies that blocked the message, at the sender's or the receiver's node. */
   readonly stopped?: { readonly by: readonly string[]; readonly at: "sender" | "receiver" };
   /** Heartbeats, renewals, unchanged status and what follows from them: hidden unless "All messages". */
   readonly quiet: boolean;
   /** "PATCH pods/web-2 status · rev 418". */
   readonly label: string;
-  /** What it is about, for highlighting: `pods/default/web-2`. */
+  /** The object to highlight: `pods/default/web-2`. */
   readonly subject: string;
 }
 
@@ -462,11 +462,11 @@ export interface Scene {
   readonly cloud: CloudView;
   /** Newest last; bounded. */
   readonly captions: readonly CaptionView[];
-  /** What the class is told at this moment: who decided what. Null before anything was done. */
+  /** The beat currently shown. Null before the first action. */
   readonly beat: CaptionView | null;
 }
 
-/** What changed since the scene before: apply with `applyDelta`. */
+/** Changes since the previous scene. Apply with `applyDelta`. */
 export interface SceneDelta {
   readonly time: number;
   readonly openedAt?: number;

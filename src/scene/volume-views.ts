@@ -4,7 +4,7 @@ import type { Recorded } from "../sim/cluster/recorded";
 import type { Fact } from "../sim/kernel/trace";
 import type { CaptionView, PodView, VolumeView } from "./types";
 
-/** Where a claim's volume was last used: by which pod, and by which before on another machine. */
+/** The pod and node that last used a volume, and the previous node if it moved. */
 interface Home {
   readonly pod: string;
   readonly node: string;
@@ -22,17 +22,17 @@ const HOSTNAME = "kubernetes.io/hostname";
 /** The id of a claim's volume on the stage. */
 const idOf = (namespace: string, claim: string): string => `Volume/${namespace}/${claim}`;
 
-/** The ids of what a pod keeps on volumes that outlive it. */
+/** The ids of a pod's persistent volumes. */
 export const volumesOf = (pod: Pod): readonly string[] => claimKeysOf(pod).map((key) => `Volume/${key}`);
 
-/** The views of claims with their volumes. They stand by the pod that has them, or had them last. */
+/** Builds views of claims and their volumes, placed next to the pod that uses or last used them. */
 export class VolumeViews {
   readonly #homes = new Map<string, Home>();
   #views: ReadonlyMap<string, VolumeView> = NONE;
   readonly #places = new Map<string, Place>();
   #revision = -1;
 
-  /** Notes which pod on which machine uses what. */
+  /** Records which pod and node use each volume. */
   hear(fact: Fact): void {
     if (fact.kind !== "object" || !fact.subject.startsWith("pods/")) return;
     const pod = fact.data.next as Pod | undefined;
@@ -47,7 +47,7 @@ export class VolumeViews {
     }
   }
 
-  /** What a caption tells of volumes: whose they are, and that they followed their pod. */
+  /** Adds volume details to a caption: claim names, and whether volumes followed their pod. */
   told(caption: CaptionView, recorded: Recorded): CaptionView {
     if (caption.key === "volumes-attached" || caption.key === "volumes-detached") {
       recorded.refresh();
@@ -99,7 +99,7 @@ export class VolumeViews {
     const wanted = view !== undefined && view.node !== "";
     const tied = tiedTo(volume);
     const attached = volume?.spec.csi === undefined ? undefined : attachedTo(recorded, volume);
-    // A disk stays where it was until the machine of its next pod has it.
+    // A disk keeps its position until it is attached to the next pod's node.
     const used = wanted && (attached === undefined || attached === view.node);
     const before = this.#places.get(id);
     if (used || (wanted && before === undefined)) this.#places.set(id, { node: view.node, slot: view.slot });
@@ -131,14 +131,14 @@ export class VolumeViews {
   }
 }
 
-/** Who has a node comes before who has none, and all others before those that are to end. */
+/** Ranks non-terminating pods first, then scheduled ones. */
 function claimsBefore(pod: Pod, other: Pod | undefined): boolean {
   const rank = ({ metadata, spec }: Pod): number =>
     (metadata.deletionTimestamp === undefined ? 2 : 0) + (spec.nodeName ? 1 : 0);
   return other === undefined || rank(pod) > rank(other);
 }
 
-/** The one machine that a volume lies on; undefined: it can be had elsewhere. */
+/** The single node that a volume is pinned to, if any. */
 function tiedTo(volume: PersistentVolume | undefined): string | undefined {
   const terms = volume?.spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
   const [only] = terms.flatMap(({ matchExpressions = [] }) =>
@@ -156,7 +156,6 @@ function attachedTo(recorded: Recorded, volume: PersistentVolume | undefined): s
   return "";
 }
 
-/** What was last said of a claim that has no volume. */
 function whyNot(recorded: Recorded, { metadata }: PersistentVolumeClaim): string {
   let newest: { readonly at: string; readonly message: string } | undefined;
   for (const { involvedObject, lastTimestamp = "", message = "" } of recorded.events.values()) {

@@ -15,7 +15,7 @@ export function servicesBehind({ spec }: Ingress): readonly string[] {
 /** The Services that the routes of a Gateway send requests to, by id. */
 function routedBy({ httpRoutes }: Recorded, namespace: string, gateway: string): readonly string[] {
   return [...httpRoutes.values()].flatMap(({ metadata, spec }) => {
-    // A definition of people's own may not ask for a spec.
+    // A user-supplied CRD may not require a spec.
     const { parentRefs = [], rules = [] } = { ...spec };
     const isOwn = parentRefs.some(
       (to) => to.name === gateway && (to.namespace ?? metadata.namespace) === namespace,
@@ -25,7 +25,7 @@ function routedBy({ httpRoutes }: Recorded, namespace: string, gateway: string):
   });
 }
 
-/** What leads to Services from outside: Ingresses and Gateways, shown as these are. */
+/** Builds views of Ingresses and Gateways, which are drawn like Services. */
 export function wayViews(recorded: Recorded): readonly ServiceView[] {
   const views: ServiceView[] = [];
   for (const ingress of recorded.ingresses.values()) {
@@ -46,7 +46,7 @@ export function wayViews(recorded: Recorded): readonly ServiceView[] {
   }
   for (const { metadata, spec, status } of recorded.gateways.values()) {
     const { namespace = "", name } = metadata;
-    // A definition of people's own may not ask for them.
+    // A user-supplied CRD may not require listeners.
     const { listeners = [] } = (spec as Partial<typeof spec> | undefined) ?? {};
     views.push({
       id: `Gateway/${namespace}/${name}`,

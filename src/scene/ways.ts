@@ -1,4 +1,4 @@
-/** Ingresses and Gateways, which a cluster has only once people make some. */
+/** Lazy module for Ingress and Gateway views, needed only once a user creates such an object. */
 import { Late } from "../shared/late";
 import type { ApiObject } from "../sim/api/types";
 import type { Recorded } from "../sim/cluster/recorded";

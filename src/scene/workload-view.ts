@@ -6,7 +6,7 @@ import type { Held, PodView, ReplicaSetView, WorkloadView } from "./types";
 
 const REVISION = "deployment.kubernetes.io/revision";
 
-/** A Deployment's row in the ledger: what is declared, what the cluster believes, what really is. */
+/** A Deployment's ledger row: desired, believed and actual state. */
 export function deploymentView(
   d: Deployment,
   sets: readonly ReplicaSet[],
@@ -18,7 +18,7 @@ export function deploymentView(
     .map((s) => replicaSetView(s, s === newest))
     .filter((v) => v.want > 0 || v.have > 0 || v.current)
     .sort((a, b) => b.revision - a.revision || compareText(a.name, b.name));
-  // It begins with the wish: the ReplicaSet for that comes a moment later, or never while the Deployment is paused.
+  // A rollout starts with the template change. Its ReplicaSet follows later, and not while the Deployment is paused.
   const awaited = newest === undefined && views.length > 0;
   const rolling = awaited || views.filter((v) => v.want > 0 || v.have > 0).length > 1;
   const bounds = rollingBounds(d, want);
@@ -40,7 +40,7 @@ export function deploymentView(
   };
 }
 
-/** What a row without ReplicaSets below it says. */
+/** Input for a row without child ReplicaSets. */
 interface Plain {
   readonly kind: string;
   readonly metadata: { readonly namespace: string; readonly name: string };
@@ -81,14 +81,14 @@ export function bareSetView(
   return plainView({ kind, metadata, want: spec.replicas ?? 1, ready, template: spec.template }, pods);
 }
 
-/** The row of a DaemonSet: it wants a pod on each node that it should run on. */
+/** The row of a DaemonSet, which desires one pod per eligible node. */
 export function daemonSetView({ metadata, spec, status }: DaemonSet, pods: readonly PodView[]): WorkloadView {
   const want = status.desiredNumberScheduled;
   const ready = status.numberReady;
   return plainView({ kind: "DaemonSet", metadata, want, ready, template: spec.template }, pods);
 }
 
-/** The row of a Job; one that is over wants nothing more. */
+/** The row of a Job. A finished Job desires no pods. */
 export function jobView({ metadata, spec, status }: Job, pods: readonly PodView[]): WorkloadView {
   const want = status.active ?? 0;
   return plainView({ kind: "Job", metadata, want, ready: status.ready ?? 0, template: spec.template }, pods);

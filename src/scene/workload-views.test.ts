@@ -46,7 +46,7 @@ it("has rows for StatefulSets, DaemonSets and Jobs, with their pods", () => {
   expect(rows()["Job/default/pi"]).toMatchObject({ want: 0, believedReady: 0 });
 });
 
-it("has an update under way from the wish on until no old pod is left, also while nobody can act on it", () => {
+it("shows a rollout from the template change until no old pod is left, even while stalled", () => {
   const world = new World({ masters: 1, workers: 3 });
   const builder = new SceneBuilder(world.cluster);
   const row = (): WorkloadView | undefined => builder.snapshot().workloads["Deployment/default/web"];
@@ -71,7 +71,7 @@ it("has an update under way from the wish on until no old pod is left, also whil
     .captions.slice(before)
     .map(({ key }) => key);
   expect(told.filter((key) => key === "deployments-done")).toHaveLength(1);
-  // The old ones take their time to end.
+  // The old pods take time to terminate.
   world.run(30 * SECOND);
   const { pods = [] } = row() ?? {};
   expect(pods.filter((uid) => old.includes(uid))).toEqual([]);
@@ -83,7 +83,7 @@ it("has an update under way from the wish on until no old pod is left, also whil
   expect(row()).toMatchObject({ rolling: true, blockedBy: "paused", pods });
 });
 
-it("counts pods for whoever owns their ReplicaSet now", () => {
+it("attributes pods to the current owner of their ReplicaSet", () => {
   const world = new World({ masters: 1, workers: 1, workload: "none" });
   const station = new KubectlStation(world);
   const builder = new SceneBuilder(world.cluster);

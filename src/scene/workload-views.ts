@@ -6,7 +6,7 @@ import type { PodView, WorkloadView } from "./types";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { isProxy } from "./machine-part";
 
-/** The ledger: a row per workload; ReplicaSets only where they stand alone. */
+/** Builds the ledger: one row per workload. ReplicaSets get a row only if they have no controller. */
 export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodView>): WorkloadView[] {
   const podsOf = new Map<string, PodView[]>();
   for (const p of pods.values()) {

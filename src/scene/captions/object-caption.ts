@@ -19,7 +19,7 @@ import { say, type Sentence } from "./say";
 import { attachmentChange, claimChange } from "./volume-caption";
 import { isMachinePart } from "../machine-part";
 
-/** What a change of a recorded object tells. */
+/** Captions a change to a stored object. */
 export function objectCaption(fact: Fact<"object">): Sentence | undefined {
   const change = fact.data;
   switch (firstPart(fact.subject)) {
@@ -88,13 +88,13 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
   return placement(pods, prev, next, change) ?? podStatusChange(pods, prev, next, change);
 }
 
-/** Why its kubelet has ended a pod, if it was for the machine's sake. */
+/** The node-level cause for which the kubelet terminated a pod, if any. */
 export function endedFor({ status: { reason, message = "" } }: Pod): "disk" | "shutdown" | undefined {
   if (reason === "Terminated") return "shutdown";
   return message.includes("low on resource: ephemeral-storage") ? "disk" : undefined;
 }
 
-/** A pod gets its node, or that node does not take it. */
+/** Captions a pod's binding to a node, or its rejection by that node. */
 function placement(
   pods: readonly string[],
   prev: Pod,
@@ -122,18 +122,18 @@ function deletion(pods: readonly string[], pod: Pod, { user }: ObjectFact): Sent
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (disruption?.reason === "EvictionByEvictionAPI") return say("pods-moved-on", { pods, host }, 1, about);
   const byYou = user === "kubernetes-admin";
-  // A controller tidies up a pod that does not run: nothing has to stop.
+  // A controller is cleaning up a pod that is not running.
   if (seconds === 0 && !byYou) return undefined;
   return say("pods-deleted", { pods, seconds, byYou }, 1, about);
 }
 
-/** How long it puts up with a node that is silent or not ready. */
+/** The time for which a pod tolerates an unreachable node. */
 function patience({ spec }: Pod): number {
   const toleration = spec.tolerations?.find(({ key }) => key === "node.kubernetes.io/unreachable");
   return toleration?.tolerationSeconds ?? 0;
 }
 
-/** Every container has ended well: the pod is as good as done. */
+/** True if all containers exited with 0. */
 const hasEnded = (pod: Pod): boolean => {
   const states = pod.status.containerStatuses ?? [];
   return states.length > 0 && states.every(({ state }) => state?.terminated?.exitCode === 0);
@@ -142,10 +142,10 @@ const hasEnded = (pod: Pod): boolean => {
 const restarts = (pod: Pod): number =>
   (pod.status.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
 
-/** Of all that the runtimes say to each other of a program the end tells what is wrong. */
+/** Strips the runtimes' nested error prefixes, keeping the final `exec:` cause. */
 export const plainMessage = (message = ""): string => /\bexec: .*$/s.exec(message)?.[0] ?? message;
 
-/** The container that holds a pod up: an init container before all others. */
+/** The first waiting container, with init containers first. */
 const heldUp = ({ status }: Pod): ContainerStatus | undefined =>
   [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
     ({ state }) => (state?.waiting?.reason ?? "") !== "" && state?.waiting?.reason !== "PodInitializing",
@@ -158,12 +158,11 @@ function waits(pods: readonly string[], pod: Pod): Sentence {
   const { initContainers = [], containers } = pod.spec;
   const image = [...initContainers, ...containers].find((one) => one.name === name)?.image ?? "";
   const reason = waiting(pod);
-  // Of a back-off the kubelet says how long it is, not why.
+  // The kubelet's back-off message gives the duration, not the cause.
   const message = /BackOff|Pull/.test(reason) ? "" : plainMessage(state?.waiting?.message);
   return say("pods-waiting", { pods, reason, image, message }, 1, [pod.metadata.uid]);
 }
 
-/** Has its kubelet said anything of its containers? */
 const isBegun = ({ status }: Pod): boolean => (status.containerStatuses ?? []).length > 0;
 
 function podStatusChange(
@@ -177,15 +176,15 @@ function podStatusChange(
   if (user.startsWith("system:node:") && !isBegun(prev) && isBegun(next) && !next.metadata.deletionTimestamp)
     return say("pods-found", { pods, nodes: [node] }, 1, about);
   if (next.status.phase === "Succeeded" && prev.status.phase !== "Succeeded")
-    // Who is told to go, and goes well, has not done what a Job was to do.
+    // A deleted pod that exits cleanly has not completed its work.
     return next.metadata.deletionTimestamp ? undefined : say("pods-done", { pods }, 1, about);
   if (restarts(next) > restarts(prev))
     return say("pods-restarted", { pods, times: restarts(next) }, 1, about);
   if (waiting(next) !== waiting(prev) && /BackOff|Err/.test(waiting(next))) return waits(pods, next);
-  // A container that has ended is no longer ready, and that is no trouble.
+  // Completed containers become unready, which is not a failure.
   if (isPodReady(prev) === isPodReady(next) || hasEnded(next)) return undefined;
   if (isPodReady(next)) return say("pods-ready", { pods, nodes: [node] }, 1, about);
-  // Whose node is silent counts as not ready, which that node's own news says.
+  // Pods on an unreachable node are marked unready; the node's caption covers that.
   const ownNews = user.startsWith("system:node:") && !next.metadata.deletionTimestamp;
   return say("pods-unready", { pods }, ownNews ? 1 : 0, about);
 }
@@ -229,7 +228,7 @@ function deploymentChange(prev: Deployment | undefined, next: Deployment | undef
   if (before !== want) return say("deployment-scaled", { name, want, before }, 2, about);
   const images = imagesOf(next);
   if (imagesOf(prev) !== images) return say("deployment-image", { name, images }, 2, about);
-  // To have fewer is no news: they were told to go just before.
+  // Skip scale-downs: the deletions were just captioned.
   const fewer = (next.status.updatedReplicas ?? 0) < (prev.status.updatedReplicas ?? 0);
   const closed = !fewer && !isRolledOut(prev, prev.status) && isRolledOut(next, next.status);
   return closed && want > 0 ? say("deployments-done", { names: [name], wants: [want] }, 2, about) : undefined;
@@ -255,7 +254,7 @@ function serviceChange(prev: Service | undefined, next: Service | undefined): Se
   return say("service-address", { name, address }, 1, [`${namespace}/${name}`, "cloud"]);
 }
 
-/** Whom a Service can send requests to stands in its slices. */
+/** Captions a Service's EndpointSlice gaining its first ready endpoint, or losing its last. */
 function sliceChange(prev: EndpointSlice | undefined, next: EndpointSlice | undefined): Sentence | undefined {
   const slice = next ?? prev;
   const service = slice && serviceOfSlice(slice);

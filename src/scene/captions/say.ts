@@ -1,10 +1,10 @@
 import type { CaptionView } from "../types";
 import type { TellingKey, Tellings } from "../tellings";
 
-/** What a caption says; where and when is the fact's. */
+/** The content of a caption. Its ID, time and cause come from the fact. */
 export type Sentence = Omit<CaptionView, "id" | "at" | "cause">;
 
-/** `about`: ids of what it speaks of. */
+/** `about` lists the IDs of the objects that the caption refers to. */
 export function say<K extends TellingKey>(
   key: K,
   values: Tellings[K],

@@ -1,7 +1,7 @@
 import type { ApiObject, PersistentVolumeClaim } from "../../sim/api/types";
 import { say, type Sentence } from "./say";
 
-/** A disk's way to a machine, as far as it is told. */
+/** The VolumeAttachment fields that captions use. */
 type Attachment = ApiObject & {
   readonly spec: { readonly nodeName: string; readonly source: { readonly persistentVolumeName?: string } };
   readonly status?: { readonly attached?: boolean };
@@ -25,7 +25,7 @@ export function claimChange(
   return phase === "Lost" ? say("claims-lost", { claims }, 2, about) : undefined;
 }
 
-/** `claims`: the volume's name, until somebody knows whose it is. */
+/** `claims` holds the volume's name until its claim is resolved. */
 export function attachmentChange(
   prev: ApiObject | undefined,
   next: ApiObject | undefined,

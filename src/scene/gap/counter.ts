@@ -1,10 +1,10 @@
 import type { WorkloadView } from "../types";
 import { WAITS, type Closing, type GapPoint, type Series, type Wait } from "./types";
 
-/** Entries that a list of the log keeps. */
+/** Applies to each list in the log. */
 const MOST_KEPT = 20_000;
 
-/** Adds to a list of the log. @returns whether its older half had to go */
+/** Appends to a bounded list. @returns whether its older half was dropped */
 export function append<T>(list: T[], entry: T): boolean {
   const isFull = list.push(entry) > MOST_KEPT;
   if (isFull) list.splice(0, MOST_KEPT / 2);
@@ -13,16 +13,16 @@ export function append<T>(list: T[], entry: T): boolean {
 
 export type Row = Pick<WorkloadView, "want" | "believedReady">;
 
-/** Counts the copies of one workload, and knows since when it is not as desired. */
+/** Counts one workload's replicas, and tracks how long they have differed from the desired state. */
 export class Counter {
   readonly id: string;
   readonly series: Series = { points: [], about: new Set(), disruptedAt: new Map() };
-  /** Keys of its pods that really answer, and of those that wait. */
+  /** Keys of the pods that are actually ready, and of those that are waiting. */
   readonly ready = new Set<string>();
   readonly waits = new Map<string, Wait>();
-  /** undefined while no object has this name. */
+  /** Undefined while the workload does not exist. */
   row: Row | undefined;
-  /** Pods are still to be replaced, even where the numbers agree. */
+  /** True while pods remain to be replaced, even if the counts agree. */
   isRolling = false;
   #open: { readonly at: number; readonly before: number; unnoticed: number; hasLost: boolean } | undefined;
 
@@ -30,7 +30,7 @@ export class Counter {
     this.id = id;
   }
 
-  /** Notes how it stands. @returns the gap that this closes, if it closes one */
+  /** Records the current counts. @returns the gap that this closes, if any */
   note(at: number): Pick<Closing, "want" | "isFewer" | "gap"> | undefined {
     const { want: desired = 0, believedReady: believed = 0 } = this.row ?? {};
     const point = { at, desired, believed, actual: this.ready.size, wait: this.#wait() };
@@ -45,7 +45,7 @@ export class Counter {
   #follow({ at, desired, believed, actual }: GapPoint, before: number): ReturnType<Counter["note"]> {
     const open = this.#open;
     const isFewer = desired < (open?.before ?? before);
-    // A copy too many keeps no gap open, unless fewer were asked for: it may run on a machine that is cut off.
+    // A surplus replica keeps the gap open only after a scale-down, since it may run on an isolated machine.
     if (
       this.row &&
       (this.isRolling || believed !== desired || actual < desired || (isFewer && actual > desired))

@@ -2,7 +2,7 @@ import { SECOND } from "../../sim/kernel/time";
 import type { CaptionView } from "../types";
 import type { Closing, GapLog } from "./types";
 
-/** The last sentence of a story about a workload: it is as desired, and how long that took. */
+/** Produces the closing caption of a workload's story: that it converged, and how long that took. */
 export class Endings {
   readonly #closings: readonly Closing[];
   #heard = 0;
@@ -15,7 +15,7 @@ export class Endings {
     return (this.#closings.at(-1)?.number ?? 0) > this.#heard;
   }
 
-  /** A Deployment's controller says itself when it is done. That is heard a moment after etcd has it. */
+  /** Adds the duration to a Deployment's own completion caption, which arrives shortly after the etcd write. */
   timed(caption: CaptionView): CaptionView {
     if (caption.key !== "deployments-done") return caption;
     const closing = this.#closings.findLast(
@@ -25,7 +25,7 @@ export class Endings {
     return { ...caption, values: { ...caption.values, gaps: [closing.gap] } };
   }
 
-  /** The other endings that came before a fact. A Job is not done when its pods run. */
+  /** Emits the other closing captions that precede a fact. Skips Jobs, which are not done when their pods run. */
   before(next: number): CaptionView[] {
     const captions: CaptionView[] = [];
     const first = this.#closings[0]?.number ?? 1;

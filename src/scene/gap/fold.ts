@@ -1,9 +1,9 @@
-/** Makes long lists short enough to draw. No outage vanishes by it. */
+/** Downsamples long series for drawing, without hiding any outage. */
 import type { GapPoint, Span } from "./types";
 
 const NUMBERS = ["desired", "believed", "actual"] as const;
 
-/** At most `most`: the first, and of each slice of time the last and the lowest and highest of each number. */
+/** Keeps up to `limit` points: the first, and for each time slice the last and each count's extremes. */
 export function foldPoints(points: readonly GapPoint[], most: number): readonly GapPoint[] {
   if (points.length <= most) return points;
   const from = points[0]?.at ?? 0;

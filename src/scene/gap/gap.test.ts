@@ -15,7 +15,7 @@ const WEB = "Deployment/default/web";
 const OPTIONS = { onOpen: gapLogOf };
 const APPS = "/apis/apps/v1/namespaces/default";
 
-/** Rows of the ledger whose numbers are not the last of their chart. */
+/** Ledger rows whose counts differ from their chart's last point. */
 function differing(cluster: Cluster, pods: PodViews): string[] {
   const charts = new Map(
     [...gapLogOf(cluster).series.keys()].map((id) => [id, gapOf(cluster, { chosen: [id] })]),
@@ -28,24 +28,21 @@ function differing(cluster: Cluster, pods: PodViews): string[] {
   });
 }
 
-it.each([1, 2, 3])(
-  "the last values are the ledger's in random run %i, and a replay has the same log",
-  (seed) => {
-    const world = new World({ seed, traffic: 2 }, OPTIONS);
-    const { cluster } = world;
-    const pods = new PodViews(cluster);
-    const rng = new Rng(seed, "gap");
-    for (let step = 0; step < 240; step++) {
-      if (step % 10 === 0) doSomething(cluster, rng);
-      world.run(rng.below(step % 10 < 5 ? 30_000 : 2 * SECOND));
-      expect(differing(cluster, pods)).toEqual([]);
-    }
-    expect(gapLogOf(Cluster.replay(cluster.history, world.now, OPTIONS))).toEqual(gapLogOf(cluster));
-    expect(Cluster.replay(cluster.history, world.now).hash()).toBe(cluster.hash());
-  },
-);
+it.each([1, 2, 3])("matches the ledger in random run %i, and replays to the same log", (seed) => {
+  const world = new World({ seed, traffic: 2 }, OPTIONS);
+  const { cluster } = world;
+  const pods = new PodViews(cluster);
+  const rng = new Rng(seed, "gap");
+  for (let step = 0; step < 240; step++) {
+    if (step % 10 === 0) doSomething(cluster, rng);
+    world.run(rng.below(step % 10 < 5 ? 30_000 : 2 * SECOND));
+    expect(differing(cluster, pods)).toEqual([]);
+  }
+  expect(gapLogOf(Cluster.replay(cluster.history, world.now, OPTIONS))).toEqual(gapLogOf(cluster));
+  expect(Cluster.replay(cluster.history, world.now).hash()).toBe(cluster.hash());
+});
 
-it("is right after every single event, also when a ReplicaSet loses its owner", () => {
+it("matches the ledger after every event, even when a ReplicaSet loses its owner", () => {
   const world = new World({}, OPTIONS);
   const { cluster } = world;
   const pods = new PodViews(cluster);
@@ -77,7 +74,7 @@ function after(act: (world: World) => void, seconds: number) {
   return { view: gapOf(world.cluster, { from }), endings };
 }
 
-it("a dead worker is first unnoticed, then tolerated, and the ending says how long it took", () => {
+it("shows a dead worker as unnoticed, then tolerated, and reports the recovery time", () => {
   const { view, endings } = after((world) => world.do({ type: "power-off", host: "worker-2" }), 500);
   const { points, outages } = view.curve;
   expect(points.map(({ desired, believed, actual }) => `${desired}${believed}${actual}`)).toEqual([
@@ -105,7 +102,7 @@ const template = (image: string) => ({
 });
 
 it.each(["StatefulSet", "DaemonSet", "Deployment"])(
-  "a %s has one ending when it is made, one for a rollout",
+  "emits one closing caption when a %s is created, and one per rollout",
   (kind) => {
     const path = `${APPS}/${kind.toLowerCase()}s`;
     const { endings } = after((world) => {
@@ -129,7 +126,7 @@ it.each(["StatefulSet", "DaemonSet", "Deployment"])(
   },
 );
 
-it("to have fewer has an ending, too", () => {
+it("emits a closing caption after a scale-down", () => {
   expect(after((world) => world.scale("web", 1), 40).endings).toMatchObject([
     { wants: [1], gaps: [{ isAgain: false }] },
   ]);

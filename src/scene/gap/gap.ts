@@ -1,4 +1,4 @@
-/** Cuts what the chart shows out of the log. */
+/** Builds the Gap chart from the log. */
 import { compareText } from "../../shared/compare";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
@@ -11,7 +11,7 @@ import type { Curve, GapLog, GapPoint, GapQuery, GapView, RequestRun, Series, Sp
 const MOST_POINTS = 1400;
 const MOST_ROWS = 60;
 const MOST_RUNS = 200;
-/** Of the story's length: so much is shown before it and after it. */
+/** Padding before and after the story, as a fraction of its length. */
 const MARGIN = 0.06;
 const NONE: GapPoint = { at: 0, desired: 0, believed: 0, actual: 0, wait: undefined };
 
@@ -43,7 +43,7 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapVie
   const last = Math.max(until, ...futures.map((one) => lastChange(one, workload)));
   const length = Math.max(SECOND, (last > origin ? last : end) - origin);
   const span = { from: origin - MARGIN * length, to: origin + (1 + MARGIN) * length };
-  // Before the log began, all is drawn as it was then.
+  // Extend the first point back over the time before the log began.
   const cut = (future: Future): GapPoint[] => {
     const points = pointsOf(future, workload);
     const first = points[0]?.at === known && span.from <= known ? points[0] : pointAt(points, span.from);
@@ -70,7 +70,7 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: Future): GapVie
   };
 }
 
-/** What was chosen; else what is told of; else one that has changed; else any. */
+/** Prefers the selected workload, then the narrated one, then one that changed, then any. */
 function choose(
   own: Future,
   workloads: readonly string[],
@@ -97,7 +97,7 @@ function causeTime(series: Series | undefined, { from = 0, faults = [] }: GapQue
   return cause?.at ?? from;
 }
 
-/** A story that is over keeps its width, however long the cluster rests after it. */
+/** A finished story keeps its width, however long the cluster idles afterwards. */
 function lastChange(future: Future, workload: string): number {
   const last = pointsOf(future, workload).at(-1) ?? NONE;
   return isAtRest(last) ? Math.max(last.at, future.log.failed.at(-1)?.to ?? 0) : future.end;

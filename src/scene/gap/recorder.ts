@@ -1,6 +1,6 @@
 /**
- * Notes each change of the ledger's numbers after the event that made it, whether pictures are taken or not. It looks
- * only at the pods that an event has touched.
+ * Records each change of the ledger's counts after the event that caused it, independently of scene snapshots.
+ * Recounts only the pods that the event touched.
  */
 import { controllerOf, objectKey } from "../../sim/api/objects/meta";
 import { isRolledOut } from "../../sim/api/objects/rolled-out";
@@ -21,9 +21,9 @@ import { append, Counter, type Row } from "./counter";
 import type { GapLog, RequestRun } from "./types";
 import { isNodeReady, waitOf } from "./wait";
 
-/** Requests that lie no further apart are one run. */
+/** Requests at most this far apart form one run. */
 const PAUSE = 10 * SECOND;
-/** Workloads that are gone and still known; pods and machines that are known of one. */
+/** Limits on retained deleted workloads, and on the pods and machines remembered per workload. */
 const MOST_GONE = 100;
 const MOST_ABOUT = 2000;
 
@@ -113,7 +113,7 @@ class Recorder implements KernelObserver {
       const id = `${kind}/${key}`;
       const row = next && rowOf(next);
       const known = this.#counters.get(id);
-      // Pods come to another row without any change of their own.
+      // Pods can move to another row without changing themselves.
       if (
         this.#cluster.kernel.observer &&
         ((row && !known) || (next && controllerOf(next)?.name) !== (prev && controllerOf(prev)?.name))
@@ -201,7 +201,7 @@ const plainRow = ({ spec, status }: Replicated): Row => ({
   believedReady: status.readyReplicas ?? 0,
 });
 
-/** Will its controller still replace pods by itself? */
+/** True if the controller still has pods to replace automatically. */
 function isBehind({ spec: { updateStrategy } }: StatefulSet | DaemonSet, updated = 0, want = 1): boolean {
   const rolling = updateStrategy?.rollingUpdate;
   const kept = rolling && "partition" in rolling ? rolling.partition : 0;
@@ -220,7 +220,7 @@ function extend(runs: RequestRun[], sent: number, number: number): void {
   run.count++;
 }
 
-/** The log of a cluster. It begins with the first call: give this as `onOpen` to have all of it. */
+/** Returns a cluster's gap log. Recording starts at the first call, so pass this as `onOpen` for a full log. */
 export function gapLogOf(cluster: Cluster): GapLog {
   const { observer } = cluster.kernel;
   return (observer instanceof Recorder ? observer : new Recorder(cluster)).log;

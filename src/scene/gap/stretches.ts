@@ -1,18 +1,18 @@
 import type { GapPoint, Stretch } from "./types";
 
-/** The longest so many get words. */
+/** Only the longest stretches are labelled. */
 const MOST_STRETCHES = 24;
 
 function reasonOf({ desired, believed, actual, wait }: GapPoint): Stretch["key"] | undefined {
   if (believed > actual) return "unnoticed";
-  // A pod that ends on a dead machine stays for ever, and nobody waits for it.
+  // A terminating pod on a dead machine stays forever, but blocks nothing.
   if (desired === believed && believed === actual) return wait?.key === "termination" ? undefined : wait?.key;
   if (wait) return wait.key;
   if (actual === desired) return undefined;
   return actual < desired ? "missing" : "surplus";
 }
 
-/** What was waited for, in the order of time. */
+/** The periods of waiting, with their reasons, in chronological order. */
 export function stretchesOf(points: readonly GapPoint[], end: number): Stretch[] {
   const all: Stretch[] = [];
   let longest = 0;

@@ -1,6 +1,6 @@
-/** Desired, believed and actual copies over time. All times are virtual microseconds. */
+/** Desired, believed and actual replicas over time. All times are virtual microseconds. */
 
-/** What a pod waits for. Of several in one workload, the first in this list is told. */
+/** In priority order: if a workload's pods wait for several reasons, the first is reported. */
 export const WAITS = [
   "unschedulable",
   "image",
@@ -16,11 +16,11 @@ export const WAITS = [
 
 export interface Wait {
   readonly key: (typeof WAITS)[number];
-  /** Of a toleration. */
+  /** The duration of a toleration. */
   readonly seconds?: number;
 }
 
-/** The ledger's three numbers, from an instant on until the next point. */
+/** The ledger's three counts, valid until the next point. */
 export interface GapPoint {
   readonly at: number;
   readonly desired: number;
@@ -29,22 +29,21 @@ export interface GapPoint {
   readonly wait: Wait | undefined;
 }
 
-/** How a workload came to be as desired. */
+/** Describes how a workload reached its desired state. */
 export interface Convergence {
   readonly took: number;
-  /** For so long more copies were believed in than answered. */
+  /** The time during which more replicas were believed ready than actually were. */
   readonly unnoticed: number;
-  /** Copies were lost, and as many as before are back. */
+  /** True for a recovery to the previous count after replicas were lost. */
   readonly isAgain: boolean;
 }
 
-/** A gap has closed. */
 export interface Closing {
-  /** Grows by one with each. */
+  /** A sequence number. */
   readonly number: number;
   readonly workload: string;
   readonly at: number;
-  /** The newest fact by then. */
+  /** The ID of the latest fact at that time. */
   readonly fact: number;
   readonly want: number;
   readonly isFewer: boolean;
@@ -56,7 +55,7 @@ export interface Span {
   readonly to: number;
 }
 
-/** Requests of users that were sent close to each other, by their numbers among all. */
+/** A burst of user requests. `first` and `last` are sequence numbers among all requests. */
 export interface RequestRun {
   from: number;
   to: number;
@@ -67,15 +66,15 @@ export interface RequestRun {
 
 export interface Series {
   readonly points: GapPoint[];
-  /** Uids of the pods that it had, and their machines. */
+  /** UIDs of the workload's past and present pods, and their machines. */
   readonly about: Set<string>;
-  /** By host: when a replica there last stopped answering, or waited for its node. */
+  /** By host: the last time that a replica there stopped responding, or waited for its node. */
   readonly disruptedAt: Map<string, number>;
   /** Older points were dropped. */
   isCut?: true;
 }
 
-/** All that is kept of a run. It does not hold on to its cluster. */
+/** The recorded data of a run. Holds no reference to the cluster. */
 export interface GapLog {
   /** By the id of the ledger's row. */
   readonly series: Map<string, Series>;
@@ -85,7 +84,7 @@ export interface GapLog {
 }
 
 export interface GapQuery {
-  /** The instant that is looked at; default: now. */
+  /** The displayed time; default: now. */
   readonly at?: number | undefined;
   /** Default: the opening of the stage. */
   readonly from?: number | undefined;
@@ -93,21 +92,21 @@ export interface GapQuery {
   readonly fromRest?: boolean;
   /** Faults on machines, oldest first. If the one at `from` cost no replica, the chart begins at the one that did. */
   readonly faults?: readonly { readonly at: number; readonly host: string }[];
-  /** The chart reaches at least so far, though nothing changes any more. */
+  /** The chart extends at least to this time, even without further changes. */
   readonly until?: number | undefined;
   /** Workloads or pods: the first that is known is drawn. */
   readonly chosen?: readonly string[];
-  /** The same of what is told; here the system's workloads do not count. */
+  /** The subjects of the narration, as a fallback for `chosen`. System workloads are ignored. */
   readonly told?: readonly string[];
-  /** Another branch, to lie on the same chart. */
+  /** Another branch to overlay on the chart. */
   readonly other?: number | undefined;
 }
 
-/** A time in which the three numbers differ for one reason. */
+/** A period in which the three counts differ for one reason. */
 export interface Stretch extends Span {
   readonly key: Wait["key"] | "unnoticed" | "missing" | "surplus";
   readonly seconds: number;
-  /** The lowest and the highest of the numbers where it lasted longest. */
+  /** The lowest and highest count in the period's longest segment. */
   readonly low: number;
   readonly high: number;
 }
@@ -117,36 +116,36 @@ export interface Outage extends Span {
   readonly total: number;
 }
 
-/** One future on the chart. */
+/** One branch on the chart. */
 export interface Curve {
   readonly points: readonly GapPoint[];
-  /** For a table: changes of the numbers alone. */
+  /** Table rows: only the points at which a count changes. */
   readonly rows: readonly GapPoint[];
-  /** How many rows there were before any folding. */
+  /** The number of rows before downsampling. */
   readonly changes: number;
   readonly isFolded: boolean;
   readonly end: number;
-  /** At the instant that is looked at. */
+  /** The point at the displayed time. */
   readonly current: GapPoint;
   readonly asked: readonly Span[];
   readonly outages: readonly Outage[];
 }
 
 export interface GapView extends Span {
-  /** "" in a cluster without any. */
+  /** "" if the cluster has no workloads. */
   readonly workload: string;
   readonly workloads: readonly string[];
-  /** The instant that is looked at, and the cluster's. */
+  /** The displayed time, and the cluster's current time. */
   readonly time: number;
   readonly now: number;
-  /** Where times are counted from; the chart begins a little earlier. */
+  /** Zero on the time axis; the chart begins slightly earlier. */
   readonly origin: number;
-  /** What lies before `from` was asked for, and is forgotten. */
+  /** True if data before `from` was requested but has been dropped. */
   readonly isCut: boolean;
   readonly curve: Curve;
   readonly other: Curve | undefined;
   readonly stretches: readonly Stretch[];
-  /** What a sentence may be about to be a mark: the workload, its pods, their machines. */
+  /** IDs whose captions become marks: the workload, its pods and their machines. */
   readonly about: readonly string[];
   /** Machines on which it has lost a replica since `origin`. */
   readonly disruptedHosts: readonly string[];

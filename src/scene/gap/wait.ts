@@ -4,7 +4,7 @@ import { SECOND } from "../../sim/kernel/time";
 import { evictionTimer } from "../pod-timers";
 import type { Wait } from "./types";
 
-/** Why a pod does not count as a ready copy, by what is recorded of it. */
+/** The reason why a pod is not a ready replica, according to its stored state. */
 export function waitOf(pod: Pod, node: Node | undefined): Wait | undefined {
   const { phase, conditions } = pod.status;
   if (pod.metadata.deletionTimestamp) return { key: "termination" };

@@ -3,7 +3,7 @@ import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
 
 export interface GateView {
   readonly id: Gate;
-  /** `unneeded`: such a request goes past it. `skipped`: it was stopped before. */
+  /** `unneeded`: the gate does not apply to this request. `skipped`: the request failed earlier. */
   readonly state: "done" | "failed" | "waiting" | "ahead" | "skipped" | "unneeded";
 }
 
@@ -13,15 +13,15 @@ export interface RequestBrief {
   /** The program that sent it; "" for the operator. */
   readonly client: string;
   readonly verb: string;
-  /** With its subresource; or a path that names no resource. */
+  /** Includes the subresource. For a non-resource request, the path. */
   readonly resource: string;
   readonly name: string;
   readonly gates: readonly GateView[];
-  /** undefined: not answered. */
+  /** Undefined without a response. */
   readonly status: number | undefined;
 }
 
-/** Why a request has stopped, or what it waits for. */
+/** The reason why a request failed or is waiting. */
 export type Hindrance =
   | "stranger"
   | "forbidden"
@@ -50,12 +50,12 @@ export interface RequestView extends RequestBrief {
   readonly hindrance: Hindrance | undefined;
   readonly plugin: string;
   readonly message: string;
-  /** Where the answer came from, or what became of the write. */
+  /** The source of the response, or the result of the write. */
   readonly storage: "written" | "unwritten" | "read" | "cache" | "checked" | "itself";
   readonly revision: number;
-  /** Of a list. */
+  /** The number of items in a list response. */
   readonly items: number | undefined;
-  /** Programs, each named once. */
+  /** The watching programs, deduplicated. */
   readonly watchers: readonly string[];
   readonly watcherCount: number;
 }

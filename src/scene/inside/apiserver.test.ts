@@ -9,7 +9,7 @@ import { refusalOf } from "../refusals";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";
 
-/** The first stop of who follows a typed line. */
+/** Runs a command and returns the first stop of its trail. */
 function follow(world: World, line: string, seconds = 2) {
   const id = `line-${world.now}`;
   world.do({ type: "shell", id, session: id, line, width: 80 });
@@ -74,7 +74,7 @@ it("shows each request at the gate where it has stopped", () => {
   });
 });
 
-it.each([1, 2])("each write of a client in random run %i is explained by its request", (seed) => {
+it.each([1, 2])("links each client write in random run %i to its request", (seed) => {
   const world = new World({ seed }, { rounds: true });
   const { rounds, trace } = world.cluster.kernel;
   const rng = new Rng(seed, "visits");

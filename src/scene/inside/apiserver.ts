@@ -1,4 +1,4 @@
-/** Inside an API server: one request at its gates, and the newest others. */
+/** The inside view of an API server: one request at its gates, and a list of recent requests. */
 import { RequestRound } from "../../sim/apiserver/request-round";
 import type { Round } from "../../sim/kernel/round";
 import { MS } from "../../sim/kernel/time";
@@ -6,16 +6,15 @@ import type { ApiserverPicture } from "./apiserver-types";
 import type { Reader } from "./reader";
 import { isOperators, isRead, requestBrief, requestView } from "./request-view";
 
-/** A client that reads an object in order to change it has done so by then. */
+/** A client's read-modify-write finishes within this time. */
 const PREPARING = 200 * MS;
 
-/** What components write beside their work. */
 const isChore = ({ info }: RequestRound): boolean =>
   /^(?:events|leases)$|reviews$/.test(info.resource) || info.subresource === "token";
 
 const isDenied = ({ answer }: RequestRound): boolean => answer?.status === 401 || answer?.status === 403;
 
-/** Before it asks what it was told to, kubectl asks what the server serves. */
+/** kubectl sends discovery requests before the actual one. */
 const isDiscovery = ({ info }: RequestRound): boolean =>
   !info.isResource && /^\/(?:api|openapi)/.test(info.path);
 

@@ -1,8 +1,8 @@
-/** Inside the controller manager and the cloud controller manager. */
+/** View types for the controller manager and the cloud controller manager. */
 import type { AddressDiff } from "../../shared/address-diff";
 import type { Phrase } from "../phrases";
 
-/** A field of an object, in Kubernetes' own words. `was`: what it had before the change that the watch brought. */
+/** An object field under its API name. `was` is its value before the watch event. */
 export interface FieldView {
   readonly name: string;
   readonly value: string;
@@ -12,7 +12,7 @@ export interface FieldView {
 export interface CopyView {
   readonly kind: string;
   readonly name: string;
-  /** undefined: the copy has no such object. */
+  /** Undefined if the object is not in the cache. */
   readonly fields: readonly FieldView[] | undefined;
 }
 
@@ -20,24 +20,24 @@ export interface MemberView {
   readonly kind: string;
   readonly name: string;
   readonly isReady: boolean;
-  /** Of a ReplicaSet. */
+  /** Set for ReplicaSets. */
   readonly replicas: number | undefined;
 }
 
-/** Requests of one round that are alike. */
+/** A group of similar requests in one round. */
 export interface ActView {
   /** `POST /pods`. */
   readonly line: string;
   readonly count: number;
   readonly isCloud: boolean;
-  /** 0: no answer came. undefined: it still waits. */
+  /** 0 if the request got no response; undefined while it is pending. */
   readonly status: number | undefined;
   readonly message: string;
 }
 
 export interface SyncView {
   readonly name: string;
-  /** undefined: its time had come. */
+  /** Undefined if a timer triggered the round. */
   readonly change:
     | { readonly kind: string; readonly name: string; readonly type: "added" | "changed" | "deleted" }
     | undefined;
@@ -47,14 +47,14 @@ export interface SyncView {
   readonly members: readonly MemberView[];
   readonly memberCount: number | undefined;
   readonly compared: { readonly want: Phrase; readonly have: Phrase; readonly action: Phrase } | undefined;
-  /** Where it counts. */
+  /** Set for controllers that compare counts. */
   readonly counts:
     | { readonly of: "pods" | "replicas" | "addresses"; readonly want: number; readonly have: number }
     | undefined;
   readonly addresses: AddressDiff | undefined;
   /** In seconds. */
   readonly silence: { readonly age: number; readonly limit: number } | undefined;
-  /** Requests beyond those that are kept. */
+  /** The number of requests beyond those retained. */
   readonly unlisted: number;
   readonly acts: readonly ActView[];
   /** In microseconds. */
@@ -69,11 +69,11 @@ export type SyncBrief = Pick<SyncView, "name" | "compared" | "silence" | "counts
 
 export interface ControllerPicture {
   readonly kind: "controller";
-  /** `isBusy`: it did something for the user's last action. */
+  /** `isBusy`: the loop did work for the user's last action. */
   readonly loops: readonly { readonly name: string; readonly isBusy: boolean }[];
   readonly sync: SyncView | undefined;
   readonly rounds: readonly SyncBrief[];
-  /** Its queue at this moment: keys that wait, and those that back off after a failure. */
+  /** The current work queue: waiting keys, and keys in backoff after a failure. */
   readonly waiting: number;
   readonly backoff: readonly { readonly name: string; readonly after: number }[];
 }

@@ -16,7 +16,7 @@ function inside(world: World, loop: string, more: Partial<InsidePlace> = {}) {
 
 const create = (world: World, path: string, body: object) => world.request({ method: "POST", path, body });
 
-it("shows what each loop had and did for a scale, also after its process has died", () => {
+it("shows each loop's inputs and requests for a scale-up, even after its process died", () => {
   const world = new World({}, { rounds: true });
   world.scale("web", 4);
   world.run(10 * SECOND);
@@ -39,7 +39,7 @@ it("shows what each loop had and did for a scale, also after its process has die
   expect(inside(world, "replicaset", { host }).sync).toEqual(sync);
 });
 
-it("shows a refused write that backs off, a silent node, and a copy that grows old", () => {
+it("shows backoff after a rejected write, an unreachable node, and a stale cache", () => {
   const world = new World({}, { rounds: true });
   create(world, "/api/v1/namespaces/default/resourcequotas", {
     metadata: { name: "small" },
@@ -65,7 +65,7 @@ it("shows a refused write that backs off, a silent node, and a copy that grows o
   expect(staleOn("worker-2")?.missed).toBeGreaterThan(0);
 });
 
-it.each([0.01, 5])("keeps the round of a scale when lines that change nothing follow after %f s", (pause) => {
+it.each([0.01, 5])("keeps the round of a scale-up when no-op commands follow after %f s", (pause) => {
   const world = new World({}, { rounds: true });
   const since = world.now;
   const scale = "kubectl scale deployment web --replicas=5";

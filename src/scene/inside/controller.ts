@@ -1,4 +1,4 @@
-/** Inside a controller manager: its loops, and one round of one of them. */
+/** The inside view of a controller manager: its loops, and one round of the selected loop. */
 import { SyncRound } from "../../sim/client/sync-round";
 import { watchedIn } from "../../sim/client/watched";
 import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
@@ -10,7 +10,7 @@ import { actsOf, briefOf, nameOf, syncView } from "./sync-view";
 
 const CLOUD = "cloud-controller-manager";
 
-/** To write down how things stand decides nothing. A look at a node's heartbeat is that controller's main work. */
+/** Status updates are not decisions. A heartbeat check counts, since it is the node controller's main job. */
 function matters(round: Round): boolean {
   if (!(round instanceof SyncRound)) return false;
   const { compared, silence, addresses, loop } = round;
@@ -21,7 +21,7 @@ function matters(round: Round): boolean {
   return writes.some(({ line }) => !line.endsWith("/status"));
 }
 
-/** They do beside another controller what nobody asked about. */
+/** Loops whose work is only a side effect of another controller's. */
 const ASIDE: ReadonlySet<string> = new Set([
   "endpoints-controller",
   "root-ca-certificate-publisher-controller",
@@ -62,7 +62,7 @@ function picture({ cluster, host, name, process, loop, time, round, rounds }: Vi
 
 export const controllerReader: Reader<ControllerPicture> = {
   matters,
-  // A slice in which as many addresses are ready as before changes nobody's way.
+  // A slice with an unchanged number of ready addresses does not affect routing.
   isAside: (round) =>
     ASIDE.has(round.loop) ||
     (round instanceof SyncRound &&

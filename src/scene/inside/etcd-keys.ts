@@ -8,7 +8,7 @@ import type { KeysView } from "./etcd-types";
 
 const MOST = { children: 200, letters: 20_000 };
 
-/** Who owns which field would fill the box. The revision belongs to the key, not to its value. */
+/** `managedFields` would fill the panel. The revision belongs to the key, not to its value. */
 const shown = (name: string, value: unknown): unknown =>
   name === "managedFields" || name === "resourceVersion" ? undefined : value;
 
@@ -27,7 +27,7 @@ export function keysView(member: EtcdView, path: string): KeysView {
     const name = key.slice(folder.length, key.indexOf("/", folder.length) + 1 || undefined);
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
-  // The list lies around the chosen key, so choosing its last one leads further.
+  // Center the window on the selected key, so that selecting the last one pages forward.
   const chosen = [...counts.keys()].indexOf(path.slice(folder.length));
   const from = Math.max(0, Math.min(counts.size - MOST.children, chosen - MOST.children / 2));
   const entry = member.get(path);

@@ -2,17 +2,17 @@ import type { EtcdRole } from "../../sim/etcd/view";
 
 export interface MemberView {
   readonly host: string;
-  /** undefined: not known of an earlier time. */
+  /** Undefined when a past time is shown. */
   readonly role: EtcdRole | "frozen" | "stopped" | "no-power" | undefined;
 }
 
 export interface EntryBrief {
   readonly id: number;
   readonly at: number;
-  /** undefined: no leader has it. */
+  /** Undefined until a leader has appended the entry. */
   readonly index: number | undefined;
   readonly deed: "create" | "update" | "status" | "delete" | "bind";
-  /** Of the object, or the folder of its key. */
+  /** The object's kind, or the folder of its key. */
   readonly kind: string;
   readonly name: string;
 }
@@ -20,13 +20,13 @@ export interface EntryBrief {
 export interface EntryView extends EntryBrief {
   readonly leader: string;
   readonly voters: number;
-  /** For each member. */
+  /** The replication state on each member. */
   readonly copies: readonly ("missing" | "writing" | "stored" | "applied")[];
   /** `copies` at the instant when a majority had stored the entry; undefined unless it is committed. */
   readonly copiesAtQuorum: EntryView["copies"] | undefined;
-  /** `late`: its writer has given up. `lost`: another entry has taken its place. */
+  /** `late`: the write timed out. `lost`: another entry replaced it. */
   readonly state: "waiting" | "late" | "lost" | "committed";
-  /** undefined: its condition did not hold, so it changed no key. */
+  /** Undefined if the transaction's condition failed, so that no key changed. */
   readonly revision: number | undefined;
 }
 
@@ -43,9 +43,9 @@ export interface KeysView {
 export interface EtcdPicture {
   readonly kind: "etcd";
   readonly members: readonly MemberView[];
-  /** The one that is shown comes last, after those before it. */
+  /** The selected entry comes last, after its predecessors. */
   readonly entries: readonly EntryView[];
   readonly rounds: readonly EntryBrief[];
-  /** Of the open member; undefined if it does not run, and of an earlier time. */
+  /** The selected member's keys; undefined if it is not running, or a past time is shown. */
   readonly keys: KeysView | undefined;
 }

@@ -22,7 +22,7 @@ function write(world: World, name: string): void {
   world.run(SECOND / 4);
 }
 
-it("shows an entry that a dead member lacks, its value, and one that gets no majority", () => {
+it("shows an entry missing on a dead member, its value, and an entry without quorum", () => {
   const world = new World({}, { rounds: true });
   const [dead = "", other = ""] = inside(world).members.flatMap(({ host, role }) =>
     role === "leader" ? [] : host,
@@ -50,7 +50,7 @@ it("shows an entry that a dead member lacks, its value, and one that gets no maj
   expect(inside(world).entry).toMatchObject({ name: "two", state: "late" });
 });
 
-it("shows only the cipher of what is encrypted at rest", () => {
+it("shows only ciphertext for values encrypted at rest", () => {
   const world = new World({ masters: 1 }, { rounds: true });
   const providers = [{ aescbc: { keys: [{ name: "first", secret: btoa("0123456789abcdef") }] } }];
   const resources = [{ resources: ["secrets"], providers }];
@@ -69,7 +69,7 @@ it("shows only the cipher of what is encrypted at rest", () => {
   expect(JSON.stringify(keys)).not.toContain("sesame");
 });
 
-it.each([1, 2])("in random run %i an entry counts only when a majority has it", (seed) => {
+it.each([1, 2])("marks an entry committed only with a majority, in random run %i", (seed) => {
   const world = new World({ seed }, { rounds: true });
   const rng = new Rng(seed, "visits");
   for (let step = 0; step < 12; step++) {

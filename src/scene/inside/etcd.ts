@@ -1,4 +1,4 @@
-/** Inside etcd: the newest entries in the logs of all members, and the keys of one. */
+/** The inside view of etcd: the latest log entries on all members, and one member's keys. */
 import { at } from "../../shared/record";
 import { LOOPBACK } from "../../sim/apiserver/auth/user";
 import { StoredValue } from "../../sim/apiserver/storage/stored-value";
@@ -47,7 +47,7 @@ function briefOf(round: EntryRound, time: number): EntryBrief {
   };
 }
 
-/** A machine, and its member if that can be asked: it runs, and the present is shown. */
+/** A machine and its etcd member, if that is running and the present is shown. */
 type Member = readonly [host: Host, live: EtcdView | undefined];
 
 function copyOf(round: EntryRound, [{ name }, live]: Member, time: number): EntryView["copies"][number] {
@@ -129,7 +129,7 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
 
 export const etcdReader: Reader<EtcdPicture> = {
   matters,
-  // What an API server writes on the way, such as the charge of a quota.
+  // The API server's own incidental writes, such as quota charges.
   isAside: (round) => valueOf(round)?.write.user === LOOPBACK.name,
   isShared: true,
   picture,

@@ -1,22 +1,22 @@
 import type { FaultName } from "../../shared/faults";
 
-/** What is frozen has a backlog instead, and what has no power feels nothing. */
+/** Faults that affect a running component. Frozen ones have a backlog instead; powered-off ones show nothing. */
 export type FeltFault =
   | Exclude<FaultName, "process-frozen" | "machine-frozen" | "zone-outage">
   | "slow-disk"
   | "slow-link"
   | "lossy-link";
 
-/** What piles up before a frozen process. */
+/** Messages queued for a frozen process. */
 export interface Backlog {
   readonly process: string;
-  /** Its whole machine is frozen, so nothing even arrives. */
+  /** True if the whole machine is frozen, so that no messages arrive. */
   readonly isMachine: boolean;
   readonly since: number;
-  /** Messages whose sender has not hung up. */
+  /** The number of messages whose sender is still connected. */
   readonly unread: number;
-  /** The first few kinds of them, and the most frequent of the rest. */
+  /** The first few message kinds, and the most frequent of the rest. */
   readonly kinds: readonly { readonly label: string; readonly count: number }[];
-  /** Of a member of etcd. */
+  /** Only for etcd members. */
   readonly revisionsBehind: number;
 }

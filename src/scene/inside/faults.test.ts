@@ -14,7 +14,7 @@ function opened(masters: number) {
   };
 }
 
-it("shows a frozen scheduler's copy grow old, and what waits pile up", () => {
+it("shows a frozen scheduler's stale cache and growing backlog", () => {
   const { world, set, look } = opened(1);
   set("process-frozen", "master-1/kube-scheduler");
   for (const count of [1, 3]) {
@@ -33,7 +33,7 @@ it("shows a frozen scheduler's copy grow old, and what waits pile up", () => {
   });
 });
 
-it("shows each component the faults that it feels, and no others", () => {
+it("lists only the faults that affect each component", () => {
   const { world, set, look } = opened(3);
   set("process-frozen", "worker-1/containerd");
   set("machine-frozen", "master-3");

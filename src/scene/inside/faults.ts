@@ -1,4 +1,4 @@
-/** What a component feels of the faults of its machine. */
+/** Determines which faults affect a component. */
 import type { FaultName } from "../../shared/faults";
 import { baseName, firstPart } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -8,7 +8,7 @@ import type { Message } from "../../sim/kernel/message";
 import { messageView } from "../message-view";
 import type { Backlog, FeltFault } from "./fault-types";
 
-/** The process on its machine without which it cannot work. */
+/** The process on the same machine that each component depends on. */
 const PARTNERS: Readonly<Record<string, string>> = {
   kubelet: "containerd",
   containerd: "kubelet",
@@ -16,14 +16,14 @@ const PARTNERS: Readonly<Record<string, string>> = {
 };
 const LISTED = 3;
 
-/** `MODIFIED pods`, `PUT leases`, `append`: without what tells one from the next. */
+/** A message's label without its specifics: `MODIFIED pods`, `PUT leases`, `append`. */
 function kindOf(message: Message): string {
   const { label = "", shape } = messageView(message) ?? {};
   if (shape === "call") return `${message.kind} · ${baseName(message.from.name)}`;
   return firstPart(label.split(" · ")[0] ?? "").trim();
 }
 
-/** Of the component if it is frozen, or else of its partner. */
+/** The backlog of the component if it is frozen, otherwise of its frozen dependency. */
 export function backlogOf({ recorded }: Cluster, host: Host, component: string): Backlog | undefined {
   const process = [component, PARTNERS[component] ?? ""]
     .map((name) => host.processes.get(name))
@@ -31,7 +31,7 @@ export function backlogOf({ recorded }: Cluster, host: Host, component: string):
   if (!process?.freezer) return undefined;
   const unread = process.freezer.unread.filter(({ kind }) => kind !== "cancel" && kind !== "end");
   const counts = new Map<string, number>();
-  // What people did comes before the heartbeats.
+  // List messages caused by users before heartbeats.
   for (const kind of unread.toSorted((a, b) => Number(a.quiet) - Number(b.quiet)).map(kindOf))
     counts.set(kind, (counts.get(kind) ?? 0) + 1);
   const all = [...counts].map(([label, count]) => ({ label, count }));
@@ -57,7 +57,7 @@ export function faultsFeltBy(host: Host, name: string): FeltFault[] {
     faults.active.some((one) => one.fault === fault && one.target === host.name);
   const anywhere = (fault: FaultName): boolean => faults.active.some((one) => one.fault === fault);
   const links = [...network.hosts.values()].filter((to) => to !== host).map((to) => network.fault(host, to));
-  // One bad link is the fault of the machine at its other end.
+  // A single degraded link is attributed to the machine at its other end.
   const mostly = (what: "delay" | "lossPpm"): boolean =>
     2 * links.filter((link) => link?.[what]).length > links.length;
   const isKubelet = name === "kubelet";

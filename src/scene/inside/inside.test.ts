@@ -8,7 +8,7 @@ import { injectFault } from "../../sim/testing/swarm/faults";
 import { World } from "../../sim/testing/world";
 import { lookInside } from "./inside";
 
-/** Leases and Events are written beside the loops. That a driver of disks is there, no controller says. */
+/** Leases and Events are written outside the loops, and no controller registers CSI drivers. */
 const BESIDE = /\/(?:leases|events|csidrivers|csinodes)(?:\/|$)/;
 
 function lived(seed: number, rounds: boolean) {
@@ -56,7 +56,7 @@ function lived(seed: number, rounds: boolean) {
 }
 
 it.each([1, 2, 3])(
-  "a visitor changes nothing of random run %i, and each write of a controller has a round",
+  "inspection does not change random run %i, and every controller write has a round",
   (seed) => {
     const visited = lived(seed, true);
     expect(visited.hash).toBe(lived(seed, false).hash);

@@ -1,4 +1,4 @@
-/** Looks inside a component: finds the round that is asked for, and has its reader make the picture. */
+/** Builds the inside view of a component: finds the requested round and passes it to the component's reader. */
 import { COMPONENTS, isComponent, type Component } from "../../shared/components";
 import { firstPart } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
@@ -13,10 +13,10 @@ import { staleCopyOf } from "./stale-copy";
 import { isPeoples, preferring, roundsOfAction, stopsAmong, trailOf } from "./trail";
 import type { InsideQuery, InsideView, TrailStop } from "./types";
 
-/** containerd works in the rounds of its kubelet. */
+/** containerd's work is recorded in its kubelet's rounds. */
 const workerOf = (component: Component): string => (component === "containerd" ? "kubelet" : component);
 
-/** Which rounds are meant; undefined: of any. */
+/** A filter for rounds; undefined fields match any value. */
 interface Scope {
   readonly name: string;
   readonly host: string | undefined;
@@ -37,11 +37,11 @@ function roundsIn(log: RoundLog, scope: Scope, time: number): Round[] {
   return [...all].filter(({ at }) => at <= time).toSorted((a, b) => a.at - b.at);
 }
 
-/** Who decided, and not who carried it out. */
+/** Follows callers back to the round that made the decision. */
 const originOf = (round: Round): Round =>
   round.caller && readerOf(round.caller) ? originOf(round.caller) : round;
 
-/** The round that brought a fact about. For what a user did, the first one that came of it. */
+/** The round that caused a fact. For a user action, the first round that it triggered. */
 const roundBehind = ({ behind, trail }: RoundLog, fact: number): Round | undefined =>
   behind.get(fact) ??
   [...behind.values(), ...(trail?.rounds ?? [])].find((round) => round.cause === fact && matters(round));
@@ -53,7 +53,7 @@ function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   return near ?? [...log.behind.values()].map(originOf).find(isIt);
 }
 
-/** That of the last action; else the newest that did something. A quiet one only where there is no other. */
+/** Prefers a round of the last action, then the newest that did work, and only then a quiet one. */
 function usualRound(
   log: RoundLog,
   scope: Scope,
@@ -72,7 +72,7 @@ function usualRound(
   );
   const stops = stopsAmong(preferring(own, (round) => !readerOf(round)?.isAside?.(round)));
   const known = roundsIn(log, { ...scope, loop: loop ?? firstLoop }, time);
-  // What the system does meanwhile is not what a learner waits for.
+  // The learner is waiting for their action's round, so do not show background work.
   if (since > 0 && stops.length === 0) return undefined;
   return (
     preferring(stops, (round) => round.loop === firstLoop).at(-1) ??
@@ -107,7 +107,7 @@ function anyHost({ kernel }: Cluster, name: string): string {
 const stopAt = ({ process: { name, host }, loop, id }: Round): TrailStop[] =>
   isComponent(name) ? [{ component: name, host: host.name, loop, round: id }] : [];
 
-/** The query with the round behind its sentence, and without a loop that there is not. */
+/** Resolves a query's caption to its round, and drops an unknown loop. */
 function resolved(log: RoundLog, asked: InsideQuery): InsideQuery {
   const told = asked.behind && roundBehind(log, asked.behind.fact);
   const [origin] = told ? stopAt(originOf(told)) : [];
@@ -118,7 +118,7 @@ function resolved(log: RoundLog, asked: InsideQuery): InsideQuery {
   return isKnown ? asked : { ...asked, loop: undefined };
 }
 
-/** No round was found: was there one? */
+/** Given that no round was found, true if it may have been evicted from the log. */
 function isForgotten(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
   if (round !== undefined) return true;
   if (!behind) return !since && ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
@@ -139,7 +139,7 @@ function faultsOf(
   };
 }
 
-/** @returns null where no rounds are noted */
+/** @returns null if rounds are not recorded */
 export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = false): InsideView | null {
   const { kernel, recorded } = cluster;
   const log = kernel.rounds;
@@ -157,7 +157,7 @@ export function lookInside(cluster: Cluster, asked: InsideQuery, isUnsettled = f
   const scope = { name, host: reader.isShared ? undefined : chosen, loop: query.loop, since: query.since };
   const ofAction = roundsOfAction(kernel);
   const firstLoop = reader.firstLoop?.(name);
-  // No other round stands in for that of a sentence.
+  // Never substitute another round for that of a caption.
   const usual = (): Round | undefined =>
     query.behind
       ? undefined

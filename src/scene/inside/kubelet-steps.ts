@@ -1,4 +1,4 @@
-/** How far a kubelet's round has come, from its notes. */
+/** Derives the progress of a kubelet's round from its notes. */
 import { baseName } from "../../shared/path";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { Container, Pod, PodStatus } from "../../sim/api/types";
@@ -29,7 +29,7 @@ const START: readonly StepId[] = ["volumes", "sandbox", "image", "container", "p
 const RESTART: readonly StepId[] = ["backoff", "image", "container", "probes"];
 const ORDER: readonly StepId[] = ["admit", "hook", "signal", "teardown", "volumes", "sandbox", ...RESTART];
 
-/** The steps that are sure to come. */
+/** The steps that are certain to run. */
 function expected(round: PodRound, notes: Notes): readonly StepId[] {
   const why = reasonOf(round);
   if (why === "bound" || why === "static") return START;
@@ -39,7 +39,7 @@ function expected(round: PodRound, notes: Notes): readonly StepId[] {
   return restarts ? RESTART : [];
 }
 
-/** Of the newest notes of all containers, the one that holds the pod up. */
+/** Among each container's latest note, the one that blocks the pod. */
 function decisive(notes: Notes): PodNote | undefined {
   const newest = [...new Map(notes.map((note) => [note.container, note])).values()];
   return newest.find(({ state }) => state !== "done") ?? notes.at(-1);
@@ -59,14 +59,14 @@ function whatOf(id: StepId, pod: Pod, container: string | undefined): string {
   return (id === "image" ? baseName(spec?.image ?? "") : spec?.name) ?? "";
 }
 
-/** Some steps show only in the status that the kubelet makes. */
+/** Some steps only appear in the pod status that the kubelet generates. */
 function outcomeOf(id: StepId, { pod }: PodRound, notes: Notes): Partial<PodNote> | undefined {
   const status = lastOf(notes, "status")?.status;
   if (id === "admit") return { state: "failed", reason: status?.reason, message: status?.message };
   if (id === "probes")
     return conditionHolds(status?.conditions, "ContainersReady") ? { state: "done" } : undefined;
   const note = decisive(notes.filter(({ step }) => step === id));
-  // A kubelet that has just started may find the sandbox there.
+  // A restarted kubelet may find an existing sandbox.
   if (id === "sandbox" && !note && lastOf(notes, "seen")?.runtime?.sandboxes[0]?.state === "READY")
     return { state: "done" };
   const isInit =
@@ -78,7 +78,7 @@ function outcomeOf(id: StepId, { pod }: PodRound, notes: Notes): Partial<PodNote
     : note;
 }
 
-/** What keeps it from beginning at all. */
+/** The runtime or network step, if it keeps the round from starting. */
 function hindrance(notes: Notes): StepId[] {
   const last = notes.findLast(({ step }) => step === "runtime" || step === "network" || step === "volumes");
   return last?.state === "waiting" && (last.step === "runtime" || last.step === "network") ? [last.step] : [];
@@ -86,7 +86,7 @@ function hindrance(notes: Notes): StepId[] {
 
 export function stepsOf(round: PodRound, notes: Notes, time: number, isOpen: boolean): StepView[] {
   const sure = expected(round, notes);
-  // A start that is given up may still note something in the round that stops the pod.
+  // An aborted start may still add notes to the round that stops the pod.
   const isOwn = (id: StepId): boolean =>
     id !== "volumes" && (round.why !== "stop" || id === "hook" || id === "signal");
   const ids = ORDER.filter((id) => sure.includes(id) || (isOwn(id) && notes.some(({ step }) => step === id)));

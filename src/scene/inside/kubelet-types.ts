@@ -1,6 +1,6 @@
-/** Inside the kubelet and containerd. */
+/** View types for the kubelet and containerd. */
 
-/** Why the kubelet works on a pod. `found`: it ran before the kubelet did. `ended`: it stops, but was not deleted. */
+/** The trigger of a pod sync. `found`: the pod predates this kubelet. `ended`: it stops without being deleted. */
 export type PodSyncReason =
   | "bound"
   | "static"
@@ -31,12 +31,12 @@ type StepState = "done" | "failed" | "waiting" | "ahead";
 export interface StepView {
   readonly id: StepId;
   readonly state: StepState;
-  /** The volumes, image, probe or container that it is about; "" where the pod has none. */
+  /** The step's volumes, image, probe or container; "" if the pod has none. */
   readonly what: string;
-  /** In Kubernetes' own words. */
+  /** Verbatim from Kubernetes. */
   readonly reason: string;
   readonly message: string;
-  /** An image was pulled, a back-off sat out. */
+  /** True if the step had to wait, for example for a pull or a back-off. */
   readonly hasWaited: boolean;
   /** Microseconds until its timer ends. */
   readonly left: number | undefined;
@@ -46,7 +46,7 @@ interface ContainerView {
   readonly name: string;
   readonly state: "missing" | "running" | "exited";
   readonly exitCode: number;
-  /** Of its image, in percent, while that is pulled. */
+  /** Progress of the image pull in percent, while it runs. */
   readonly pulled: number | undefined;
 }
 
@@ -60,16 +60,16 @@ export interface PodSyncView {
   readonly uid: string;
   readonly name: string;
   readonly why: PodSyncReason;
-  /** Why a container has ended, or has to. */
+  /** The reason why a container exited or must stop. */
   readonly cause: string;
   readonly steps: readonly StepView[];
-  /** What ran of the pod when the round began, and as far as it has come. */
+  /** The pod's runtime state at the start of the round, and at its latest step. */
   readonly before: SandboxView;
   readonly after: SandboxView;
   readonly report: {
     /** `gone`: there is no object to report to. */
     readonly state: StepState | "deleted" | "gone";
-    /** The phase, or the reason that says more. */
+    /** The phase, or a more specific reason. */
     readonly status: string;
     readonly isReady: boolean;
   };

@@ -30,7 +30,7 @@ function after(world: World, seconds: number) {
   return inside(world);
 }
 
-it("tells the whole start of a scale's new pod in one stop, before that of kube-proxy", () => {
+it("shows a new pod's whole startup as one stop, before kube-proxy's", () => {
   const world = new World({}, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
@@ -69,7 +69,7 @@ it("shows a pull, a restart, a back-off and a stop", () => {
   });
 });
 
-it("shows what keeps a pod from running, and a report from arriving", () => {
+it("shows why a pod cannot run or its status cannot be reported", () => {
   const world = new World({}, { rounds: true });
   bind(world, "large", { resources: { requests: { cpu: "100" } } });
   expect(after(world, 1)).toMatchObject({

@@ -1,4 +1,4 @@
-/** Inside a kubelet: its work on one pod, beside all that should run and runs on its machine. */
+/** The inside view of a kubelet: one pod sync, with the desired and running pods of its machine. */
 import { compareText } from "../../shared/compare";
 import type { Pod } from "../../sim/api/types";
 import type { Host } from "../../sim/kernel/host";
@@ -131,7 +131,7 @@ function picture(visit: Visit): KubeletPicture {
   };
 }
 
-/** One that gave way to the next at once has done nothing. */
+/** A round that was superseded immediately did no work. */
 const matters = (round: Round): boolean =>
   round instanceof PodRound && (round.endedAt !== round.at || reasonOf(round) === "found");
 

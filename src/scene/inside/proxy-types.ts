@@ -1,16 +1,16 @@
-/** Inside kube-proxy, and the rules that it has written. */
+/** View types for kube-proxy and its rules. */
 
-/** What is really at an address. `closed`: nothing listens at the port. */
+/** The actual state of an endpoint. `closed`: nothing listens on the port. */
 export type TargetState = "up" | "unknown" | "no-power" | "gone" | "closed" | "hangs" | "cut";
 
 export interface RuleView {
   readonly ip: string;
-  /** "" for an address that is no pod's. */
+  /** "" if the address does not belong to a pod. */
   readonly pod: string;
   readonly node: string;
   readonly state: TargetState;
   readonly isDead: boolean;
-  /** The round has written it, or its request took it. */
+  /** True if the round wrote this rule, or its request matched it. */
   readonly isLit: boolean;
 }
 
@@ -22,10 +22,10 @@ export interface RulesView {
   /** Only pods of this machine get a rule. */
   readonly isLocal: boolean;
   readonly isSticky: boolean;
-  /** Of the addresses in its own copy. */
+  /** Ready and total endpoints in kube-proxy's cache. */
   readonly ready: number;
   readonly known: number;
-  /** A few of `total`: first of all those that are lit or dead. */
+  /** A sample of the `total` rules, preferring highlighted and dead ones. */
   readonly rules: readonly RuleView[];
   readonly total: number;
   readonly dead: number;
@@ -33,7 +33,7 @@ export interface RulesView {
 
 export interface RulesChange {
   readonly kind: "change";
-  /** The kind that the watch brought. */
+  /** The kind of the object in the watch event. */
   readonly watched: string;
   readonly before: number;
 }
@@ -42,23 +42,23 @@ export interface RequestView {
   readonly kind: "request";
   readonly hasArrived: boolean;
   readonly outcome: "waiting" | "answered" | "refused" | "silent";
-  /** 0: the answer was no HTTP. */
+  /** 0 for a non-HTTP response. */
   readonly status: number;
 }
 
 export interface ProxyPicture {
   readonly kind: "proxy";
-  /** As `detail` takes them: `namespace/name`, and `:port` for all but a Service's first. */
+  /** Valid values of `detail`: `namespace/name`, plus `:port` except for a Service's first port. */
   readonly services: readonly string[];
   readonly chosen: string;
   readonly namespace: string;
   readonly service: string;
   readonly round: RulesChange | RequestView | undefined;
-  /** The rules in the round, and those of this moment. */
+  /** The rules during the round, and the current ones. */
   readonly ofRound: RulesView | undefined;
   readonly now: RulesView | undefined;
   readonly hasChangedSince: boolean;
-  /** No kube-proxy runs that would change them. */
+  /** True if no kube-proxy is running to update the rules. */
   readonly isOrphaned: boolean;
   /** A machine without power that the API still calls Ready. */
   readonly believed: string | undefined;

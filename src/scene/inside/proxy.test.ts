@@ -22,7 +22,7 @@ function send(world: World, more: object = {}) {
   return `${ofRound?.rules.find(({ isLit }) => isLit)?.state} ${round?.kind === "request" && round.outcome}`;
 }
 
-it("shows a new rule, one that leads to a dead pod, and rules without their kube-proxy", () => {
+it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", () => {
   const world = new World({ traffic: 5 }, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
@@ -40,7 +40,7 @@ it("shows a new rule, one that leads to a dead pod, and rules without their kube
   );
 });
 
-it("sends to any Service, and refuses what has no rule", () => {
+it("sends to any Service, and refuses requests without a rule", () => {
   const world = new World({}, { rounds: true });
   expect(send(world, { service: "kubernetes" })).toBe("up answered");
   expect(send(world, { namespace: "kube-system", service: "kube-dns" })).toMatch(/^up /);
@@ -59,22 +59,19 @@ it("sends to any Service, and refuses what has no rule", () => {
   expect([{}, { port: 80 }, { port: "80" }, { service: 1 }].map(isRead)).toEqual([true, true, false, false]);
 });
 
-it.each([1, 2])(
-  "shows the machine's own rules in random run %i, which is the same without rounds",
-  (seed) => {
-    const [seen, unseen] = [true, false].map((rounds) => {
-      const world = new World({ seed, traffic: 2 }, { rounds });
-      const rng = new Rng(seed, "visits");
-      const counts = Array.from({ length: 15 }, () => {
-        doSomething(world.cluster, rng);
-        world.cluster.apply(SEND);
-        world.run(3 * SECOND);
-        if (rounds) return inside(world, "default/web").now?.total;
-        const host = world.cluster.kernel.network.hosts.get(SEND.host);
-        return host && RuleTable.of(host)?.portsOf("default/web")[0]?.cluster.length;
-      });
-      return { counts, hash: world.cluster.hash() };
+it.each([1, 2])("matches the machine's rules in random run %i, with or without recording rounds", (seed) => {
+  const [seen, unseen] = [true, false].map((rounds) => {
+    const world = new World({ seed, traffic: 2 }, { rounds });
+    const rng = new Rng(seed, "visits");
+    const counts = Array.from({ length: 15 }, () => {
+      doSomething(world.cluster, rng);
+      world.cluster.apply(SEND);
+      world.run(3 * SECOND);
+      if (rounds) return inside(world, "default/web").now?.total;
+      const host = world.cluster.kernel.network.hosts.get(SEND.host);
+      return host && RuleTable.of(host)?.portsOf("default/web")[0]?.cluster.length;
     });
-    expect(seen).toEqual(unseen);
-  },
-);
+    return { counts, hash: world.cluster.hash() };
+  });
+  expect(seen).toEqual(unseen);
+});

@@ -1,4 +1,4 @@
-/** Inside kube-proxy: the rules of one Service, and what is really at their ends. */
+/** The inside view of kube-proxy: one Service's rules, and the actual state of their endpoints. */
 import { compareText } from "../../shared/compare";
 import { at } from "../../shared/record";
 import { conditionHolds } from "../../sim/api/objects/meta";
@@ -17,7 +17,7 @@ const MOST_RULES = 4;
 const isLocal = (port: ServicePortInfo): boolean =>
   port.nodePort > 0 ? port.externalLocal : port.internalLocal;
 
-/** Those of its node port; without one, those of its cluster address. */
+/** The endpoints of the node port or, without one, of the cluster IP. */
 function targetsOf(port: ServicePortInfo | undefined, node: string): readonly Endpoint[] {
   if (!port) return [];
   return isLocal(port) ? usable(port.all.filter(({ nodeName }) => nodeName === node)) : port.cluster;
@@ -102,7 +102,7 @@ function matters(round: Round): boolean {
 
 type PickPort = (ports: readonly ServicePortInfo[]) => ServicePortInfo | undefined;
 
-/** What a round did, the port as it had it, and the rules that it is about. */
+/** Returns a round's view, its version of the port, and a predicate for the rules to highlight. */
 function read(
   round: Round | undefined,
   pick: PickPort,

@@ -1,4 +1,4 @@
-/** What each component gives, so that it can be looked into. */
+/** The interface that each component implements for its inside view. */
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Process } from "../../sim/kernel/process";
 import type { Round } from "../../sim/kernel/round";
@@ -7,9 +7,9 @@ import type { RoundHead } from "./round-types";
 export interface Visit {
   readonly cluster: Cluster;
   readonly host: string;
-  /** Name of the process whose rounds these are. */
+  /** The name of the process that owns the rounds. */
   readonly name: string;
-  /** For what stands beside the round. undefined if it does not run, or if an earlier time is shown. */
+  /** The source of current state shown beside the round. Undefined if it is not running, or a past time is shown. */
   readonly process: Process | undefined;
   readonly loop: string;
   readonly detail: string;
@@ -17,16 +17,16 @@ export interface Visit {
   readonly time: number;
   /** The round that is shown. */
   readonly round: Round | undefined;
-  /** Those of its loop that had begun by then, the oldest first. Quiet ones have ids below 0. */
+  /** The loop's rounds that had started by then, oldest first. Quiet rounds have negative IDs. */
   readonly rounds: readonly Round[];
 }
 
 export interface Reader<Picture> {
-  /** Did the round do or refuse something? Others are listed, but not shown unless they are asked for. */
+  /** Whether the round did or rejected something. Other rounds are listed, but only shown on request. */
   readonly matters: (round: Round) => boolean;
-  /** It matters, and yet who follows an action is not led there. */
+  /** Whether to leave a significant round out of an action's trail. */
   readonly isAside?: (round: Round) => boolean;
-  /** The loop that is shown while no action has woken another. */
+  /** The default loop, shown until an action triggers another. */
   readonly firstLoop?: (name: string) => string;
   /** The loops that a process of this name has, if it has several. */
   readonly loops?: (name: string) => readonly string[];

@@ -1,4 +1,4 @@
-/** One request to an API server: which gates it has passed, and where it stands. */
+/** The view of one API request: the gates that it has passed, and its current state. */
 import { at, isRecord, listIn, textIn } from "../../shared/record";
 import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
 import { installerOf } from "../../sim/cluster/install";
@@ -28,7 +28,7 @@ const atPlugin = (gate: Gate, plugin: string): Stop => [
   plugin,
 ];
 
-/** Is the last thing that it asked a question to etcd which got no good answer? */
+/** True if the request's last call went to etcd and has no successful response. */
 function lacksEtcd({ calls }: RequestRound, time: number): boolean {
   const last = calls.findLast((call) => call.at <= time);
   if (!last || !/^(?:txn|range|lease)/.test(textIn(last.request, "method"))) return false;
@@ -41,9 +41,9 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   if (!sender) return ["authentication", "stranger"];
   if (!grant) return ["authorization", status === 403 ? "forbidden" : status === 429 ? "busy" : "other"];
   if (last && verdict?.code === status) return atPlugin(last.gate, last.plugin);
-  // Nobody may give away or sign for what they lack: the registry asks the authorizer once more.
+  // The registry calls the authorizer again, to prevent privilege escalation and unauthorized signing.
   if (status === 403) return ["authorization", "forbidden"];
-  // A container that has not started is answered with 400, too.
+  // A container that has not started also yields 400.
   if (status === 400 && /^(?:log|exec|attach|portforward)$/.test(info.subresource))
     return ["storage", "other"];
   if (message.startsWith("Apply failed with")) return ["storage", "owned"];
@@ -61,7 +61,7 @@ const answerAt = ({ answer, endedAt = Infinity }: RequestRound, time: number): R
 const hasDied = ({ endedAt, process }: RequestRound, time: number): boolean =>
   endedAt === undefined && !process.alive && time >= process.now;
 
-/** undefined: it got through. */
+/** Returns undefined if the request succeeded. */
 function stopOf(round: RequestRound, time: number): Stop | undefined {
   const answer = answerAt(round, time);
   if (answer) return answer.status < 400 ? undefined : refusalOf(round, answer.status, answer.message);

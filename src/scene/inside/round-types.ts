@@ -1,16 +1,16 @@
-/** What is said alike of the rounds of all components. */
+/** Types shared by the rounds of all components. */
 
 export interface RoundHead {
   readonly id: number;
   readonly at: number;
   readonly subject: string;
-  /** `broken`: its process ended before it did. */
+  /** `broken`: the process exited during the round. */
   readonly state: "open" | "ended" | "broken";
 }
 
-/** A component's own copy lacks writes that etcd has. */
+/** A component's informer cache is missing writes that etcd has. */
 export interface StaleCopy {
-  /** When the oldest of them was made. */
+  /** The time of the oldest missed write. */
   readonly since: number;
   readonly missed: number;
 }

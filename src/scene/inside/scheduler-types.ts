@@ -1,4 +1,4 @@
-/** What the page is told of a scheduler. */
+/** View types for the scheduler. */
 
 export type QueueName = "active" | "backoff" | "unschedulable";
 
@@ -14,34 +14,34 @@ export interface FeasibleNode {
   readonly total: number;
 }
 
-/** Nodes that were dropped for the same reason. */
+/** Nodes that were filtered out for the same reason. */
 export interface DroppedRow {
-  /** Of the first. */
+  /** The name of a representative node. */
   readonly name: string;
   readonly count: number;
   readonly areMasters: boolean;
   readonly plugin: string;
-  /** The taint, or else the plugin's own words. */
+  /** The taint, or else the plugin's message. */
   readonly reason: string;
-  /** Of the node that came closest. In millicores or bytes. */
+  /** The insufficient resource on the node that came closest, in millicores or bytes. */
   readonly short?: { readonly of: "cpu" | "memory"; readonly used: number; readonly all: number } | undefined;
 }
 
 export interface AttemptView {
   readonly pod: string;
-  /** From 1 on. */
+  /** The attempt number, starting at 1. */
   readonly number: number;
   readonly asks: Readonly<Record<"cpu" | "memory", number>>;
   readonly nodeCount: number;
   readonly feasibleCount: number;
-  /** Those that gave any points. */
+  /** The plugins that awarded points. */
   readonly plugins: readonly { readonly name: string; readonly weight: number }[];
-  /** The best ones, by name. */
+  /** The highest-scoring nodes, sorted by name. */
   readonly feasible: readonly FeasibleNode[];
   readonly dropped: readonly DroppedRow[];
   /** "" for none. */
   readonly chosen: string;
-  /** The plugin that put it furthest ahead of the second; undefined where they are equal. */
+  /** The plugin that gave the winner its largest lead over the runner-up; undefined for a tie. */
   readonly decisive: string | undefined;
   readonly preemption: { readonly node: string; readonly victims: readonly string[] } | undefined;
   readonly binding: "volumes" | "sent" | "written" | "failed" | undefined;
@@ -52,7 +52,7 @@ export interface AttemptView {
 export interface SchedulerPicture {
   readonly kind: "scheduler";
   readonly attempt: AttemptView | undefined;
-  /** As they are now. */
+  /** The current queues. */
   readonly queues: QueuesView | undefined;
   readonly rounds: readonly {
     readonly id: number;

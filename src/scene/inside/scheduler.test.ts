@@ -17,7 +17,7 @@ function run(world: World, name: string, cpu: string, more = {}) {
   return inside(world);
 }
 
-it.each([1, 2, 3])("shows points that add up to the choice that was written (seed %i)", (seed) => {
+it.each([1, 2, 3])("shows scores that add up to the chosen node (seed %i)", (seed) => {
   const world = new World({ seed, workers: 2 * seed }, { rounds: true });
   for (const name of ["a", "b", "c"]) {
     const { feasible, dropped, chosen, binding } = run(world, name, `${300 * seed}m`);
@@ -31,7 +31,7 @@ it.each([1, 2, 3])("shows points that add up to the choice that was written (see
   }
 });
 
-it("shows what was free for a pod that fits nowhere, and who goes for one of a higher priority", () => {
+it("shows free capacity for an unschedulable pod, and the victims of a preemption", () => {
   const world = new World({ workers: 1 }, { rounds: true });
   run(world, "first", "3");
   const { dropped, binding, now } = run(world, "second", "3");

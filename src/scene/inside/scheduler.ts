@@ -1,4 +1,4 @@
-/** Inside a scheduler: one attempt for one pod, and the pods that wait. */
+/** The inside view of a scheduler: one scheduling attempt, and the queued pods. */
 import { baseName } from "../../shared/path";
 import { textIn } from "../../shared/record";
 import { toleratesAny } from "../../sim/api/objects/taints";
@@ -9,7 +9,7 @@ import type { Reader, Visit } from "./reader";
 import type { AttemptView, DroppedRow, QueueName, QueuesView, SchedulerPicture } from "./scheduler-types";
 import { nameOf } from "./sync-view";
 
-/** So many fit on a projector. */
+/** More rows do not fit on a projector. */
 const ROWS = 5;
 
 function queuesView(queued: QueuedKeys): QueuesView {

@@ -1,4 +1,4 @@
-/** Holds the informers of a process against what was written to etcd. */
+/** Compares a process's informer caches with the writes to etcd. */
 import { firstPart } from "../../shared/path";
 import { compileFieldSelector } from "../../sim/api/requests/field-selector";
 import { parseLabelSelector } from "../../sim/api/requests/selector";
@@ -10,9 +10,9 @@ import type { Process } from "../../sim/kernel/process";
 import { SECOND } from "../../sim/kernel/time";
 import type { StaleCopy } from "./round-types";
 
-/** What is younger may be on its way. */
+/** More recent writes may still be in flight. */
 const ON_ITS_WAY = SECOND;
-/** Older facts have lost their objects. */
+/** Older facts no longer hold their objects. */
 const FACTS = 4000;
 
 function hasMissed(informer: WatchedInformer, object: ApiObject, isDeleted: boolean): boolean {
@@ -34,7 +34,7 @@ export function staleCopyOf({ kernel: { trace, now } }: Cluster, process: Proces
       informers.set(informer.def.resource, [informer]);
   let stale: StaleCopy | undefined;
   for (const { kind, subject, at, data } of trace.factsAfter(trace.lastFact - FACTS)) {
-    // After a restore the revisions of before count no more.
+    // A restore invalidates earlier revisions.
     if (kind === "etcd-restored") stale = undefined;
     if (kind !== "object" || at > now - ON_ITS_WAY || at < process.startedAt) continue;
     const object = data.next ?? data.prev;

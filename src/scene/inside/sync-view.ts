@@ -1,4 +1,4 @@
-/** One round of a controller, from the objects and requests that it has noted. */
+/** Builds the view of a controller's round from its recorded objects and requests. */
 import { baseName } from "../../shared/path";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import type { ApiObject } from "../../sim/api/types";
@@ -16,7 +16,7 @@ const readyOf = (object: ApiObject): string =>
     "status",
   );
 
-/** What is shown of an object. Never the data of a Secret. */
+/** The displayed fields. Must never include a Secret's data. */
 const FIELDS: Readonly<Record<string, (object: ApiObject) => unknown>> = {
   replicas: (object) => at(object, "spec.replicas"),
   image: (object) =>
@@ -54,7 +54,7 @@ const GROUP = "(?:api/[^/]+|apis/[^/]+/[^/]+)";
 const NAMESPACE = "(?:/namespaces/[^/]+(?=/(?!status$|finalize$)))?";
 const API_PATH = new RegExp(`^/${GROUP}${NAMESPACE}(/[^/]+)(?:/[^/]+(/.+)?)?$`);
 
-/** Reads of the API and Events are no acts. */
+/** Skips API reads and Events. */
 function actOf({ request, answer, answeredAt = Infinity }: Call, time: number): ActView | undefined {
   const [method, path] = [textIn(request, "method"), textIn(request, "path")];
   const [, resource, subresource = ""] = API_PATH.exec(path) ?? [];
@@ -92,7 +92,7 @@ function countsOf({ compared, addresses, loop }: SyncRound): SyncView["counts"] 
   return { of: "replicas", want: want[1], have: sets.reduce((sum, [pods]) => sum + pods, 0) };
 }
 
-/** What tells one round from another. */
+/** The summary that distinguishes a round in a list. */
 export function briefOf(round: SyncRound): Pick<SyncView, "name" | "compared" | "counts" | "silence"> {
   const { subject, compared, silence } = round;
   return {

@@ -28,7 +28,7 @@ const typing =
     world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
 
 it.each<Act>([(world) => world.scale("web", 4), typing("kubectl scale deployment web --replicas=4")])(
-  "follows a scale through all components, and finds the round behind each sentence %#",
+  "follows a scale-up through all components, and finds each caption's round %#",
   (act) => {
     const { trail, how } = lived(act, 10);
     expect(trail).toBe(
@@ -49,7 +49,7 @@ it.each(["kubectl run Bad_Name --image=nginx", "kubectl get pods --as=eve", "kub
   (line) => expect(lived(typing(line), 3).trail).toBe("kube-apiserver"),
 );
 
-it("follows a dead worker from who notices it to the new pod", () => {
+it("follows a worker failure from its detection to the new pod", () => {
   const { trail, how } = lived((world) => world.do({ type: "power-off", host: "worker-2" }), 380);
   expect(trail).toMatch(
     /^node-lifecycle .*kube-proxy .*taint-eviction .*replicaset .*kube-scheduler kubelet/,
@@ -57,7 +57,7 @@ it("follows a dead worker from who notices it to the new pod", () => {
   expect(how).toMatchObject({ "node-silent": "node-lifecycle", "pods-evicted": "taint-eviction" });
 });
 
-it("gives a line no credit for an earlier fault, and a fault's sentence no other round", () => {
+it("attributes no earlier fault to a command, and no unrelated round to a fault's caption", () => {
   const world = new World({}, { rounds: true });
   world.do({ type: "power-off", host: "worker-2" });
   const behind = { fact: world.cluster.kernel.trace.lastFact, at: world.now };

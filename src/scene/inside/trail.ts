@@ -1,4 +1,4 @@
-/** The way of the user's last action through the components, in the order of causes. */
+/** Traces the user's last action through the components, in causal order. */
 import type { Kernel } from "../../sim/kernel/kernel";
 import type { Round } from "../../sim/kernel/round";
 import { KEPT } from "../../sim/kernel/round-log";
@@ -6,13 +6,13 @@ import { MINUTE, SECOND } from "../../sim/kernel/time";
 import { matters, readerOf } from "./readers";
 import type { TrailState } from "./types";
 
-/** After such a pause a component that works again has something new to show. */
+/** A component that works again after this long gets another stop. */
 const PAUSE = 20 * SECOND;
 const MOST_STOPS = 16;
-/** All writes pass these: they are shown the first time. */
+/** All writes pass through these, so only their first round is a stop. */
 const ONCE: ReadonlySet<string> = new Set(["kube-apiserver", "etcd"]);
 
-/** All of them, if none is so. */
+/** Returns the matching rounds, or all of them if none match. */
 export function preferring(rounds: readonly Round[], isSo: (round: Round) => boolean): readonly Round[] {
   const found = rounds.filter(isSo);
   return found.length > 0 ? found : rounds;
@@ -21,14 +21,14 @@ export function preferring(rounds: readonly Round[], isSo: (round: Round) => boo
 export const isPeoples = ({ subject }: Round): boolean => !subject.startsWith("kube-system/");
 
 export interface ActionRounds {
-  /** Those that matter and follow from the last action. */
+  /** The significant rounds caused by the last action. */
   readonly rounds: readonly Round[];
   readonly isFault: boolean;
 }
 
 /**
- * What a fault brings about, time alone seems to have done: nobody is told that a machine is gone. So after a fault
- * all rounds count. A typed line is a fault if it asks no API server first, and yet changes something on a machine.
+ * A fault's effects come from timeouts and have no causal link to it, so all later rounds count. A shell command is
+ * a fault if it changes a machine without calling an API server first.
  * @param age 0 for the last action, 1 for the one before it, and so on
  */
 export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0): ActionRounds {
@@ -53,7 +53,7 @@ export function roundsOfAction({ rounds: log, trace, network }: Kernel, age = 0)
   return { rounds: isFault ? all : all.filter(({ cause }) => caused.has(cause)), isFault };
 }
 
-/** The first round of each loop, and after a long pause the next first ones. */
+/** The first round of each loop, and its first after each long pause. */
 export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
   const stops: Round[] = [];
   const lastAt = new Map<string, number>();
@@ -67,10 +67,13 @@ export function stopsAmong(rounds: readonly Round[]): readonly Round[] {
   return stops;
 }
 
-/** So long after its last stop a way may still go on: a lone request, a write, and a fault with its tolerations. */
+/**
+ * Time after its last stop for which a trail stays open: for a single request, a write, and a fault with
+ * tolerations.
+ */
 const PATIENCE = { request: 2 * SECOND, write: MINUTE, fault: 6 * MINUTE };
 
-/** @param isUnsettled something is under way in the cluster, which may be something else */
+/** @param isUnsettled whether the cluster is still changing, possibly for another reason */
 export function trailOf(
   { rounds: log, now }: Kernel,
   { rounds, isFault }: ActionRounds,

@@ -1,4 +1,4 @@
-/** What the page is told of the inside of a component. Plain data, without words. */
+/** The inside view of a component as sent to the page: plain data, without display text. */
 import type { Component, InsidePlace } from "../../shared/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
@@ -18,13 +18,13 @@ export type InsidePicture =
   | SchedulerPicture;
 
 export interface InsideQuery extends InsidePlace {
-  /** An earlier time than the cluster's now. */
+  /** A past time to show. */
   readonly at?: number | undefined;
-  /** The way of the user's last action is wanted, too. */
+  /** Whether to include the trail of the user's last action. */
   readonly withTrail?: boolean | undefined;
 }
 
-/** A round on the way of the user's last action. */
+/** A round on the trail of the user's last action. */
 export interface TrailStop {
   readonly component: Component;
   readonly host: string;
@@ -32,7 +32,7 @@ export interface TrailStop {
   readonly round: number;
 }
 
-/** `open`: more may come. `cut`: more came than is kept. */
+/** `open`: more stops may follow. `cut`: the trail was truncated. */
 export type TrailState = "open" | "over" | "cut";
 
 export interface InsideView<Picture extends InsidePicture = InsidePicture> {
@@ -40,13 +40,13 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly host: string;
   readonly loop: string;
   readonly time: number;
-  /** An earlier time is shown: only rounds are known of that, and nothing of what stood beside them. */
+  /** True if a past time is shown. Only rounds are available then, not the state around them. */
   readonly isPast: boolean;
   /** The round that is shown. */
   readonly round: RoundHead | undefined;
-  /** The rounds that were asked for are not kept any more. */
+  /** True if the requested rounds were evicted from the log. */
   readonly isForgotten: boolean;
-  /** Heartbeats and the like, since the process began. */
+  /** The number of routine rounds, such as heartbeats, since the process started. */
   readonly quietRounds: number;
   /** The machine whose process holds the lease now; "" for none, and in the past. */
   readonly leader: string;
@@ -54,7 +54,7 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly picture: Picture;
   readonly trail: readonly TrailStop[];
   readonly trailState: TrailState;
-  /** Its process is there, and does nothing. */
+  /** True if the process exists but is frozen or hung. */
   readonly isFrozen: boolean;
   readonly backlog: Backlog | undefined;
   readonly faults: readonly FeltFault[];

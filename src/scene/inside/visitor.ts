@@ -1,5 +1,5 @@
 import { Late } from "../../shared/late";
 import type { lookInside } from "./inside";
 
-/** Makes the pictures of what happens inside components. Only the noting of rounds is there from the start. */
+/** The lazily loaded builder of inside views. Only the recording of rounds is loaded at startup. */
 export const visitor = new Late<typeof lookInside>("what looks inside components");

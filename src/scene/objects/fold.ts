@@ -1,10 +1,10 @@
-/** From objects to cards: many pods become squares, old sets a pile, and edges that say the same become one. */
+/** Folds objects into cards: large pod groups become squares, old revisions a pile, and duplicate edges are merged. */
 import { groupBy } from "../../shared/group-by";
 import type { Card, ObjectEdge, ObjectNode } from "./types";
 import type { Workloads } from "./workloads";
 
 const MOST_NAMED_PODS = 8;
-/** Of all owners together. */
+/** Total across all owners. */
 const MOST_SQUARES = 600;
 
 export interface Folded {
@@ -17,7 +17,7 @@ function isRetired({ id, kind, note, summary }: ObjectNode, workloads: Workloads
   return kind === "ControllerRevision" || (note === "old" && summary?.key === "keeps" && summary.want === 0);
 }
 
-/** Where not all have room, those that do not simply run come first. */
+/** Truncates to `max` pods, preferring those that are not Running. */
 function firstOf(pods: readonly ObjectNode[], most: number): readonly ObjectNode[] {
   if (pods.length <= most) return pods;
   const rank = ({ summary }: ObjectNode): number =>
@@ -54,7 +54,7 @@ function cardsOf(nodes: readonly ObjectNode[], workloads: Workloads): Map<string
   return cards;
 }
 
-/** A Service reaches pods by way of its slices. It has an edge of its own to a pod that they do not list. */
+/** A Service reaches pods through its EndpointSlices. It keeps a direct edge only to pods that no slice lists. */
 function serviceEdges(
   edges: readonly ObjectEdge[],
   workloads: Workloads,
@@ -67,12 +67,12 @@ function serviceEdges(
   return edges.flatMap((edge): ObjectEdge[] => {
     const card = cards.get(edge.to);
     if (edge.type !== "selects" || card?.missing) return [edge];
-    // What no slice lists gets no requests.
+    // A pod that no slice lists gets no traffic.
     return listed.has(card) ? [] : [{ ...edge, state: "unready" }];
   });
 }
 
-/** A budget that selects all pods of a workload is about that workload. */
+/** A disruption budget that selects all pods of a workload points at the workload instead. */
 function ruleEdges(
   edges: readonly ObjectEdge[],
   workloads: Workloads,
@@ -98,7 +98,7 @@ export function fold(nodes: readonly ObjectNode[], workloads: Workloads): Folded
       const [from, to] = [cards.get(edge.from), cards.get(edge.to)];
       if (from === undefined || to === undefined) continue;
       const key = `${from.id} ${edge.type} ${to.id}`;
-      // Requests go along an edge to squares while any of them is ready.
+      // An edge to folded pods carries traffic while any of them is ready.
       if (!edges.has(key) || edge.state === undefined) edges.set(key, { ...edge, from: from.id, to: to.id });
       if (from.role === "rule" && to.role === "owner")
         cards.set(from.id, { ...from, parent: from.parent ?? to.id });

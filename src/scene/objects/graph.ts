@@ -1,4 +1,4 @@
-/** All owners, selections and names of one namespace, with nothing folded. */
+/** Builds the unfolded graph of owner references, selectors and name references in one namespace. */
 import { compareText } from "../../shared/compare";
 import { editDistance } from "../../shared/edit-distance";
 import { groupBy } from "../../shared/group-by";
@@ -28,7 +28,7 @@ const byAge = ([a, first]: Entry, [b, second]: Entry): number =>
 const revisionOf = (object: ApiObject): number =>
   Number(object.metadata.annotations?.["deployment.kubernetes.io/revision"] ?? 0);
 
-/** What an object lacks of that which is asked of it. */
+/** Returns the referenced data key or port that the object lacks, if any. */
 function lackOf(object: ApiObject, { keys = [], port, optional }: Reference): Missing | undefined {
   const data = [at(object, "data"), at(object, "binaryData")].filter(isRecord);
   const key = keys.find((one) => !data.some((part) => Object.hasOwn(part, one)));
@@ -92,7 +92,7 @@ class GraphBuilder {
     this.edges.set(`${edge.from} ${edge.type} ${edge.to}`, edge);
   }
 
-  /** In that namespace, or in none. */
+  /** Finds objects that are in the namespace or cluster-scoped. */
   #find(kind: string, name: string, namespace = this.#namespace): readonly Entry[] {
     return (this.#byName.get(name) ?? []).filter(
       ([, object]) => object.kind === kind && (object.metadata.namespace ?? namespace) === namespace,
@@ -100,7 +100,7 @@ class GraphBuilder {
   }
 
   #owners(entry: Entry): void {
-    // The controller first: an object stands with its first owner.
+    // Controller first: an object is placed next to its first owner.
     const owners = (entry[1].metadata.ownerReferences ?? []).toSorted(
       (a, b) => Number(b.controller ?? false) - Number(a.controller ?? false),
     );
@@ -122,7 +122,7 @@ class GraphBuilder {
     for (const to of found) this.#connect({ from: idOf(entry), to, type: "selects" });
   }
 
-  /** What a selector with a typing mistake may have meant. */
+  /** The pod labels closest to a possibly mistyped selector. */
   #nearLabels(selector: string): string {
     const keys = new Set(selector.split(",").map((term) => term.split(/[ =]/)[0]));
     const labels = this.#pods.map(([, { metadata }]) =>
@@ -150,7 +150,7 @@ class GraphBuilder {
         : this.#addMissing("Pod", target("name"), { key: "no-object" }, target("uid") || undefined);
       this.#connect({ from, to, type: "lists", state: endpointState(endpoint) });
     }
-    // A slice that people wrote belongs to its Service by a label alone.
+    // A user-managed slice is linked to its Service only by a label.
     const name = slice.metadata.labels?.["kubernetes.io/service-name"] ?? "";
     if (controllerOf(slice)?.kind !== "Service")
       this.#refer(entry, { type: "attaches", kind: "Service", name });
@@ -161,7 +161,7 @@ class GraphBuilder {
       this.#connect({ from: idOf(from), to: this.#target(from, reference), type: reference.type });
   }
 
-  /** The node of what is named, or of what is missing on the way there. */
+  /** Returns the node id of the referenced object, or of a placeholder for the missing link. */
   #target([subject, from]: Entry, reference: Reference): string {
     const { type, kind, optional, listener } = reference;
     const namespace = reference.namespace || this.#namespace;
@@ -184,7 +184,7 @@ class GraphBuilder {
     return missing ? this.#addMissing(kind, name, missing) : this.#add(found);
   }
 
-  /** A workload may have no pods just because its template names what is not there. */
+  /** A workload may have no pods precisely because its template references a missing object. */
   #templates(): void {
     const owners = groupBy(
       [...this.edges.values()].filter(({ type }) => type === "owns"),

@@ -1,4 +1,4 @@
-/** What the graph says of one object. */
+/** Builds the graph node for one API object. */
 import { own } from "../../shared/own";
 import { afterFirst, baseName } from "../../shared/path";
 import { at, textIn, textsIn } from "../../shared/record";
@@ -34,7 +34,7 @@ const ROLES: Readonly<Record<string, Role>> = {
 
 export const roleOf = (kind: string): Role => own(ROLES, kind) ?? "owner";
 
-/** By which labels it finds pods, if it does. */
+/** The object's pod selector, if it has one. */
 export function selectorOf(object: ApiObject): Selector | undefined {
   if (isKind(object, "NetworkPolicy")) return compileLabelSelector(object.spec.podSelector ?? {});
   if (isKind(object, "PodDisruptionBudget"))
@@ -51,7 +51,7 @@ export function endpointState(endpoint: unknown): ObjectEdge["state"] {
   return at(endpoint, "conditions.terminating") === true ? "ending" : "unready";
 }
 
-/** What the stage knows too has the same mark in both views. */
+/** The object's `data-entity` mark. Objects that also appear on the stage have the same mark in both views. */
 export function markOf(subject: string, object: ApiObject): string {
   const key = afterFirst(subject);
   const { kind } = object;
@@ -80,7 +80,7 @@ export function markOf(subject: string, object: ApiObject): string {
   }
 }
 
-/** In the API's own words. */
+/** Key field values, untranslated. */
 function factsOf(object: ApiObject): readonly string[] {
   const field = (path: string): string => {
     const value = at(object, path);
@@ -129,7 +129,7 @@ function noteOf({ kind, metadata }: ApiObject): ObjectNode["note"] {
   return isWritten ? "yours" : kind === "ReplicaSet" ? "orphan" : undefined;
 }
 
-/** Five letters of a template's hash tell ReplicaSets apart. */
+/** Five characters of the template hash are enough to distinguish ReplicaSets. */
 export const shortNameOf = (kind: string, name: string): string =>
   kind === "ReplicaSet"
     ? name.replace(/(-[4-9bcdf]{5})[4-9bcdf]{1,5}$/, "$1")

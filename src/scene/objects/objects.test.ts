@@ -82,7 +82,7 @@ function expectAsInEtcd(world: World, namespace: string): void {
     ),
   ).toEqual(new Set(selections));
 
-  // Folding loses none of them, and adds none.
+  // Folding neither drops nor adds edges.
   const view = viewOf(world, { namespace });
   const cards = new Map(
     view.cards.flatMap((card) => (card.folded?.members ?? [card]).map(({ id }) => [id, card.id])),
@@ -95,7 +95,7 @@ function expectAsInEtcd(world: World, namespace: string): void {
   expect(found).toEqual(expect.arrayContaining(ofServices.map(onCards)));
 }
 
-it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in random run %i", (seed) => {
+it.each([1, 2, 3, 4])("matches the owner references and selectors in etcd, in random run %i", (seed) => {
   expect.hasAssertions();
   const rng = new Rng(seed, "objects");
   const world = new World({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });
@@ -114,7 +114,7 @@ it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in r
     for (const span of [SECOND / 50, SECOND, 8 * SECOND]) {
       world.cluster.kernel.runUntil(world.now + rng.below(span));
       for (const namespace of ["default", "kube-system"]) expectAsInEtcd(world, namespace);
-      // The page asks for the instant of its picture.
+      // The page queries the time of the frame that it displays.
       const [time, { cards, edges }] = [world.now, viewOf(world)];
       world.cluster.kernel.runUntil(time + (span > SECOND ? rng.below(4 * SECOND) : 0));
       if (span > SECOND) expect(viewOf(world, { at: time })).toMatchObject({ cards, edges });
@@ -123,7 +123,7 @@ it.each([1, 2, 3, 4])("has exactly the owners and selections that etcd has, in r
 });
 
 describe("objects", () => {
-  it("opens with the workload and its Service, and answers nothing while nothing changes", () => {
+  it("shows the workload and its Service, and returns null while nothing changes", () => {
     const world = after();
     const view = viewOf(world);
     expect(new Set(shapeOf(view))).toEqual(
@@ -160,7 +160,7 @@ describe("objects", () => {
     expect(viewOf(world, { at: time })).toMatchObject({ cards, edges });
   });
 
-  it("follows what is done to etcd itself: a deleted key, and a restored backup", () => {
+  it("reflects direct changes to etcd: a deleted key and a restored backup", () => {
     const world = after("source etcd.env; etcdctl snapshot save snap.db; scp snap.db master-1:");
     const deployments = (time: number): string[] =>
       viewOf(world, { at: time }).cards.flatMap(({ kind, name }) => (kind === "Deployment" ? name : []));
@@ -181,7 +181,7 @@ describe("objects", () => {
     expect(deployments(world.now - 4 * SECOND)).toEqual(["web"]);
   });
 
-  it("has what a twin began with at an earlier instant too", () => {
+  it("includes a twin's initial objects when queried for an earlier time", () => {
     const objects = [...(storedAt(after().cluster)?.values() ?? [])].filter(({ kind }) => kind !== "Lease");
     const machines = ["master-1", "worker-1", "worker-2"].map((name, i) => ({
       name,
@@ -199,7 +199,7 @@ describe("objects", () => {
     expect(objectsOf(cluster, { at: time })?.cards).toEqual(view?.cards);
   });
 
-  it("says why an edge leads nowhere", () => {
+  it("reports why a reference is dangling", () => {
     const env = [{ name: "A", valueFrom: { secretKeyRef: { name: "login", key: "pasword" } } }];
     const envFrom = [
       { configMapRef: { name: "settings" } },
@@ -235,7 +235,7 @@ describe("objects", () => {
     expect(why.reasons[0]).toEqual({ key: "names-missing", values: { kind: "Deployment", name: "old" } });
   });
 
-  it("draws and inspects owners of a custom kind, also in a circle", () => {
+  it("draws and inspects owners of a custom kind, including ownership cycles", () => {
     const schema = { openAPIV3Schema: { type: "object", "x-kubernetes-preserve-unknown-fields": true } };
     const versions = [{ name: "v1", served: true, storage: true, schema }];
     const spec = {
@@ -274,7 +274,7 @@ describe("objects", () => {
       ]);
   });
 
-  it("lists more than 12 workloads, and opens one with what finds it", () => {
+  it("lists workloads when there are over 12, and expands one with its related objects", () => {
     const world = after(
       "for i in $(seq 11); do kubectl create deployment a$i --image=nginx --replicas=0; done",
     );

@@ -1,4 +1,4 @@
-/** What the view Objects shows of an instant. */
+/** Builds the Objects view for a point in time. */
 import { compareText } from "../../shared/compare";
 import { FNV_START, hex8, mixText } from "../../shared/hash";
 import { isOfSystem } from "../../shared/system-namespace";
@@ -15,7 +15,10 @@ const MOST_CARDS = 200;
 
 const EMPTY = { namespaces: [], workloads: [], cards: [], edges: [], omitted: 0 };
 
-/** That of what is selected, else told, else shown before, else one with pods. News of the system moves nobody. */
+/**
+ * Picks the namespace of the selection, else of the caption, else the last one shown, else one with pods. Captions
+ * about system namespaces are ignored.
+ */
 function namespaceOf(stored: Stored, { selected, told = [], lastNamespace }: ObjectsQuery): string {
   let ofTold: string | undefined;
   const withPods = new Set<string>();
@@ -61,7 +64,7 @@ function drawn(
     return (isDetail ? chosen : open).some((ids) => ids.has(node.id));
   });
   const folded = fold(nodes, workloads);
-  // Past the limit, claims go first: each pod among the squares may have one.
+  // Over the limit, claims are dropped first, since each folded pod may have one.
   const rank = (card: ObjectNode): number => (isDeadEnd(card) ? 0 : card.role === "claim" ? 2 : 1);
   const kept = new Set(
     folded.cards
@@ -74,7 +77,7 @@ function drawn(
   const edges = folded.edges.filter((edge) => {
     const [from, to] = [cards.get(edge.from), cards.get(edge.to)];
     if (from === undefined || to === undefined) return false;
-    // Other workloads use the same account.
+    // Hide edges from unselected workloads to shared config, such as a ServiceAccount.
     return (
       edge.type !== "uses" ||
       to.role !== "config" ||
@@ -85,7 +88,7 @@ function drawn(
   return { workloads: rows, cards: [...cards.values()], edges, omitted: folded.cards.length - kept.size };
 }
 
-/** Null while the page has it already. */
+/** Returns null if the page already has this version. */
 export function objectsOf(cluster: Cluster, query: ObjectsQuery): ObjectsView | null {
   const stored = storedAt(cluster, query.at);
   if (stored === undefined)

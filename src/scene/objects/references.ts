@@ -1,4 +1,7 @@
-/** Which other objects an object names. A custom kind may hold anything, so no field is taken for granted. */
+/**
+ * Extracts an object's references to other objects. Custom resources may hold anything, so no field is assumed to
+ * exist.
+ */
 import { firstPart } from "../../shared/path";
 import { at, isRecord, recordsIn, textIn } from "../../shared/record";
 import { claimNameOf } from "../../sim/api/objects/pod-claims";
@@ -10,13 +13,13 @@ export interface Reference {
   readonly type: EdgeType;
   readonly kind: string;
   readonly name: string;
-  /** Where it is not that of the object. */
+  /** Defaults to the namespace of the referring object. */
   readonly namespace?: string;
   readonly optional?: boolean;
-  /** What the other must have: keys of its data, or a port's name or number. */
+  /** Requirements on the target: data keys, or a port name or number. */
   readonly keys?: readonly string[];
   readonly port?: unknown;
-  /** Of a Gateway. */
+  /** Name of a Gateway listener. */
   readonly listener?: string;
 }
 
@@ -26,7 +29,7 @@ export const listAt = (value: unknown, path: string): readonly Record<string, un
 export const isGatewayApi = (subject: string): boolean =>
   firstPart(subject).endsWith(".gateway.networking.k8s.io");
 
-/** Fields of volumes, of their projected sources, and of variables. */
+/** Reference fields in volumes, projected sources and environment variables. */
 const SOURCES = {
   ConfigMap: ["configMap", "configMapRef", "valueFrom.configMapKeyRef"],
   Secret: ["secret", "secretRef", "valueFrom.secretKeyRef"],
@@ -45,7 +48,7 @@ function sourcesIn(part: unknown): Reference[] {
 }
 
 function ofPodSpec(spec: unknown): Reference[] {
-  // Admission gives this volume to every pod. The edge to the account stands for it.
+  // Admission adds this volume to every pod. The ServiceAccount edge represents it.
   const volumes = listAt(spec, "volumes").filter(
     (one) => !textIn(one, "name").startsWith("kube-api-access-"),
   );
@@ -93,7 +96,7 @@ function ofGatewayApi(object: ApiObject): Reference[] {
   ];
 }
 
-/** Does this ReferenceGrant let an object of another namespace name that? */
+/** True if the ReferenceGrant allows the cross-namespace reference from `from` to `to`. */
 export const grants = (grant: ApiObject, from: ApiObject, to: ApiObject): boolean =>
   grant.metadata.namespace === to.metadata.namespace &&
   listAt(grant, "spec.from").some(
@@ -107,7 +110,7 @@ const isOfKind = ({ apiVersion, kind }: ApiObject, asked: unknown): boolean =>
   textIn(asked, "kind") === kind &&
   textIn(asked, "group") === (apiVersion === "v1" ? "" : firstPart(apiVersion));
 
-/** Some have the name "": the field is not set. */
+/** Unset fields yield references with an empty name. */
 export function referencesOf(subject: string, object: ApiObject): readonly Reference[] {
   if (isKind(object, "Pod")) {
     const claims = (object.spec.volumes ?? []).filter(({ ephemeral }) => ephemeral);
@@ -122,6 +125,6 @@ export function referencesOf(subject: string, object: ApiObject): readonly Refer
   return isRecord(target) ? [named("scales", "Deployment", target)] : [];
 }
 
-/** What its pods will name, once it has some. */
+/** References in the object's pod template. */
 export const templateReferencesOf = (object: ApiObject): readonly Reference[] =>
   ofPodSpec(at(object, "spec.template.spec") ?? at(object, "spec.jobTemplate.spec.template.spec"));

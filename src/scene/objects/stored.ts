@@ -1,4 +1,4 @@
-/** Every object in etcd but the Events, of whatever kind. */
+/** Reads all objects in etcd except Events. */
 import { findKind } from "../../sim/api/registry";
 import type {
   ApiObject,
@@ -13,7 +13,7 @@ import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import { recordsAt, subjectsOf } from "../archive";
 
-/** By subject, as facts name them: `pods/default/web-1`, `shirts.example.com/default/blue`. */
+/** Keyed by fact subject: `pods/default/web-1`, `shirts.example.com/default/blue`. */
 export type Stored = ReadonlyMap<string, ApiObject>;
 
 interface Kinds {
@@ -24,7 +24,7 @@ interface Kinds {
   readonly PodDisruptionBudget: PodDisruptionBudget;
 }
 
-/** "" for a custom kind, which may have the name of one that is built in. */
+/** Returns "" for a custom kind, even one that shares its name with a built-in kind. */
 export const builtInKind = ({ apiVersion, kind }: ApiObject): string =>
   findKind(apiVersion, kind) ? kind : "";
 
@@ -53,13 +53,14 @@ function storedNow(cluster: Cluster): Map<string, ApiObject> {
   return stored;
 }
 
-/** Undefined for a time so long ago that it was forgotten. */
+/** Returns undefined if records for that time are no longer retained. */
 export function storedAt(cluster: Cluster, at?: number): Stored | undefined {
   const { now } = cluster.kernel;
   if (at === undefined || at >= now) return storedNow(cluster);
   const then = recordsAt(cluster, at);
   if (then === undefined) return undefined;
-  // No fact tells of heartbeats, or of what etcdctl deletes. So a moment ago is etcd, with the writes since undone.
+  // Heartbeats and etcdctl deletes emit no facts, so the recent past is derived from current etcd by undoing later
+  // writes.
   const latest = now - at < 2 * SECOND ? recordsAt(cluster, now) : undefined;
   const stored = latest ? storedNow(cluster) : new Map<string, ApiObject>();
   for (const subject of subjectsOf(cluster)) {

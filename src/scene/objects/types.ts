@@ -1,21 +1,21 @@
-/** The objects of one namespace as a graph: who owns whom, and who finds whom. */
+/** Types for the graph of ownership, selectors and references in one namespace. */
 
 export interface ObjectsQuery {
   readonly at?: number | undefined;
-  /** Without one: that of what is selected or told, else `lastNamespace`. */
+  /** Defaults to the namespace of the selection or caption, else `lastNamespace`. */
   readonly namespace?: string | null;
   readonly lastNamespace?: string | undefined;
-  /** The one that is open in a namespace with many. */
+  /** The expanded workload, in a namespace with too many to draw. */
   readonly workload?: string | null;
-  /** As `data-entity` has it. */
+  /** The selection, in `data-entity` format. */
   readonly selected?: string;
-  /** Ids, as captions have them in `about`. */
+  /** Ids from the caption's `about`. */
   readonly told?: readonly string[];
-  /** The `version` that the page has. While it holds, the answer is null. */
+  /** The `version` that the page has. The response is null if it is still current. */
   readonly known?: string | undefined;
 }
 
-/** It decides the column. An `owner` is any other kind that owns or is owned. */
+/** Determines the column. `owner` covers every other kind that owns or is owned. */
 export type Role =
   | "owner"
   | "set"
@@ -28,33 +28,33 @@ export type Role =
   | "claim"
   | "config";
 
-/** The one thing to know about an object. */
+/** One-line summary of an object. */
 export type Summary =
   | { readonly key: "wants" | "keeps"; readonly want: number; readonly image: string }
   | { readonly key: "endpoints"; readonly ready: number; readonly unready: number; readonly ending: number }
   | { readonly key: "text"; readonly text: string };
 
-/** Why an edge leads nowhere. `near`: what pods have instead, under the selector's keys. */
+/** Reason for a dangling edge. `near` holds the closest pod labels under the selector's keys. */
 export type Missing =
   | { readonly key: "no-object" | "optional" | "owner-gone" }
   | { readonly key: "no-pod"; readonly near: string }
   | { readonly key: "no-port" | "no-key"; readonly part: string };
 
 export interface ObjectNode {
-  /** Its uid, where there is one. */
+  /** The object's UID, if it has one. */
   readonly id: string;
   readonly kind: string;
   readonly name: string;
-  /** As sentences call it. */
+  /** The name used in captions. */
   readonly shortName: string;
   readonly role: Role;
-  /** As facts name it: `replicasets/default/web-1`. This and the next two are "" for what is missing. */
+  /** The fact subject: `replicasets/default/web-1`. This and the next two fields are "" for missing objects. */
   readonly subject: string;
   readonly apiVersion: string;
-  /** As `data-entity` has it. */
+  /** The `data-entity` value. */
   readonly mark: string;
   readonly note?: "yours" | "old" | "new" | "ending" | "orphan" | undefined;
-  /** Of a pod without an owner: they alone say who would take it. */
+  /** Set for pods without a controller, whose labels determine which controller would adopt them. */
   readonly labels?: string;
   readonly summary?: Summary;
   readonly missing?: Missing;
@@ -66,7 +66,7 @@ export interface ObjectEdge {
   readonly from: string;
   readonly to: string;
   readonly type: EdgeType;
-  /** Of an endpoint that gets no requests. */
+  /** Set for endpoints that get no traffic. */
   readonly state?: "unready" | "ending" | undefined;
 }
 
@@ -76,9 +76,9 @@ export interface ObjectGraph {
   readonly edges: readonly ObjectEdge[];
 }
 
-/** What is drawn: an object, or several of one owner. */
+/** A drawn card: one object, or several with the same owner. */
 export interface Card extends ObjectNode {
-  /** The card that it stands with: its owner, or the workload that a rule is about. */
+  /** The card to place this one next to: its owner, or the workload that a rule targets. */
   readonly parent?: string | undefined;
   readonly folded?: {
     readonly as: "squares" | "pile";
@@ -89,7 +89,7 @@ export interface Card extends ObjectNode {
 }
 
 export interface WorkloadRow {
-  /** `Deployment/web`; `Pod` for all pods without an owner; `rest` for what belongs to no workload. */
+  /** For example `Deployment/web`; `Pod` for all ownerless pods; `rest` for objects outside any workload. */
   readonly id: string;
   readonly pods: number;
   readonly deadEnds: number;
@@ -105,6 +105,6 @@ export interface ObjectsView {
   readonly edges: readonly ObjectEdge[];
   /** Cards past the limit. */
   readonly omitted: number;
-  /** Records of that time are not kept. */
+  /** Set if records for the requested time are no longer retained. */
   readonly forgotten?: true;
 }

@@ -1,11 +1,11 @@
-/** Which objects of a graph belong together: an owner, all below it, and what finds or serves those. */
+/** Groups graph nodes into workloads: an owner, its descendants, and the objects that select or serve them. */
 import { groupBy } from "../../shared/group-by";
 import type { ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
-/** Built-in kinds that are worth a card without any edge. */
+/** Built-in kinds that get a card even without edges. */
 const STANDS_ALONE = /^(?:Deployment|StatefulSet|DaemonSet|ReplicationController|Job|CronJob)$/;
 
-/** Every cluster has these, and nobody wrote them. */
+/** Created automatically in every cluster. */
 const API_SERVICE = /^(?:services|endpointslices)\/default\/kubernetes$/;
 
 const isInTree = ({ role, missing }: ObjectNode): boolean =>
@@ -26,7 +26,7 @@ export class Workloads {
     this.#outOf = groupBy(graph.edges, ({ from }) => from);
     for (const { from, to, type } of graph.edges) {
       const isFirst = type === "owns" && !this.#parents.has(to) && this.#isInTree(from) && this.#isInTree(to);
-      // Owners can form a circle.
+      // Owner references can form a cycle.
       if (isFirst && this.rootOf(from) !== to) this.#parents.set(to, from);
     }
     const nodes = [...graph.nodes.values()].filter((node) => this.#matters(node));

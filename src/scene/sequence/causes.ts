@@ -1,4 +1,4 @@
-/** Which facts and messages followed from one fact. */
+/** Collects the facts and messages caused by one fact. */
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
 import type { Fact } from "../../sim/kernel/trace";
@@ -6,13 +6,13 @@ import { AFTERMATH, TIMER, type Attribution } from "./attribution";
 import { isOfLoop } from "./faults";
 
 export interface Consequences {
-  /** The root is the first. */
+  /** Starts with the root. */
   readonly facts: readonly Fact[];
-  /** undefined: the trace has forgotten some. */
+  /** Undefined if the trace no longer has all of them. */
   readonly messages: readonly Message[] | undefined;
 }
 
-/** @param also later actions that belong to it */
+/** @param also later actions to include with the root */
 export function consequencesOf(
   cluster: Cluster,
   root: Fact,

@@ -1,4 +1,4 @@
-/** The request and the answer behind an arrow, as text. */
+/** Formats the request and response behind an arrow. */
 import { at, textIn } from "../../shared/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
@@ -7,7 +7,7 @@ import type { Step } from "./step";
 import type { Detail } from "./types";
 
 const MOST = { values: 400, items: 20, letters: 400 };
-/** The simulation's own members of etcd and Raft messages. */
+/** Simulation-internal fields of etcd and Raft messages. */
 const BOOKKEEPING: ReadonlySet<string> = new Set(["write", "cause", "quiet"]);
 
 /** JSON of a bounded length. HTTP bodies and API objects are content, and lose only `metadata.managedFields`. */
@@ -33,7 +33,7 @@ function jsonOf(value: unknown, isBody = false): string {
   return value === undefined ? "" : JSON.stringify(cut(value, isBody), undefined, 2);
 }
 
-/** What is HTTP has its first line, and then its body. */
+/** Formats HTTP as start line plus body, and anything else as JSON. */
 function textOf(payload: unknown): string {
   const [path, status] = [textIn(payload, "path"), at(payload, "status")];
   const query = Object.entries(at(payload, "query") ?? {})
@@ -63,7 +63,8 @@ function payloadsOf(
   if (message?.exchange)
     return [message.exchange.request, message.kind === "request" ? answerTo(undefined) : message.payload];
   if (message) {
-    // Raft's messages belong to no exchange: the answer is the next one of its type that comes back.
+    // Raft messages have no exchange, so the response is the next message of the matching type in the reverse
+    // direction.
     const fits = (asked: Message, answer: Message): boolean =>
       !asked.dropped &&
       asked.to === answer.from &&

@@ -1,4 +1,4 @@
-/** What a fact is called on its row. */
+/** Row labels for facts. */
 import { baseName, firstPart } from "../../shared/path";
 import { at, textIn } from "../../shared/record";
 import type { Fact } from "../../sim/kernel/trace";
@@ -26,7 +26,7 @@ const BY_TELLING: Readonly<Partial<Record<TellingKey, WriteKey>>> = {
   "node-untainted": "untaint",
 };
 
-/** What the stage knows by its name alone has no kind before it. */
+/** Pods, nodes and Deployments have no kind prefix, as on the stage. */
 function nameOf({ subject, data: { prev, next } }: Write): string {
   const [resource, name] = [firstPart(subject), baseName(subject)];
   if (resource === "pods") return shortPodName(name);
@@ -65,7 +65,7 @@ export function writeLabel(fact: Write, told: Told | undefined = captionOf(fact)
   return label(type === "status" ? "status" : "change", name);
 }
 
-/** A write, as this process takes it when its watch brings it. */
+/** Labels the watch event for a write from the receiving process's point of view. */
 export function heardLabel(fact: Write, process: string): Label {
   const { key } = writeLabel(fact);
   const name = nameOf(fact);

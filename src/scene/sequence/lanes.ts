@@ -1,4 +1,4 @@
-/** Who stands at the ends of arrows, and in which order from left to right. */
+/** The participants of a sequence diagram and their left-to-right order. */
 import { isComponent } from "../../shared/components";
 import { afterFirst, baseName, firstPart } from "../../shared/path";
 import { at, textIn } from "../../shared/record";
@@ -13,7 +13,7 @@ import type { Lane } from "./types";
 export const API_SERVER = "kube-apiserver";
 export const YOU = "you";
 
-/** One process, or one controller in it. Those with the same `lane` are drawn as one. */
+/** A process, or one controller in it. Participants with the same `lane` are drawn as one. */
 export interface Party {
   readonly lane: string;
   readonly id: string;
@@ -22,7 +22,7 @@ export interface Party {
   readonly loop: string;
 }
 
-/** From the id of a process. It shares the lane with its like on other machines. */
+/** The participant for a process id. Instances on different machines share a lane. */
 export function partyOf(id: string, loop = ""): Party {
   const [host, name] = [firstPart(id), afterFirst(id)];
   if (host === "workstation") return { lane: YOU, id, host, process: "", loop: "" };
@@ -30,13 +30,13 @@ export function partyOf(id: string, loop = ""): Party {
   return { lane: `${process}/${loop}`, id, host, process, loop };
 }
 
-/** With a lane of its own. */
+/** A participant with its own lane. */
 export function processParty(id: string): Party {
   const party = partyOf(id);
   return party.lane === YOU ? party : { ...party, lane: id };
 }
 
-/** A controller says its name in its requests. */
+/** Identifies a controller by its calling round or User-Agent header. */
 export function senderOf(id: string, request: unknown, caller: Round | undefined): Party {
   if (!id.endsWith("controller-manager")) return partyOf(id);
   const [, named = ""] = textIn(at(request, "headers"), "user-agent").split("/");
@@ -69,7 +69,7 @@ const ORDER = [
 const rankOf = ({ process }: Lane): number =>
   ORDER.includes(process) ? ORDER.indexOf(process) : ORDER.length;
 
-/** Controllers stand in the order in which they come up, the same processes in that of their machines. */
+/** Orders controllers by first appearance, and instances of one process by host. */
 export function lanesOf(parties: Iterable<Party>): Lane[] {
   const found = new Map<string, { party: Party; hosts: Set<string> }>();
   for (const party of parties)

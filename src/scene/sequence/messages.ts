@@ -1,4 +1,4 @@
-/** The depth Every message, and an election of etcd. */
+/** Steps for the "Every message" depth and for etcd elections. */
 import { at, listIn, textIn } from "../../shared/record";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
@@ -55,10 +55,10 @@ function stepOf(message: Message): Step | [] {
 export const messageSteps = ({ facts, messages = [] }: Consequences, most: number): Step[] =>
   inOrder([...facts.flatMap((fact) => noteOf(fact) ?? []), ...messages.slice(0, most).flatMap(stepOf)]);
 
-/** Rounds of voting that are older belong to no election that is told. */
+/** Voting rounds older than this are not part of the displayed election. */
 export const CAMPAIGN = 10 * SECOND;
 
-/** The votes before a member leads, and its first entry to each of the others with their answers. */
+/** Collects the votes that elected a leader, and its first append to each peer with the response. */
 export function electionOf(
   { kernel: { trace, now } }: Cluster,
   won: Fact<"raft-leader">,
@@ -77,7 +77,7 @@ export function electionOf(
   return { facts: fault ? [fault, won] : [won], messages };
 }
 
-/** Inserts the votes of each etcd election among the steps: they decide something, though they are no writes. */
+/** Inserts the votes of each etcd election, which count as decisions although they are not writes. */
 export function withVotes(cluster: Cluster, steps: readonly Step[], root: Fact): Step[] {
   const merged = [...steps];
   for (const { fact } of steps) {

@@ -1,4 +1,4 @@
-/** Rows that are no arrows: the action, and what happens to machines and processes. */
+/** Note rows: the user action, and machine and process events. */
 import type { Fact } from "../../sim/kernel/trace";
 import { captionOf } from "../captions";
 import type { Deed } from "../deeds";
@@ -10,12 +10,12 @@ export function noteOf(fact: Fact): Step | undefined {
   const { kind, at } = fact;
   if (kind === "object" || kind === "command" || kind === "backend") return undefined;
   const told = captionOf(fact);
-  // The write of the lease has said so.
+  // The lease write already shows a takeover.
   if (!told || told.key === "leases-taken") return undefined;
   return { kind: "note", at, label: labelOf(fact), told, fact };
 }
 
-/** An action that is no request stands first, in the place of what it did at once. */
+/** Prepends a note for an action that is not a request, replacing the notes for its immediate effects. */
 export function withAction(steps: readonly Step[], fact: Fact, deed: Deed | undefined): readonly Step[] {
   if (!deed || steps[0]?.from?.lane === YOU) return steps;
   const isSame = (step: Step): boolean => step.kind === "note" && step.at === fact.at;

@@ -1,4 +1,4 @@
-/** Writes that an API server has refused. They leave no fact, so they are read off the messages. */
+/** Finds writes that an API server rejected. They emit no fact, so they are derived from messages. */
 import { baseName } from "../../shared/path";
 import { at, textIn } from "../../shared/record";
 import { parsePath } from "../../sim/api/requests/request-info";

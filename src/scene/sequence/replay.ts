@@ -1,17 +1,20 @@
-/** Lives a stretch again in a second cluster, for what the trace has forgotten. The one on the stage is not touched. */
+/**
+ * Replays history in a second cluster to recover data that the trace has dropped. The displayed cluster is
+ * unaffected.
+ */
 import { Cluster } from "../../sim/cluster/cluster";
 import { AFTERMATH } from "./attribution";
 import type { Root } from "./types";
 
-/** Events in one slice: some milliseconds of work. */
+/** Amounts to a few milliseconds of work. */
 const SLICE = 1500;
-/** It stops so many facts after the root, before its own trace begins to forget. */
+/** The replay stops this many facts after the root, before its own trace starts dropping data. */
 const MOST_FACTS = 2500;
 const OPTIONS = { rounds: true, traceMessages: 16_384, onFault: (): void => undefined };
 
 export class Replay {
   readonly root: Root;
-  /** Once it is there. */
+  /** Set once the replay has finished. */
   cluster: Cluster | undefined;
   progress = 0;
   isCut = false;
@@ -26,12 +29,12 @@ export class Replay {
     this.#life = Cluster.relive({ ...history, entries: [...history.entries] }, this.#until, OPTIONS);
   }
 
-  /** It is done, and ended before that time. */
+  /** True if the replay has finished and ends before `time`. */
   endsBefore(time: number): boolean {
     return this.cluster !== undefined && this.#until < time;
   }
 
-  /** A later replay would come no further. */
+  /** True if a later replay would get no further. */
   get isFinal(): boolean {
     return this.isCut || this.#until === this.root.at + AFTERMATH;
   }

@@ -10,7 +10,9 @@ const setOf = ({ fact }: Step): ApiObject | undefined =>
 
 const revisionOf = ({ metadata }: ApiObject): number => Number(metadata.annotations?.[REVISION]);
 
-/** Nobody tells hashes apart from afar: one Deployment has "the ReplicaSet", or the old and the new one. */
+/**
+ * Hashes are hard to read from a distance, so a single Deployment's sets are labelled "ReplicaSet", or old and new.
+ */
 export function withSetsNamed(steps: readonly Step[]): readonly Step[] {
   const sets = new Map(steps.flatMap((step) => setOf(step) ?? []).map((set) => [set.metadata.uid, set]));
   const owners = new Set([...sets.values()].map((set) => controllerOf(set)?.uid));

@@ -1,4 +1,4 @@
-/** What a sequence can begin with. Ids come from the history and the trace, so they are the same on every device. */
+/** Starting points of a sequence. Ids derive from the history and trace, so they are the same on every device. */
 import type { Cluster } from "../../sim/cluster/cluster";
 import { SECOND } from "../../sim/kernel/time";
 import type { Fact } from "../../sim/kernel/trace";
@@ -10,14 +10,14 @@ import { label } from "./step";
 import type { Root } from "./types";
 import { isDecision } from "./writes";
 
-/** An action, and its place in the history. */
+/** A user action and its index in the history. */
 export interface Action {
   readonly at: number;
   readonly deed: Deed;
   readonly done: number;
 }
 
-/** What comes so long after its cause, time alone has done. */
+/** A fact this long after its cause is considered timer-driven. */
 const ALONE = 10 * SECOND;
 
 /** Actions have the even ids. */
@@ -47,7 +47,7 @@ export function rootsOf(
   return [...done, ...timed.map(rootOfFact)].sort((a, b) => a.at - b.at);
 }
 
-/** undefined when it is forgotten. Each entry of the history has left one fact. */
+/** Returns undefined if the trace has dropped the fact. Each history entry emits exactly one command fact. */
 export function factOfRoot({ kernel: { trace }, history }: Cluster, id: number): Fact | undefined {
   if (id % 2 === 1) return trace.fact((id - 1) / 2);
   const commands = trace.factsAfter(0).filter(({ kind }) => kind === "command");

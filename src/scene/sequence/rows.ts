@@ -1,4 +1,4 @@
-/** From steps to rows: pods alike are one arrow, and a long wait is one row. */
+/** Groups steps into rows: similar pods share an arrow, and a long wait gets its own row. */
 import { at, textsIn } from "../../shared/record";
 import { MS, SECOND } from "../../sim/kernel/time";
 import { captionOf } from "../captions";
@@ -6,7 +6,7 @@ import type { Told } from "../tellings";
 import { label, type Step } from "./step";
 import type { Row, WaitKey } from "./types";
 
-/** A pause has a row from this length on, and from the shorter one if it is known what was waited for. */
+/** Minimum pause that gets a row. Election timeouts use the shorter threshold. */
 const LONG = 4.5 * SECOND;
 const SHORT = 500 * MS;
 
@@ -27,10 +27,10 @@ function pauseBefore({ told }: Step): WaitKey {
   return told?.key === "pods-gone" ? "shutdown" : "time";
 }
 
-/** @param last when the newest step before it was */
+/** @param last time of the latest preceding step */
 function waitBefore(step: Step, last: number, began: number, told: Set<string>): Step | undefined {
   const key = awaitedBy(step);
-  // A timer runs on while other things happen.
+  // A timer keeps running while other steps happen.
   const since =
     key === undefined || key === "timeout" || key === "back-off" ? last : (step.cause?.at ?? began);
   const isKnown = key !== undefined && !told.has(`${key} ${since}`);
@@ -45,7 +45,7 @@ function waitBefore(step: Step, last: number, began: number, told: Set<string>):
   };
 }
 
-/** The same for steps that can be one row; "" for one that stays alone. */
+/** Equal for steps that can share a row; "" for a step that cannot be grouped. */
 function likenessOf({ kind, from, to, label: { key, name }, fact, told, isRetry }: Step): string {
   if (!fact || isRetry) return "";
   if (told?.key === "processes-run") return `${told.key} ${fact.host}`;
@@ -66,11 +66,11 @@ export function groupsOf(steps: readonly Step[], began: number): Group[] {
     const likeness = likenessOf(step);
     let place = alike.get(likeness) ?? -1;
     const group = groups[place];
-    // Nothing moves above its cause, and two steps of one pod stay two.
+    // A step never moves above its cause, and two steps of one pod are never merged.
     const joins =
       place >= (places.get(step.cause) ?? 0) &&
       group?.every(({ fact }) => fact?.subject !== step.fact?.subject);
-    // A pod that is only slower than the others opens no wait.
+    // A pod that merely lags its group gets no wait row.
     if (wait && (!joins || awaitedBy(step))) {
       place = groups.push([wait], [step]) - 1;
       alike.clear();
@@ -90,7 +90,7 @@ function common(texts: readonly string[]): string {
   return `${start}…`;
 }
 
-/** The lists among its values are those of all. */
+/** Merges the list-valued caption fields of all steps in the group. */
 function toldOfAll(told: Told, group: Group): Told {
   const values = Object.entries(told.values).map(([name, value]): [string, unknown] => [
     name,

@@ -37,7 +37,7 @@ function opened(traceMessages = 1024) {
 
 const NEW_POD = "create unbound bind bound start ready";
 
-it("tells a scale in ten arrows, for one pod as for ten", () => {
+it("draws a scale-up in ten arrows, for one pod or ten", () => {
   const { world, cluster, look, keys, type } = opened();
   expect(look()).toMatchObject({ root: undefined, rows: [] });
   world.scale("web", 4);
@@ -58,7 +58,7 @@ it("tells a scale in ten arrows, for one pod as for ten", () => {
   expect(look({ depth: "messages" })).toMatchObject({ isCut: true, rows: { length: MOST_ROWS } });
 });
 
-it("tells a rolling update pod by pod", () => {
+it("draws a rolling update pod by pod", () => {
   const { look, keys, type } = opened();
   type("kubectl rollout restart deployment web", 40);
   expect(
@@ -72,7 +72,7 @@ it("tells a rolling update pod by pod", () => {
   expect(scales).toEqual(["old 2", "new 2", "old 1", "new 3", "old 0"]);
 });
 
-it("tells a dead worker with its waits, also if something else is done meanwhile", () => {
+it("draws a worker failure with its waits, despite an intervening action", () => {
   const { world, look, keys, type } = opened();
   world.do({ type: "power-off", host: "worker-2" });
   world.run(SECOND);
@@ -84,7 +84,7 @@ it("tells a dead worker with its waits, also if something else is done meanwhile
   expect(keys({ root })).toMatch(/^silent taint .* ready$/);
 });
 
-it("tells an election as the Raft paper does, and the leases that are taken over", () => {
+it("draws an election as in the Raft paper, and the lease takeovers", () => {
   const { world, cluster, look, keys } = opened();
   const { host } = cluster.kernel.trace.factsAfter(0).findLast(({ kind }) => kind === "raft-leader")!;
   world.do({ type: "power-off", host });
@@ -112,7 +112,7 @@ it("strips bookkeeping from envelopes, and keeps user keys of the same names", (
   expect(texts.join()).not.toMatch(/"(?:write|cause|quiet|managedFields)": [^"]/);
 });
 
-it("tells a conflict with the write before it and the retry", () => {
+it("draws a conflict with the preceding write and the retry", () => {
   const { look, type } = opened();
   const yours = () =>
     look({ depth: "writes" })
@@ -130,7 +130,7 @@ it("tells a conflict with the write before it and the retry", () => {
   expect(yours()).toEqual(["scale"]);
 });
 
-it("draws Decisions without the messages, and replays for the others", () => {
+it("draws Decisions without traced messages, and replays for other depths", () => {
   const [short, long] = [opened(8), opened()];
   for (const { type } of [short, long]) type("kubectl scale deployment web --replicas=4");
   expect(short.keys()).toBe(long.keys());
@@ -140,7 +140,7 @@ it("draws Decisions without the messages, and replays for the others", () => {
   expect(short.cluster.hash()).toBe(long.cluster.hash());
 });
 
-it("offers to replay again when more has followed since", () => {
+it("offers another replay when more effects have occurred", () => {
   const { world, look, keys, type } = opened(8);
   const depth = "writes";
   const replay = () => {
@@ -157,54 +157,51 @@ it("offers to replay again when more has followed since", () => {
   expect(look({ depth }).isForgotten).toBe(false);
 });
 
-it.each([1, 2, 3, 4])(
-  "has only messages and writes of the trace as arrows, each after its cause: seed %i",
-  (seed) => {
-    const rng = new Rng(seed, "sequence");
-    const world = new World(
-      { seed, masters: rng.pick([1, 3]), traffic: 0 },
-      { rounds: true, traceMessages: 8192 },
+it.each([1, 2, 3, 4])("draws only traced messages and writes, each after its cause: seed %i", (seed) => {
+  const rng = new Rng(seed, "sequence");
+  const world = new World(
+    { seed, masters: rng.pick([1, 3]), traffic: 0 },
+    { rounds: true, traceMessages: 8192 },
+  );
+  const { cluster } = world;
+  const { trace } = cluster.kernel;
+  for (let deeds = 0; deeds < 10; deeds++) {
+    doSomething(cluster, rng);
+    world.run(rng.below(20 * SECOND));
+  }
+  const sent = new Set(trace.loudSince(0));
+  const roots = rootsOf(cluster, trace.factsAfter(0), actionsOf(cluster));
+  const wrong: string[] = [];
+  let arrows = 0;
+  for (const [root, depth] of roots.flatMap((one) => DEPTHS.map((depth) => [one, depth] as const))) {
+    const steps = groupsAt(cluster, stretchAt(cluster, root, roots), depth).flatMap((group, row) =>
+      group.map((step) => ({ ...step, row })),
     );
-    const { cluster } = world;
-    const { trace } = cluster.kernel;
-    for (let deeds = 0; deeds < 10; deeds++) {
-      doSomething(cluster, rng);
-      world.run(rng.below(20 * SECOND));
-    }
-    const sent = new Set(trace.loudSince(0));
-    const roots = rootsOf(cluster, trace.factsAfter(0), actionsOf(cluster));
-    const wrong: string[] = [];
-    let arrows = 0;
-    for (const [root, depth] of roots.flatMap((one) => DEPTHS.map((depth) => [one, depth] as const))) {
-      const steps = groupsAt(cluster, stretchAt(cluster, root, roots), depth).flatMap((group, row) =>
-        group.map((step) => ({ ...step, row })),
+    const rowOfFact = new Map(
+      steps.filter(({ kind }) => kind === "write").map(({ fact, row }) => [fact?.id, row]),
+    );
+    const rowOfEvent = new Map(steps.map(({ message, row }) => [message?.id, row]));
+    for (const { kind, label, fact, message, from, to, row } of steps) {
+      if (!from || !to) continue;
+      arrows++;
+      const holds = (what: string, isSo: boolean) =>
+        isSo || wrong.push(`${root.id} ${depth} ${row} ${label.key} ${label.name}: ${what}`);
+      holds(
+        "is in the trace",
+        kind === "write" ? fact?.kind === "object" && trace.fact(fact.id) === fact : sent.has(message!),
       );
-      const rowOfFact = new Map(
-        steps.filter(({ kind }) => kind === "write").map(({ fact, row }) => [fact?.id, row]),
-      );
-      const rowOfEvent = new Map(steps.map(({ message, row }) => [message?.id, row]));
-      for (const { kind, label, fact, message, from, to, row } of steps) {
-        if (!from || !to) continue;
-        arrows++;
-        const holds = (what: string, isSo: boolean) =>
-          isSo || wrong.push(`${root.id} ${depth} ${row} ${label.key} ${label.name}: ${what}`);
+      if (kind === "watch" && fact?.kind === "object") {
+        const { uid } = (fact.data.next ?? fact.data.prev)!.metadata;
         holds(
-          "is in the trace",
-          kind === "write" ? fact?.kind === "object" && trace.fact(fact.id) === fact : sent.has(message!),
+          "brought that object",
+          message?.to?.id === to.id && at(message.payload, "object.metadata.uid") === uid,
         );
-        if (kind === "watch" && fact?.kind === "object") {
-          const { uid } = (fact.data.next ?? fact.data.prev)!.metadata;
-          holds(
-            "brought that object",
-            message?.to?.id === to.id && at(message.payload, "object.metadata.uid") === uid,
-          );
-        }
-        if (depth === "messages") holds("follows its message", (rowOfEvent.get(message?.cause) ?? -1) < row);
-        for (let cause = fact ?? trace.fact(message?.story ?? 0); cause; cause = trace.fact(cause.cause))
-          holds("follows its cause", (rowOfFact.get(cause.id) ?? -1) <= row);
       }
+      if (depth === "messages") holds("follows its message", (rowOfEvent.get(message?.cause) ?? -1) < row);
+      for (let cause = fact ?? trace.fact(message?.story ?? 0); cause; cause = trace.fact(cause.cause))
+        holds("follows its cause", (rowOfFact.get(cause.id) ?? -1) <= row);
     }
-    expect(wrong).toEqual([]);
-    expect(arrows).toBeGreaterThan(20);
-  },
-);
+  }
+  expect(wrong).toEqual([]);
+  expect(arrows).toBeGreaterThan(20);
+});

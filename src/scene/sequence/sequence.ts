@@ -1,4 +1,4 @@
-/** What followed from one action, or from one thing that time alone did, as the rows of a sequence diagram. */
+/** Builds the sequence diagram of the effects of one user action or timer-driven event. */
 import type { Depth } from "../../shared/views";
 import type { Cluster } from "../../sim/cluster/cluster";
 import { detailOf } from "./detail";
@@ -10,12 +10,12 @@ import { rowOf } from "./rows";
 import { groupsAt, isWhole, MOST_ROWS, stretchAt } from "./stretch";
 import type { Root, SequenceQuery, SequenceView } from "./types";
 
-/** Of actions, and as many of what time did. */
+/** Applies separately to actions and to timer-driven roots. */
 const MOST_ROOTS = 8;
 
 const replays = new WeakMap<Cluster, Replay>();
 
-/** The last action. Among messages, the election that it has brought about: all others would bury it. */
+/** The last action. At message depth, prefers the election it triggered, which other messages would obscure. */
 function defaultRoot(cluster: Cluster, roots: readonly Root[], time: number, depth: Depth): Root | undefined {
   const past = roots.filter(({ at }) => at <= time);
   const action = past.findLast(({ deed }) => deed);
@@ -28,7 +28,7 @@ function defaultRoot(cluster: Cluster, roots: readonly Root[], time: number, dep
   return first === action || first === next ? next : action;
 }
 
-/** A replay is kept until another root needs one, or one is wanted that reaches the `last` consequence. */
+/** Caches a replay until the root changes, or one is requested that reaches the `last` consequence. */
 function replayOf(cluster: Cluster, root: Root, last: number, isWanted: boolean): Replay | undefined {
   const kept = replays.get(cluster);
   if (kept?.root.id !== root.id || (isWanted && kept.endsBefore(last) && !kept.isFinal))
@@ -39,7 +39,7 @@ function replayOf(cluster: Cluster, root: Root, last: number, isWanted: boolean)
   return replay;
 }
 
-/** @returns null if nothing has changed since the answer that the query knows */
+/** @returns null if the result still matches `query.known` */
 export function sequenceOf(
   cluster: Cluster,
   query: SequenceQuery,

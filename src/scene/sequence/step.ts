@@ -3,11 +3,11 @@ import type { Fact } from "../../sim/kernel/trace";
 import type { Party } from "./lanes";
 import type { Label, LabelKey, RowContent } from "./types";
 
-/** A row before those that are alike are folded, with what the trace has of it. */
+/** A row before grouping, with its trace data. */
 export interface Step extends RowContent {
   readonly from?: Party;
   readonly to?: Party;
-  /** The fact that it is; of a watch, the write that was heard of. */
+  /** The step's fact. For a watch event, the write that it delivered. */
   readonly fact?: Fact;
   readonly message?: Message | undefined;
   /** The nearest step among its causes. */
@@ -20,5 +20,5 @@ export const label = (key: LabelKey, name = "", value: string | number = ""): La
   value: String(value),
 });
 
-/** By time; those of one instant keep their order. */
+/** Stable sort by time. */
 export const inOrder = (steps: readonly Step[]): Step[] => steps.toSorted((a, b) => a.at - b.at);

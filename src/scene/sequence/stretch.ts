@@ -1,4 +1,4 @@
-/** The part of the trace that is told from a root on, and its steps. */
+/** Selects the trace segment that follows from a root, and builds its steps. */
 import { baseName } from "../../shared/path";
 import type { Depth } from "../../shared/views";
 import { parsePath } from "../../sim/api/requests/request-info";
@@ -19,15 +19,15 @@ import { writeSteps } from "./writes";
 
 export const MOST_ROWS = 2000;
 
-/** `first`: the action or the fact that it begins with. */
+/** `first` is the action or fact that starts the segment. */
 interface Stretch extends Consequences {
   readonly first: Root;
 }
 
-/** So many actions back a conflict is looked for: people edit files between their tries. */
+/** Number of past actions searched for a conflict, since users edit files between attempts. */
 const TRIES = 8;
 
-/** A conflict of the user's is told with the write that came first and with the next try, though each is an action. */
+/** Joins a user's conflict with the preceding write and the retry, although each is a separate action. */
 function withConflict(
   cluster: Cluster,
   stretchOf: (roots: readonly Root[]) => Stretch | undefined,
@@ -42,7 +42,7 @@ function withConflict(
     ({ asked, answered }) => asked.from?.lane === YOU && answered.label.key === "conflict",
   );
   if (conflicts.length === 0) return undefined;
-  // One letter for each action: its conflict, a write of that object, another deed, or none outside the workstation.
+  // One letter per action: c = conflict, w = write to that object, o = other, - = local to the workstation.
   const letters = last.map((root) => {
     const { facts = [], messages = [] } = stretchOf([root]) ?? {};
     if (conflicts.some(({ asked }) => messages.some((message) => message === asked.message))) return "c";
@@ -60,7 +60,7 @@ function withConflict(
   const from = letters.indexOf("c", story.index);
   const [earlier, tries] = [stretchOf(last.slice(story.index, from)), stretchOf(last.slice(from))];
   if (!earlier || !tries) return tries;
-  // What followed from the earlier write would bury the conflict.
+  // The earlier write's effects would obscure the conflict.
   const facts = earlier.facts.slice(0, earlier.facts.findIndex(({ kind }) => kind === "object") + 1);
   const own =
     earlier.messages?.filter(({ exchange }) => exchange?.connection.client.host.kind === "workstation") ?? [];
@@ -108,7 +108,7 @@ export const isWhole = (stretch: Stretch | undefined, depth: Depth): boolean =>
   (stretch.messages !== undefined ||
     (depth === "decisions" && !stretch.facts.some(({ kind }) => kind === "raft-leader")));
 
-/** The steps of each row, with what the trace has of them. */
+/** Returns the steps of each row, with their trace data. */
 export function groupsAt(cluster: Cluster, stretch: Stretch | undefined, depth: Depth): Group[] {
   const fact = stretch?.facts[0];
   if (!stretch || !fact) return [];

@@ -4,15 +4,15 @@ import type { Deed } from "../deeds";
 import type { Told } from "../tellings";
 
 export interface SequenceQuery {
-  /** Without `root`, it begins with the last action before this time. */
+  /** Without `root`, the sequence starts at the last action before this time. */
   readonly at?: number | undefined;
   readonly root?: number | null;
   readonly depth?: Depth;
-  /** The row whose request and answer are wanted. */
+  /** The row whose request and response to include. */
   readonly open?: number | null;
-  /** What the trace has forgotten is replayed, a slice with each question. */
+  /** Replay data that the trace has dropped, one slice per query. */
   readonly replay?: boolean;
-  /** The `stamp` of the last answer: if it still holds, the answer is null. */
+  /** The `stamp` of the last response. The response is null if it is still current. */
   readonly known?: string | undefined;
 }
 
@@ -57,7 +57,7 @@ export type WaitKey =
   | "shutdown"
   | "time";
 export type HeardKey = "added" | "changed" | "deleted" | "tainted" | "unbound" | "bound";
-/** `raw`: the words of a protocol, in `name`. `told`: the sentence of the story. */
+/** "raw" shows the protocol text in `name`; "told" shows the story's caption. */
 export type LabelKey =
   | WriteKey
   | RaftKey
@@ -70,12 +70,12 @@ export type LabelKey =
   | "raw"
   | "told";
 
-/** What stands on a row. The page finds the words. */
+/** A row's label, which the page translates. */
 export interface Label {
   readonly key: LabelKey;
   readonly name: string;
   readonly value: string;
-  /** Of a ReplicaSet in a rollout. */
+  /** Set for a ReplicaSet in a rollout. */
   readonly age?: "old" | "new" | undefined;
 }
 
@@ -89,7 +89,7 @@ export interface Lane {
   readonly place: InsidePlace | null;
 }
 
-/** A `write` has reached etcd. Notes and waits are no arrows. */
+/** A `write` has reached etcd. Notes and waits are not arrows. */
 export type RowKind = "write" | "request" | "answer" | "watch" | "note" | "wait";
 
 export interface RowContent {
@@ -97,32 +97,32 @@ export interface RowContent {
   readonly at: number;
   readonly label: Label;
   readonly told?: Told | undefined;
-  /** Of the note that stands for the action. */
+  /** Set on the note that represents the user action. */
   readonly deed?: Deed;
-  /** Of a wait. */
+  /** Duration of a wait. */
   readonly span?: number;
   readonly isLost?: boolean;
-  /** It follows a conflict. */
+  /** True if the write follows a conflict. */
   readonly isRetry?: boolean;
 }
 
 export interface Row extends RowContent {
-  /** Ids of lanes; "" where it is no arrow. */
+  /** Lane ids; "" for rows that are not arrows. */
   readonly from: string;
   readonly to: string;
-  /** How many alike it stands for. */
+  /** Number of steps merged into this row. */
   readonly count: number;
-  /** Ids of the story's sentences that tell it, and of what can be selected on the stage. */
+  /** Ids of the related captions and, in `about`, of selectable stage entities. */
   readonly sentences: readonly number[];
   readonly about: readonly string[];
 }
 
-/** What a sequence can begin with: an action, or what time alone did. */
+/** The start of a sequence: a user action or a timer-driven event. */
 export interface Root extends Pick<RowContent, "at" | "label" | "told" | "deed"> {
   readonly id: number;
 }
 
-/** "" for what there is not, or not any more. */
+/** Texts are "" if absent or no longer retained. */
 export interface Detail {
   readonly row: number;
   readonly request: string;
@@ -133,19 +133,19 @@ export interface SequenceView {
   readonly stamp: string;
   readonly depth: Depth;
   readonly root: Root | undefined;
-  /** The root, or an earlier action that belongs to it. The times of rows are counted from `began`. */
+  /** The root, or an earlier related action. Row times are relative to `began`. */
   readonly first: Root | undefined;
   readonly began: number;
-  /** The newest, oldest first. */
+  /** The most recent roots, oldest first. */
   readonly roots: readonly Root[];
   /** From left to right. */
   readonly lanes: readonly Lane[];
   readonly rows: readonly Row[];
-  /** More followed than is shown. */
+  /** True if the rows are truncated. */
   readonly isCut: boolean;
-  /** The trace has forgotten what this depth needs. */
+  /** True if the trace has dropped data needed at this depth. */
   readonly isForgotten: boolean;
-  /** How far a replay has come, from 0 to 1; undefined while none is under way. */
+  /** Replay progress from 0 to 1; undefined if none is running. */
   readonly progress: number | undefined;
   readonly detail: Detail | undefined;
 }

@@ -1,4 +1,4 @@
-/** The depths Decisions and All writes: each write, and the watch by which its writer heard of the reason. */
+/** Steps for the "Decisions" and "All writes" depths: each write, and the watch event that triggered it. */
 import { baseName } from "../../shared/path";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { Message } from "../../sim/kernel/message";
@@ -18,7 +18,7 @@ type Write = Fact<"object">;
 
 const BOOKKEEPING = /^(?:events|endpoints|endpointslices|controllerrevisions|leases|ipaddresses)\//;
 
-/** What the story tells, and the like of kinds that it has no words for. */
+/** True for writes with a significant caption, and comparable writes to kinds without captions. */
 export function isDecision(fact: Write): boolean {
   const told = captionOf(fact);
   if (told) return told.key === "pods-gone" || (told.weight > 0 && told.key !== "deployments-done");
@@ -36,7 +36,7 @@ const isOfSystem = ({ subject }: Fact): boolean => /^(?!leases)[^/]+\/kube-syste
 class Writes {
   readonly #cluster: Cluster;
   readonly #facts: ReadonlyMap<number, Fact>;
-  /** Watch events by the write and the receiver; answers by the time and the sender. */
+  /** Watch events by write and receiver; responses by time and sender. */
   readonly #messages: Map<string, Message> | undefined;
   readonly #steps: Step[] = [];
   /** By the id of a fact: its step, or the nearest among its causes. */
@@ -56,7 +56,7 @@ class Writes {
     }
   }
 
-  /** The decisions, and the writes that were their reasons. */
+  /** Returns the decisions and the writes that triggered them. */
   decisions(): ReadonlySet<Fact> {
     const facts = [...this.#facts.values()];
     const hasPeoples = facts.some((fact) => fact.subject.startsWith("pods/") && !isOfSystem(fact));
@@ -72,7 +72,7 @@ class Writes {
     return chosen;
   }
 
-  /** @param chosen undefined: all */
+  /** @param chosen the facts to include, or undefined for all */
   steps(chosen: ReadonlySet<Fact> | undefined, refusals: Refusal[]): Step[] {
     const refuseUntil = (time: number): void => {
       const later = refusals.findIndex(({ answered }) => answered.at > time);
@@ -117,7 +117,7 @@ class Writes {
       return note && !isDrawn ? { ...note, cause } : undefined;
     }
     const told = captionOf(fact);
-    // The watch says it better than the status that the kubelet writes.
+    // The watch event shows this better than the kubelet's status write.
     if (told?.key === "pods-found" && !isAll) return undefined;
     const to = partyOf(`${host}/${fact.process}`);
     const tried = `${from.lane} ${from.host} ${requestBehind(this.#cluster, fact)?.info.path}`;
@@ -133,7 +133,7 @@ class Writes {
     return fact.kind === "container-start" ? partyOf(`${fact.host}/kubelet`) : undefined;
   }
 
-  /** The write of somebody else that an actor had heard of when it did this. */
+  /** The write by another participant that `actor` was reacting to. */
   #reasonOf(fact: Fact, actor: Party): Write | undefined {
     if (actor.lane === YOU || isOfLoop(fact) || fact.subject.startsWith("events/")) return undefined;
     for (
@@ -147,7 +147,7 @@ class Writes {
     return undefined;
   }
 
-  /** Draws the watch, once for all that followed from it. */
+  /** Adds the watch event, once for all its effects. */
   #hear(fact: Fact, to: Party): Step | undefined {
     const reason = this.#reasonOf(fact, to);
     if (!reason) return undefined;
@@ -167,7 +167,7 @@ class Writes {
       message,
       cause: this.#nearest.get(reason.id),
     };
-    // It stands right above what it led to, unless that took its time.
+    // Place it directly above its effect, unless the effect was delayed.
     this.#steps.splice(this.#steps.findLastIndex((one) => one.at < at + SECOND) + 1, 0, step);
     this.#heard.set(key, step);
     return step;

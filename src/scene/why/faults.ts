@@ -4,7 +4,7 @@ import { SECOND } from "../../sim/kernel/time";
 import type { Source } from "../source";
 import { because, type Reason } from "./reasons";
 
-/** These faults, as far as they are there now: at one of these targets, or anywhere. */
+/** Reasons for the listed faults that are active, optionally filtered by target. */
 export function faultReasons(
   { cluster, standing }: Source,
   faults: readonly FaultName[],
@@ -24,7 +24,7 @@ export function slowDisk({ cluster, standing }: Source, host: string): Reason[] 
   return times > 1 ? [because("slow-disk", { host, times })] : [];
 }
 
-/** Its way to the API. */
+/** Reports delay or loss on the host's link to the API load balancer. */
 export function badLink({ cluster, standing }: Source, host: string): Reason[] {
   const { network } = cluster.kernel;
   const [from, to] = [network.hosts.get(host), network.hosts.get("load-balancer")];
@@ -34,7 +34,7 @@ export function badLink({ cluster, standing }: Source, host: string): Reason[] {
     : [];
 }
 
-/** What is wrong with a machine, and does not keep it from being ready. */
+/** Faults on a machine that do not make it unready. */
 export const lesserFaults = (source: Source, host: string): Reason[] => [
   ...faultReasons(
     source,

@@ -10,7 +10,7 @@ import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { hostTroubles, standingTroubles } from "./standing";
 
-/** Users ask the Services that can be reached from outside: one that has nobody to answer is why they fail. */
+/** Finds an externally reachable Service without ready endpoints, which explains failing user requests. */
 function emptyService({ cluster: { recorded } }: Source): Service | undefined {
   for (const service of recorded.services.values()) {
     const { namespace, name } = service.metadata;
@@ -77,7 +77,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
   ];
 }
 
-/** How the newest request from outside was answered. */
+/** The result of the latest external API request. */
 function lastAnswer({ cluster, time }: Source): Reason {
   const fact = cluster.kernel.trace.factsAfter(0).findLast(({ kind, at }) => kind === "answer" && at <= time);
   const {

@@ -1,4 +1,4 @@
-/** Why an Ingress or a Gateway leads nowhere, or where it leads. */
+/** Diagnoses an Ingress or Gateway: its address, or why it routes nowhere. */
 import { INGRESS_CLASS_ANNOTATION } from "../../sim/api/kinds/ingress";
 import { isPodReady } from "../../sim/api/objects/meta";
 import type { ApiObject, Ingress, IngressClass, Service } from "../../sim/api/types";
@@ -23,7 +23,7 @@ function whyIngress(source: Source, ingress: Ingress): Why {
   return { time: source.time, really: [], reasons, from: [`${namespace}/${name}`], verdicts: [] };
 }
 
-/** Is there anybody who acts on it? */
+/** Explains why no controller serves the Ingress. Undefined if one does. */
 function unserved(source: Source, ingress: Ingress): Reason | undefined {
   const { spec, metadata, status } = ingress;
   // Only IngressClasses are recorded under this name.
@@ -43,13 +43,13 @@ function unserved(source: Source, ingress: Ingress): Reason | undefined {
   if (controller === undefined && running.length > 0)
     return name === "" ? because("no-class", {}) : because("unknown-class", { name });
   const isForeign = controller !== undefined && traitOf("ingressControllers", controller) === undefined;
-  // An address that no controller here has given comes from a real cluster.
+  // An address that no simulated controller assigned comes from a real cluster.
   return isForeign || status.loadBalancer?.ingress?.[0] !== undefined
     ? because("unmodelled-controller", { name: controller ?? name })
     : because("no-controller", { name });
 }
 
-/** Places that are answered with 503, as the controller's log says why. */
+/** Paths that return 503, with the controller's log message for each. */
 export function deadEnds(source: Source, { metadata, spec }: Ingress): Reason[] {
   const { namespace } = metadata;
   const found: Reason[] = [];

@@ -1,4 +1,4 @@
-/** Why an object of any kind is there, and what it lacks: from its edges in the graph of objects. */
+/** Explains why an object of any kind exists and which references are missing, from its edges in the object graph. */
 import { textIn } from "../../shared/record";
 import type { ApiObject } from "../../sim/api/types";
 import { graphOf } from "../objects/graph";
@@ -10,7 +10,7 @@ import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { whyWorkload } from "./workload";
 
-/** Conditions that are bad news when they are False. */
+/** Conditions that indicate a problem when False. */
 const GOOD = /^(?:Ready|Available|Accepted|ResolvedRefs|AbleToScale|ScalingActive|DisruptionAllowed)$/;
 
 function complaints(object: ApiObject): Reason[] {
@@ -23,7 +23,7 @@ function complaints(object: ApiObject): Reason[] {
 
 function deadEnd({ kind, name, missing }: ObjectNode): Reason[] {
   if (missing === undefined || missing.key === "optional") return [];
-  // Nobody names a grant. The route's own condition says that one is missing.
+  // Grants are not referenced by name. The route's own condition reports a missing one.
   if (kind === "ReferenceGrant") return [];
   if (missing.key === "no-pod") return [because("matches-none", { selector: name })];
   return [because("names-missing", { kind, name: "part" in missing ? `${name}:${missing.part}` : name })];

@@ -25,7 +25,7 @@ import { isMirror } from "../machine-part";
 const LONGEST_WORDS = 160;
 const LAST_LINES = 16;
 
-/** One pod with what its answer needs. */
+/** A pod and the data needed to diagnose it. */
 interface Asked {
   readonly source: Source;
   readonly pod: Pod;
@@ -34,7 +34,6 @@ interface Asked {
   readonly timers: readonly TimerView[];
 }
 
-/** No NetworkPolicy has to do with it. */
 const UNTOUCHED = { reasons: [], policies: [] } as const;
 
 const WAITS_FOR_NODE: ReadonlySet<ReasonKey | undefined> = new Set([
@@ -54,7 +53,7 @@ export function whyPod(source: Source, pod: Pod): Why {
     time: source.time,
     really: reallyOf(source, pod),
     reasons: [...troubles, ...stopped.reasons, ...(known ? [] : [whyThere(asked), ...guards.reasons])],
-    // While it waits for its node, the node's news tell why.
+    // While the pod waits for its node, the node's captions give the cause.
     from: [
       ...(WAITS_FOR_NODE.has(troubles[0]?.key) ? [pod.spec.nodeName ?? ""] : []),
       ...(troubles.length === 0 ? stopped.policies : []),
@@ -65,7 +64,7 @@ export function whyPod(source: Source, pod: Pod): Why {
   };
 }
 
-/** What is wrong with a pod; nothing when all is well. */
+/** Both lists are empty for a healthy pod. */
 export const troublesOf = (source: Source, pod: Pod): Pick<Why, "really" | "reasons"> => ({
   really: reallyOf(source, pod),
   reasons: podTroubles(ask(source, pod)),
@@ -129,7 +128,7 @@ function ending(asked: Asked): Reason[] {
   return [because("ending", { seconds: left(asked, named(asked, "termination grace period")) })];
 }
 
-/** Its node is silent or not ready. */
+/** Reasons for a pod whose node is unreachable or not ready. */
 function away(asked: Asked): Reason[] {
   const { pod, node } = asked;
   if (node === undefined || isNodeReady(node) || pod.metadata.deletionTimestamp !== undefined) return [];
@@ -151,7 +150,7 @@ function failed({ status }: Pod): Reason[] {
   return [because("failed", { reason: status.reason ?? "", message: status.message ?? "" })];
 }
 
-/** How the kubelet's messages name the error of a registry that does not know a version, or an image at all. */
+/** Matches kubelet messages for an unknown tag or repository. */
 const UNKNOWN_IMAGE = /code = NotFound|repository does not exist/;
 const PULLING = new Set(["ErrImagePull", "ImagePullBackOff"]);
 const ON_THE_WAY = new Set(["ContainerCreating", "PodInitializing"]);
@@ -195,7 +194,7 @@ function crash(asked: Asked, status: ContainerStatus): Reason[] {
   return text === "" ? [crashes] : [crashes, because("last-words", { text })];
 }
 
-/** The last words in the log of a container, as it lies on its machine now. */
+/** The last line of the container's current log file on its machine. */
 function lastWords({ source, pod }: Asked, { name, restartCount }: ContainerStatus): string {
   if (source.standing === undefined) return "";
   const disk = source.cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.disk;
@@ -205,11 +204,11 @@ function lastWords({ source, pod }: Asked, { name, restartCount }: ContainerStat
     .tail(LAST_LINES, LAST_LINES * LONGEST_WORDS)
     .trim()
     .split("\n");
-  // What is indented belongs to the line above: advice, or a stack.
+  // Indented lines (hints, stack traces) continue the line above.
   return (lines.findLast((line) => /^\S/.test(line)) ?? "").slice(-LONGEST_WORDS);
 }
 
-/** An init container that goes on for long waits for something, and often says for what. */
+/** A long-running init container is usually waiting for something, and often logs what. */
 function beginning(asked: Asked): Reason[] {
   const { spec, status } = asked.pod;
   const one = status.initContainerStatuses?.find(
@@ -225,15 +224,14 @@ function beginning(asked: Asked): Reason[] {
   ];
 }
 
-/** Nothing is wrong with its containers, and yet it does not count as ready. */
+/** Explains an unready pod whose containers report no error. */
 function unready(asked: Asked): Reason[] {
   const { source, pod } = asked;
   const host = pod.spec.nodeName ?? "";
   if (host === "") return [];
   const begun = beginning(asked);
   if (begun.length > 0) return begun;
-  // Volumes come before all else.
-  // That it has waited in vain says less than what it has waited for.
+  // Check volumes first. The MountVolume error is more informative than the mount timeout.
   const mount =
     newestEvent(source, pod, "FailedMount", "MountVolume") ?? newestEvent(source, pod, "FailedMount");
   if (mount !== undefined && !conditionHolds(pod.status.conditions, "PodReadyToStartContainers"))
@@ -269,7 +267,7 @@ function unplaced(asked: Asked): Reason[] {
   if (standing.length > 0) return standing;
   if (decision === undefined) return [unseen(asked.pod)];
   if (decision.node !== "") return [];
-  // It says at length that it would not help to end other pods.
+  // Strip the verbose note that preemption would not help.
   const message = decision.message.replace(/ (?:no new claims to deallocate, .*|not found)$/, "");
   return [tooBig(asked, decision) ?? because("fits-nowhere", { message })];
 }
@@ -280,7 +278,7 @@ function unseen({ spec: { schedulingGates = [], schedulerName: name = SCHEDULER_
   return name === SCHEDULER_NAME ? because("not-looked-at", {}) : because("other-scheduler", { name });
 }
 
-/** By which resource it misses the node that has the most of it to give. */
+/** Reports the resource for which even the node with the most free capacity is too small. */
 function tooBig({ source, pod }: Asked, { nodes }: Decision): Reason | undefined {
   const needs = podRequests(pod);
   const rooms = nodes
@@ -294,7 +292,7 @@ function tooBig({ source, pod }: Asked, { nodes }: Decision): Reason | undefined
   return short("cpu", needs.cpuMilli) ?? short("memory", needs.memoryBytes);
 }
 
-/** What a node has left to promise. */
+/** A node's allocatable resources minus its pods' requests. */
 function room(
   source: Source,
   name: string,
@@ -312,7 +310,7 @@ function room(
   return { node: name, cpu, memory };
 }
 
-/** All is well: why it is there at all. */
+/** Explains why a healthy pod exists. */
 function whyThere({ source, pod }: Asked): Reason {
   const { name, namespace } = pod.metadata;
   if (isMirror(pod)) return because("static", { host: pod.spec.nodeName ?? "" });

@@ -1,4 +1,4 @@
-/** What NetworkPolicies have to do with it that somebody does not get through, and what they say themselves. */
+/** Diagnoses connections blocked by NetworkPolicies, and explains policy rules. */
 import { compareText } from "../../shared/compare";
 import { afterFirst as nameOf } from "../../shared/path";
 import { selectsPod } from "../../sim/api/objects/policy-selection";
@@ -16,18 +16,18 @@ import { because, type PeerWords, type Reason, type Why } from "./reasons";
 
 type Answer = Pick<Why, "reasons"> & { readonly policies: readonly string[] };
 
-/** Of those that are remembered. */
+/** Limit on the traced connections examined. */
 const MOST_STOPS = 200;
-/** Of those that a policy would have to name. */
+/** Limit on the addresses in a suggested rule. */
 const MOST_ADDRESSES = 4;
 
 const NONE: Answer = { reasons: [], policies: [] };
 
-/** The pod in whose network a process is. */
+/** The pod whose network namespace a process is in. */
 const podOf = ({ cluster }: Source, process: Process | undefined): Pod | undefined =>
   process && cluster.recorded.pods.get(process.host.addressName(process.ip) ?? "");
 
-/** Connections that firewalls have stopped and would stop again, as far as they are remembered, the newest first. */
+/** Traced connections that were blocked and still would be, newest first. */
 function stops(source: Source): readonly Message[] {
   const { trace } = source.cluster.kernel;
   if (source.standing === undefined || source.cluster.recorded.networkPolicies.size === 0) return [];
@@ -46,7 +46,7 @@ function wouldStop({ cluster }: Source, { payload, route }: Message): boolean {
   return route.at(-1)?.packetFilter?.({ ...ends, port, protocol }, incoming) !== undefined;
 }
 
-/** Whether a pod was kept from somebody, or somebody from it, and what would have to be allowed. */
+/** Explains blocked connections to or from a pod, and the rule that would allow them. */
 export function whyStopped(source: Source, pod: Pod): Answer {
   const id = `${pod.metadata.namespace}/${pod.metadata.name}`;
   const about = stops(source).filter(
@@ -56,7 +56,7 @@ export function whyStopped(source: Source, pod: Pod): Answer {
   return explain(source, about);
 }
 
-/** Why users do not get through. */
+/** Explains why user traffic is blocked. */
 export function whyShutOut(source: Source): Answer {
   const policies = source.standing === undefined ? [] : shutOutBy(source.cluster);
   const answer = explain(
@@ -72,7 +72,7 @@ export function whyShutOut(source: Source): Answer {
   return { policies, reasons: [shut, ...needs] };
 }
 
-/** Of several that were stopped: the newest, and all who were at the other end for the same reason. */
+/** Explains the newest blocked connection, including all peers blocked in the same direction and on the same port. */
 function explain(source: Source, about: readonly Message[]): Answer {
   const [newest] = about;
   if (newest === undefined) return NONE;
@@ -101,7 +101,7 @@ function explain(source: Source, about: readonly Message[]): Answer {
   };
 }
 
-/** By what a policy could tell a pod from others. */
+/** The selectors with which a policy could match a pod. */
 function peerOf({ metadata }: Pod, seenFrom: Pod | undefined): PeerWords {
   const { "pod-template-hash": _hash, ...labels } = metadata.labels ?? {};
   const pods = Object.keys(labels).length === 0 ? "" : compileLabelMap(labels).toString();
@@ -109,7 +109,7 @@ function peerOf({ metadata }: Pod, seenFrom: Pod | undefined): PeerWords {
   return { pods, namespaces: `kubernetes.io/metadata.name=${metadata.namespace}` };
 }
 
-/** The policies by which it is decided who reaches a pod, and whom it reaches. */
+/** The policies that govern a pod's ingress and egress. */
 export function guardsOf({ cluster, standing }: Source, pod: Pod): Answer {
   if (standing === undefined) return NONE;
   const all = [...cluster.recorded.networkPolicies.values()].filter((policy) => selectsPod(policy, pod));
@@ -123,7 +123,7 @@ export function guardsOf({ cluster, standing }: Source, pod: Pod): Answer {
 const isAbout = ({ spec }: NetworkPolicy, way: "in" | "out"): boolean =>
   spec.policyTypes?.includes(way === "in" ? "Ingress" : "Egress") === true;
 
-/** What a policy says, in order: whom it is about, who may come in, and where they may go. */
+/** Explains a policy in order: selected pods, ingress rules, egress rules. */
 export function whatPolicySays(source: Source, policy: NetworkPolicy): Pick<Inspection, "says" | "why"> {
   const { metadata, spec } = policy;
   const id = `${metadata.namespace}/${metadata.name}`;

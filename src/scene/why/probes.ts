@@ -1,4 +1,4 @@
-/** What probes have found. */
+/** Reads probe results. */
 import type { Pod } from "../../sim/api/types";
 import type { Cluster } from "../../sim/cluster/cluster";
 import type { KubeletPodView } from "../../sim/node/kubelet/view";
@@ -9,17 +9,17 @@ import type { Source } from "../source";
 const probesOf = (cluster: Cluster, pod: Pod): KubeletPodView["probes"] =>
   kubeletOf(cluster, pod)?.pod(hostUid(pod))?.probes ?? [];
 
-/** Does a container say itself that it cannot work, whatever the cluster believes? */
+/** True if a container's readiness probe fails, regardless of recorded status. */
 export const saysUnready = (cluster: Cluster, pod: Pod): boolean =>
   probesOf(cluster, pod).some(({ type, result }) => type === "readiness" && result === false);
 
-/** Containers whose liveness probe has not passed since they began: nobody knows yet whether they may go on. */
+/** Containers whose liveness probe has not passed since they started, so they may yet be restarted. */
 export const unproven = (cluster: Cluster, pod: Pod): readonly string[] =>
   probesOf(cluster, pod)
     .filter(({ type, result }) => type === "liveness" && result !== true)
     .map(({ container }) => container);
 
-/** What the probe found for which the kubelet has ended a container. */
+/** The message of the failed probe for which the kubelet killed a container. */
 export function fatalProbe(source: Source, pod: Pod, container: string): string | undefined {
   const { message = "" } = newestEvent(source, pod, "Killing", `Container ${container} failed `) ?? {};
   const [, kind = ""] = / failed (\w+) probe/.exec(message) ?? [];

@@ -5,7 +5,7 @@ import { faultReasons, slowDisk } from "./faults";
 import { because, type Reason, type Why } from "./reasons";
 import { hostTroubles, standingTroubles } from "./standing";
 
-/** Of these one leads, by its lease. */
+/** Components that use leader election. */
 const ELECTED = new Set(["kube-scheduler", "kube-controller-manager", "cloud-controller-manager"]);
 
 export function whyProcess(source: Source, host: string, name: string): Why {

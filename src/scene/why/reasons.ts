@@ -1,4 +1,4 @@
-/** What stands in the way of a thing, or keeps it as it is: by key, with what the sentence needs. */
+/** Diagnosis reasons by key, with the values that each message needs. */
 import type { FaultName } from "../../shared/faults";
 
 interface OfHost {
@@ -9,26 +9,26 @@ interface OfPod {
   readonly pod: string;
 }
 
-/** `seconds`: until the next attempt; 0 when it is not waited for. */
+/** `seconds`: time until the next attempt; 0 if none is pending. */
 interface Retried {
   readonly seconds: number;
 }
 
 type Way = "in" | "out";
 
-/** Whom a rule of a NetworkPolicy is about. */
+/** A peer in a NetworkPolicy rule. */
 export interface PeerWords {
   /** Selector of pods; "" for all of them. */
   readonly pods: string;
   /** Selector of namespaces; "" for all of them, undefined for the policy's own. */
   readonly namespaces?: string;
-  /** A block of addresses instead, and what is left out of it. */
+  /** A CIDR block instead of selectors, with its exceptions. */
   readonly block?: string;
   readonly except?: readonly string[];
 }
 
 export interface Reasons {
-  // What really is so, though the control plane is not told.
+  // Actual state, unknown to the control plane.
   "no-power": OfHost;
   "cut-off": OfHost;
   barred: OfHost;
@@ -48,7 +48,7 @@ export interface Reasons {
   forgotten: object;
   ending: { readonly seconds: number };
   "ending-unheard": OfHost;
-  /** As "ending-unheard" and "tolerates", where the node itself says that it is not ready. */
+  /** Like "ending-unheard" and "tolerates", for a node that itself reports not ready. */
   "ending-unready": OfHost;
   "tolerates-unready": OfHost & { readonly seconds: number };
   "too-big": {
@@ -65,19 +65,19 @@ export interface Reasons {
   "no-image": Retried & { readonly image: string };
   "image-fails": Retried & { readonly image: string; readonly message: string };
   crashes: Retried & { readonly times: number; readonly code: number; readonly ended: string };
-  /** The end of what it wrote. */
+  /** A running init container, and the last line of a container's log. */
   "init-runs": { readonly name: string };
   "last-words": { readonly text: string };
   "cannot-start": { readonly reason: string; readonly message: string };
   starting: OfHost;
-  /** `message`: in the kubelet's words. */
+  /** `message` comes from the kubelet. */
   probe: { readonly message: string };
   "not-ready": { readonly message: string };
   failed: { readonly reason: string; readonly message: string };
   "ended-by-kubelet": { readonly message: string };
   done: object;
 
-  // Why it is there at all.
+  // Why a pod exists.
   kept: { readonly kind: string; readonly name: string; readonly want: number };
   static: OfHost;
   yours: { readonly name: string };
@@ -91,7 +91,7 @@ export interface Reasons {
   "matches-none": { readonly selector: string };
   "used-by": { readonly pods: number };
 
-  // What keeps pods.
+  // Workloads.
   paused: object;
   rolling: {
     readonly minAvailable: number;
@@ -117,22 +117,22 @@ export interface Reasons {
   "no-address": object;
   serves: { readonly selector: string; readonly ready: number };
 
-  // Ingresses and Gateways. `name`: of their class; "" for none.
+  // Ingresses and Gateways. `name` is the class name, or "".
   "no-controller": { readonly name: string };
   "unmodelled-controller": { readonly name: string };
   "no-class": object;
   "unknown-class": { readonly name: string };
   "address-soon": object;
-  /** `message`: in the controller's words. */
+  /** `message` comes from the controller. */
   "leads-nowhere": { readonly place: string; readonly message: string };
   "in-its-words": { readonly message: string };
   "leads-on": { readonly address: string };
 
-  /** Which checks a pod passes only because its program is not modelled. */
+  /** The pod passes some checks only because its program is not modelled. */
   "stand-in": object;
 
   // NetworkPolicies.
-  /** One did not reach the other: the receiver's policies do not let it in, or the sender's do not let it out. */
+  /** A connection was blocked by the receiver's ingress or the sender's egress policies. */
   stopped: {
     readonly way: Way;
     readonly from: string;
@@ -140,22 +140,22 @@ export interface Reasons {
     readonly port: number;
     readonly policies: readonly string[];
   };
-  /** What a policy would have to allow, for `pod`. */
+  /** The rule that `pod` would need. */
   "would-need": {
     readonly way: Way;
     readonly pod: string;
     readonly peers: readonly PeerWords[];
-    /** As `80/TCP`. */
+    /** For example `80/TCP`. */
     readonly on: string;
   };
-  /** Of users' requests: most come by another node. */
+  /** Most user requests arrive through another node. */
   masqueraded: object;
   "shut-out": { readonly name: string; readonly policies: readonly string[] };
   guarded: { readonly way: Way; readonly policies: readonly string[] };
   "policy-selects": { readonly selector: string; readonly pods: number };
   "policy-silent": { readonly way: Way };
   "policy-shuts": { readonly way: Way };
-  /** `ports` as `80/TCP`; without any: all. Without peers: everybody. */
+  /** `ports` look like `80/TCP`. Empty `ports` or `peers` match all. */
   "policy-lets": {
     readonly way: Way;
     readonly peers: readonly PeerWords[];
@@ -169,10 +169,10 @@ export interface Reasons {
   "disk-pressure": OfHost;
   cordoned: OfHost;
   "node-fine": OfHost & { readonly seconds: number };
-  /** Something is wrong with it, and the cluster does not know it yet. */
+  /** The node has a problem that the cluster has not yet detected. */
   "believed-ready": OfHost;
 
-  // Processes, and what stands around the machines.
+  // Processes, the workstation and users.
   leads: { readonly process: string };
   "stands-by": { readonly process: string; readonly leader: string };
   runs: { readonly process: string; readonly seconds: number };
@@ -189,32 +189,32 @@ export type Reason = {
   readonly [K in ReasonKey]: {
     readonly key: K;
     readonly values: Reasons[K];
-    /** Short name of the pod that it speaks of, where another thing was asked about. */
+    /** Short name of the pod concerned, if the diagnosis is for another entity. */
     readonly pod?: string;
   };
 }[ReasonKey];
 
-/** What the scheduler said of one node. */
+/** The scheduler's verdict on one node. */
 export interface Verdict {
   readonly node: string;
-  /** Why the pod cannot go there, in the scheduler's words; "" when it could. */
+  /** The scheduler's reason for rejecting the node; "" if it is feasible. */
   readonly reason: string;
   readonly score: number;
   readonly chosen: boolean;
 }
 
 export interface Why {
-  /** As of when it is so. */
+  /** The time that the diagnosis applies to. */
   readonly time: number;
-  /** What the control plane cannot know: comes first, or is not told at all. */
+  /** Actual causes that the control plane cannot know. Shown first or not at all. */
   readonly really: readonly Reason[];
-  /** What follows from records and decisions, what matters most first; empty when nothing is known. */
+  /** Reasons derived from records and decisions, most important first; empty if none are known. */
   readonly reasons: readonly Reason[];
-  /** Of whom the newest news has the chain of causes: ids as captions have them in `about`; the first that has any. */
+  /** Ids as in a caption's `about`. The causal chain comes from the newest caption of the first id that has one. */
   readonly from: readonly string[];
   /** The scheduler's newest decision, node by node; only for pods. */
   readonly verdicts: readonly Verdict[];
-  /** NetworkPolicies that have to do with it, by `namespace/name`. */
+  /** Related NetworkPolicies, by `namespace/name`. */
   readonly policies?: readonly string[];
 }
 

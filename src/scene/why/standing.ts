@@ -3,7 +3,7 @@ import { hasQuorum, isEtcdFull, isKeptFromApi } from "../standing";
 import { faultReasons, isNodeAgent } from "./faults";
 import { because, type Reason } from "./reasons";
 
-/** Without a majority of etcd, an API server or space in etcd, nothing is decided. */
+/** Problems that block all writes: no etcd quorum, no API server, or a full etcd. */
 export function standingTroubles({ standing }: Source): Reason[] {
   if (standing === undefined) return [];
   const { together: alive, members, api } = standing;
@@ -12,7 +12,7 @@ export function standingTroubles({ standing }: Source): Reason[] {
   return isEtcdFull(standing) ? [because("no-space", {})] : [];
 }
 
-/** What really keeps a machine from taking part, whether the cluster knows it or not. */
+/** Actual problems that take a machine out of service, whether or not the cluster has detected them. */
 export function hostTroubles(source: Source, name: string): Reason[] {
   const { cluster, standing } = source;
   const host = standing && cluster.kernel.network.hosts.get(name);

@@ -1,4 +1,4 @@
-/** Why a volume is not where it is needed, or is at all. */
+/** Diagnoses claims and their volumes. */
 import { baseName } from "../../shared/path";
 import { conditionHolds } from "../../sim/api/objects/meta";
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../sim/api/types";
@@ -14,7 +14,7 @@ const claimOf = (source: Source, id: string): PersistentVolumeClaim | undefined 
 const volumeOf = (source: Source, claim: PersistentVolumeClaim | undefined): PersistentVolume | undefined =>
   source.get(`persistentvolumes/${claim?.spec.volumeName ?? ""}`) as PersistentVolume | undefined;
 
-/** Names of the machines that have its disk. */
+/** Names of the nodes that the volume is attached to. */
 function hostsWith(source: Source, volume: PersistentVolume | undefined): readonly string[] {
   const { driver, volumeHandle } = volume?.spec.csi ?? {};
   if (driver === undefined) return [];
@@ -25,7 +25,7 @@ function hostsWith(source: Source, volume: PersistentVolume | undefined): readon
     .map(({ metadata }) => metadata.name);
 }
 
-/** What keeps a pod from its volumes. */
+/** Explains why a pod is waiting for its volumes. */
 export function volumeTroubles(source: Source, pod: Pod): Reason[] {
   const host = pod.spec.nodeName ?? "";
   const running = conditionHolds(pod.status.conditions, "ContainersReady");
@@ -47,7 +47,7 @@ export function volumeTroubles(source: Source, pod: Pod): Reason[] {
   });
 }
 
-/** What was last said of a claim: a complaint before anything else, but not of a class that has come since. */
+/** The claim's latest event message. Prefers warnings, except about a StorageClass that has since been created. */
 function said(source: Source, claim: PersistentVolumeClaim): string {
   const events = eventsOf(source, claim).filter(
     ({ message = "" }, i) => i === 0 || !message.startsWith("storageclass."),
@@ -76,7 +76,7 @@ export function whyVolume(source: Source, claim: PersistentVolumeClaim): Why {
   };
 }
 
-/** What the inspector shows beside what every object has. */
+/** Volume-specific rows for the inspector. */
 export function volumeRows(source: Source, claim: PersistentVolumeClaim): Row[] {
   const { spec, status } = claim;
   const volume = volumeOf(source, claim);

@@ -15,7 +15,7 @@ const DEPLOYMENT: InspectTarget = { kind: "workload", id: "Deployment/default/we
 const why = (world: World, target: InspectTarget): Why => inspect(world.cluster, target).why;
 const first = (world: World, target: InspectTarget): Reason | undefined => why(world, target).reasons[0];
 
-/** Changes the container of `web`, and lets the roll-out begin. */
+/** Patches the container of `web` and lets the rollout start. */
 function change(world: World, container: object, seconds = 60): void {
   const spec = { template: { spec: { containers: [{ name: "web", ...container }] } } };
   const headers = { "content-type": "application/strategic-merge-patch+json" };
@@ -33,7 +33,7 @@ const newest = (world: World): InspectTarget => {
 };
 
 describe("why", () => {
-  it("names an image that the registry does not have, for the pod and for what keeps it", () => {
+  it("reports a missing image for both the pod and its workload", () => {
     const world = new World();
     change(world, { image: "kubarium/nothing:1" });
     const expected = { key: "no-image", values: { image: "kubarium/nothing:1" } };
@@ -63,7 +63,7 @@ describe("why", () => {
     });
   });
 
-  it("no longer blames a missing class of storage once it is there", () => {
+  it("stops reporting a missing StorageClass once it exists", () => {
     const world = new World({ masters: 1, workers: 1, workload: "none" });
     const post = (path: string, body: object): void => {
       world.request({ method: "POST", path, headers: { "content-type": "application/json" }, body });
@@ -81,7 +81,7 @@ describe("why", () => {
     expect(JSON.stringify(said())).toContain("external provisioner 'csi.nobody.io'");
   });
 
-  it("names a firewall that keeps a machine from the API, and counts members of etcd that others keep apart", () => {
+  it("reports firewalls that block a machine from the API or partition etcd", () => {
     const world = new World({ workers: 1, workload: "none" });
     const terminal = new PageTerminal(world.cluster, "a");
     const worker: InspectTarget = { kind: "host", host: "worker-1" };
@@ -101,7 +101,7 @@ describe("why", () => {
     });
   });
 
-  it("gives the words of a probe that fails, on the stage as well", () => {
+  it("reports a failing probe's message, also in the pod view", () => {
     const world = new World();
     change(world, { readinessProbe: { httpGet: { path: "/", port: 9 }, periodSeconds: 2 } });
     const target = newest(world);
@@ -111,7 +111,7 @@ describe("why", () => {
     expect(new SceneBuilder(world.cluster).snapshot().pods[uid]?.why).toEqual(message);
   });
 
-  it("says what a pod needs and how much is free", () => {
+  it("reports a pod's requests and the free capacity", () => {
     const world = new World();
     const node = world.cluster.recorded.nodes.get("worker-1");
     const needs = milliValue(node?.status.allocatable?.["cpu"] ?? "0");
@@ -125,7 +125,7 @@ describe("why", () => {
     expect(verdicts.find(({ node }) => node === values.node)?.reason).toBe("Insufficient cpu");
   });
 
-  it("counts the seconds of a toleration down, under what really is so", () => {
+  it("reports the toleration countdown and the actual cause", () => {
     const world = new World();
     const pod = webPods(world).find(({ spec }) => spec.nodeName === "worker-2");
     const target: InspectTarget = { kind: "pod", uid: pod?.metadata.uid ?? "" };
@@ -144,7 +144,7 @@ describe("why", () => {
     });
   });
 
-  it("counts crashes, and says when the next try is", () => {
+  it("reports the crash count and the time to the next restart", () => {
     const world = new World();
     change(world, { command: ["sh", "-c", "exit 3"] });
     const reason = first(world, newest(world)) as Extract<Reason, { key: "crashes" }>;
@@ -163,13 +163,13 @@ describe("why", () => {
       { key: "last-words", values: { text: "Error: no password" } },
     ],
     ["exec /app/run", { key: "last-words", values: { text: expect.stringContaining("/app/run") } }],
-  ])("shows what a container said last: %s", (script, words) => {
+  ])("shows a container's last log line: %s", (script, words) => {
     const world = new World();
     change(world, { command: ["sh", "-c", script] });
     expect(why(world, newest(world)).reasons).toMatchObject([{ key: "crashes" }, words]);
   });
 
-  it("says for which probe a container was ended", () => {
+  it("reports the probe for which a container was killed", () => {
     const world = new World();
     const livenessProbe = { httpGet: { port: 8081 }, periodSeconds: 1 };
     change(world, { livenessProbe });
@@ -179,7 +179,7 @@ describe("why", () => {
     ]);
   });
 
-  it("says for what a pod waits that has not begun", () => {
+  it("reports the init container that a pod is waiting for", () => {
     const world = new World();
     const command = ["sh", "-c", "until nslookup api; do sleep 2; done"];
     const spec = { template: { spec: { initContainers: [{ name: "wait", image: "busybox", command }] } } };
@@ -192,12 +192,12 @@ describe("why", () => {
     ]);
   });
 
-  it("says which volume a pod lacks", () => {
+  it("reports a pod's missing volume", () => {
     const world = new World();
     const spec = { template: { spec: { volumes: [{ name: "look", configMap: { name: "colors" } }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
     world.request({ method: "PATCH", path: WEB, headers, body: { spec } });
-    // After two minutes the kubelet says that it has waited in vain, and not for what.
+    // After two minutes the kubelet reports a timeout without its cause.
     world.run(150 * SECOND);
     const message = expect.stringContaining('configmap "colors" not found') as string;
     expect(first(world, newest(world))).toEqual({
@@ -206,7 +206,7 @@ describe("why", () => {
     });
   });
 
-  it("names the program that is not there", () => {
+  it("reports a missing executable", () => {
     const world = new World();
     change(world, { command: ["/app/run.sh"] });
     const message = 'exec: "/app/run.sh": stat /app/run.sh: no such file or directory';
@@ -216,7 +216,7 @@ describe("why", () => {
     });
   });
 
-  it("finds a Service that selects nobody", () => {
+  it("reports a Service that selects no pods", () => {
     const world = new World();
     const path = "/api/v1/namespaces/default/services";
     const spec = { selector: { app: "wbe" }, ports: [{ port: 80 }] };
@@ -229,7 +229,7 @@ describe("why", () => {
     expect(first(world, { kind: "service", id: "default/web" })).toMatchObject({ key: "serves" });
   });
 
-  it("says that nothing can be written without a majority of etcd", () => {
+  it("reports lost etcd quorum", () => {
     const world = new World();
     for (const host of ["master-1", "master-2"]) world.do({ type: "power-off", host });
     world.run(5 * SECOND);
@@ -238,7 +238,7 @@ describe("why", () => {
     expect(first(world, { kind: "host", host: "workstation" })).toEqual(lost);
   });
 
-  it("says why a thing is there at all when all is well", () => {
+  it("explains why a healthy object exists", () => {
     const world = new World();
     expect(first(world, newest(world))).toEqual({
       key: "kept",
@@ -249,7 +249,7 @@ describe("why", () => {
     expect(first(world, { kind: "pod", uid: "nobody" })).toEqual({ key: "not-recorded", values: {} });
   });
 
-  it("says how the newest request was answered", () => {
+  it("reports the result of the latest request", () => {
     const world = new World();
     world.get("/api/v1/namespaces/default/pods/no");
     expect(first(world, { kind: "host", host: "workstation" })).toMatchObject({

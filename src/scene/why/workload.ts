@@ -8,7 +8,7 @@ import { troublesOf } from "./pod";
 import { because, type Reason, type Why } from "./reasons";
 import { standingTroubles } from "./standing";
 
-/** What the kinds that keep pods have in common; each names its numbers otherwise. */
+/** Fields of the workload kinds, each of which names its counts differently. */
 interface Keeper extends ApiObject {
   readonly spec?: { readonly replicas?: number; readonly completions?: number };
   readonly status?: {
@@ -28,7 +28,7 @@ export function whyWorkload(source: Source, keeper: Keeper): Why {
   const { pod, really, reasons: troubles } = worst(source, pods);
   const reasons: Reason[] = [
     ...(ready < want || troubles.length > 0 ? standingTroubles(source) : []),
-    // Pods that cannot be made say more than those that end.
+    // Failures to create pods are more informative than terminating pods.
     ...notMade(keeper),
     ...troubles,
     ...rolling(keeper, setsOf(source, keeper)),
@@ -50,7 +50,7 @@ function countOf({ kind, spec, status }: Keeper): { readonly ready: number; read
   return { ready: status?.readyReplicas ?? 0, want: spec?.replicas ?? 1 };
 }
 
-/** Its own pods, and those of its ReplicaSets. */
+/** The workload's pods, including those of its ReplicaSets. */
 function podsOf(source: Source, keeper: Keeper): readonly Pod[] {
   return source.pods().filter((pod) => {
     const owner = controllerOf(pod);
@@ -68,10 +68,9 @@ function setsOf(source: Source, keeper: Keeper): readonly ReplicaSet[] {
   );
 }
 
-/** A pod, and what it has to complain of. */
 type Complaint = Pick<Why, "really" | "reasons"> & { readonly pod: Pod | undefined };
 
-/** The pod that has most to complain of: one that nobody has told to go, when there is one. */
+/** The first pod with problems, preferring one that is not terminating. */
 export function worst(source: Source, pods: readonly Pod[]): Complaint {
   let leaving: Complaint | undefined;
   for (const pod of pods) {
@@ -98,7 +97,7 @@ function rolling(keeper: Keeper, sets: readonly ReplicaSet[]): Reason[] {
   return [held === "paused" ? because("paused", {}) : because("rolling", { held, minAvailable, maxTotal })];
 }
 
-/** Its controller could not make pods: a quota, or an admission plugin. */
+/** Reports that a quota or admission plugin kept the controller from creating pods. */
 function notMade({ status }: Keeper): Reason[] {
   const failure = findCondition(status?.conditions, "ReplicaFailure");
   return failure?.status === "True" ? [because("not-made", { message: failure.message ?? "" })] : [];
