@@ -1,4 +1,4 @@
-/** From the simulated answer to a web-standard Response. */
+/** Converts a simulated response to a web-standard Response. */
 import { bytesOfText } from "../shared/bytes-text";
 import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
@@ -7,19 +7,19 @@ import type { Answer } from "../sim/cluster/workstation";
 import type { Backend } from "./backend";
 import type { RequestTime } from "./request-time";
 
-/** Most bytes that wait for a client which reads more slowly than its watch tells; then it is dropped. */
+/** A watch client that falls this far behind is disconnected. */
 const MAX_BACKLOG_BYTES = 8 * 1024 * 1024;
-/** What may wait before anybody is asked to slow down. A simulated server cannot be, so it only sizes the queue. */
+/** A simulated server cannot honour backpressure, so this only sizes the queue. */
 const HIGH_WATER_BYTES = 64 * 1024;
 
-/** Answers that are never followed by a body. */
+/** Status codes that never have a body. */
 const NO_BODY = new Set([204, 304]);
 
 const encoder = new TextEncoder();
 
 /**
- * @param signal aborts when the client goes away before it is answered
- * @param time of this request: by it the client is told the cluster's times
+ * @param signal aborts if the client disconnects before the response
+ * @param time converts cluster timestamps for this request's client
  */
 export function passOn(
   backend: Backend,
@@ -44,7 +44,7 @@ export function passOn(
       onResponse(answer, more) {
         const instead = time.instead(answer.status, answer.body);
         if (instead !== undefined) {
-          // Not before the simulation has done what it is doing.
+          // Defer until the simulation has finished its current step.
           const again = async (): Promise<Response> =>
             passOn(backend, { ...request, path: instead }, signal, time);
           resolve(Promise.resolve().then(again));
@@ -53,7 +53,7 @@ export function passOn(
         try {
           resolve(respond(answer, more));
         } catch (error) {
-          // An answer that HTTP cannot carry is this client's misfortune; the cluster goes on.
+          // A response that HTTP cannot represent fails only this request, not the cluster.
           reject(error instanceof Error ? error : new Error(String(error)));
         }
       },
@@ -66,15 +66,15 @@ export function passOn(
 }
 
 /**
- * No answer came. Clients print the message of a Status, but not where they ask for the discovery documents
- * (client-go `discovery_client.go` takes the raw body): there a gateway's plain words are what they print.
+ * Reports that the backend did not respond. Clients print a Status message, except during discovery (client-go
+ * `discovery_client.go` uses the raw body), so those paths get a plain-text 502.
  */
 function unanswered(path: string, error: string): Response {
   if (!/^\/apis?(?:\?|$)/.test(path)) return refusal(serviceUnavailable(error));
   return new Response(error, { status: 502, headers: { "content-type": "text/plain; charset=utf-8" } });
 }
 
-/** What is said to the client as it is written: bytes as they are, text, anything else as a line of JSON. */
+/** Encodes a body or stream item: bytes unchanged, strings as text, anything else as a line of JSON. */
 type Tell = (said: unknown) => Uint8Array<ArrayBuffer>;
 
 function teller(time: RequestTime, { body, headers }: Partial<Answer>): Tell {
@@ -86,7 +86,6 @@ function teller(time: RequestTime, { body, headers }: Partial<Answer>): Tell {
   };
 }
 
-/** The body of an answer that goes on. */
 class Items {
   readonly stream: ReadableStream<Uint8Array>;
   readonly #hangUp: () => void;
@@ -99,7 +98,7 @@ class Items {
       {
         start: (controller) => {
           this.#controller = controller;
-          // Nothing to read, but it sends the headers: a client waits for them before it reads the first event.
+          // An empty chunk flushes the headers, which clients await before reading the first event.
           controller.enqueue(new Uint8Array());
         },
         cancel: () => {
@@ -127,7 +126,7 @@ class Items {
     }, seconds * 1000);
   }
 
-  /** A stream that broke must not look like one that ended. */
+  /** A broken stream must not look like a clean end. */
   end(error: string): void {
     if (error === "") this.#controller?.close();
     else this.#controller?.error(new Error(error));
@@ -142,7 +141,7 @@ class Items {
 
 function wholeAnswer({ status, headers, body }: Answer, tell: Tell): Response {
   const bytes = body === undefined ? encoder.encode("") : tell(body);
-  // What has no body has no type: clients would take it for that of the document which they have.
+  // Omit Content-Type: clients would apply it to their cached document.
   if (NO_BODY.has(status)) return new Response(null, { status, headers: inBytes(headers) });
   return new Response(bytes, {
     status,
@@ -154,7 +153,7 @@ function wholeAnswer({ status, headers, body }: Answer, tell: Tell): Response {
   });
 }
 
-/** Headers as Node takes them, a character for a byte: servers in Go write theirs (a `Warning`) in UTF-8. */
+/** Encodes header values as UTF-8 bytes, as Go servers do (e.g. `Warning`). Node expects one character per byte. */
 export function inBytes(headers: Answer["headers"]): Record<string, string> {
   const texts = Object.entries(headers).map(([name, value]): [string, string] => [
     name,
@@ -163,12 +162,12 @@ export function inBytes(headers: Answer["headers"]): Record<string, string> {
   return Object.fromEntries(texts);
 }
 
-/** A refusal by the door itself. */
+/** An error response from the HTTP server itself, not from the cluster. */
 export function refusal(status: Status): Response {
   const answer = wholeAnswer({ status: status.code ?? 500, headers: {}, body: status, error: "" }, (said) =>
     encoder.encode(`${JSON.stringify(said)}\n`),
   );
-  // What is left of a request that was not read to its end would be taken for the next one.
+  // An unread remainder of the request would be parsed as the next request.
   answer.headers.set("connection", "close");
   return answer;
 }

@@ -2,18 +2,18 @@ import type { StreamInput } from "../sim/api/requests/http";
 import type { HttpRequestSpec } from "../sim/cluster/commands";
 import type { StreamSink } from "../sim/cluster/workstation";
 
-/** A request under way. */
+/** An in-flight request. */
 export interface Call {
-  /** Hangs up: nothing is told any more. */
+  /** Cancels the request. The sink receives no further callbacks. */
   cancel(): void;
-  /** Says more to a server whose answer goes on (`exec`). */
+  /** Sends input on a streaming request (`exec`). */
   send?(input: StreamInput): void;
 }
 
-/** Where requests go on to: the operator's workstation in the simulated world. */
+/** The target of forwarded requests: the operator's workstation in the simulation. */
 export interface Backend {
-  /** Types a request in; the sink is told what comes of it. */
+  /** Sends a request and reports the result to `sink`. */
   stream(request: HttpRequestSpec, sink: StreamSink): Call;
-  /** The cluster's time when it last said something, in virtual microseconds. */
+  /** The cluster time of the latest output, in virtual microseconds. */
   now(): number;
 }

@@ -1,4 +1,4 @@
-/** `--hash-at 90` for engines that have the language and nothing else, such as JavaScriptCore's own shell. */
+/** Runs `--hash-at 90` in bare JavaScript engines, such as the JavaScriptCore shell. */
 import { DEFAULT_CONFIG } from "../sim/cluster/config";
 import { hashAt } from "./hash-at";
 

@@ -6,7 +6,7 @@ import { readYaml } from "../sim/api/text/yaml";
 import type { Status } from "../sim/api/types";
 import { decodeProtobuf } from "./protobuf/decode";
 
-/** As the API server's own limit: staging/src/k8s.io/apiserver/pkg/server/config.go, MaxRequestBodyBytes. */
+/** Matches the API server's limit: staging/src/k8s.io/apiserver/pkg/server/config.go, MaxRequestBodyBytes. */
 export const MAX_BODY_BYTES = 3 * 1024 * 1024;
 
 const JSON_TYPES: ReadonlySet<string> = new Set([
@@ -19,17 +19,17 @@ const JSON_TYPES: ReadonlySet<string> = new Set([
 const PROTOBUF = "application/vnd.kubernetes.protobuf";
 const YAML_TYPES: ReadonlySet<string> = new Set(["application/yaml", "application/apply-patch+yaml"]);
 
-/** What a body means, and what its text had that the meaning does not show. */
+/** A parsed request body, with details of the text that parsing loses. */
 export interface Body {
   /** Undefined for an empty body. */
   readonly value: unknown;
-  /** Paths of fields that were there more than once. */
+  /** Paths of duplicate fields. */
   readonly duplicates: readonly string[];
 }
 
-/** What is said first of an object whose kind cannot be read. */
+/** Error prefix for an object whose kind cannot be decoded. */
 const UNKNOWN_KIND = "couldn't get version/kind";
-/** Of such a body so many bytes are shown: as text if it begins like an object. */
+/** Bytes of such a body quoted in the error: as text if it starts with `{`, otherwise as hex. */
 const SHOWN_BYTES = 30;
 const OPENING = 0x7b;
 const EMPTY: Body = { value: undefined, duplicates: [] };
@@ -39,7 +39,7 @@ export function mediaType(header: string): string {
   return header.split(";", 1)[0]?.trim().toLowerCase() ?? "";
 }
 
-/** Reads a whole body; refuses it as soon as it is known to be too large. Rejects when the client goes away. */
+/** Reads a whole body, failing as soon as it is known to be too large. Rejects if the client disconnects. */
 export async function readBody(request: Request): Promise<Result<Buffer, Status>> {
   const tooLarge = err(requestEntityTooLarge(`limit is ${MAX_BODY_BYTES}`));
   if (Number(request.headers.get("content-length") ?? 0) > MAX_BODY_BYTES) return tooLarge;
@@ -55,7 +55,7 @@ export async function readBody(request: Request): Promise<Result<Buffer, Status>
   }
 }
 
-/** @param kind of the object that it should be */
+/** @param kind the expected object kind */
 export function parseBody(body: Buffer, contentType: string, kind = ""): Result<Body, Status> {
   const read = readAs(body, mediaType(contentType));
   const said = read.ok ? "" : (read.error.message ?? "");
@@ -73,7 +73,10 @@ function readAs(body: Buffer, type: string): Result<Body, Status> {
   return err(unsupportedMediaType(["application/json", "application/yaml", PROTOBUF]));
 }
 
-/** What is no patch must be an object: so says whoever looks for its kind, before anybody knows what it is for. */
+/**
+ * A non-patch body must be an object. Upstream reports this while decoding the kind, before the target type is
+ * known.
+ */
 function objectIn(body: Result<Body, Status>, type: string): Result<Body, Status> {
   if (!body.ok || type.includes("-patch+")) return body;
   const { value } = body.value;
@@ -85,19 +88,19 @@ function objectIn(body: Result<Body, Status>, type: string): Result<Body, Status
 }
 
 const GO_NAMES: Readonly<Record<string, string>> = { string: "string", number: "number", boolean: "bool" };
-/** The Go type into which the beginning of every object is read. */
+/** The Go type that upstream first decodes every object into. */
 const TYPE_META =
   String.raw`Go value of type struct { APIVersion string "json:\"apiVersion,omitempty\""; ` +
   String.raw`Kind string "json:\"kind,omitempty\"" }`;
 
-/** Who reads a text, and what it says before what is wrong with it. */
+/** The prefix that the upstream decoder for this media type adds to syntax errors. */
 function readerOf(type: string): string {
   if (!type.includes("-patch+")) return `${UNKNOWN_KIND}; json parse error: `;
   return type.startsWith("application/strategic-") ? "" : "error decoding patch: ";
 }
 
 function fromJson(body: Buffer, type: string): Result<Body, Status> {
-  // As Go does it: what is no UTF-8 becomes the replacement character.
+  // As in Go, invalid UTF-8 becomes the replacement character.
   const text = body.toString("utf8");
   const { duplicates, problem } = inspectJson(text);
   if (problem !== undefined) return err(badRequest(readerOf(type) + problem));
@@ -113,7 +116,7 @@ function fromYaml(body: Buffer): Result<Body, Status> {
 function fromProtobuf(body: Buffer): Result<Body, Status> {
   const decoded = decodeProtobuf(body);
   if (!decoded.ok) return err(badRequest(decoded.error));
-  // JSON may stand in a message.
+  // A protobuf message can embed JSON.
   if (isTooDeep(decoded.value)) return err(badRequest(TOO_DEEP));
   return ok({ value: decoded.value, duplicates: [] });
 }

@@ -3,11 +3,11 @@ import process from "node:process";
 
 const OPENERS: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> = {
   darwin: ["open"],
-  // The first argument of `start` would be the title of a window.
+  // `start` treats its first argument as the window title.
   win32: ["cmd", "/c", "start", ""],
 };
 
-/** Opens an address in the user's browser. Where that cannot be, the address that was printed has to do. */
+/** Opens a URL in the user's browser. Failures are ignored, since the URL is also printed. */
 export function openInBrowser(url: string): void {
   const [program, ...args] = OPENERS[process.platform] ?? ["xdg-open"];
   const opener = spawn(program, [...args, url], { stdio: "ignore", detached: true });

@@ -3,12 +3,12 @@ import { describe, expect, it } from "vitest";
 import { formatTime } from "../sim/api/notation/time";
 import { ClientTime } from "./client-time";
 
-/** A day after virtual time began, and half a second. */
+/** One day and half a second after virtual time 0. */
 const WALL_MS = Date.parse("2026-01-02T00:00:00.500Z");
 const SECOND = 1_000_000;
 
 describe("client time", () => {
-  it("is ahead until now is now, whatever the cluster's clock says", () => {
+  it("shifts timestamps so that the cluster's now matches the wall clock", () => {
     const clock = new ClientTime(() => WALL_MS);
     const offset = clock.offsetAt(60 * SECOND + 999_999);
     expect(clock.toClient("2026-01-01T00:00:10Z", offset)).toBe("2026-01-01T23:59:10Z");
@@ -22,12 +22,12 @@ describe("client time", () => {
     "2026-01-01",
     "9999-12-31T23:59:59Z",
     "0001-01-01T00:00:00Z",
-  ])("leaves %s alone", (text) => {
+  ])("leaves %s unchanged", (text) => {
     const clock = new ClientTime(() => WALL_MS);
     expect([clock.toClient(text, 60), clock.toCluster(text, 60)]).toEqual([text, text]);
   });
 
-  it("never loses a time on its way there and back", () => {
+  it("round-trips any timestamp", () => {
     fc.assert(
       fc.property(fc.nat(10 ** 9), fc.nat(10 ** 6), (at, now) => {
         const clock = new ClientTime(() => WALL_MS);
@@ -38,7 +38,7 @@ describe("client time", () => {
     );
   });
 
-  it("is told alike while the clocks part by less than two seconds", () => {
+  it("keeps its offset while the clocks drift by less than two seconds", () => {
     let wall = WALL_MS;
     const clock = new ClientTime(() => wall);
     const first = clock.offsetAt(10 * SECOND);
@@ -48,7 +48,7 @@ describe("client time", () => {
     expect(clock.offsetAt(10 * SECOND)).toBe(first + 2);
   });
 
-  it("is one for what a client reads and then does to it, at any pace", () => {
+  it("uses one offset for a client's read and subsequent write, at any speed", () => {
     let wall = WALL_MS;
     const clock = new ClientTime(() => wall);
     const read = clock.offsetOfAnswer("me /pods/a", true, 0);

@@ -3,15 +3,14 @@ import { Pages } from "./pages";
 import { ToldCredentials } from "./told-credentials";
 
 const SECOND_US = 1_000_000;
-/** Instant of virtual time 0, in milliseconds of the wall clock. */
+/** Virtual time 0, in Unix milliseconds. */
 const EPOCH_MS = Date.parse(formatTime(0));
 const TIME = /^(\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d)(\.\d+)?([Zz]|[-+]\d\d:\d\d)$/;
-/** What Go writes for no time at all. */
 const NEVER = "0001-01-01T00:00:00";
-/** For so long, in milliseconds, a client that has read something is told of it by the same clock. */
+/** How long the offset stays fixed for a client and object after a read. */
 const HELD_MS = 10_000;
 const MOST_HELD = 1000;
-/** Times that are remembered with what they were told as. */
+/** Maximum shifted timestamps whose originals are remembered. */
 const MOST_TOLD = 50_000;
 
 interface Held {
@@ -20,9 +19,9 @@ interface Held {
 }
 
 /**
- * Time as a client on this machine tells it. The cluster's clock begins in 2026 and runs at a pace of its own, but
- * kubectl works out ages with the clock of its machine: so the times of answers are moved until the cluster's now is
- * the client's now, and the times of requests are moved back.
+ * Converts timestamps between cluster and client time. The cluster's clock starts in 2026 and runs at its own speed,
+ * but kubectl computes ages from the local clock. Response timestamps are shifted so that both agree on now, and
+ * request timestamps are shifted back.
  */
 export class ClientTime {
   readonly pages: Pages;
@@ -30,18 +29,18 @@ export class ClientTime {
   readonly #wallMs: () => number;
   #offset: number | undefined;
   readonly #held = new Map<string, Held>();
-  /** The cluster's times, by the object's uid and what its clients were told. */
+  /** Cluster timestamps, by object UID and shifted timestamp. */
   readonly #told = new Map<string, string>();
 
-  /** `wallMs`: the clock of this machine. */
+  /** @param wallMs this machine's clock */
   constructor(wallMs: () => number = Date.now) {
     this.#wallMs = wallMs;
     this.pages = new Pages(wallMs);
   }
 
   /**
-   * Whole seconds by which the client's clock is ahead, given the cluster's time in virtual microseconds. Stays as it
-   * is while it is right to a second, so that an object's times are the same in one answer and the next.
+   * Whole seconds by which the client's clock is ahead of `clusterUs`. Unchanged while accurate to a second, so
+   * timestamps are stable across responses.
    */
   offsetAt(clusterUs: number): number {
     const wall = Math.floor((this.#wallMs() - EPOCH_MS) / 1000);
@@ -51,9 +50,8 @@ export class ClientTime {
   }
 
   /**
-   * The same for an answer about something, `key` saying who asks about what. What a client has read it is told of by
-   * one clock for a while, whatever it does to it and however fast the cluster's runs: it may compare both answers
-   * (`kubectl diff`), or send back times that it was told.
+   * The offset for a response; `key` identifies client and object. A read pins the offset for a while at any cluster
+   * speed, since the client may compare responses (`kubectl diff`) or send timestamps back.
    */
   offsetOfAnswer(key: string, isRead: boolean, clusterUs: number): number {
     if (!isRead) return this.#heldFor(key) ?? this.offsetAt(clusterUs);
@@ -65,12 +63,12 @@ export class ClientTime {
     return offset;
   }
 
-  /** The same for a request: its client goes by what it was told, if it was told anything yet. */
+  /** The offset for a request: the one last used in responses, if any. */
   offsetOfRequest(key: string, clusterUs: number): number {
     return this.#heldFor(key) ?? this.#offset ?? this.offsetAt(clusterUs);
   }
 
-  /** @param uid of the object that the time stands in */
+  /** @param uid UID of the object that contains the timestamp */
   toClient(time: string, offset: number, uid = ""): string {
     const told = moved(time, offset);
     if (uid === "" || told === time) return told;
@@ -81,7 +79,7 @@ export class ClientTime {
     return told;
   }
 
-  /** What a client was told of an object is the same time when it comes back, however late. */
+  /** A timestamp previously sent for this object maps back to its original, however much later. */
   toCluster(time: string, offset: number, uid = ""): string {
     return this.#told.get(`${uid} ${time}`) ?? moved(time, -offset);
   }
@@ -92,11 +90,11 @@ export class ClientTime {
   }
 }
 
-/** A time so many seconds later; what is none stays. */
+/** Shifts a timestamp by `seconds`. Other strings are returned unchanged. */
 function moved(time: string, seconds: number): string {
   const [, whole = "", fraction = "", zone = ""] = TIME.exec(time) ?? [];
   const us = parseTime(whole + zone) + seconds * SECOND_US;
-  // Beyond these no clock of a cluster goes.
+  // No cluster clock produces such values.
   if (!Number.isSafeInteger(us) || whole === NEVER) return time;
   return `${formatTime(us).slice(0, -1)}${fraction}Z`;
 }

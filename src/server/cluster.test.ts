@@ -36,7 +36,7 @@ function start(program: readonly string[], ...args: string[]) {
 }
 
 describe("npm run cluster", () => {
-  it("explains itself, and what is wrong with its flags", async () => {
+  it("prints usage and reports invalid flags", async () => {
     const [help, wrong] = [start(bundled, "--help"), start(bundled, "--masters", "2")];
     expect(await help.ended).toBe(0);
     expect(help.output.out).toContain("usage: npm run cluster");
@@ -49,7 +49,7 @@ describe("npm run cluster", () => {
     ["SIGINT", () => AS_NPM],
     ["SIGTERM", () => bundled],
   ] as const)(
-    "says when it is ready and where its kubeconfig is, and cleans up at %s",
+    "prints its URL and kubeconfig path when ready, and cleans up on %s",
     async (signal, program) => {
       const { child, output, ended } = start(program(), "--masters", "1", "--workers", "1", "--port", "0");
       await expect.poll(() => output.out).toMatch(/kubeconfig .*\n/);
@@ -63,13 +63,13 @@ describe("npm run cluster", () => {
     },
   );
 
-  it.each(["nowhere.json", "package.json"])("says in one line that %s is no dump", async (file) => {
+  it.each(["nowhere.json", "package.json"])("reports in one line that %s is not a dump", async (file) => {
     const { output, ended } = start(bundled, "--twin", file);
     expect(await ended).toBe(1);
     expect(output.err).toMatch(/^.+\n$/);
   });
 
-  it("says which port is taken", async () => {
+  it("reports a port that is in use", async () => {
     const first = start(bundled, "--masters", "1", "--workers", "0", "--workload", "none", "--port", "0");
     await expect.poll(() => first.output.out).toContain("ready");
     const port = /:(\d+)$/m.exec(first.output.out)?.[1] ?? "";

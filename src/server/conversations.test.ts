@@ -20,11 +20,11 @@ interface Talk {
 let door: Door;
 let port: number;
 let talks: Talk[];
-/** What the backend does when it is asked. */
+/** The backend's behaviour on a request. */
 let onAsk: (talk: Talk) => void;
 let waiting: (() => void)[];
 
-/** Resolves when something happened at the backend and `condition` holds. */
+/** Resolves once `condition` holds, rechecking on each backend event. */
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise<void>((resolve) => waiting.push(resolve));
 }
@@ -75,7 +75,7 @@ function dial(protocols: string | string[] = "v5.channel.k8s.io", headers: Recor
   return { socket, messages, opened, closed };
 }
 
-/** Asks for an upgrade and gives what a server says that does not want to. */
+/** Requests an upgrade and returns the server's rejection. */
 async function refused(path: string, headers: Record<string, string>, method = "GET") {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const all = { authorization: `Bearer ${TOKEN}`, connection: "Upgrade", ...headers };
@@ -89,13 +89,13 @@ async function refused(path: string, headers: Record<string, string>, method = "
   return { status: response.statusCode, body: JSON.parse(text) as any };
 }
 
-describe("conversations", () => {
+describe("upgraded connections", () => {
   it("carry channels both ways and end with the stream", async () => {
     const { socket, messages, opened, closed } = dial();
     await opened;
     const talk = talks[0] as Talk;
     expect(talk.request).toMatchObject({ method: "GET", path: EXEC, headers: { upgrade: "websocket" } });
-    // A letter of two bytes may be torn apart by a client.
+    // A client may split a two-byte character across messages.
     socket.send(Buffer.of(0, 0x68, 0xc3));
     socket.send(Buffer.of(0, 0xa9));
     socket.send(Buffer.from('\x04{"Width":80,"Height":24}'));
@@ -120,7 +120,7 @@ describe("conversations", () => {
     ]);
   });
 
-  it("lose nothing that is said at once", async () => {
+  it("deliver output sent before the handshake completes", async () => {
     onAsk = ({ sink }) => {
       sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
       sink.onItem({ channel: 1, data: "early" });
@@ -131,21 +131,21 @@ describe("conversations", () => {
     expect(messages).toEqual([[1, "early"]]);
   });
 
-  it("tell a client when they broke", async () => {
+  it("close with code 1011 when the stream breaks", async () => {
     const { opened, closed } = dial();
     await opened;
     talks[0]?.sink.onEnd("connection reset by peer");
     expect(await closed).toBe(1011);
   });
 
-  it("tell it in no more words than a frame can hold", async () => {
+  it("truncate the close reason to fit the frame", async () => {
     const { opened, closed } = dial();
     await opened;
     talks[0]?.sink.onEnd("→".repeat(100));
     expect(await closed).toBe(1011);
   });
 
-  it("hang up when the client does", async () => {
+  it("cancel the call when the client disconnects", async () => {
     const { socket, opened } = dial();
     await opened;
     expect(talks[0]?.cancelled).toBe(false);
@@ -161,7 +161,7 @@ describe("conversations", () => {
     port = await door.open(0);
   });
 
-  it("drop a client that sends too much at once", async () => {
+  it("drop a client that sends an oversized message", async () => {
     const { socket, opened, closed } = dial();
     await opened;
     socket.send(Buffer.alloc(2 * 1024 * 1024));
@@ -170,7 +170,7 @@ describe("conversations", () => {
   });
 });
 
-describe("conversations are refused", () => {
+describe("upgrades are rejected", () => {
   const WEBSOCKET = {
     upgrade: "websocket",
     "sec-websocket-version": "13",
@@ -188,16 +188,16 @@ describe("conversations are refused", () => {
     expect(talks).toEqual([]);
   });
 
-  it("with the API server's own words", async () => {
+  it("with the API server's own error", async () => {
     const body = { kind: "Status", status: "Failure", message: 'pods "web-1" not found', code: 404 };
     onAsk = ({ sink }) => sink.onResponse({ status: 404, headers: {}, body, error: "" }, false);
     expect(await refused(EXEC, WEBSOCKET)).toEqual({ status: 404, body });
-    // Then kubectl tries SPDY, and prints what it is told there.
+    // kubectl then retries over SPDY and prints that response.
     expect(await refused(EXEC, { upgrade: "SPDY/3.1" }, "POST")).toEqual({ status: 404, body });
     expect(talks).toHaveLength(1);
   });
 
-  it("when nobody answers", async () => {
+  it("when the backend does not respond", async () => {
     onAsk = ({ sink }) =>
       sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
     const answer = await refused(EXEC, WEBSOCKET);
@@ -214,7 +214,7 @@ describe("conversations are refused", () => {
       400,
       "SPDY/3.1+portforward.k8s.io",
     ],
-  ])("for %s, and only the pod is looked at", async (_what, path, headers, status, message) => {
+  ])("for %s, after only looking up the pod", async (_what, path, headers, status, message) => {
     onAsk = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: POD, error: "" }, false);
     const as = { "impersonate-user": "bob" };
     const answer = await refused(path, { ...headers, ...as }, headers === WEBSOCKET ? "GET" : "POST");
@@ -225,7 +225,7 @@ describe("conversations are refused", () => {
     ]);
   });
 
-  it("for anything else, and nothing is done", async () => {
+  it("for other paths, without reaching the backend", async () => {
     const answer = await refused("/api/v1/namespaces/default", { upgrade: "h2c" }, "DELETE");
     expect(answer.status).toBe(400);
     expect(talks).toEqual([]);

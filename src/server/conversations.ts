@@ -1,7 +1,7 @@
 /**
- * `exec` and `attach`: a WebSocket whose messages begin with the number of a channel (protocol v5.channel.k8s.io;
- * client-go `tools/remotecommand/websocket.go`), and behind it a conversation in the simulated world. `port-forward`
- * speaks SPDY, in a WebSocket or, before 1.31, without one.
+ * Bridges upgraded connections to streams in the simulation. `exec` and `attach` use a WebSocket whose messages
+ * start with a channel number (v5.channel.k8s.io; client-go `tools/remotecommand/websocket.go`). `port-forward` uses
+ * SPDY, inside a WebSocket or, before 1.31, directly.
  */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
@@ -19,18 +19,17 @@ import { headersFor } from "./handler";
 import { OpenSockets } from "./open-sockets";
 import { refuse, refuseWith } from "./refuse";
 
-/** The protocols spoken here, best first. The fifth knows of closing a channel, else they are the same. */
+/** Supported protocols, preferred first. v5 only adds closing a channel. */
 const PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"] as const;
-/** That of forwarded ports, and how it is called in a WebSocket. */
+/** The port-forward protocol, and its name when tunnelled over WebSocket. */
 const PORTS = "portforward.k8s.io";
 const TUNNELLED = `SPDY/3.1+${PORTS}`;
-/** Longest message of a client. */
 const MAX_MESSAGE_BYTES = 1024 * 1024;
-/** Most bytes that wait for a client which does not read. */
+/** Maximum bytes buffered for a client that is not reading. */
 const MAX_BACKLOG_BYTES = 8 * 1024 * 1024;
-/** Refusals that are remembered. */
+/** Size of the rejection cache. */
 const MAX_REFUSALS = 16;
-/** WebSocket's codes for an end as it should be, and for one that should not have been. */
+/** WebSocket close codes for normal closure and internal error. */
 const NORMAL = 1000;
 const BROKEN = 1011;
 
@@ -44,7 +43,7 @@ export class Conversations {
     handleProtocols: (offered) => [...PROTOCOLS, TUNNELLED].find((p) => offered.has(p)) ?? false,
   });
   readonly #open = new OpenSockets();
-  /** What clients were refused with last, by path: the next thing they do is to ask for the same over SPDY. */
+  /** Recent rejections by path. A rejected client immediately retries over SPDY. */
   readonly #refusals = new Map<string, Answer>();
 
   constructor(backend: Backend, guard: () => Guard) {
@@ -52,12 +51,12 @@ export class Conversations {
     this.#guard = guard;
   }
 
-  /** Hangs up on everybody. */
+  /** Closes all connections. */
   close(): void {
     this.#open.close();
   }
 
-  /** Takes over a connection that asks for another protocol. */
+  /** Takes over a connection that requests an upgrade. */
   begin(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     this.#open.add(socket);
     const headers = new Headers(Object.entries(request.headers).map(([k, v]) => [k, String(v)]));
@@ -89,7 +88,7 @@ export class Conversations {
     else this.#refuseUnlessMissing({ method: "GET", path: podPath, headers: passed }, socket, why);
   }
 
-  /** That there is no such pod comes first, as in a real server. */
+  /** A missing pod takes precedence over protocol errors, as in a real server. */
   #refuseUnlessMissing(pod: HttpRequestSpec, socket: Duplex, why: Status): void {
     const call = this.#backend.stream(pod, {
       onResponse(answer) {
@@ -113,7 +112,7 @@ export class Conversations {
   #ask(request: IncomingMessage, spec: HttpRequestSpec, socket: Duplex, head: Buffer): void {
     let client: Client | undefined;
     const isTunnel = /\/portforward(?:\?|$)/.test(spec.path);
-    // What is said before the WebSocket stands; the answer and the first items may come at once.
+    // Buffers output that arrives with the response, before the WebSocket is open.
     const early: StreamOutput[] = [];
     let ended: string | undefined;
     const call = this.#backend.stream(
@@ -156,7 +155,7 @@ function isWebSocket(headers: Headers): boolean {
   return (headers.get("upgrade") ?? "").toLowerCase() === "websocket";
 }
 
-/** Why a conversation is refused, whatever the API server says. */
+/** Returns the error for an unsupported protocol, independent of the API server. */
 function whyNot(verb: string, pod: string, headers: Headers): Status | undefined {
   const of = { group: "", resource: "pods" };
   if (verb === "portforward" && headers.get("upgrade")?.toUpperCase() === "SPDY/3.1") return undefined;
@@ -171,7 +170,7 @@ function whyNot(verb: string, pod: string, headers: Headers): Status | undefined
   );
 }
 
-/** Who is at the other end, whatever they speak. */
+/** The client end of a stream, independent of its protocol. */
 interface Client {
   hear(output: StreamOutput): void;
   end(error: string): void;
@@ -187,7 +186,7 @@ function talking(client: WebSocket, send: Send): Client {
     if (left !== "") send({ channel: CHANNEL.stdin, data: left });
     if (input !== undefined) send(input);
   });
-  // A frame that is none closes the connection by itself.
+  // An invalid frame ends the connection.
   client.on("error", () => client.terminate());
   return {
     hear({ channel, data }) {
@@ -197,7 +196,7 @@ function talking(client: WebSocket, send: Send): Client {
   };
 }
 
-/** SPDY in the messages of a WebSocket. */
+/** SPDY tunnelled over WebSocket messages. */
 function tunnelled(client: WebSocket, send: Send): Client {
   const tunnel = new Tunnel((bytes) => tell(client, bytes), send);
   client.on("message", (data: RawData) => {
@@ -270,7 +269,7 @@ function end(client: WebSocket, error: string): void {
   else client.close(BROKEN, shortReason(error));
 }
 
-/** The beginning of a text that fits into the frame that closes a WebSocket (RFC 6455: 125 bytes, two for the code). */
+/** Truncates text to fit a WebSocket close frame (RFC 6455: 125 bytes, two of them for the code). */
 function shortReason(text: string): string {
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(123));
   return text.slice(0, read);

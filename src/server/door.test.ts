@@ -17,7 +17,7 @@ interface Call {
 let door: Door;
 let port: number;
 let calls: Call[];
-/** What the backend does with a call; by default it answers with what it got. */
+/** The backend's behaviour. By default it echoes the request. */
 let answer: (call: Call) => void;
 
 beforeEach(async () => {
@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 afterEach(() => door.close());
 
-/** The cluster's time: the first hour of its life. */
+/** Cluster time: one hour after boot. */
 const NOW_US = 3_600_000_000;
 
 interface Sent {
@@ -71,7 +71,7 @@ const until = async (condition: () => boolean): Promise<void> => {
   while (!condition()) await new Promise((r) => setTimeout(r, 5));
 };
 
-/** Sends text as it is; gives what came until the server or the test hung up. */
+/** Sends raw text and returns everything received until either side disconnects. */
 function raw(text: string, enough: (got: string) => boolean): Promise<string> {
   return new Promise((resolve) => {
     let got = "";
@@ -88,7 +88,7 @@ function raw(text: string, enough: (got: string) => boolean): Promise<string> {
 const bare = (path: string): string =>
   `GET ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nAuthorization: Bearer ${TOKEN}\r\n\r\n`;
 
-it("keeps the pages of pods apart from what else is at its address", async () => {
+it("sandboxes pages proxied from pods", async () => {
   const headers = { "content-type": "text/html", "content-security-policy": "default-src *" };
   answer = ({ sink }) =>
     sink.onResponse({ status: 200, headers, body: "<script></script>", error: "" }, false);
@@ -97,8 +97,8 @@ it("keeps the pages of pods apart from what else is at its address", async () =>
   expect(page.text).toBe("<script></script>");
 });
 
-describe("door: requests that do not wait for their answer", () => {
-  it("are answered one after another", async () => {
+describe("pipelined requests", () => {
+  it("are handled in order", async () => {
     answer = () => {};
     const got = raw(bare("/api?a") + bare("/api?b") + bare("/api?c"), (text) => text.includes("?c"));
     for (let n = 1; n <= 3; n++) {
@@ -109,7 +109,7 @@ describe("door: requests that do not wait for their answer", () => {
     expect((await got).match(/\/api\?[abc]/g)).toEqual(["/api?a", "/api?b", "/api?c"]);
   });
 
-  it("wait while a watch goes on, and too many of them end the connection", async () => {
+  it("queue behind a watch, and close the connection if too many", async () => {
     answer = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
     await raw(bare("/api/v1/pods?watch=1").repeat(50), () => false);
     await until(() => calls[0]?.cancelled === true);
@@ -117,8 +117,8 @@ describe("door: requests that do not wait for their answer", () => {
   });
 });
 
-describe("door: another protocol", () => {
-  it("is not spoken on a connection that waits for an answer", async () => {
+describe("a protocol upgrade", () => {
+  it("is refused on a connection with a pending response", async () => {
     answer = ({ request, sink }) => {
       if (request.path.includes("exec"))
         sink.onResponse({ status: 101, headers: {}, body: undefined, error: "" }, true);
@@ -135,8 +135,8 @@ describe("door: another protocol", () => {
   });
 });
 
-describe("door: who may come in", () => {
-  it("lets in who holds the token, under either name of the machine", async () => {
+describe("access control", () => {
+  it("accepts the token on 127.0.0.1 and localhost", async () => {
     for (const host of [`127.0.0.1:${port}`, `localhost:${port}`, `LocalHost:${port}`]) {
       expect((await send({ headers: { host } })).status).toBe(200);
     }
@@ -147,13 +147,13 @@ describe("door: who may come in", () => {
     [`/token/${TOKEN}/`, "/"],
     [`/token/${TOKEN}`, "/"],
     [`/token/${TOKEN}?x=1`, "/?x=1"],
-  ])("takes the token before the path too: %s", async (path, passed) => {
+  ])("accepts the token as a path prefix: %s", async (path, passed) => {
     expect((await send({ path, headers: { authorization: "" } })).status).toBe(200);
     expect(calls[0]?.request.path).toBe(passed);
   });
 
   it.each(["/token/wrong/api", `/token/${TOKEN}x/api`, `/api/token/${TOKEN}`, `//token/${TOKEN}/api`])(
-    "is not fooled by %s",
+    "rejects the path %s",
     async (path) => {
       expect((await send({ path, headers: { authorization: "" } })).status).toBe(401);
     },
@@ -182,14 +182,14 @@ describe("door: who may come in", () => {
     expect(calls).toEqual([]);
   });
 
-  it.each(["OPTIONS", "TRACE"])("does not know the method %s", async (method) => {
+  it.each(["OPTIONS", "TRACE"])("rejects the method %s", async (method) => {
     expect((await send({ method })).status).toBe(405);
     expect(calls).toEqual([]);
   });
 });
 
-describe("door: requests", () => {
-  it("pass on with path, query and headers, and without what is the connection's or secret", async () => {
+describe("requests", () => {
+  it("are forwarded with path, query and headers, except hop-by-hop and secret ones", async () => {
     const path = "/api/v1/pods?labelSelector=app%3Dweb&limit=5";
     const told = { accept: "application/json", "user-agent": "kubectl/v1.36", "impersonate-user": "jane" };
     await send({ path, headers: { ...told, cookie: "c" } });
@@ -211,13 +211,13 @@ describe("door: requests", () => {
     ["application/yaml", '{"a": 1}', { a: 1 }],
     ["application/yaml", "a: yes\nb: 0755\n---\nc: 1\n", { a: true, b: 493 }],
     ["application/apply-patch+yaml", "a: 'yes'\n", { a: "yes" }],
-  ])("are read as %s", async (type, body, value) => {
+  ])("are parsed as %s", async (type, body, value) => {
     const { status } = await send({ ...CREATE, headers: { "content-type": type }, body });
     expect(status).toBe(200);
     expect(calls[0]?.request.body).toEqual(value);
   });
 
-  it("are JSON without a type, and may be empty", async () => {
+  it("default to JSON, and may be empty", async () => {
     await send({ ...CREATE, body: '{"a":1}' });
     await send({ method: "DELETE", headers: { "content-type": "application/json" } });
     expect(calls.map((c) => c.request.body)).toEqual([{ a: 1 }, undefined]);
@@ -256,25 +256,25 @@ describe("door: requests", () => {
       { spec: { a: 2 }, b: [{ c: 2 }] },
       ["spec.a", "b[0].c"],
     ],
-  ])("of type %s tell what they had twice: %s", async (type, body, value, duplicateFields) => {
+  ])("of type %s report duplicate fields: %s", async (type, body, value, duplicateFields) => {
     await send({ ...CREATE, headers: { "content-type": type }, body });
     expect(calls[0]?.request).toMatchObject({ body: value, duplicateFields });
   });
 
-  it("survive a bomb of aliases", async () => {
+  it("are rejected if they contain a YAML alias bomb", async () => {
     const lines = ["a0: &a0 [x,x,x,x,x,x,x,x,x]"];
     for (let i = 1; i < 12; i++) lines.push(`a${i}: &a${i} [${`*a${i - 1},`.repeat(9)}]`);
     const headers = { "content-type": "application/yaml" };
     expect((await send({ ...CREATE, headers, body: lines.join("\n") })).status).toBe(400);
   });
 
-  it("are refused when too large, announced or not", async () => {
+  it("are rejected when too large, with or without Content-Length", async () => {
     const body = Buffer.alloc(MAX_BODY_BYTES + 1, 0x20);
     const announced = await send({ ...CREATE, body }).catch((e: NodeJS.ErrnoException) => e.code);
     const chunked = await send({ ...CREATE, headers: { "transfer-encoding": "chunked" }, body }).catch(
       (e: NodeJS.ErrnoException) => e.code,
     );
-    // A client that writes on while it is refused may see its connection end before the answer.
+    // A client that keeps writing may see the connection close before the response.
     for (const outcome of [announced, chunked]) {
       if (typeof outcome === "object") expect(outcome.status).toBe(413);
       else expect(["EPIPE", "ECONNRESET"]).toContain(outcome);
@@ -284,7 +284,7 @@ describe("door: requests", () => {
     expect((await send({ ...CREATE, body: fits })).status).toBe(200);
   });
 
-  it("with too many headers, or none that is HTTP, end without harm", async () => {
+  it("with oversized headers or invalid HTTP do not affect the server", async () => {
     const answered = await send({ headers: { "x-long": "x".repeat(40_000) } });
     expect(answered.status).toBe(431);
     const socket = connect(port, "127.0.0.1");
@@ -294,8 +294,8 @@ describe("door: requests", () => {
   });
 });
 
-describe("door: answers", () => {
-  it("pass back with status, headers and body", async () => {
+describe("responses", () => {
+  it("keep their status, headers and body", async () => {
     answer = ({ sink }) =>
       sink.onResponse(
         { status: 404, headers: { warning: '299 - "old"' }, body: { kind: "Status" }, error: "" },
@@ -332,7 +332,7 @@ describe("door: answers", () => {
     expect(answered.headers["content-type"]).toBeUndefined();
   });
 
-  it("say why when the cluster gave none", async () => {
+  it("are 503 with the reason if the cluster did not respond", async () => {
     answer = ({ sink }) =>
       sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
     const answered = await send({ path: "/api/v1/pods" });
@@ -341,11 +341,11 @@ describe("door: answers", () => {
   });
 });
 
-describe("door: discovery", () => {
+describe("discovery", () => {
   it.each(["/api", "/apis", "/apis?timeout=32s"])(
-    "of %s tells in plain words why there is none",
+    "of %s reports backend failures as plain text",
     async (path) => {
-      // client-go takes the raw body there, and prints the text of a gateway but not of a Status.
+      // client-go uses the raw body here, and prints plain text but not a Status.
       answer = ({ sink }) =>
         sink.onResponse({ status: 0, headers: {}, body: undefined, error: "was refused" }, false);
       const answered = await send({ path });
@@ -354,12 +354,12 @@ describe("door: discovery", () => {
   );
 });
 
-describe("door: times", () => {
-  it("are told by the client's clock, and come back as the cluster has them", async () => {
+describe("timestamps", () => {
+  it("are shifted to client time and back", async () => {
     const path = "/api/v1/namespaces/default/configmaps/a";
     const at = "2026-01-01T00:59:50Z";
     const object = { apiVersion: "v1", kind: "ConfigMap", metadata: { creationTimestamp: at }, data: { at } };
-    // From a cluster here, and from one in a tab.
+    // An in-process cluster returns an object; one in a tab returns JSON text.
     for (const body of [object, JSON.stringify(object)]) {
       const headers = { "content-type": "application/json" };
       answer = ({ sink }) => sink.onResponse({ status: 200, headers, body, error: "" }, false);
@@ -374,8 +374,8 @@ describe("door: times", () => {
   });
 });
 
-describe("door: HEAD", () => {
-  it("says what GET would, without the body", async () => {
+describe("HEAD", () => {
+  it("responds like GET without the body", async () => {
     const got = await send({ path: "/api/v1/pods/x" });
     const head = await send({ method: "HEAD", path: "/api/v1/pods/x" });
     expect(calls.map(({ request }) => request.method)).toEqual(["GET", "GET"]);
@@ -384,7 +384,7 @@ describe("door: HEAD", () => {
     expect((await send({ method: "HEAD", headers: { authorization: "" } })).status).toBe(401);
   });
 
-  it("does not listen to what goes on and on", async () => {
+  it("cancels a streaming response", async () => {
     answer = ({ sink }) => sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
     expect(await send({ method: "HEAD", path: "/api/v1/pods?watch=true" })).toMatchObject({
       status: 200,
@@ -395,7 +395,7 @@ describe("door: HEAD", () => {
   });
 });
 
-describe("door: lists in pages", () => {
+describe("paged lists", () => {
   const list = (token: string) => ({
     kind: "PodList",
     apiVersion: "v1",
@@ -404,14 +404,14 @@ describe("door: lists in pages", () => {
   });
   const GONE = { kind: "Status", code: 410, metadata: { continue: "rest/now" } };
 
-  it("go on when only the cluster's clock says that the next one is too late", async () => {
+  it("continue if the token has expired only in cluster time", async () => {
     answer = ({ request, sink }) => {
       const isGone = request.path.includes("continue=p%2F1");
       const body = isGone ? GONE : list(request.path.includes("continue=") ? "" : "p/1");
       sink.onResponse({ status: isGone ? 410 : 200, headers: {}, body, error: "" }, false);
     };
     const next = "/api/v1/pods?limit=1&continue=p%2F1";
-    // Nobody was told of it here.
+    // This server has not issued the token yet.
     expect((await send({ path: next })).status).toBe(410);
     expect((await send({ path: "/api/v1/pods?limit=1" })).json().metadata).toEqual({ continue: "p/1" });
     expect(await send({ path: next })).toMatchObject({ status: 200 });
@@ -419,11 +419,11 @@ describe("door: lists in pages", () => {
   });
 });
 
-describe("door: watches", () => {
+describe("watches", () => {
   const begin = ({ sink }: Call): void =>
     sink.onResponse({ status: 200, headers: {}, body: undefined, error: "" }, true);
 
-  it("send their headers at once, then a line an event, then end", async () => {
+  it("send headers immediately, then one line per event, then end", async () => {
     answer = begin;
     const response = await open({ path: "/api/v1/pods?watch=true" });
     expect(response.statusCode).toBe(200);
@@ -441,7 +441,7 @@ describe("door: watches", () => {
     ).toEqual(["ADDED", "DELETED"]);
   });
 
-  it("last as long as their client says, by its own clock", async () => {
+  it("honour timeoutSeconds in wall time", async () => {
     answer = begin;
     const began = Date.now();
     const { text } = await send({ path: "/api/v1/pods?watch=true&timeoutSeconds=1" });
@@ -449,7 +449,7 @@ describe("door: watches", () => {
     expect(Date.now() - began).toBeGreaterThanOrEqual(990);
   });
 
-  it("that broke do not look like ones that ended", async () => {
+  it("abort the response when the stream breaks", async () => {
     answer = begin;
     const response = await open({});
     (calls[0] as Call).sink.onEnd("connection reset by peer");
@@ -458,7 +458,7 @@ describe("door: watches", () => {
     }).rejects.toThrow("aborted");
   });
 
-  it("hang up when the client does, not when its request has been read", async () => {
+  it("are cancelled when the client disconnects, not when the request body ends", async () => {
     answer = begin;
     const response = await open({ method: "POST", body: "{}" });
     await new Promise((r) => setTimeout(r, 50));

@@ -16,17 +16,20 @@ import { Turns } from "./turns";
 const MAX_CONNECTIONS = 256;
 const MAX_HEADER_BYTES = 32 * 1024;
 
-/** What a server offers besides the API. */
+/** Handlers served in addition to the API. */
 export interface Besides {
-  /** @returns undefined for what is a matter of the API */
+  /** @returns undefined to leave the request to the API */
   readonly handle: (request: Request) => Promise<Response | undefined>;
-  /** Takes over a connection that asks for another protocol. @returns whether it did */
+  /**
+   * Handles an upgrade request.
+   * @returns whether it took over the connection
+   */
   readonly upgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => boolean;
 }
 
-/** The server, for HTTP with and without TLS: on loopback only, and nothing in it is without bounds. */
+/** The API's HTTP and HTTPS server. Listens on loopback only, and bounds all resource use. */
 export class Door {
-  /** What a client has to trust to speak TLS with it, as PEM. */
+  /** The PEM certificate that TLS clients must trust. */
   readonly certificate: string;
   readonly #token: string;
   readonly #server: Server;
@@ -34,20 +37,20 @@ export class Door {
   readonly #open = new OpenSockets();
   #guard: Guard;
 
-  /** @param clock how the clients' clock and the cluster's go together */
+  /** @param clock converts between client and cluster time */
   constructor(backend: Backend, token: string, besides?: Besides, clock = new ClientTime()) {
     this.#token = token;
     this.#guard = new Guard(token, 0);
     const api = apiHandler(backend, () => this.#guard, clock);
     const handle: Handler = async (request) => (await besides?.handle(request)) ?? (await api(request));
-    // Its declared type has the requests of HTTP/2 in it, too.
+    // The declared type also covers HTTP/2 requests.
     const turns = new Turns(toNodeHandler(safely(handle)) as RequestListener);
     this.#server = createServer(
       {
         maxHeaderSize: MAX_HEADER_BYTES,
         headersTimeout: 10_000,
         requestTimeout: 30_000,
-        // As upstream's servers, which go by what Go's clients expect.
+        // Matches upstream servers and the expectations of Go clients.
         keepAliveTimeout: 90_000,
         connectionsCheckingInterval: 5_000,
       },
@@ -59,9 +62,9 @@ export class Door {
     alsoSecure(this.#server, identity, (socket) => this.#open.add(socket));
     this.#conversations = new Conversations(backend, () => this.#guard);
     this.#server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-      // Without a listener a connection that breaks would end the whole server.
+      // Without a listener, a socket error would crash the server.
       socket.on("error", () => socket.destroy());
-      // From here on the connection is no longer HTTP's: the answer that is owed could not be given any more.
+      // A pending HTTP response could not be sent after the upgrade.
       if (turns.owed(socket)) socket.destroy();
       else if (besides?.upgrade(request, socket, head) !== true) {
         this.#conversations.begin(request, socket, head);
@@ -69,14 +72,17 @@ export class Door {
     });
   }
 
-  /** Opens it on loopback. @returns its port; rejects when that is taken */
+  /**
+   * Listens on loopback. Rejects if the port is in use.
+   * @returns the actual port
+   */
   async open(port: number): Promise<number> {
     const actual = await listen(this.#server, port, "127.0.0.1");
     this.#guard = new Guard(this.#token, actual);
     return actual;
   }
 
-  /** Closes it and hangs up on everybody. */
+  /** Stops listening and closes all connections. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     this.#conversations.close();
@@ -85,7 +91,7 @@ export class Door {
   }
 }
 
-/** A handler that answers even where it fails: then the client has gone, or there is a bug, and nothing of it leaks. */
+/** Turns handler failures (a disconnected client or a bug) into a generic 500 that leaks no details. */
 function safely(handle: Handler): Handler {
   return (request) =>
     handle(request).catch((error: unknown) => {

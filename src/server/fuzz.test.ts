@@ -1,4 +1,4 @@
-/** Hostile requests at the front door of a real cluster: always a proper answer, never a change. */
+/** Fuzzes the HTTP server of a booted cluster. Every response must be well-formed, and no object may change. */
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { fc } from "../sim/testing/property";
@@ -28,13 +28,13 @@ interface Sent {
 interface Got {
   readonly status: number;
   readonly type: string;
-  /** Undefined for a stream that goes on. */
+  /** Undefined for a streaming response. */
   readonly text: string | undefined;
 }
 
 async function send({ method, path, headers, body }: Sent): Promise<Got> {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    // Node announces no length for a DELETE by itself.
+    // Node does not set Content-Length for DELETE automatically.
     const length = body === undefined ? {} : { "content-length": String(Buffer.byteLength(body)) };
     const all = { authorization: `Bearer ${TOKEN}`, ...headers, ...length };
     const r = httpRequest({ host: "127.0.0.1", port, method, path, headers: all, agent: false }, resolve);
@@ -51,7 +51,7 @@ async function send({ method, path, headers, body }: Sent): Promise<Got> {
   return { status, type, text };
 }
 
-/** What no hostile request may change. */
+/** Snapshots the objects that must not change. */
 async function objects(): Promise<unknown> {
   const lists: unknown[] = [];
   for (const resource of ["namespaces", "configmaps", "secrets", "serviceaccounts", "services"]) {
@@ -61,7 +61,7 @@ async function objects(): Promise<unknown> {
   return lists;
 }
 
-/** Time passes just as far as each answer needs. */
+/** A backend that advances time only as far as each response needs. */
 function inStep(cluster: Cluster): Backend {
   const { kernel } = cluster;
   return {
@@ -96,7 +96,7 @@ beforeAll(async () => {
     traffic: 0,
   });
   cluster.boot();
-  // Clients whose clock is the cluster's are told each time as it is.
+  // With the client clock equal to the cluster's, timestamps are not shifted.
   const clock = new ClientTime(() => Date.parse(formatTime(cluster.kernel.now)));
   door = new Door(inStep(cluster), TOKEN, undefined, clock);
   port = await door.open(0);
@@ -111,13 +111,13 @@ beforeAll(async () => {
 });
 afterAll(() => door.close());
 
-/** A refusal is a Status that says the same as the HTTP status. */
+/** An error must be a Status whose code matches the HTTP status. */
 function expectProper({ status, type, text }: Got): void {
   if (status < 400) {
     expect([200, 201]).toContain(status);
     return;
   }
-  // Where nothing is served, plain words are what a real server says.
+  // A real server responds to unserved paths in plain text.
   if ([404, 405].includes(status) && type.startsWith("text/plain") && text !== "") return;
   expect(type).toBe("application/json");
   const body = JSON.parse(text ?? "") as unknown;
@@ -191,8 +191,8 @@ const body = fc.oneof(
 );
 const header = fc.string({ unit: fc.constantFrom(..."abz019 ,;=/*+q.".split("")), maxLength: 40 });
 
-describe("the front door, fuzzed", () => {
-  it("answers whatever is asked for", async () => {
+describe("the HTTP server, fuzzed", () => {
+  it("responds properly to arbitrary GET requests", async () => {
     await fc.assert(
       fc.asyncProperty(target, header, async (path, accept) => {
         expectProper(await send({ method: "GET", path, headers: { accept, "user-agent": accept } }));
@@ -202,13 +202,13 @@ describe("the front door, fuzzed", () => {
     expect(await objects()).toEqual(before);
   });
 
-  it("answers whatever is sent to it, and nothing is created or changed", async () => {
+  it("responds properly to arbitrary bodies, and changes nothing", async () => {
     const methods = fc.constantFrom("POST", "PUT", "PATCH");
     await fc.assert(
       fc.asyncProperty(methods, target, mediaTypes, body, async (method, path, type, sent) => {
         const got = await send({ method, path, headers: { "content-type": type }, body: sent });
         expectProper(got);
-        // A patch that says nothing is none the worse for it.
+        // A no-op patch is valid.
         if (method !== "PATCH") expect(got.status).toBeGreaterThanOrEqual(400);
       }),
       { numRuns: 300 },
@@ -216,10 +216,10 @@ describe("the front door, fuzzed", () => {
     expect(await objects()).toEqual(before);
   });
 
-  it("answers patches and objects that are wrong in their meaning", async () => {
+  it("responds properly to semantically invalid patches and objects", async () => {
     await fc.assert(
       fc.asyncProperty(fc.constantFrom("PUT", "PATCH"), mediaTypes, patches, async (method, type, sent) => {
-        // A dry run of one that is right by chance does no harm either.
+        // Use a dry run, in case the input happens to be valid.
         const path = `${VICTIM}?dryRun=All&fieldManager=fuzz`;
         expectProper(await send({ method, path, headers: { "content-type": type }, body: sent }));
       }),
@@ -241,7 +241,7 @@ describe("the front door, fuzzed", () => {
     ["application/yaml", "- a"],
     ["application/vnd.kubernetes.protobuf", "k8s\0\x0a\x01"],
     ["text/plain", "{}"],
-  ])("deletes nothing for options in %s that make no sense: %j", async (type, options) => {
+  ])("deletes nothing for invalid options in %s: %j", async (type, options) => {
     for (const path of [VICTIM, MAPS]) {
       const headers = { "content-type": type };
       const got = await send({ method: "DELETE", path, headers, body: options });
@@ -251,7 +251,7 @@ describe("the front door, fuzzed", () => {
     expect(await objects()).toEqual(before);
   });
 
-  it("survives bytes that are no HTTP", async () => {
+  it("survives bytes that are not HTTP", async () => {
     const head = `GET /api HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nAuthorization: Bearer ${TOKEN}\r\n`;
     const starts = fc.constantFrom(
       "",

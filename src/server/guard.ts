@@ -6,16 +6,16 @@ import type { Status } from "../sim/api/types";
 const NOTHING = { group: "", resource: "" } as const;
 const METHODS: ReadonlySet<string> = new Set(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"]);
 
-/** What nobody can guess, fit for an address. */
+/** Generates a random URL-safe secret. */
 export const secret = (): string => randomBytes(24).toString("base64url");
 
-/** Compares texts in a time that does not tell how much of them is equal. */
+/** Compares strings without leaking through timing how much of them matches. */
 export function sameText(a: string, b: string): boolean {
   const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
   return timingSafeEqual(digest(a), digest(b));
 }
 
-/** Paths that bear the token begin with this. */
+/** Prefix of paths that carry the token. */
 export const TOKEN_PATH = "/token/";
 
 /** The base address for clients that send no Authorization header over plain HTTP: kubectl is one. */
@@ -23,12 +23,12 @@ export function addressWithToken(url: string, token: string): string {
   return url + TOKEN_PATH + token;
 }
 
-/** The names by which a server on loopback is asked, as they stand in a Host header. */
+/** Valid Host header values for a loopback server. */
 export function ownHosts(port: number): ReadonlySet<string> {
   return new Set([`127.0.0.1:${port}`, `localhost:${port}`]);
 }
 
-/** Who may come in: this machine's own tools that hold the token; no web page, whatever name it came by. */
+/** Admits only local tools that hold the token. Web pages are rejected under any host name. */
 export class Guard {
   readonly #token: string;
   readonly #hosts: ReadonlySet<string>;
@@ -39,12 +39,12 @@ export class Guard {
   }
 
   /**
-   * Checks a request, whose token may stand in the header or before its path.
+   * Checks a request, whose token may be in the Authorization header or a path prefix.
    *
-   * @returns the path without the token, or why the request is refused
+   * @returns the path without the token, or the rejection
    */
   admit(method: string, url: string, headers: Headers): Result<string, Status> {
-    // A name that was made to point at this machine (DNS rebinding) arrives with that name.
+    // A DNS rebinding attack carries the attacker's name in the Host header.
     if (!this.#hosts.has((headers.get("host") ?? "").toLowerCase())) {
       return err(forbidden(NOTHING, "", "the Host header does not name this server"));
     }

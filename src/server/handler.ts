@@ -10,15 +10,15 @@ import type { ClientTime } from "./client-time";
 import type { Guard } from "./guard";
 import { RequestTime } from "./request-time";
 
-/** A server as the web's standards have it. */
+/** A web-standard request handler. */
 export type Handler = (request: Request) => Promise<Response>;
 
-/** What of a request's headers means something to an API server; the rest belongs to the connection, or is secret. */
+/** Headers that matter to an API server. The rest are hop-by-hop or secret. */
 const PASSED_ON = ["accept", "content-type", "if-none-match", "user-agent"] as const;
-/** Whom the client wants to act as (`kubectl --as`). */
+/** Prefix of the `kubectl --as` headers. */
 const IMPERSONATION = "impersonate-";
 
-/** What belongs to the client's own connection, or to this door alone. */
+/** Headers that apply only to the client's connection or this server. */
 const OWN = new Set([
   "authorization",
   "connection",
@@ -29,18 +29,18 @@ const OWN = new Set([
 ]);
 
 /**
- * What a page of a pod may do in a browser. It comes from the address of this server, where Kubarium's own page may be,
- * too: without this its scripts could read what that one keeps.
+ * CSP for pages proxied from pods. They may share an origin with Kubarium's page, whose storage their scripts could
+ * otherwise read.
  */
 const SANDBOX = "sandbox allow-forms allow-modals allow-popups allow-scripts";
 
-/** Path and query as they were sent; a URL would tidy them up. What is no path (`*`) becomes one that nothing has. */
+/** The raw path and query, which `URL` would normalize. The target `*` becomes a path that matches nothing. */
 export function targetOf(request: Request): string {
   const at = request.url.indexOf("/", "https://".length);
   return at < 0 ? "/*" : request.url.slice(at);
 }
 
-/** The headers that go on to the API server. */
+/** The headers to forward to the API server. */
 export function headersFor(headers: Headers): Record<string, string> {
   const passed: Record<string, string> = {};
   for (const name of PASSED_ON) {
@@ -51,12 +51,12 @@ export function headersFor(headers: Headers): Record<string, string> {
   return passed;
 }
 
-/** The headers that go on to a pod, a Service or a node. */
+/** The headers to forward to a proxied pod, Service or node. */
 function headersBeyond(headers: Headers): Record<string, string> {
   return Object.fromEntries([...headers].filter(([name]) => !OWN.has(name)));
 }
 
-/** Serves the API: each request that the guard lets in becomes one of the simulated workstation. */
+/** Serves the API by sending each admitted request from the simulated workstation. */
 export function apiHandler(backend: Backend, guard: () => Guard, clock: ClientTime): Handler {
   return async (request) => {
     const admitted = guard().admit(request.method, targetOf(request), request.headers);
@@ -88,7 +88,7 @@ export function apiHandler(backend: Backend, guard: () => Guard, clock: ClientTi
   };
 }
 
-/** What GET would have said of its answer. If that goes on and on, nobody listens to it. */
+/** Turns a GET response into a HEAD response, cancelling any stream. */
 async function withoutBody({ status, headers, body }: Response): Promise<Response> {
   await body?.cancel();
   return new Response(null, { status, headers });

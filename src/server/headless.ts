@@ -1,4 +1,4 @@
-/** The same cluster as in the page, without the page, behind its API on loopback. */
+/** Runs the page's cluster without a browser and serves its API on loopback. */
 import process from "node:process";
 import { hashAt } from "./hash-at";
 import { stopWhenTold } from "./main";
@@ -7,7 +7,7 @@ import { printableLines } from "./printable";
 import { serve } from "./serve";
 import { configOfTwin } from "./twin/config";
 
-/** @param command the words that run it */
+/** @param command the command name to show in usage */
 export async function headless(args: readonly string[], command: string): Promise<void> {
   const options = parseOptions(args);
   if (!options.ok) {

@@ -13,7 +13,7 @@ describe("the page's options", () => {
     ["--no-open --port 0", true, { port: 0, open: false }],
     ["--open --port=8080", false, { port: 8080, open: true }],
     ["--help --port 1", true, "help"],
-  ])("%j, by default %j, are read", (line, open, value) => {
+  ])("parses %j with open defaulting to %j", (line, open, value) => {
     expect(parse(line, open)).toEqual({ ok: true, value });
   });
 
@@ -24,13 +24,13 @@ describe("the page's options", () => {
     ["--port", "--port"],
     ["--prot 80", "--prot"],
     ["serve", "serve"],
-  ])("refuse %s", (line, message) => {
+  ])("rejects %s", (line, message) => {
     expect(parse(line)).toEqual({ ok: false, error: expect.stringContaining(message) });
   });
 });
 
 it.each([[], ["class", "--host", "127.0.0.1"]])(
-  "says that the port is taken before it builds: %j",
+  "reports a port in use before building: %j",
   async (...first) => {
     const other = createServer();
     const port = await listen(other, 0, "127.0.0.1");

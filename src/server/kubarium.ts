@@ -1,4 +1,4 @@
-/** What `kubarium` and `npm start` run: the page with its bridge, for a class, too; or a cluster without a page. */
+/** Entry point of `kubarium` and `npm start`: serves the page with its bridge, or runs a subcommand. */
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../shared/result";
@@ -14,15 +14,15 @@ import { twinProgram } from "./twin/program";
 
 /** How the program was called. */
 export interface Caller {
-  /** The words that run it. */
+  /** The command name to show in usage. */
   readonly command: string;
-  /** The words that run `try` and the others, where they are not `command` and that name. */
+  /** Formats a subcommand's invocation. Defaults to `command` followed by the name. */
   readonly subcommand?: (name: string) => string;
-  /** Of the built page. */
+  /** Directory of the built page. */
   readonly folder: string;
-  /** Whether a browser is opened when no flag says it. */
+  /** Whether to open a browser by default. */
   readonly open: boolean;
-  /** Done first, once the flags are known to be right. */
+  /** Runs before serving, once the flags are validated. */
   readonly prepare?: () => Promise<unknown>;
 }
 
@@ -53,7 +53,7 @@ const FLAGS = {
   help: { type: "boolean" },
 } as const;
 
-/** @returns the options, "help", or what is wrong with the arguments */
+/** @returns the options, "help", or an error message */
 export function parsePageOptions(
   args: readonly string[],
   open: boolean,

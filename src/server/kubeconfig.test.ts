@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { writeKubeconfig } from "./kubeconfig";
 
-it("writes a kubeconfig that only this user can read, and takes it away again", () => {
+it("writes a kubeconfig that only its owner can read, and removes it", () => {
   const file = writeKubeconfig({ url: "http://127.0.0.1:8001", certificate: "PEM" }, "t0ken");
   expect(statSync(file.path).mode & 0o777).toBe(0o600);
   const config = parse(readFileSync(file.path, "utf8"));

@@ -6,7 +6,6 @@ import { addressWithToken } from "./guard";
 
 const NAME = "kubarium";
 
-/** What the entries of a kubeconfig are called. */
 export interface KubeconfigNames {
   readonly cluster: string;
   readonly user: string;
@@ -15,15 +14,15 @@ export interface KubeconfigNames {
 
 const NAMES: KubeconfigNames = { cluster: NAME, user: NAME, context: NAME };
 
-/** How to reach a server: its address, and what a client has to trust for it. */
+/** A server's URL and the certificate that clients must trust. */
 export interface Reachable {
   readonly url: string;
   readonly certificate: string;
 }
 
 /**
- * The configuration that lets kubectl and client libraries find the server and show its token: as a header, and in the
- * address for whoever takes no more than that out of it.
+ * Builds a kubeconfig. The token is both the user's credential and part of the server URL, for clients that read
+ * only the URL.
  */
 export function kubeconfig(at: Reachable, token: string, names: KubeconfigNames = NAMES): string {
   const { cluster, user, context } = names;
@@ -34,7 +33,7 @@ export function kubeconfig(at: Reachable, token: string, names: KubeconfigNames 
     kind: "Config",
     "current-context": context,
     clusters: [
-      // For scripts that take the first address they find, and send plain HTTP there.
+      // For scripts that take the first server URL and use plain HTTP.
       { name: `${cluster}-plain`, cluster: { server: plain, "insecure-skip-tls-verify": true } },
       {
         name: cluster,
@@ -46,7 +45,7 @@ export function kubeconfig(at: Reachable, token: string, names: KubeconfigNames 
   });
 }
 
-/** Writes it where only this user can read it. */
+/** Writes the kubeconfig to a temporary file that only this user can read. */
 export function writeKubeconfig(
   at: Reachable,
   token: string,

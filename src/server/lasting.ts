@@ -1,25 +1,25 @@
 /**
- * How long a watch lasts. A real server's clock goes as those of its clients; a simulated one's may run a thousand
- * times as fast, and it would hang up all the time. So this door keeps the time for it.
+ * Enforces watch timeouts in wall time. A simulated API server's clock may run 1,000 times faster than its clients',
+ * so it would close watches constantly.
  */
 import { randomInt } from "node:crypto";
 
-/** Unless the client says how long: half an hour to an hour (apiserver `pkg/endpoints/handlers/get.go`). */
+/** The default timeout is 30 to 60 minutes (apiserver `pkg/endpoints/handlers/get.go`). */
 const LEAST_S = 1800;
-/** What the simulated server is asked for: no session is as long. */
+/** The timeout sent to the simulated server, longer than any session. */
 const FOR_EVER_S = 2 ** 31 - 1;
-/** A timer takes no more. */
+/** The limit of `setTimeout`. */
 const MOST_S = Math.floor(FOR_EVER_S / 1000);
 const ASKED = /(?<=[?&]timeoutSeconds=)\d*(?=&|$)/;
 
 export interface Lasting {
-  /** Path and query by which the simulated server leaves it to the door. */
+  /** Path and query, with the simulated server's timeout effectively disabled. */
   readonly path: string;
-  /** By the client's clock. */
+  /** In wall time. */
   readonly seconds: number;
 }
 
-/** @param path of a watch, with its query. What is no number there is the server's to refuse. */
+/** @param path a watch's path and query. A non-numeric timeout is left for the API server to reject. */
 export function lastingOf(path: string): Lasting {
   const asked = Number(ASKED.exec(path)?.[0] ?? 0);
   const seconds = asked === 0 ? LEAST_S + randomInt(LEAST_S) : Math.min(asked, MOST_S);

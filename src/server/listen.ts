@@ -1,6 +1,9 @@
 import { createServer, type Server } from "node:http";
 
-/** Opens a server at an address of this machine. @returns its port; rejects when that is taken */
+/**
+ * Starts listening. Rejects if the port is in use.
+ * @returns the actual port
+ */
 export async function listen(server: Server, port: number, host: string): Promise<number> {
   await new Promise<void>((resolve, reject) => {
     server.once("error", reject);
@@ -13,7 +16,7 @@ export async function listen(server: Server, port: number, host: string): Promis
   return typeof address === "object" && address !== null ? address.port : port;
 }
 
-/** Rejects as `listen` would: for whoever has long work to do before. */
+/** Rejects as `listen` would, so callers can fail before slow setup work. */
 export async function tryPort(port: number, host: string): Promise<void> {
   const server = createServer();
   await listen(server, port, host);

@@ -1,15 +1,14 @@
-/** What the programs that serve have in common. */
+/** Process helpers shared by the server commands. */
 import process from "node:process";
 import { printableLines } from "./printable";
 
-/** Ends the process once its server has closed, when it is told to stop. */
+/** Closes the server and exits on SIGINT or SIGTERM. */
 export function stopWhenTold(server: { close(): Promise<void> }): void {
   const end = (): void => void server.close().finally(() => process.exit(0));
   process.once("SIGINT", end);
   process.once("SIGTERM", end);
 }
 
-/** What the system says when a server cannot listen. */
 interface ListenError extends NodeJS.ErrnoException {
   readonly address?: string;
   readonly port?: number;
@@ -21,14 +20,14 @@ const PROBLEMS: Readonly<Record<string, (error: ListenError) => string>> = {
   EADDRNOTAVAIL: ({ address }) => `This machine does not have the address ${address}.`,
 };
 
-/** In a sentence. A `TypeError` and its like are faults of the program: they keep their stack. */
+/** Formats an error as a message. `TypeError` and the like indicate bugs and keep their stack. */
 export function problemOf(error: unknown): unknown {
   const { code = "", syscall } = error as NodeJS.ErrnoException;
   const known = syscall === "listen" ? PROBLEMS[code]?.(error as ListenError) : undefined;
   return known ?? (error instanceof Error && error.name === "Error" ? printableLines(error.message) : error);
 }
 
-/** Runs a program; what it fails of is said, and ends the process. */
+/** Runs `main`. On failure, prints the error and exits with code 1. */
 export function runMain(main: () => Promise<void>): void {
   main().catch((error: unknown) => {
     console.error(problemOf(error));

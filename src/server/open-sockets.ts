@@ -1,6 +1,6 @@
 import type { Duplex } from "node:stream";
 
-/** Connections that were taken over and are open. */
+/** Tracks open sockets that were taken over from the HTTP server. */
 export class OpenSockets {
   readonly #open = new Set<Duplex>();
 
@@ -9,7 +9,6 @@ export class OpenSockets {
     socket.once("close", () => this.#open.delete(socket));
   }
 
-  /** Hangs up on everybody. */
   close(): void {
     for (const socket of this.#open) socket.destroy();
   }

@@ -30,7 +30,7 @@ describe("options", () => {
     });
   });
 
-  it("take a cluster from a file, and change it", () => {
+  it("load a config file, which flags override", () => {
     const file = "workers: 2\ncloud: false\nmachines: [{ name: big, cpu: 8 }, { name: small }]\n";
     const files = (name: string): string => {
       if (name !== "a.yaml") throw new Error(`no such file: ${name}`);
@@ -56,7 +56,7 @@ describe("options", () => {
     });
   });
 
-  it("can ask for help", () => {
+  it("recognize --help", () => {
     expect(parse("--help --masters 3")).toEqual({ ok: true, value: "help" });
   });
 

@@ -6,20 +6,20 @@ import { configError, DEFAULT_CONFIG } from "../sim/cluster/config";
 import { readConfigText } from "../sim/cluster/config-text";
 import { textOf } from "../twin/reading/text";
 
-/** What the headless cluster was asked for. */
+/** Options of the headless cluster. */
 export interface ServerOptions {
   readonly config: ClusterConfig;
-  /** Virtual seconds a wall second. */
+  /** Virtual seconds per wall second. */
   readonly speed: number;
   /** TCP port on 127.0.0.1; 0 for any free one. */
   readonly port: number;
-  /** File or folder of a dump: that cluster, instead of `config`. */
+  /** File or directory of a dump to run instead of `config`. */
   readonly twin?: string;
-  /** Serve nothing, but say what the run has come to at this virtual time, in microseconds. */
+  /** Instead of serving, print the run's hash at this virtual time, in microseconds. */
   readonly until?: number;
 }
 
-/** What flags say of a cluster, for those who print how they are called. */
+/** Usage text for the shared cluster flags. */
 export const CLUSTER_USAGE = `\
   --config FILE     the cluster in YAML or JSON, as at the top of a lesson; other options change it
   --twin FILE       a cluster of your own, from the file or folder of its dump; of the others only --seed changes it
@@ -28,7 +28,7 @@ export const CLUSTER_USAGE = `\
   --seed N          seed of the run, 0 to 4294967295 (default 1)
   --on-premises     no cloud: nobody provides load balancers`;
 
-/** @param command the words that run it */
+/** @param command the command name to show */
 export const usage = (command: string): string => `usage: ${command} [options]
 
 ${CLUSTER_USAGE}
@@ -41,7 +41,7 @@ ${CLUSTER_USAGE}
   --help            this text
 `;
 
-/** Longest run that is lived through for its hash alone, in microseconds. */
+/** Maximum `--hash-at`, in microseconds. */
 const MAX_UNTIL = 86_400e6;
 
 /** Flags that describe a cluster. */
@@ -64,7 +64,7 @@ const FLAGS = {
   help: { type: "boolean" },
 } as const;
 
-/** Flags as they were given. */
+/** Raw flag values. */
 interface Described {
   readonly config?: string | undefined;
   readonly masters?: string | undefined;
@@ -84,7 +84,7 @@ function readText(file: string): string {
 const numberOr = (text: string | undefined, usual: number): number =>
   text === undefined ? usual : numberIn(text);
 
-/** @returns the cluster that flags describe, or what is wrong with them */
+/** @returns the cluster config, or an error message */
 export function describedCluster(given: Described, readFile = readText): Result<ClusterConfig, string> {
   const read = given.config === undefined ? ok(DEFAULT_CONFIG) : configIn(given.config, readFile);
   if (!read.ok) return read;
@@ -103,8 +103,8 @@ export function describedCluster(given: Described, readFile = readText): Result<
 }
 
 /**
- * @param readFile the text of a file; throws if there is none
- * @returns the options, "help", or what is wrong with the arguments
+ * @param readFile returns a file's text, or throws if it is missing
+ * @returns the options, "help", or an error message
  */
 export function parseOptions(
   args: readonly string[],
@@ -141,7 +141,7 @@ function configIn(file: string, readFile: (file: string) => string): Result<Clus
   }
 }
 
-/** @returns NaN for what is no plain number */
+/** @returns NaN unless `text` is a plain decimal number */
 export function numberIn(text: string): number {
   return /^\d+(\.\d+)?$/.test(text) ? Number(text) : Number.NaN;
 }

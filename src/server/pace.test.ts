@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { Pace, type WallClock } from "./pace";
 
-/** A clock that a test turns, and a kernel whose virtual second costs `cost` real milliseconds. */
+/** A manual clock, and a kernel whose virtual second costs `cost` wall milliseconds. */
 function setup(speed: number, cost = 0) {
   let wall = 1000;
   let pending: { at: number; call: () => void } | undefined;
@@ -41,7 +41,7 @@ function setup(speed: number, cost = 0) {
 }
 
 describe("pace", () => {
-  it.each([0.01, 1, 20])("lets time pass %d times as fast", (speed) => {
+  it.each([0.01, 1, 20])("advances time at speed %d", (speed) => {
     const { pace, kernel, pass } = setup(speed);
     pace.start();
     pass(10_000);
@@ -50,7 +50,7 @@ describe("pace", () => {
     expect(passed).toBeLessThanOrEqual(10 * speed);
   });
 
-  it("waits for a client that thinks, and passes while it asks", () => {
+  it("pauses between a client's requests, and advances during them", () => {
     const { pace, kernel, pass } = setup(20);
     const passed = (ms: number): number => {
       const before = kernel.now;
@@ -68,7 +68,7 @@ describe("pace", () => {
     expect(passed(110)).toBeGreaterThan(1.8);
   });
 
-  it.each([1, 20])("is at speed %d no slower than the clock, whoever is waited for", (speed) => {
+  it.each([1, 20])("keeps up with wall time at speed %d despite constant client waits", (speed) => {
     const { pace, kernel, pass } = setup(speed);
     pace.start();
     for (let i = 0; i < 1000; i++) {
@@ -85,7 +85,7 @@ describe("pace", () => {
     expect(kernel.longest).toBeLessThanOrEqual(1000);
   });
 
-  it("falls behind when the simulation is slower than the clock, and does not rush afterwards", () => {
+  it("drops lag instead of catching up when the simulation is too slow", () => {
     const { pace, kernel, pass } = setup(10, 200);
     pace.start();
     pass(10_000);
@@ -95,7 +95,7 @@ describe("pace", () => {
     expect(passed).toBeLessThanOrEqual(55);
   });
 
-  it("does not wait for its next turn when somebody asks, and pauses after an answer", () => {
+  it("advances immediately on a request, and pauses after the response", () => {
     const { pace, kernel, pass } = setup(1000);
     pace.ask()();
     pass(10);
@@ -118,7 +118,7 @@ describe("pace", () => {
     expect(kernel.now).toBeGreaterThan(5_002_000);
   });
 
-  it("stands still when stopped, and goes on from there", () => {
+  it("holds time when stopped, and resumes from there", () => {
     const { pace, kernel, pass, idle } = setup(1);
     pace.start();
     pass(1000);

@@ -1,4 +1,4 @@
-/** The part of the kernel that a pace needs. */
+/** The part of the kernel that `Pace` uses. */
 export interface Clockwork {
   readonly now: number;
   runUntil(until: number): void;
@@ -7,7 +7,7 @@ export interface Clockwork {
 /** Real time, replaceable in tests. Milliseconds. */
 export interface WallClock {
   now(): number;
-  /** Calls back once after `ms`, 0 being as soon as what waits has been read; gives a way to call it off. */
+  /** Calls back once after `ms`, or after pending I/O if that is 0. Returns a cancel function. */
   after(ms: number, call: () => void): () => void;
 }
 
@@ -23,18 +23,17 @@ const SYSTEM_CLOCK: WallClock = {
   },
 };
 
-/** Time between two looks at the clock. */
 const TICK_MS = 4;
-/** The event loop is not held longer than this at a time, so that requests get through. */
+/** Maximum time that the event loop is blocked, so that requests are still served. */
 const BUDGET_MS = 20;
-/** Slices of virtual time in which a budget is spent, in microseconds. */
+/** Virtual time between budget checks. */
 const SLICE_US = 1000;
-/** A simulation that cannot keep up falls behind rather than rush after the clock for ever. */
+/** Lag beyond this is dropped, so a slow simulation does not try to catch up forever. */
 const MAX_LAG_MS = 250;
-/** Clients that are waited for again and again hold time back by so much at most, then only to the clock's own pace. */
+/** Repeated client waits delay time by at most this much. After that they only slow it to wall speed. */
 const PATIENCE_MS = 2000;
 
-/** Lets virtual time pass with real time, `speed` times as fast. */
+/** Advances virtual time at `speed` times wall time. */
 export class Pace {
   readonly #kernel: Clockwork;
   readonly #speed: number;
@@ -44,14 +43,13 @@ export class Pace {
   #wall = 0;
   #virtual = 0;
   #resting = false;
-  /** Answers that are due. */
   #asked = 0;
-  /** Until then a client thinks about what it was told. */
+  /** Wall time until which a client may still react to its last response. */
   #thinksUntil = 0;
-  /** Virtual less real time, when the one was last as far as the other; in milliseconds. */
+  /** Virtual minus wall time, in milliseconds, at which the simulation no longer counts as ahead. */
   #even = 0;
 
-  /** @param onCrash told once when the simulation threw: it must not go on then */
+  /** @param onCrash called once if the simulation throws, after which it must not continue */
   constructor(
     kernel: Clockwork,
     speed: number,
@@ -75,7 +73,10 @@ export class Pace {
     this.#callOff = undefined;
   }
 
-  /** Somebody waits for an answer, so time passes at once. @returns what to call when that is over */
+  /**
+   * Registers a pending request and advances time immediately.
+   * @returns a function to call when it completes
+   */
   ask(): () => void {
     this.#asked++;
     if (this.#callOff !== undefined) {
@@ -87,14 +88,14 @@ export class Pace {
       if (!waits) return;
       waits = false;
       this.#asked--;
-      // The answer goes out before more time passes.
+      // Send the response before advancing further.
       this.#resting = true;
     };
   }
 
   /**
-   * A client was told something that it may act on. Time that runs ahead of the clock waits so long for it, but passes
-   * while an answer is due: else what a real client sees one after the other would be over before it has looked.
+   * Pauses virtual time for up to `ms` so that a client can react, if it is ahead of wall time and no request is
+   * pending. Otherwise real clients would miss intermediate states.
    */
   awaitClient(ms: number): void {
     this.#resting = true;

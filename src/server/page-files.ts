@@ -1,23 +1,23 @@
-/** The files of the built page. */
+/** Serves the files of the built page. */
 import { staticMiddleware } from "srvx/static";
 
-/** What a browser may do with the page: what the page's own policy says, and nobody may put it into a frame. */
+/** Security headers that supplement the page's own CSP, notably to forbid framing. */
 export const PAGE_HEADERS = {
   "content-security-policy": "frame-ancestors 'none'",
   "referrer-policy": "no-referrer",
   "x-content-type-options": "nosniff",
 };
 
-/** Files in there have a hash of their content in their name: under one name there is always the same. */
+/** File names here contain a content hash, so the files are immutable. */
 const HASHED = "/assets/";
 const A_YEAR = 31_536_000;
 
-/** @param meta name of the element by which the page learns what kind of server it came from */
+/** @param meta name of the meta element that identifies the server type to the page */
 export function pageFiles(
   dir: string,
   meta: string,
 ): (request: Request, pathname: string) => Promise<Response> {
-  // The build has compressed what is worth it.
+  // The build precompresses the files that benefit.
   const common = { dir, compress: false, encodings: { br: ".br" } };
   const files = staticMiddleware({
     ...common,

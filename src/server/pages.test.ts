@@ -3,7 +3,7 @@ import { Pages } from "./pages";
 
 const GONE = { metadata: { continue: "rest" } };
 
-it("lets clients go on for five minutes of their own", () => {
+it("lets clients continue for five minutes of wall time", () => {
   let wall = 0;
   const pages = new Pages(() => wall);
   expect(pages.instead("next", GONE)).toBeUndefined();
@@ -17,7 +17,7 @@ it("lets clients go on for five minutes of their own", () => {
   expect(pages.instead("next", GONE)).toBeUndefined();
 });
 
-it("remembers the last thousand pages", () => {
+it("remembers the last 1,000 tokens", () => {
   const pages = new Pages(() => 0);
   for (let i = 0; i <= 1000; i++) pages.note({ metadata: { continue: `p${i}` } });
   expect([pages.instead("p0", GONE), pages.instead("p1", GONE)]).toEqual([undefined, "rest"]);

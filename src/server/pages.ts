@@ -1,7 +1,7 @@
 /**
- * Lists that clients read page by page. A server remembers the past for at least five minutes, and refuses whoever
- * comes later. The simulated etcd may have forgotten it after a moment of its clients' time: then they get what the
- * server offers with its refusal, the rest of the list as it is now.
+ * Keeps paged lists working at high speed. A real server honours continue tokens for at least five minutes, but the
+ * simulated etcd may compact after moments of wall time. Clients then continue with the token offered in the error,
+ * which lists the rest at the current revision.
  */
 const REMEMBERED_MS = 5 * 60_000;
 const MOST_PAGES = 1000;
@@ -12,14 +12,14 @@ interface Meta {
 
 export class Pages {
   readonly #wallMs: () => number;
-  /** When clients were told how to go on. */
+  /** Wall time at which each token was sent to a client. */
   readonly #told = new Map<string, number>();
 
   constructor(wallMs: () => number) {
     this.#wallMs = wallMs;
   }
 
-  /** @param list as it is told to a client */
+  /** @param list a list being sent to a client */
   note(list: unknown): void {
     const token = continueOf(list);
     if (token === undefined) return;
@@ -29,9 +29,9 @@ export class Pages {
   }
 
   /**
-   * @param token of the page that is gone
-   * @param refusal that says so
-   * @returns the token to go on with instead; undefined when the client is late by its own clock, too
+   * @param token the expired token
+   * @param status the error that reports the expiry
+   * @returns the replacement token, or undefined if the token has also expired in wall time
    */
   instead(token: string, refusal: unknown): string | undefined {
     const told = this.#told.get(token) ?? -Infinity;

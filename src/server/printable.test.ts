@@ -8,7 +8,7 @@ it.each([
   "a\n  ::error::b",
   "a ###[error]b ##vso[c]",
   "\u202E\u2028\uFFFF\uD800",
-])("lets nothing but text through of %j", (text) => {
+])("escapes control sequences in %j", (text) => {
   for (const made of [printable(text), printableLines(text), printableJson({ text })])
     expect(made).not.toMatch(/[^ -~\n]|^\s*::|##\w*\[/m);
   expect(JSON.parse(printableJson({ text }))).toEqual({ text });

@@ -1,6 +1,6 @@
-/** Users' text on its way out: no terminal, CI runner or XML parser takes it for more than text. */
+/** Escapes user-supplied text so that no terminal, CI runner or XML parser interprets it. */
 
-/** Control characters, other ends of lines, what turns the direction of writing, and what XML 1.0 forbids. */
+/** Control characters, line separators, bidi controls, and characters forbidden in XML 1.0. */
 const UNPRINTABLE = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}\uFFFE\uFFFF]/gu;
 const SHORT: Readonly<Record<string, string>> = { "\u001B": "^[", "\n": "\\n", "\r": "\\r", "\t": " " };
 /** Runners obey `##[error]`, `##vso[…]` and `##teamcity[…]` anywhere in a line. This is the second `#`. */
@@ -8,7 +8,7 @@ const COMMAND = /(?<=#)#(?=[a-z]*\[)/gi;
 
 const unicodeEscape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
-/** As one line. */
+/** Escapes text as a single line. */
 export const printable = (text: string): string =>
   text
     .replaceAll(UNPRINTABLE, (unit) => SHORT[unit] ?? unicodeEscape(unit))
@@ -18,7 +18,7 @@ export const printable = (text: string): string =>
 
 export const printableLines = (text: string): string => text.split("\n").map(printable).join("\n");
 
-/** Whoever parses it gets the value as it was. */
+/** Escaped JSON that still parses to the original value. */
 export const printableJson = (value: unknown): string =>
   JSON.stringify(value, null, 2)
     .replaceAll(UNPRINTABLE, (unit) => (unit === "\n" ? unit : unicodeEscape(unit)))

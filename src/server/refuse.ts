@@ -4,12 +4,12 @@ import { serviceUnavailable } from "../sim/api/requests/status";
 import type { Status } from "../sim/api/types";
 import type { Answer } from "../sim/cluster/workstation";
 
-/** Answers in HTTP, and for the last time, on a connection that asked for another protocol. */
+/** Rejects a protocol upgrade with an HTTP response, and closes the connection. */
 export function refuse(socket: Duplex, status: Status): void {
   refuseWith(socket, { status: status.code ?? 500, headers: {}, body: status, error: "" });
 }
 
-/** As `refuse`, with what the API server said. */
+/** Like `rejectUpgrade`, but forwards the API server's response. */
 export function refuseWith(socket: Duplex, answer: Answer): void {
   const status = answer.status === 0 ? 503 : answer.status;
   const body = answer.status === 0 ? serviceUnavailable(answer.error) : answer.body;

@@ -15,7 +15,7 @@ function replay(input: string): [string, string] {
   return [stderr, stdout];
 }
 
-it("lives through a session in which somebody typed", () => {
+it("replays a session that contains shell commands", () => {
   const line = "kubectl get pods; echo done > note";
   const history: History = {
     version: 3,
@@ -38,7 +38,7 @@ it("lives through a session in which somebody typed", () => {
   ]);
 });
 
-it("says when a session of another build cannot be compared", () => {
+it("warns when a session from another build cannot be compared", () => {
   const config = { ...DEFAULT_CONFIG, masters: 1, workers: 1 };
   const history: History = { version: 3, config, engine: "another", entries: [], checkpoints: [] };
   const doubts: string[] = [];

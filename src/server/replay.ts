@@ -1,7 +1,7 @@
 /**
- * Lives through a session again without a page: `node .ci/run-ts.mjs src/server/replay.ts` reads its text
- * (`replayed.ts`) from standard input and prints the hash of the run at that time. Equal runs have equal hashes, in
- * Node as in a browser. Where it goes differently than the run that was saved, it says so on standard error.
+ * Replays a session headlessly. `node .ci/run-ts.mjs src/server/replay.ts` reads a session (see `replayed`) from
+ * stdin and prints the run's hash at the saved time. Equal runs have equal hashes in Node and in browsers.
+ * Divergence from the saved run is reported on stderr.
  */
 import process from "node:process";
 import { text } from "node:stream/consumers";

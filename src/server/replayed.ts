@@ -5,8 +5,8 @@ import { readSession } from "../sim/cluster/read-session";
 import { historyOf, isUncomparable } from "../sim/cluster/saved";
 
 /**
- * The cluster at the end of a session: of a saved one, or of `{"history": …, "time": µs}`, which `kubarium.history()`
- * gives in the page. In `Err` stands why it is none.
+ * Replays a saved session, or the `{"history": …, "time": µs}` that `kubarium.history()` returns in the page.
+ * Returns the final cluster, or the reason why the text is invalid.
  */
 export function replayed(text: string, warn?: (doubt: string) => void): Result<Cluster, string> {
   const session = readSession(text);

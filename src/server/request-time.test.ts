@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { ClientTime } from "./client-time";
 import { RequestTime } from "./request-time";
 
-/** A time of the cluster, and the same on a client's clock that is a year ahead. */
+/** A cluster time, and the same instant on a client clock that is a year ahead. */
 const AT = "2026-01-01T00:00:10Z";
 const TOLD = "2027-01-01T00:00:10Z";
 
@@ -12,8 +12,8 @@ const request = (method: string, path: string): RequestTime => {
 };
 const json = (text: string): unknown => JSON.parse(text);
 
-describe("the times of a request", () => {
-  it("are moved where they are times, and are the client's own where they are texts", () => {
+describe("RequestTime", () => {
+  it("translates time fields, and leaves timestamps in string fields unchanged", () => {
     const lease = (renewTime: string) => ({
       apiVersion: "coordination.k8s.io/v1",
       kind: "Lease",
@@ -25,7 +25,7 @@ describe("the times of a request", () => {
     expect(json(posted.toClient(lease(AT)))).toEqual(lease(TOLD));
   });
 
-  it("are the same when an object comes back, however the clocks have parted since", () => {
+  it("round-trips an object's times even after the clocks have drifted", () => {
     let cluster = 60_000_000;
     const clock = new ClientTime(() => Date.parse("2027-01-01T00:01:00Z"));
     const path = "/apis/coordination.k8s.io/v1/namespaces/default/leases";
@@ -40,7 +40,7 @@ describe("the times of a request", () => {
     expect(asked("PUT", `${path}/a`).toCluster(told)).toEqual(lease);
   });
 
-  it("are found in patches by what is patched", () => {
+  it("finds time fields in a patch from the patched resource type", () => {
     const patched = request("PATCH", "/api/v1/nodes/a/status?fieldManager=x");
     const taint = (timeAdded: string) => ({ key: TOLD, timeAdded });
     expect(patched.toCluster({ spec: { taints: [taint(TOLD)] } })).toEqual({ spec: { taints: [taint(AT)] } });
@@ -48,7 +48,7 @@ describe("the times of a request", () => {
     expect(patched.toCluster(add(taint(TOLD)))).toEqual(add(taint(AT)));
   });
 
-  it("are found in events of a watch, whether they come as objects or as text", () => {
+  it("translates watch events passed as objects or as text", () => {
     const event = (creationTimestamp: string) => ({
       type: "ADDED",
       object: { apiVersion: "x.io/v1", kind: "Menu", metadata: { creationTimestamp }, object: AT },
@@ -59,11 +59,11 @@ describe("the times of a request", () => {
     expect(watch.toClient(line)).toBe(line.replace(AT, TOLD));
   });
 
-  it("leaves what is no JSON as it came", () => {
+  it("leaves invalid JSON unchanged", () => {
     expect(request("GET", "/api/v1/pods").toClient(`{"a":"${AT}"`)).toBe(`{"a":"${AT}"`);
   });
 
-  it("are moved before the lines of a log if the server put them there", () => {
+  it("translates only the log timestamps that the server added", () => {
     const log = "/api/v1/namespaces/default/pods/a/log";
     const lines = `${AT} ${AT} a\n${AT} b\n`;
     expect(request("GET", log).logToClient(lines)).toBe(lines);

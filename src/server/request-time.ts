@@ -7,23 +7,23 @@ import { withTimes, withTimesInPatch } from "../sim/api/schema/times";
 import type { ClientTime } from "./client-time";
 import { lastingOf } from "./lasting";
 
-/** What kubectl calls each of its runs by. */
+/** The header that identifies one kubectl invocation. */
 const RUN = "kubectl-session";
-/** Something in a JSON text that may be a time. */
+/** Matches a possible timestamp in JSON text. */
 const ANY_TIME = /"\d{4}-\d\d-\d\d[Tt]/;
-/** The time that the server puts before a line of a log. */
+/** Matches the timestamp that the server prepends to a log line. */
 const BEFORE_LINE = /^\S+Z(?= )/gm;
 
-/** The times of one request and of its answer, on their way between its client's clock and the cluster's. */
+/** Translates the timestamps of one request and its response between the client's clock and the cluster's. */
 export class RequestTime {
-  /** Path and query, as the cluster is asked. */
+  /** The path and query to send to the cluster. */
   readonly path: string;
-  /** After so many seconds by the client's clock an answer that goes on is to end. */
+  /** The timeout of a streaming response, on the client's clock. */
   readonly seconds: number | undefined;
   readonly #clock: ClientTime;
   readonly #info: RequestInfo;
   readonly #key: string;
-  /** The cluster's time when it last said something. */
+  /** Returns the cluster's last reported time. */
   readonly #now: () => number;
 
   constructor(clock: ClientTime, now: () => number, method: string, path: string, headers: Headers) {
@@ -36,19 +36,19 @@ export class RequestTime {
     this.path = lasting?.path ?? this.#withSince(path);
   }
 
-  /** What the client sent. */
+  /** Translates a request body. */
   toCluster(body: unknown): unknown {
     if (this.#isBeyond) return body;
     const { group, version, resource } = this.#info;
     const type = findResource(group, version, resource) ?? {};
-    // Of bodies only JSON patches are lists.
+    // Only JSON patches have an array as their body.
     const uid = uidOf(body);
     const back = (time: string): string => this.#back(time, uid);
     const meant = (Array.isArray(body) ? withTimesInPatch : withTimes)(body, back, type);
     return this.#clock.credentials.toCluster(meant, this.#offset());
   }
 
-  /** What an answer says, or an event of a watch: JSON as a text, or what it stands for. */
+  /** Translates a response body or watch event, passed as JSON text or as a value. */
   toClient(said: unknown): string {
     if (this.#isBeyond) return typeof said === "string" ? said : `${JSON.stringify(said)}\n`;
     if (typeof said !== "string") return `${this.#told(said)}\n`;
@@ -57,12 +57,15 @@ export class RequestTime {
     return this.#told(value) + (said.endsWith("\n") ? "\n" : "");
   }
 
-  /** What pods say to their clients is no matter of the API. */
+  /** Proxied bodies are not API objects, so they are not translated. */
   get #isBeyond(): boolean {
     return this.#info.subresource === "proxy";
   }
 
-  /** What to ask for instead of what is gone by the cluster's clock alone; undefined: that is the answer. */
+  /**
+   * Returns a path to retry if a continue token expired only on the cluster's clock, or undefined if the response
+   * stands.
+   */
   instead(status: number, body: unknown): string | undefined {
     const token = this.#info.query["continue"];
     if (status !== 410 || token === undefined) return undefined;
@@ -71,14 +74,13 @@ export class RequestTime {
     return this.path.replace(/(?<=[?&]continue=)[^&]+/, () => encodeURIComponent(next));
   }
 
-  /** Lines of a log. */
+  /** Translates the timestamps of log lines. */
   logToClient(text: string): string {
     if (!isTrue(this.#info.query["timestamps"])) return text;
     const offset = this.#clock.offsetAt(this.#now());
     return text.replace(BEFORE_LINE, (time) => this.#clock.toClient(time, offset));
   }
 
-  /** In JSON. */
   #told(value: unknown): string {
     const { verb } = this.#info;
     if (verb === "list") this.#clock.pages.note(value);
@@ -102,12 +104,12 @@ export class RequestTime {
     return this.#clock.toCluster(time, this.#offset(), uid);
   }
 
-  /** Of the request. */
+  /** Returns the clock offset for this request. */
   #offset(): number {
     return this.#clock.offsetOfRequest(this.#key, this.#now());
   }
 
-  /** The one time that stands in a query: that of `kubectl logs --since-time`. */
+  /** Translates `sinceTime` (`kubectl logs --since-time`), the only timestamp in a query. */
   #withSince(path: string): string {
     return path.replace(/(?<=[?&]sinceTime=)[^&]+/, (text) => {
       try {

@@ -26,14 +26,14 @@ async function read(ask: (take: (response: IncomingMessage) => void) => unknown)
   return text;
 }
 
-it("speaks with everybody as they begin", async () => {
+it("serves plain HTTP and TLS on the same port", async () => {
   const at = { host: "127.0.0.1", port, agent: false };
   expect(await read((take) => get({ ...at, path: "/plain" }, take))).toBe("/plain ".repeat(10_000));
   const trusting = { ...at, ca: identity.cert, path: "/tls" };
   expect(await read((take) => getSecurely(trusting, take))).toBe("/tls ".repeat(10_000));
 });
 
-it("takes large bodies over TLS as slowly as they are read", async () => {
+it("applies backpressure to a large request body over TLS", async () => {
   const slow = createServer((request, response) => {
     let size = 0;
     request.on("data", (chunk: Buffer) => {
@@ -53,12 +53,12 @@ it("takes large bodies over TLS as slowly as they are read", async () => {
   await new Promise((resolve) => slow.close(resolve));
 });
 
-it("is trusted by nobody who was not told to", async () => {
+it("is rejected by clients that do not trust its certificate", async () => {
   const refused = new Promise((_, reject) => getSecurely({ host: "127.0.0.1", port }).on("error", reject));
   await expect(refused).rejects.toThrow("self-signed certificate");
 });
 
-it("outlives who says nothing, or nonsense", async () => {
+it("survives empty connections and malformed handshakes", async () => {
   for (const first of ["", "\u0016nonsense"]) {
     const socket = connect(port, "127.0.0.1");
     socket.on("error", () => {});

@@ -1,6 +1,6 @@
 /**
- * TLS on the port that speaks plain HTTP, too: clients in Go show their token to nobody without a certificate, and
- * `kubectl proxy` leaves out the path in which it stands as well.
+ * Serves TLS on the plain HTTP port. Go clients send their token only over TLS, and `kubectl proxy` drops the URL
+ * path that also carries the token.
  */
 import { generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import type { Server } from "node:http";
@@ -13,20 +13,19 @@ import { signatureAlgorithm } from "../sim/api/pki/keys";
 import { NO_NAMES } from "../sim/api/pki/names";
 import { pemText } from "../sim/api/pki/pem";
 
-/** Who wants to speak TLS begins with this byte, and nobody else does. */
+/** The first byte of a TLS connection. No HTTP request starts with it. */
 const HANDSHAKE = 0x16;
-/** For so long, in milliseconds, a client may say nothing. */
 const SILENT_MS = 10_000;
 const DAY = 86_400;
 const NAME = [["CN", "kubarium"]] as const;
 
-/** What a server shows, and its proof that it may; both PEM. */
+/** A server certificate and its private key, both in PEM. */
 export interface Identity {
   readonly cert: string;
   readonly key: string;
 }
 
-/** A new one for this machine's own address, which nobody trusts who was not told to. */
+/** Creates a self-signed certificate for localhost and 127.0.0.1. */
 export function newIdentity(): Identity {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" });
   const spki = [...publicKey.export({ type: "spki", format: "der" })];
@@ -53,9 +52,9 @@ export function newIdentity(): Identity {
 }
 
 /**
- * Lets an HTTP server speak TLS with whoever begins so.
+ * Makes an HTTP server also accept TLS, detected from a connection's first byte.
  *
- * @param onConnect told of each connection, which the server itself knows only from its first byte on
+ * @param onConnect called for each new connection; the server itself sees one only after its first byte
  */
 export function alsoSecure(server: Server, identity: Identity, onConnect: (socket: Socket) => void): void {
   const secureContext = createSecureContext(identity);
@@ -78,8 +77,8 @@ export function alsoSecure(server: Server, identity: Identity, onConnect: (socke
       const speaker =
         first[0] === HANDSHAKE ? new TLSSocket(socket, { isServer: true, secureContext }) : socket;
       Reflect.apply(speak, server, [speaker]);
-      // Where nobody else listens, Node's parser takes what comes by itself. Of TLS it then takes more than there is
-      // room for, and hangs up in the middle of a large body ("Parse Error: Paused").
+      // Without a data listener, Node's parser consumes the socket directly. With TLS it then ignores backpressure
+      // and drops the connection in the middle of a large body ("Parse Error: Paused").
       speaker.on("data", () => {});
     });
   });

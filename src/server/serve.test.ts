@@ -54,7 +54,7 @@ const map = (name: string, data: Record<string, string> = {}) => ({
 });
 
 describe("a cluster over HTTP", () => {
-  it("lists its nodes, Ready, and writes a kubeconfig with its address and token", async () => {
+  it("lists Ready nodes, and writes a kubeconfig with the address and token", async () => {
     const { status, body } = await send("/api/v1/nodes");
     expect(status).toBe(200);
     expect(body.items.map((n: any) => n.metadata.name)).toEqual(["master-1", "worker-1", "worker-2"]);
@@ -65,7 +65,7 @@ describe("a cluster over HTTP", () => {
     expect(config).toContain(server.token);
   });
 
-  it("has documents that clients need not read again", async () => {
+  it("supports If-None-Match on discovery and OpenAPI documents", async () => {
     const accept = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
     for (const path of ["/api", "/apis", "/openapi/v3/apis/apps/v1"]) {
       const ask = (known?: string) => {
@@ -80,7 +80,7 @@ describe("a cluster over HTTP", () => {
       expect([first.status, etag]).toEqual([200, expect.stringMatching(/^".+"$/)]);
       const again = await ask(etag);
       expect([again.status, again.headers.get("etag"), await again.text()]).toEqual([304, etag, ""]);
-      // Else a client's cache would take what it has for something of that type.
+      // A content type here would overwrite the type of the client's cached response.
       expect(again.headers.get("content-type")).toBeNull();
       expect((await ask('"another"')).status).toBe(200);
     }
@@ -107,7 +107,7 @@ describe("a cluster over HTTP", () => {
     expect([gone.status, gone.body]).toMatchObject([404, { kind: "Status", reason: "NotFound" }]);
   });
 
-  it("takes YAML, and refuses what it cannot read with a Status", async () => {
+  it("accepts YAML, and rejects a malformed body with a Status", async () => {
     const yaml = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: from-yaml\ndata:\n  k: v\n";
     const created = await send(MAPS, { method: "POST", type: "application/yaml", body: yaml });
     expect([created.status, created.body.data]).toEqual([201, { k: "v" }]);
@@ -118,7 +118,7 @@ describe("a cluster over HTTP", () => {
     expect((await send("/apis/nobody.example/v1/things")).status).toBe(404);
   });
 
-  it("watches from a revision on", async () => {
+  it("watches from a resourceVersion", async () => {
     const { body: list } = await send(MAPS);
     const hangUp = new AbortController();
     const response = await open(`${MAPS}?watch=true&resourceVersion=${list.metadata.resourceVersion}`, {
@@ -147,7 +147,7 @@ describe("a cluster over HTTP", () => {
     hangUp.abort();
   });
 
-  it("tells fifty watchers everything, in order, while one of them does not listen", async () => {
+  it("delivers all events in order to 50 watchers while another is stalled", async () => {
     await send(MAPS, { method: "POST", body: map("hot", { n: "0" }) });
     const path = `${MAPS}?watch=true&fieldSelector=metadata.name%3Dhot`;
     const hangUp = new AbortController();
@@ -181,7 +181,7 @@ describe("a cluster over HTTP", () => {
     hangUp.abort();
   });
 
-  it("lets its time pass: a Deployment comes up by itself", async () => {
+  it("advances time, so a Deployment comes up", async () => {
     const labels = { app: "hello" };
     const container = { name: "hello", image: "kubarium/web:1.0" };
     const created = await send("/apis/apps/v1/namespaces/default/deployments", {
@@ -207,7 +207,7 @@ describe("a cluster over HTTP", () => {
       .toBe(3);
   });
 
-  it("waits a moment for who has made something to look at it", async () => {
+  it("pauses after a create, so the client sees the initial state", async () => {
     const spec = { restartPolicy: "Never", containers: [{ name: "c", image: "busybox", command: ["true"] }] };
     const pods = "/api/v1/namespaces/default/pods";
     const body = { apiVersion: "v1", kind: "Pod", metadata: { name: "short" }, spec };
@@ -216,7 +216,7 @@ describe("a cluster over HTTP", () => {
     expect((await send(`${pods}/short`)).body.status.phase).toBe("Pending");
   });
 
-  it("answers 503 when its masters are down, and again when they are back", async () => {
+  it("responds 503 while the masters are down, and 200 after they restart", async () => {
     server.cluster.apply({ type: "power-off", host: "master-1" });
     const down = await send("/api/v1/nodes");
     expect([down.status, down.body.reason]).toEqual([503, "ServiceUnavailable"]);
@@ -224,7 +224,7 @@ describe("a cluster over HTTP", () => {
     await expect.poll(async () => (await send("/api/v1/nodes")).status, { interval: 200 }).toBe(200);
   });
 
-  it("refuses without the token", async () => {
+  it("responds 401 without the token", async () => {
     expect((await fetch(`${server.url}/api/v1/nodes`)).status).toBe(401);
   });
 });

@@ -8,26 +8,26 @@ import { writeKubeconfig } from "./kubeconfig";
 import type { ServerOptions } from "./options";
 import { Pace } from "./pace";
 
-/** Longest that clients need to look at what they have changed, and to see what their watch told; milliseconds. */
+/** The maximum time that a client needs to read back its change, or to handle a watch event. */
 const THINKING = { change: 1000, event: 50 };
 const READS = new Set(["get", "list"]);
 
-/** A headless cluster that runs and answers. */
+/** A running headless cluster and its HTTP server. */
 export interface RunningServer {
   readonly url: string;
-  /** Every request must bear it. */
+  /** The bearer token that every request needs. */
   readonly token: string;
-  /** Path of the kubeconfig that was written; gone after `close`. */
+  /** Path of the generated kubeconfig, which `close` deletes. */
   readonly kubeconfig: string;
   readonly cluster: Cluster;
   close(): Promise<void>;
 }
 
 /**
- * Boots a cluster, lets its time pass and serves its API on loopback.
+ * Boots a cluster, advances its time and serves its API on loopback.
  *
- * @param onCrash told when the simulation threw; the server then answers no more and should be closed
- * @throws when the port is taken
+ * @param onCrash called if the simulation throws; the server then stops responding and should be closed
+ * @throws if the port is in use
  */
 export async function serve(
   options: ServerOptions,
@@ -36,7 +36,7 @@ export async function serve(
   const token = secret();
   const cluster = new Cluster(options.config, { onFault: reportFault });
   const pace = new Pace(cluster.kernel, options.speed, onCrash);
-  /** Each request is a cause of its own, as everything that comes from outside. */
+  /** Each request is a root cause in the trace, like all external input. */
   const fromOutside = (act: () => void): void => {
     try {
       cluster.kernel.external(act);

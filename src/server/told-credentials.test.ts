@@ -24,7 +24,7 @@ const until = ({ data }: ReturnType<typeof secret>): string[] =>
     (pem) => new X509Certificate(pem).validTo,
   );
 
-it("tells how long certificates are good by the client's clock, and takes them back as they were", () => {
+it("shifts certificate validity to the client's clock, and restores it on the way back", () => {
   const credentials = new ToldCredentials();
   const kept = secret(own, certificate("2020-01-01", "2060-01-01"));
   const told = JSON.parse(credentials.toClient(JSON.stringify(kept), 300 * DAY)) as typeof kept;
@@ -34,7 +34,7 @@ it("tells how long certificates are good by the client's clock, and takes them b
   expect(JSON.parse(credentials.toClient(JSON.stringify(kept), 301 * DAY))).toEqual(told);
 });
 
-it("gives clients their own certificates back", () => {
+it("returns a client's own certificates unchanged", () => {
   const credentials = new ToldCredentials();
   const theirs = secret(certificate("2026-12-01", "2027-12-01"));
   const kept = credentials.toCluster(theirs, 300 * DAY) as typeof theirs;
@@ -42,7 +42,7 @@ it("gives clients their own certificates back", () => {
   expect(JSON.parse(credentials.toClient(JSON.stringify(kept), 310 * DAY))).toEqual(theirs);
 });
 
-it("tells tokens that are good for the cluster all the same", () => {
+it("shifts token times while keeping the token valid for the cluster", () => {
   const claims = { aud: ["a"], exp: 2000, iat: 1000, sub: "b" };
   const token = signClaims("key", claims);
   const { status } = JSON.parse(new ToldCredentials().toClient(JSON.stringify({ status: { token } }), 5000));

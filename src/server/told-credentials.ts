@@ -1,26 +1,25 @@
-/**
- * Certificates and tokens as a client on this machine is told them: how long they are good stands by the client's
- * clock, like all times of the cluster.
- */
+/** Shifts the validity of certificates and tokens to a local client's clock, like all other cluster times. */
 import { tokenFor } from "../sim/api/pki/signed-claims";
 
-/** Certificates in JSON: texts with their line breaks, and the base64 of such texts. */
+/** Match certificates in JSON: PEM text with escaped line breaks, and base64-encoded PEM. */
 const PEM = /(?<=-----BEGIN CERTIFICATE-----)(?:\\n|[\s\w+/=])+(?=-----END CERTIFICATE-----)/g;
 const ENCODED = /LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS[\w+/=]+/g;
 const TOKEN = /(?<=")eyJ[\w-]+\.eyJ[\w-]+\.[\w-]+(?=")/g;
-/** From when until when a certificate is good, in its bytes. Those that are for ever have another form. */
+/**
+ * Matches a certificate's validity period in its hex-encoded DER. Certificates that never expire use another
+ * encoding.
+ */
 const VALIDITY = /(?<=301e170d)((?:3\d){12})5a170d((?:3\d){12})(?=5a)/;
-/** From this one on, years of two digits are those of the last century. */
+/** Two-digit years from this value on mean 19xx. */
 const LONG_YEARS = 50;
-/** Certificates that are remembered. */
 const MOST = 1000;
 
 export class ToldCredentials {
-  /** Certificates of the cluster by what clients call them, and the other way round. */
+  /** Map between each certificate's client form and its cluster form. */
   readonly #meant = new Map<string, string>();
   readonly #told = new Map<string, string>();
 
-  /** @param json of an answer */
+  /** Translates a JSON response body. */
   toClient(json: string, offset: number): string {
     const certificates = changed(json, (meant) => {
       const told = this.#told.get(meant) ?? moved(meant, offset);
@@ -30,7 +29,10 @@ export class ToldCredentials {
     return certificates.replace(TOKEN, (token) => tokenFor(offset, token));
   }
 
-  /** What a client sent; what it was told comes back as what was meant, and its own keeps its text for it. */
+  /**
+   * Translates a request body. Cluster certificates regain their original form, and the client's own are remembered
+   * so that it reads them back unchanged.
+   */
   toCluster(body: unknown, offset: number): unknown {
     const json = JSON.stringify(body);
     const made = changed(json, (told) => {
@@ -51,7 +53,7 @@ export class ToldCredentials {
   }
 }
 
-/** A text with each certificate changed, which is given in base64 and stays as long as it was. */
+/** Applies `change` to the base64 of each certificate in the text. `change` must preserve the length. */
 function changed(json: string, change: (certificate: string) => string): string {
   const inText = (text: string): string =>
     text.replace(PEM, (lines) => {
@@ -66,7 +68,6 @@ function changed(json: string, change: (certificate: string) => string): string 
   });
 }
 
-/** A certificate that is good so many seconds later. */
 function moved(certificate: string, seconds: number): string {
   const later = (bytes: string): string => {
     const digits = Buffer.from(bytes, "hex").toString();

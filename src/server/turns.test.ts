@@ -3,7 +3,7 @@ import { connect, type AddressInfo } from "node:net";
 import { expect, it } from "vitest";
 import { Turns } from "./turns";
 
-it("lets an answer take its time, whatever the one before it was given", async () => {
+it("clears the previous response's socket timeout for the next request", async () => {
   const timeouts: (number | undefined)[] = [];
   const server = createServer(
     new Turns(({ socket }, response) => {

@@ -1,18 +1,17 @@
 import type { RequestListener } from "node:http";
 import type { Duplex } from "node:stream";
 
-/** Requests that may wait on a connection for those before them. */
+/** The maximum number of pipelined requests queued on one connection. */
 const MOST_WAITING = 16;
-/** A client that takes nothing of a whole answer for so long is hung up on, in milliseconds. */
+/** A client that reads nothing of a finished response for this long is disconnected. */
 const STALLED = 30_000;
 
 /**
- * Answers the requests of a connection one after another, as Go's server does: what a client sends before it has its
- * answer waits, and too much of that ends the connection. No client keeps more than one answer in memory by not
- * reading it, nor that one for long.
+ * Handles a connection's requests one at a time, like Go's server. Pipelined requests are queued, and too many close
+ * the connection. A client that stops reading holds at most one response in memory, until a timeout.
  */
 export class Turns {
-  /** Of the connections on which a request is being answered: those that wait for it. */
+  /** The waiting requests of each connection that has a response in progress. */
   readonly #queues = new WeakMap<Duplex, (() => void)[]>();
   readonly #listener: RequestListener;
 
@@ -20,18 +19,17 @@ export class Turns {
     this.#listener = listener;
   }
 
-  /** Is an answer still to be given on this connection? */
   owed(socket: Duplex): boolean {
     return this.#queues.has(socket);
   }
 
-  /** Takes a request: its turn comes when those before it are answered. */
+  /** Handles a request once all earlier ones on its connection have completed. */
   readonly take: RequestListener = (request, response) => {
     const { socket } = request;
     const begin = (): void => {
-      // What held for the answer before this one does not hold for a watch on which nothing comes.
+      // Clear the previous response's timeout, which would close an idle watch.
       socket.setTimeout(0);
-      // Node hangs up on a connection that times out.
+      // Node closes a connection that times out.
       response.once("prefinish", () => socket.setTimeout(STALLED));
       response.once("close", () => {
         const next = this.#queues.get(socket)?.shift();

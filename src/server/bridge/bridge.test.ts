@@ -10,7 +10,7 @@ import { serveBridge, type RunningBridge } from "./serve";
 
 let dir: string;
 let bridge: RunningBridge;
-/** The address that clients find in their kubeconfig: it has the token in it. */
+/** The server URL from the kubeconfig, which includes the token. */
 let api: string;
 const tabs: FakeTab[] = [];
 
@@ -34,7 +34,7 @@ afterAll(async () => {
   rmSync(dir, { recursive: true });
 });
 
-/** Node's own fetch may not say where it comes from; browsers do. */
+/** Uses node:http because Node's fetch cannot set the origin headers that browsers send. */
 async function send(url: string, headers: Record<string, string> = {}, method = "GET") {
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     httpRequest(url, { method, headers, agent: false }, resolve).on("error", reject).end();
@@ -44,7 +44,7 @@ async function send(url: string, headers: Record<string, string> = {}, method = 
   return { status: response.statusCode, headers: response.headers, text };
 }
 
-/** How the server answers to a request with an unusual first line. */
+/** Sends a raw request and returns the response's status line. */
 function statusLine(request: string): Promise<string> {
   const port = Number(new URL(bridge.url).port);
   return new Promise((resolve, reject) => {
@@ -59,7 +59,7 @@ function statusLine(request: string): Promise<string> {
   });
 }
 
-/** What a browser says that was opened with the address that the server told last. */
+/** Headers of a browser opened at the server's latest address. */
 const withKey = (): Record<string, string> => ({
   "sec-fetch-site": "same-origin",
   "kubarium-key": new URL(bridge.address).hash.slice("#key=".length),
@@ -68,7 +68,7 @@ const withKey = (): Record<string, string> => ({
 const offer = async (): Promise<BridgeOffer> =>
   JSON.parse((await send(`${bridge.url}/bridge`, withKey())).text) as BridgeOffer;
 
-/** Stands for the page: tells what it is sent, one message after the other. */
+/** A fake page that yields the messages it receives, in order. */
 class FakeTab {
   readonly socket: WebSocket;
   readonly #messages: ToTab[] = [];
@@ -100,7 +100,7 @@ class FakeTab {
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
-  /** The next request, and its number. */
+  /** The next request and its id. */
   async request(): Promise<Extract<ToTab, { t: "open" }>> {
     const message = await this.next();
     if (message.t !== "open") throw new Error(`not a request: ${JSON.stringify(message)}`);
@@ -123,7 +123,7 @@ class FakeTab {
   }
 }
 
-/** What becomes of an attempt to connect as a tab. */
+/** The result of connecting as a tab. */
 const outcome = (tab: FakeTab): Promise<string> =>
   new Promise((resolve) => {
     tab.socket.once("open", () => resolve("open"));
@@ -131,7 +131,7 @@ const outcome = (tab: FakeTab): Promise<string> =>
   });
 
 describe("the page's server", () => {
-  it("serves the page, which learns that there is a bridge", async () => {
+  it("serves the page with the bridge meta tag", async () => {
     const { status, text, headers } = await send(`${bridge.url}/`);
     expect(status).toBe(200);
     expect(text).toContain('<meta name="kubarium-bridge" content="1">');
@@ -146,7 +146,7 @@ describe("the page's server", () => {
     ).toBe(404);
   });
 
-  it("sends what the build compressed, and lets browsers keep it where its name tells its content", async () => {
+  it("serves precompressed files, and marks content-hashed ones immutable", async () => {
     const { headers, text } = await send(`${bridge.url}/assets/a-1234.js`, { "accept-encoding": "gzip, br" });
     expect([headers["content-encoding"], text]).toEqual(["br", "compressed"]);
     expect(headers["cache-control"]).toBe("max-age=31536000, immutable");
@@ -169,18 +169,18 @@ describe("the page's server", () => {
     ["the offer to another origin", "/bridge", { origin: "http://x" }, 403],
     ["the offer to one without the key", "/bridge", { "kubarium-key": "" }, 403],
     ["the offer to one with another key", "/bridge", { "kubarium-key": "x" }, 403],
-  ])("does not give %s", async (_what, target, headers, status) => {
+  ])("refuses %s", async (_what, target, headers, status) => {
     expect((await send(bridge.url + target, { ...withKey(), ...headers })).status).toBe(status);
   });
 
-  it("lets one browser in with each address", async () => {
+  it("accepts each address key only once", async () => {
     const used = withKey();
     expect((await send(`${bridge.url}/bridge`, used)).status).toBe(200);
     expect((await send(`${bridge.url}/bridge`, used)).status).toBe(403);
     expect((await send(`${bridge.url}/bridge`, withKey())).status).toBe(200);
   });
 
-  it("keeps the API behind its token, also from its own page", async () => {
+  it("requires the token for the API, even from its own page", async () => {
     expect((await send(`${bridge.url}/api`, { authorization: "Bearer x" })).status).toBe(401);
     expect((await send(`${bridge.url}/token/x/api`)).status).toBe(401);
     expect((await send(`${api}/api`, { origin: bridge.url })).status).toBe(403);
@@ -188,7 +188,7 @@ describe("the page's server", () => {
     expect((await send(`${bridge.url}/api/v1/pods`, {}, "DELETE")).status).toBe(401);
   });
 
-  it("takes no tab in but its own", async () => {
+  it("rejects tabs with a wrong token, origin or host", async () => {
     const { token } = await offer();
     expect(await outcome(new FakeTab("wrong"))).toContain("403");
     expect(await outcome(new FakeTab(token, { origin: "http://evil.example" }))).toContain("403");
@@ -199,7 +199,7 @@ describe("the page's server", () => {
 });
 
 describe("the bridge", () => {
-  it("says where to go when no tab is open", async () => {
+  it("responds with the page's address when no tab is open", async () => {
     const { status, text } = await send(`${api}/api/v1/pods`);
     expect(status).toBe(503);
     expect(JSON.parse(text)).toMatchObject({
@@ -207,11 +207,11 @@ describe("the bridge", () => {
       reason: "ServiceUnavailable",
       message: `no tab is open: open ${bridge.address} in a browser`,
     });
-    // Clients print what a gateway says where they would not look into a Status.
+    // During discovery, clients print plain text but not a Status.
     expect((await send(`${api}/apis`)).text).toContain("no tab is open");
   });
 
-  it("passes requests on to the tab, and its answer back as it is", async () => {
+  it("forwards requests to the tab and returns its response unchanged", async () => {
     const tab = await FakeTab.open();
     const answered = send(`${api}/api/v1/pods?limit=5`, { accept: "a/b", "x-other": "c" });
     const { id, request } = await tab.request();
@@ -224,7 +224,7 @@ describe("the bridge", () => {
     expect((await bytes).text).toBe("\n\u00032.0");
   });
 
-  it("streams, and tells the tab when a client hangs up", async () => {
+  it("streams, and notifies the tab when a client disconnects", async () => {
     const tab = await FakeTab.open();
     const response = fetch(`${api}/api/v1/pods?watch=true`);
     const { id } = await tab.request();
@@ -251,7 +251,7 @@ describe("the bridge", () => {
     expect([status, JSON.parse(text).message]).toEqual([503, "the tab with the cluster was closed"]);
   });
 
-  it("asks the tab that was opened or looked at last", async () => {
+  it("routes requests to the most recently opened or focused tab", async () => {
     const first = await FakeTab.open();
     const second = await FakeTab.open();
     expect(await first.next()).toEqual({ t: "active", active: false });
@@ -268,7 +268,7 @@ describe("the bridge", () => {
     expect((await two).text).toBe('"second"');
   });
 
-  it("carries conversations", async () => {
+  it("relays exec sessions", async () => {
     const tab = await FakeTab.open();
     const url = `${api.replace("http", "ws")}/api/v1/namespaces/default/pods/a/exec?command=ls`;
     const client = new WebSocket(url, "v5.channel.k8s.io");
@@ -286,7 +286,7 @@ describe("the bridge", () => {
     expect(await new Promise((resolve) => client.once("close", resolve))).toBe(1000);
   });
 
-  it("lets nobody in who talks nonsense", async () => {
+  it("disconnects a tab that sends a malformed message", async () => {
     const tab = await FakeTab.open();
     const closed = new Promise((resolve) => tab.socket.once("close", resolve));
     tab.socket.send("nonsense");
@@ -301,7 +301,7 @@ describe("the bridge", () => {
     ["headers that are none", answerOf({ headers: { a: 1 } })],
     ["a payload of an unknown form", answerOf({ form: "xml" })],
     ["no time", answerOf({ time: null })],
-  ])("hangs up on a tab that tells %s, and goes on", async (_what, message) => {
+  ])("disconnects a tab that sends %s, and keeps running", async (_what, message) => {
     const tab = await FakeTab.open();
     const closed = new Promise((resolve) => tab.socket.once("close", resolve));
     const waiting = send(`${api}/api/v1/nodes`);
@@ -311,7 +311,7 @@ describe("the bridge", () => {
     expect((await waiting).status).toBe(503);
   });
 
-  it("answers for a tab whose answer HTTP cannot carry", async () => {
+  it("returns 500 if a tab's response is not valid HTTP", async () => {
     const tab = await FakeTab.open();
     const logged = vi.spyOn(console, "error").mockReturnValue();
     const waiting = send(`${api}/api/v1/nodes`);
@@ -322,7 +322,7 @@ describe("the bridge", () => {
     logged.mockRestore();
   });
 
-  it("takes only output for what is said in a conversation", async () => {
+  it("accepts only valid output frames in an exec session", async () => {
     const tab = await FakeTab.open();
     const closed = new Promise((resolve) => tab.socket.once("close", resolve));
     const url = `${api.replace("http", "ws")}/api/v1/namespaces/default/pods/a/exec?command=ls`;
@@ -335,7 +335,7 @@ describe("the bridge", () => {
   });
 });
 
-/** An answer to the first request of a tab, with something wrong. */
+/** A response to a tab's first request, with invalid fields merged in. */
 function answerOf(wrong: Record<string, unknown>): string {
   const good = {
     t: "answer",

@@ -1,6 +1,6 @@
 import { sameText, secret } from "../guard";
 
-/** A text that one browser gets, for a secret that stands in the address with which it is opened. */
+/** A text that can be fetched once, with a secret from the URL that opens the browser. */
 export class OneTime {
   readonly #secret = secret();
   #text: string | undefined;
@@ -9,7 +9,7 @@ export class OneTime {
     this.#text = text;
   }
 
-  /** The secret; undefined when there is nothing to get for it. */
+  /** Undefined if there is no text left to fetch. */
   get secret(): string | undefined {
     return this.#text === undefined ? undefined : this.#secret;
   }

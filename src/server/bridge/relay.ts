@@ -8,25 +8,25 @@ import type { Backend, Call } from "../backend";
 import { sameText, secret } from "../guard";
 import { Tab } from "./tab";
 
-/** Longest message of a tab: a list of tens of thousands of objects. */
+/** Large enough for a list of tens of thousands of objects. */
 const MAX_MESSAGE_BYTES = 256 * 1024 * 1024;
 const MAX_TABS = 16;
-/** How often a tab is asked for a sign of life. One that gave none since the last time is taken to be gone. */
+/** Ping interval. A tab that missed the previous ping is disconnected. */
 const HEARTBEAT_MS = 20_000;
 
-/** The tabs that have a cluster; requests go to the one that was opened or looked at last. */
+/** Relays requests to the cluster in the most recently opened or focused tab. */
 export class Relay implements Backend {
-  /** What tab and server know each other by. */
+  /** `token` authenticates the tab, and `proof` the server. */
   readonly token = secret();
   readonly proof = secret();
-  /** Says where the page is, for those who ask before there is one. */
+  /** Returns the page's URL, for the error shown when no tab is open. */
   readonly #address: () => string;
   readonly #server = new WebSocketServer({
     noServer: true,
     maxPayload: MAX_MESSAGE_BYTES,
     perMessageDeflate: false,
   });
-  /** The last one is the one that is asked. */
+  /** The last tab is the active one. */
   #tabs: readonly Tab[] = [];
   readonly #alive = new WeakSet<WebSocket>();
   readonly #heartbeat: ReturnType<typeof setInterval>;
@@ -41,7 +41,7 @@ export class Relay implements Backend {
     const tab = this.#tabs.at(-1);
     const call = tab?.open(request, sink) ?? `no tab is open: open ${this.#address()} in a browser`;
     if (typeof call !== "string") return call;
-    // Not before the caller knows its call.
+    // Defer until the caller has its `Call`.
     queueMicrotask(() => sink.onResponse({ status: 0, headers: {}, body: undefined, error: call }, false));
     return { cancel() {} };
   }
@@ -51,9 +51,9 @@ export class Relay implements Backend {
   }
 
   /**
-   * Takes in a tab. The request's Host and Origin have been checked.
+   * Accepts a tab's WebSocket. The caller has checked Host and Origin.
    *
-   * @returns false when it may not come in
+   * @returns false if the connection is rejected
    */
   admit(request: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     const url = new URL(request.url ?? "/", "http://127.0.0.1");

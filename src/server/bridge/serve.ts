@@ -13,7 +13,7 @@ import { isOurs, site } from "./site";
 /** The page and its bridge, at one address. */
 export interface RunningBridge {
   readonly url: string;
-  /** Of the page, with a key that lets one browser in. Then there is another one. */
+  /** The page's URL with a single-use key, which is replaced after each use. */
   readonly address: string;
   /** Path of the kubeconfig that was written; gone after `close`. */
   readonly kubeconfig: string;
@@ -22,12 +22,12 @@ export interface RunningBridge {
 }
 
 /**
- * Serves the built page in `dir` on loopback, and on the same port the API of the cluster in its tab.
+ * Serves the built page in `dir` on loopback and, on the same port, the API of the cluster in its tab.
  *
- * @param onEntry told when a browser was let in
- * @param follows the class that the page leads
- * @param twin that the page begins with, in JSON
- * @throws when the port is taken
+ * @param onEntry called when a browser is admitted
+ * @param classServer the class that the page leads
+ * @param twin the page's initial twin, as JSON
+ * @throws if the port is in use
  */
 export async function serveBridge(
   dir: string,
@@ -64,7 +64,7 @@ export async function serveBridge(
       const isOfClass = follows !== undefined && request.url?.startsWith(`${CLASS_PATH}/`) === true;
       if (!isOfClass && request.url?.startsWith("/bridge/") !== true) return false;
       const headers = new Headers(Object.entries(request.headers).map(([k, v]) => [k, String(v)]));
-      // A WebSocket is open to every page's scripts: the browser's word on where it comes from is asked for.
+      // Any page can open a WebSocket, so the Origin header is required.
       const ours = headers.has("origin") && isOurs(headers, hosts);
       if (ours && isOfClass) follows.admitTeacher(request, socket, head);
       else if (!ours || !relay.admit(request, socket, head)) {

@@ -1,4 +1,4 @@
-/** The page, and what it needs to know of the bridge. */
+/** Serves the page and the bridge's connection details. */
 import { forbidden } from "../../sim/api/requests/status";
 import {
   BRIDGE_META,
@@ -15,23 +15,23 @@ import { PAGE_HEADERS, pageFiles } from "../page-files";
 export interface SiteOptions {
   /** The folder of the built page. */
   readonly dir: string;
-  /** Names under which this server may be asked, as in a Host header. */
+  /** Allowed values of the Host header. */
   readonly hosts: () => ReadonlySet<string>;
-  /** What a browser gets for the key of an address; undefined when it is none, or was used before. */
+  /** Exchanges a URL key for the offer. Returns undefined for a wrong or used key. */
   readonly offer: (key: string) => BridgeOffer | undefined;
-  /** The twin, in JSON, for the secret of an address; undefined as above. */
+  /** Exchanges a URL secret for the twin's JSON. Returns undefined for a wrong or used secret. */
   readonly twin: (key: string) => string | undefined;
 }
 
-/** Does a request come from the page that this server served (or, without an Origin, from this machine's tools)? */
+/** True if the request comes from this server's page or, without an Origin, from a local tool. */
 export function isOurs(headers: Headers, hosts: ReadonlySet<string>): boolean {
   const host = (headers.get("host") ?? "").toLowerCase();
   const origin = headers.get("origin");
-  // A name that was made to point at this machine (DNS rebinding) arrives with that name.
+  // A DNS rebinding attack carries the attacker's name in the Host header.
   return hosts.has(host) && (origin === null || origin === `http://${host}`);
 }
 
-/** Serves the page and the offer; requests that show a token are no matter of it. */
+/** Serves the page and the offer. Requests with a token are left to the API handler. */
 export function site({
   dir,
   hosts,
@@ -44,7 +44,7 @@ export function site({
     if (target.startsWith(TOKEN_PATH) || request.headers.has("authorization")) return undefined;
     if (request.method !== "GET" && request.method !== "HEAD") return undefined;
     if (!isOurs(request.headers, hosts())) return refusal(forbidden(NOTHING, "", FOREIGN));
-    // Put together, as two slashes at the beginning would name another host.
+    // Concatenate, since a relative URL with two leading slashes would name another host.
     const { pathname } = new URL(`http://127.0.0.1${target}`);
     if (pathname === BRIDGE_PATH) return unlocked(request, (key) => jsonOf(offer(key)));
     if (pathname === TWIN_PATH) return unlocked(request, twin);
@@ -57,9 +57,9 @@ const FOREIGN = "only the page of this server may ask for this";
 
 const jsonOf = (value: unknown): string | undefined => JSON.stringify(value);
 
-/** Answers the page that shows a key with what is behind it. */
+/** Responds with the content that the request's key unlocks. */
 function unlocked({ headers }: Request, behind: (key: string) => string | undefined): Response {
-  // A browser says where a request comes from; other pages could not read the answer, but need not even ask.
+  // Other origins could not read the response, but are rejected outright anyway.
   if (headers.get("sec-fetch-site") !== "same-origin") return refusal(forbidden(NOTHING, "", FOREIGN));
   const found = behind(headers.get(KEY_HEADER) ?? "");
   if (found === undefined)

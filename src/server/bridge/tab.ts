@@ -5,29 +5,29 @@ import type { StreamSink } from "../../sim/cluster/workstation";
 import { decodeFromTab, type FromTab, type PayloadForm, type ToTab } from "../../worker/protocol/bridge";
 import type { Call } from "../backend";
 
-/** Most bytes that wait for a tab which does not read. */
+/** Maximum bytes buffered for a tab that is not reading. */
 const MAX_BACKLOG_BYTES = 16 * 1024 * 1024;
-/** Requests that one tab works on, watches included. */
+/** Maximum in-flight requests per tab, including watches. */
 const MAX_CALLS = 1000;
-/** WebSocket's code for a message that makes no sense. */
+/** WebSocket close code for unsupported data. */
 const UNSUPPORTED = 1003;
 
 interface Open {
   readonly sink: StreamSink;
-  /** `exec`: its items are looked into, not only passed on. */
+  /** True for `exec`, whose items are parsed rather than passed through. */
   readonly talks: boolean;
   answered: boolean;
 }
 
-/** A tab with a cluster, and the requests that it works on. */
+/** A tab that runs a cluster, and its in-flight requests. */
 export class Tab {
   readonly #socket: WebSocket;
   readonly #calls = new Map<number, Open>();
   #count = 0;
-  /** The cluster's time when it last said something, in virtual microseconds. */
+  /** The cluster time of the tab's latest message, in virtual microseconds. */
   time = 0;
 
-  /** @param onFocus told when somebody looks at the tab */
+  /** @param onFocus called when the tab gains focus */
   constructor(socket: WebSocket, onFocus: () => void) {
     this.#socket = socket;
     socket.on("message", (data: Buffer) => {
@@ -41,7 +41,7 @@ export class Tab {
     socket.on("error", () => socket.terminate());
   }
 
-  /** @returns why not, when it cannot take a request */
+  /** @returns an error message if the tab cannot accept the request */
   open(request: HttpRequestSpec, sink: StreamSink): Call | string {
     if (this.#calls.size >= MAX_CALLS) return "the tab works on too many requests already";
     if (this.#socket.bufferedAmount > MAX_BACKLOG_BYTES) return "the tab does not keep up";
@@ -58,12 +58,12 @@ export class Tab {
     };
   }
 
-  /** Shows it whom it talks to. */
+  /** Proves the server's identity to the tab. */
   greet(proof: string): void {
     this.#send({ t: "hello", proof });
   }
 
-  /** Tells it whether requests go to it. */
+  /** Notifies the tab whether requests are routed to it. */
   tell(active: boolean): void {
     this.#send({ t: "active", active });
   }
@@ -74,10 +74,10 @@ export class Tab {
     if (this.#socket.bufferedAmount > 2 * MAX_BACKLOG_BYTES) this.#socket.terminate();
   }
 
-  /** @returns whether the message makes sense */
+  /** @returns whether the message is valid */
   #hear(message: Exclude<FromTab, { t: "focus" }>, payload: string): boolean {
     const call = this.#calls.get(message.id);
-    // It may have hung up while this was on its way.
+    // The client may have cancelled while this was in transit.
     if (call === undefined) return true;
     if (message.t !== "end") this.time = message.time;
     switch (message.t) {
@@ -103,7 +103,7 @@ export class Tab {
     }
   }
 
-  /** The tab was closed: what it worked on ends as when a server closes. */
+  /** Ends all in-flight requests as if the server had shut down. */
   #end(): void {
     for (const { sink, answered } of this.#calls.values()) {
       const error = "the tab with the cluster was closed";
@@ -118,7 +118,7 @@ function itemOf(form: PayloadForm, payload: string): unknown {
   return form === "json" ? `${payload}\n` : bodyOf(form, payload);
 }
 
-/** What a command in a container says; undefined when it is nothing of that kind. */
+/** Parses an exec output frame. Returns undefined if it is invalid. */
 function outputIn(payload: string): StreamOutput | undefined {
   try {
     const { channel, data } = (JSON.parse(payload) ?? {}) as { channel?: unknown; data?: unknown };
@@ -129,7 +129,7 @@ function outputIn(payload: string): StreamOutput | undefined {
   }
 }
 
-/** JSON stays the text that it is: nobody here needs to look into it. */
+/** JSON is passed through unparsed. */
 function bodyOf(form: PayloadForm, payload: string): unknown {
   if (form === "none") return undefined;
   return form === "bytes" ? new Uint8Array(Buffer.from(payload, "base64")) : payload;

@@ -1,4 +1,4 @@
-/** A class on this machine: what its devices get, and what they cannot do. */
+/** Tests a local class server: delivery to devices, and their permissions. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { tmpdir } from "node:os";
@@ -21,11 +21,11 @@ let room: RunningClass;
 let bridge: RunningBridge;
 const open: { close(): void }[] = [];
 
-/** As in a browser, which says where a page came from. */
+/** Sends an Origin header, as a browser does. */
 class PageSocket extends WebSocket {
   constructor(url: string, protocols: string[]) {
     super(url, protocols, { origin: new URL(url).origin.replace("ws", "http") });
-    // Browsers need no listener.
+    // Browsers do not require an error listener.
     this.on("error", () => {});
     open.push({ close: () => this.terminate() });
   }
@@ -63,7 +63,7 @@ const teacher = (): ServerLogs => logsOf(bridge.url, room.offer.token);
 const student = (): ServerLogs => logsOf(room.url);
 const phone = (): ServerLogs => logsOf(room.url, new URL(room.offer.console).hash.slice("#key=".length));
 
-/** Entries of which only the order counts. */
+/** Placeholder entries; only their order matters. */
 const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
 const BEGIN = { t: "begin" } as ClassEntry;
 const tellingOf = (entry: unknown): string => JSON.stringify(entry);
@@ -85,7 +85,7 @@ async function send(url: string, headers: Record<string, string> = {}, method = 
 }
 
 describe("the log of a class", () => {
-  it("reaches all in one order, late joiners too", async () => {
+  it("is delivered in the same order to all readers, including late joiners", async () => {
     const early = heardOf(student().class);
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
@@ -96,7 +96,7 @@ describe("the log of a class", () => {
     expect(numbers(early)).toEqual(Array.from({ length: 51 }, (_, i) => i + 1));
   });
 
-  it("goes on where a broken connection ended", async () => {
+  it("resumes after a dropped connection", async () => {
     const reader = student();
     const heard = heardOf(reader.class);
     const stage = teacher();
@@ -105,13 +105,13 @@ describe("the log of a class", () => {
     const states: boolean[] = [];
     reader.onConnected((connected) => states.push(connected));
     for (const one of open.filter((other) => !(other instanceof ServerLogs))) one.close();
-    // The teacher's own connection broke as well: what is told meanwhile waits.
+    // The teacher's connection dropped too, so these appends are queued.
     for (let i = 0; i < 5; i++) last = await stage.class.append(history(i), last);
     await expect.poll(() => numbers(heard)).toEqual([1, 2, 3, 4, 5, 6]);
     expect(states).toEqual([true, false, true]);
   });
 
-  it("begins anew with its server", async () => {
+  it("resets when the server restarts", async () => {
     const port = Number(new URL(room.url).port);
     const heard = heardOf(student().class);
     const before = logsOf(room.url, new URL(room.offer.console).hash.slice("#key=".length));
@@ -137,7 +137,7 @@ describe("the log of a class", () => {
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);
   });
 
-  it("takes what students say of themselves to the teacher, each device once", async () => {
+  it("delivers each student device's latest entry to the teacher", async () => {
     const [a, b] = [student(), student()];
     const say = (who: string, choice: number): StudentEntry => ({
       who,
@@ -151,14 +151,14 @@ describe("the log of a class", () => {
     await expect.poll(() => heard).toHaveLength(2);
     expect(heard.join("\n")).toMatch(/device-b.*"choice":1[^]*device-a.*"choice":2/);
     a.close();
-    // The server learns of it a moment later; who asked before that is told of both.
+    // The server notices a moment later; until then, readers get both entries.
     await vi.waitFor(async () => {
       const later = heardOf(teacher().students);
       await expect.poll(() => later, { timeout: 2000 }).toHaveLength(1);
     }, 60_000);
   });
 
-  it("lets the console ask the stage, and only those who listen hear it", async () => {
+  it("delivers console commands only to current subscribers", async () => {
     const [stage, console] = [teacher(), phone()];
     const heard = heardOf(stage.desk);
     await stage.desk.append({ t: "desk", desk: { say: "hello" } } as never);
@@ -170,7 +170,7 @@ describe("the log of a class", () => {
   });
 });
 
-/** What becomes of a connection that says this, after the server's greeting. */
+/** Sends the messages after the server's greeting and returns the outcome. */
 async function endOf(messages: readonly unknown[], token?: string): Promise<string> {
   const protocols = token === undefined ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];
   const socket = new PageSocket(room.url.replace("http", "ws") + LOG_PATH, protocols);
@@ -207,7 +207,7 @@ describe("a student", () => {
     expect(await endOf(messages)).toContain(end);
   });
 
-  it("is only what a device is asked for", async () => {
+  it("has unknown fields stripped from entries", async () => {
     const heard = heardOf(teacher().students);
     await endOf([
       saying({ who: "device-a", alone: true, name: "x", answer: { question: "q", choice: 1, more: 2 } }),
@@ -216,14 +216,14 @@ describe("a student", () => {
     expect(heard[0]).toBe('1 {"who":"device-a","alone":true,"answer":{"question":"q","choice":1}}');
   });
 
-  it("needs no key, and cannot guess one", async () => {
+  it("needs no key, and is rejected with a wrong one", async () => {
     expect(await endOf([], "guessed")).toContain("403");
     expect(await endOf([], room.offer.token)).toContain("403");
   });
 });
 
-describe("a class goes on", () => {
-  /** Reads the class's log as it comes: numbers only. */
+describe("a class keeps running", () => {
+  /** Collects the entry numbers of the class log as they arrive. */
   const rawReader = (): { socket: PageSocket; heard: number[] } => {
     const socket = new PageSocket(room.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
     const heard: number[] = [];
@@ -235,7 +235,7 @@ describe("a class goes on", () => {
     return { socket, heard };
   };
 
-  it("while a device takes nothing, which then gets what it still needs", async () => {
+  it("while a device stalls, and lets it catch up afterwards", async () => {
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
     const [slow, quick] = [rawReader(), rawReader()];
@@ -251,7 +251,7 @@ describe("a class goes on", () => {
     expect(slow.heard.length).toBeLessThan(300);
   });
 
-  it("while others flood it with anything", async () => {
+  it("while other clients flood it with arbitrary messages", async () => {
     const { heard } = rawReader();
     const stage = teacher();
     let last = await stage.class.append(BEGIN);
@@ -283,7 +283,7 @@ describe("a class goes on", () => {
 });
 
 describe("the class's address", () => {
-  it("has the page and its files, and nothing beside them", async () => {
+  it("serves only the page and its assets", async () => {
     const { text } = await send(`${room.url}/`);
     expect(text).toContain('<meta name="kubarium-class" content="1">');
     expect(text).not.toContain("kubarium-bridge");
@@ -300,7 +300,7 @@ describe("the class's address", () => {
     expect((await send(`${room.url}/`, {}, "POST")).status).toBe(405);
   });
 
-  it("says who one is there", async () => {
+  it("reports the client's role", async () => {
     const student = JSON.parse((await send(`${room.url}/class`)).text) as ClassOffer;
     expect(student).toEqual({ role: "student", address: room.url });
     const key = new URL(room.offer.console).hash.slice("#key=".length);
@@ -309,7 +309,7 @@ describe("the class's address", () => {
     expect((await send(`${room.url}/class`, { [CLASS_KEY_HEADER]: "x" })).status).toBe(403);
   });
 
-  it("is asked by its own names", async () => {
+  it("accepts only its own Host and Origin", async () => {
     const { status, text } = await send(`${room.url}/`, { host: "evil.example" });
     expect([status, text]).toEqual([403, `the address of this class is ${room.url}\n`]);
     const outcome = (origin: string): Promise<string> =>
@@ -322,7 +322,7 @@ describe("the class's address", () => {
     expect(await outcome(room.url)).toBe("open");
   });
 
-  it("may be another one, of a tunnel", async () => {
+  it("can be that of a tunnel", async () => {
     await room.close();
     room = await serveClass({ dir, host: "127.0.0.1", port: 0, address: "https://class.example.org" });
     expect(room.offer.address).toBe("https://class.example.org");
@@ -331,7 +331,7 @@ describe("the class's address", () => {
   });
 });
 
-it("tells the teacher's page of its class", async () => {
+it("includes the class in the offer to the teacher's page", async () => {
   const key = new URL(bridge.address).hash.slice("#key=".length);
   const headers = { "sec-fetch-site": "same-origin", "kubarium-key": key };
   const offer = JSON.parse((await send(`${bridge.url}/bridge`, headers)).text) as BridgeOffer;

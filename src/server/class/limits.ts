@@ -1,6 +1,6 @@
-/** Keeps those who are many, or say much, from taking the place of the others. */
+/** Connection and rate limits that keep one client from starving the others. */
 
-/** Counts who is there: in all, and from each address. */
+/** Limits connections in total and per address. */
 export class Places {
   readonly #most: number;
   readonly #mostFromOne: number;
@@ -12,7 +12,7 @@ export class Places {
     this.#mostFromOne = mostFromOne;
   }
 
-  /** @returns a function that gives the place back; undefined when there is none */
+  /** @returns a function that releases the slot, or undefined if a limit is reached */
   take(address: string): (() => void) | undefined {
     const before = this.#from.get(address) ?? 0;
     if (this.#taken >= this.#most || before >= this.#mostFromOne) return undefined;
@@ -27,7 +27,7 @@ export class Places {
   }
 }
 
-/** So much at once, and so much a second after that. */
+/** A token bucket with a burst size and a refill rate per second. */
 export class Allowance {
   readonly #most: number;
   readonly #perSecond: number;
@@ -40,7 +40,7 @@ export class Allowance {
     this.#left = most;
   }
 
-  /** @returns whether that was still allowed */
+  /** @returns whether the amount was within the limit */
   take(amount = 1): boolean {
     const now = performance.now();
     this.#left = Math.min(this.#most, this.#left + ((now - this.#at) / 1000) * this.#perSecond);

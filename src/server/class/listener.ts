@@ -1,4 +1,4 @@
-/** The HTTP server of a class: nothing in it is without bounds, nor can a few take the place of all. */
+/** The class's HTTP server. All resources are bounded, so a few clients cannot starve the rest. */
 import { createServer, type IncomingMessage, type RequestListener, type Server } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
@@ -6,11 +6,11 @@ import { toNodeHandler } from "srvx/node";
 import { Turns } from "../turns";
 import { Places } from "./limits";
 
-/** Connections, in all and from one address. A browser has up to six while it fetches the page. */
+/** A browser opens up to six connections while loading the page. */
 const MAX_CONNECTIONS = 2400;
 const MAX_FROM_ONE = 800;
 
-/** @param isBehind whether something stands before this server, from which all come */
+/** @param isProxied whether all clients connect through one proxy or tunnel */
 export function createListener(
   handle: (request: Request) => Promise<Response>,
   onUpgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void,
@@ -21,7 +21,7 @@ export function createListener(
       if (!request.signal.aborted) console.error(error);
       return new Response("the server failed\n", { status: 500 });
     });
-  // Its declared type has the requests of HTTP/2 in it, too.
+  // The declared type also covers HTTP/2 requests.
   const turns = new Turns(toNodeHandler(safely) as RequestListener);
   const server = createServer(
     {
@@ -40,7 +40,7 @@ export function createListener(
     else socket.once("close", leave);
   });
   server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    // Without a listener a connection that breaks would end the whole server.
+    // Without a listener, a socket error would crash the server.
     socket.on("error", () => socket.destroy());
     if (turns.owed(socket)) socket.destroy();
     else onUpgrade(request, socket, head);

@@ -1,4 +1,4 @@
-/** The end of the class's WebSockets: who may come in, and who is still there. */
+/** The class's WebSocket endpoint: admission and heartbeats. */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import { WebSocketServer, type WebSocket } from "ws";
@@ -8,12 +8,12 @@ import { Places } from "./limits";
 import { Member } from "./member";
 import { Shelf } from "./shelf";
 
-/** Students' devices, in all and from one address: behind a router of its own a whole room has one. */
+/** Student devices in total and per address. A whole classroom may share one address behind NAT. */
 const MAX_STUDENTS = 600;
 const MAX_FROM_ONE = 120;
-/** Pages of the teacher, who comes in when the class is full, too. */
+/** Counted separately, so the teacher can join a full class. */
 const MAX_TEACHERS = 16;
-/** A page that left so many signs of life without an answer is gone. */
+/** A page is disconnected after missing this many pings. */
 const MAX_MISSED = 3;
 const STUDENT_BYTES = 4 * 1024;
 const TEACHER_BYTES = 16 * 1024 * 1024;
@@ -30,15 +30,15 @@ export class LogServer {
   readonly #missed = new WeakMap<WebSocket, number>();
   readonly #heartbeat = setInterval(() => this.#beat(), BEAT_MS);
 
-  /** @param isBehind whether something stands before this server, from which all come */
+  /** @param isProxied whether all clients connect through one proxy or tunnel */
   constructor(isBehind: boolean) {
     this.#studentPlaces = new Places(MAX_STUDENTS, isBehind ? MAX_STUDENTS : MAX_FROM_ONE);
   }
 
   /**
-   * Takes in a page. The request's Host and Origin have been checked, and whose it is.
+   * Accepts a page's WebSocket. The caller has checked Host, Origin and role.
    *
-   * @returns false when the class is full
+   * @returns false if the class is full
    */
   admit(request: IncomingMessage, socket: Duplex, head: Buffer, role: Role): boolean {
     const places = role === "student" ? this.#studentPlaces : this.#teacherPlaces;
@@ -48,7 +48,7 @@ export class LogServer {
     const server = role === "student" ? this.#students : this.#teachers;
     server.handleUpgrade(request, socket, head, (opened) => {
       opened.on("pong", () => this.#missed.delete(opened));
-      // It lives as long as its connection.
+      // Kept alive by the socket's listeners.
       void new Member(opened, role, this.#shelf);
     });
     return true;
@@ -69,7 +69,7 @@ export class LogServer {
       if (missed === MAX_MISSED) client.terminate();
       this.#missed.set(client, missed + 1);
       client.ping();
-      // Pages cannot see a ping.
+      // Browsers do not expose pings to scripts.
       client.send('{"t":"alive"}');
     }
   }

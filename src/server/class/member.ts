@@ -1,4 +1,4 @@
-/** A page that takes part in a class: what it may read and write, and how much. */
+/** One page's connection to a class, with its permissions and rate limit. */
 import type { WebSocket } from "ws";
 import { REPLACED, type LogName } from "../../class/entry";
 import type { Replaces } from "../../class/kept-log";
@@ -9,13 +9,13 @@ import { Allowance } from "./limits";
 import { Reading, type Line } from "./reading";
 import type { Shelf } from "./shelf";
 
-/** WebSocket's codes for a message that makes no sense, and for one that is not allowed. */
+/** WebSocket close codes for unsupported data and policy violation. */
 const UNSUPPORTED = 1003;
 const POLICY = 1008;
 
-/** Readers of one page. */
+/** Per page. */
 const MAX_READINGS = 8;
-/** The teacher's page hears of students at most so often, in milliseconds, however many they are. */
+/** Student updates reach the teacher's page at most this often, regardless of class size. */
 const GATHER_MS = 100;
 
 const MAY: Readonly<Record<Role, Readonly<Record<"read" | "append", readonly LogName[]>>>> = {
@@ -24,7 +24,7 @@ const MAY: Readonly<Record<Role, Readonly<Record<"read" | "append", readonly Log
   teacher: { read: ["class", "students", "desk"], append: ["class", "students", "desk"] },
 };
 
-/** Messages at once, and a second. A device says something every ten seconds and when somebody clicks. */
+/** Message burst and rate per second. A device sends one every ten seconds and on each click. */
 const allowanceOf = (role: Role): Allowance =>
   role === "student" ? new Allowance(30, 3) : new Allowance(5000, 500);
 
@@ -34,7 +34,7 @@ export class Member {
   readonly #shelf: Shelf;
   readonly #allowance: Allowance;
   readonly #readings = new Map<number, Reading>();
-  /** What a student's device calls itself, and the number of what it said last. */
+  /** A student device's id, and the number of its latest entry. */
   #who = "";
   #said = 0;
 
@@ -53,7 +53,6 @@ export class Member {
     this.#send({ t: "hello", life: shelf.life });
   }
 
-  /** Is somebody at the other end? */
   get isThere(): boolean {
     return this.#socket.readyState === this.#socket.OPEN;
   }
@@ -67,7 +66,7 @@ export class Member {
     this.#socket.send(JSON.stringify(message));
   }
 
-  /** @returns whether the message makes sense */
+  /** @returns whether the message is valid */
   #take(text: string): boolean {
     const message = messageIn(text);
     if (message === undefined) return false;
@@ -97,7 +96,7 @@ export class Member {
     return true;
   }
 
-  /** One device is one student. */
+  /** A connection may use only one student id. */
   #lineOfStudent(value: unknown): Line | undefined {
     const entry = studentEntry(value);
     if (entry === undefined || (this.#who !== "" && this.#who !== entry.who)) return undefined;
@@ -116,7 +115,7 @@ function lineOf(log: LogName, entry: unknown): Line {
 const isLog = (name: unknown): name is LogName => typeof name === "string" && Object.hasOwn(REPLACED, name);
 const isNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-/** @returns undefined for what is no message */
+/** @returns undefined for an invalid message */
 function messageIn(text: string): ToServer | undefined {
   let message: Partial<Record<"t" | "id" | "log" | "from" | "entry" | "after", unknown>> | null;
   try {

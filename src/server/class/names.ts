@@ -1,16 +1,16 @@
-/** By which names a class may ask its server. */
+/** The hosts and origins that the class server accepts. */
 export class Names {
-  /** What the class opens. */
+  /** The URL that students open. */
   readonly address: string;
   readonly #hosts: ReadonlySet<string>;
   readonly #origins: ReadonlySet<string>;
 
   /**
-   * @param own the address at which this server listens
-   * @param outside what stands before it: a tunnel, a reverse proxy
+   * @param own the address that this server listens on
+   * @param outside the address of a tunnel or reverse proxy in front of it
    */
   constructor(own: string, outside?: string) {
-    // Programs that lead here on this machine have another name for it.
+    // Local proxies may address this server as localhost.
     const local = own.replace("//127.0.0.1:", "//localhost:");
     const all = [own, local, ...(outside === undefined ? [] : [outside])].map((address) => new URL(address));
     this.address = outside ?? own;
@@ -18,12 +18,12 @@ export class Names {
     this.#origins = new Set(all.map(({ origin }) => origin));
   }
 
-  /** A name that was made to point at this machine (DNS rebinding) arrives with that name. */
+  /** Guards against DNS rebinding, where Host carries the attacker's name. */
   isAsked(host: string | null | undefined): boolean {
     return this.#hosts.has((host ?? "").toLowerCase());
   }
 
-  /** A WebSocket is open to every page's scripts, and the browser says where they come from. */
+  /** Any page can open a WebSocket, so its Origin must be checked. */
   isOwnPage(origin: string | undefined): boolean {
     return origin !== undefined && this.#origins.has(origin);
   }

@@ -7,7 +7,7 @@ export interface NatsUser {
 
 const PATIENCE_MS = 5000;
 
-/** @returns why a class could not go over this NATS server; undefined when it can */
+/** @returns why this NATS server cannot carry a class, or undefined if it can */
 export function natsProblem(server: string, { user, password }: NatsUser): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = new WebSocket(server, { handshakeTimeout: PATIENCE_MS });
@@ -25,7 +25,7 @@ export function natsProblem(server: string, { user, password }: NatsUser): Promi
     socket.on("message", (data: Buffer) => {
       const before = said;
       said += data.toString("utf8");
-      // Its first line says what it can do.
+      // The first line (INFO) lists the server's capabilities.
       if (!before.includes("\r\n") && said.includes("\r\n")) {
         if (!/^INFO .*"jetstream":true/.test(said))
           end(`${server} has no JetStream: its configuration needs a line jetstream`);

@@ -1,6 +1,6 @@
 /**
- * Leads pages to the NATS server of their class, byte by byte: the page's policy lets it talk to its own server alone,
- * and NATS needs to be open to nobody but this one.
+ * Proxies pages' WebSockets to the class's NATS server unchanged. The page's CSP allows only its own server, and
+ * NATS need be reachable only from this one.
  */
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { request as httpsRequest } from "node:https";
@@ -10,18 +10,18 @@ import { OpenSockets } from "../open-sockets";
 import { refuse } from "../refuse";
 import { Allowance } from "./limits";
 
-/** Of what the browser says of its WebSocket; the rest is a matter of this server. */
+/** All other headers stay with this server. */
 const PASSED_ON = ["sec-websocket-key", "sec-websocket-version", "sec-websocket-extensions"] as const;
 const PATIENCE_MS = 10_000;
 
-/** What a student's device may send, in bytes at once and a second. Joining takes 2 KB, an answer 200 bytes. */
+/** A student device's burst and rate per second, in bytes. Joining takes 2 KB, a quiz answer 200 bytes. */
 export const allowanceOfStudent = (): Allowance => new Allowance(64 * 1024, 4 * 1024);
 
 export class NatsPipe {
   readonly #server: URL;
   readonly #open = new OpenSockets();
 
-  /** @param server its address for WebSockets */
+  /** @param server the NATS server's WebSocket URL */
   constructor(server: string) {
     this.#server = new URL(server);
   }

@@ -1,19 +1,19 @@
-/** At which of this machine's addresses a class can find it. */
+/** Chooses the local address on which to serve a class. */
 import { networkInterfaces, type NetworkInterfaceInfo } from "node:os";
 
 export interface Network {
   readonly address: string;
-  /** What the system calls it. */
+  /** The interface name. */
   readonly name: string;
 }
 
-/** Addresses of local networks (RFC 1918, and RFC 6598 where a provider shares one). */
+/** Private addresses (RFC 1918) and carrier-grade NAT (RFC 6598). */
 const LOCAL = /^(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7])\.)/;
-/** Networks inside of this machine, of virtual machines and containers, and tunnels to elsewhere. */
+/** Interfaces of virtual machines, containers and VPN tunnels. */
 const VIRTUAL =
   /^(?:docker|br-|veth|virbr|vmnet|vboxnet|vEthernet|cni|flannel|cali|lxc|tun|tap|utun|wg|tailscale|zt)/;
 
-/** The networks in which a class may be, the likeliest first. None of them is open to the internet. */
+/** Candidate private networks for a class, most likely first. */
 export function localNetworks(
   found: NodeJS.Dict<Pick<NetworkInterfaceInfo, "address" | "family" | "internal">[]> = networkInterfaces(),
 ): readonly Network[] {
@@ -26,13 +26,13 @@ export function localNetworks(
   return [...networks.filter((network) => !isVirtual(network)), ...networks.filter(isVirtual)];
 }
 
-/** Only this machine finds a class there; a tunnel that leads here does, too. */
+/** Reachable only from this machine or through a tunnel. */
 const LOOPBACK = "127.0.0.1";
 
 const WITHOUT_NETWORK = `This machine is in no local network, so only it can open that.
 Join one and start again, or give the address of this machine at which the class finds it: --host ADDRESS`;
 
-/** Where a class is served, and what the teacher should know of that. */
+/** Returns the address to listen on, with any advice for the teacher. */
 export function placeOf(
   { host, address }: { readonly host: string | undefined; readonly address: string | undefined },
   networks: readonly Network[],

@@ -6,14 +6,14 @@ const USERS = { NATS_TEACHER: "teacher:chalk", NATS_STUDENT: "student:a:b" };
 const parse = (line: string, environment = {}) =>
   parseClassOptions(line === "" ? [] : line.split(" "), false, environment);
 
-describe("a class's options", () => {
+describe("class options", () => {
   it.each([
     ["", { port: 4173, open: false }],
     ["--port 0 --open", { port: 0, open: true }],
     ["--host 192.168.1.5", { port: 4173, open: false, host: "192.168.1.5" }],
     ["--address https://A.example.org/", { port: 4173, open: false, address: "https://a.example.org" }],
     ["--help", "help"],
-  ])("%j are read", (line, value) => {
+  ])("parses %j", (line, value) => {
     expect(parse(line)).toEqual({ ok: true, value });
   });
 
@@ -25,7 +25,7 @@ describe("a class's options", () => {
     ["--address ftp://a.example.org", "address must be like https://"],
     ["--prot 80", "--prot"],
     ["now", "now"],
-  ])("refuse %s", (line, message) => {
+  ])("rejects %s", (line, message) => {
     expect(parse(line)).toEqual({ ok: false, error: expect.stringContaining(message) });
   });
 });
@@ -55,12 +55,12 @@ describe("a class over NATS", () => {
   });
 });
 
-describe("the networks of a machine", () => {
+describe("local networks", () => {
   const at = (address: string, internal = false, family: "IPv4" | "IPv6" = "IPv4") => [
     { address, family, internal },
   ];
 
-  it("are those where a class can be, before those inside of the machine", () => {
+  it("lists private networks, physical before virtual", () => {
     const found = localNetworks({
       lo: at("127.0.0.1", true),
       docker0: at("172.17.0.1"),
@@ -74,7 +74,7 @@ describe("the networks of a machine", () => {
     ]);
   });
 
-  it("give a class its place, unless it has one", () => {
+  it("chooses a listen address unless one is configured", () => {
     const [wifi, other] = [
       { name: "wlan0", address: "192.168.1.5" },
       { name: "eth0", address: "10.0.0.5" },

@@ -6,20 +6,20 @@ import { numberIn } from "../options";
 import type { NatsUser } from "./nats-check";
 import type { ClassNats } from "./serve";
 
-/** What a class was asked for. */
+/** Command line options of `kubarium class`. */
 export interface ClassOptions {
-  /** Of the teacher's page; the class has the next one. */
+  /** Port of the teacher's page. The class uses the next one. */
   readonly port: number;
   readonly open: boolean;
-  /** Address of this machine at which the class is served; undefined: that in the local network. */
+  /** Listen address for the class. Defaults to this machine's local network address. */
   readonly host?: string;
-  /** What the class opens instead. */
+  /** Public URL of a tunnel or reverse proxy. */
   readonly address?: string;
-  /** The NATS server that carries the logs, and who one is there. */
+  /** The NATS server that carries the logs, with credentials. */
   readonly nats?: ClassNats;
 }
 
-/** @param command the words that run it */
+/** @param command the command name to show */
 export const classUsage = (command: string, open: boolean): string => `usage: ${command} [options]
 
   --port N         port of your own page on 127.0.0.1 (default 4173); the class gets
@@ -49,7 +49,7 @@ const FLAGS = {
 
 const LAST_PORT = 65_534;
 
-/** @returns the options, "help", or what is wrong with the arguments */
+/** @returns the options, "help", or an error message */
 export function parseClassOptions(
   args: readonly string[],
   open: boolean,
@@ -81,7 +81,7 @@ export function parseClassOptions(
   }
 }
 
-/** @returns undefined for what no class could open */
+/** @returns undefined unless `text` is a plain HTTP(S) origin */
 function originOf(text: string): string | undefined {
   if (!URL.canParse(text)) return undefined;
   const { protocol, origin, pathname, search, hash, username } = new URL(text);
@@ -89,10 +89,10 @@ function originOf(text: string): string | undefined {
   return isPlain && /^https?:$/.test(protocol) ? origin : undefined;
 }
 
-/** What a class is called in NATS, where dots and spaces mean something else. */
+/** Valid `--room` names. Dots and spaces are special in NATS. */
 const ROOM = /^[\w-]{1,40}$/;
 
-/** @returns what is wrong, as a text; undefined when no NATS server is asked for */
+/** @returns the settings, an error message, or undefined without `--nats` */
 function natsIn(
   { nats, room }: { readonly nats?: string | undefined; readonly room?: string | undefined },
   environment: Readonly<Record<string, string | undefined>>,

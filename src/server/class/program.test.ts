@@ -5,7 +5,7 @@ import { listen } from "../listen";
 import { problemOf } from "../main";
 import { classProgram } from "./program";
 
-it("names the port that is taken, be it that of the class", async () => {
+it("reports the class's port when it is in use", async () => {
   const other = createServer();
   const port = await listen(other, 0, "127.0.0.1");
   const args = ["--port", String(port - 1), "--host", "127.0.0.1", "--no-open"];

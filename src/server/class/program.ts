@@ -1,4 +1,4 @@
-/** `kubarium class`: the teacher's page, as ever on loopback, and the same page for a class that follows it. */
+/** `kubarium class`: serves the teacher's page on loopback, and the same page to the students who follow it. */
 import process from "node:process";
 import { renderUnicodeCompact } from "uqr";
 import { serveBridge } from "../bridge/serve";
@@ -63,7 +63,7 @@ export async function classProgram(args: readonly string[], command: string, cal
   });
 }
 
-/** In the colours that it needs, whatever those of the terminal are. */
+/** Forces white on black, regardless of the terminal's theme. */
 function qrCode(text: string): string {
   const lines = renderUnicodeCompact(text, { border: 2 }).split("\n");
   const [before, after] = process.stdout.isTTY ? ["\u001B[97;40m", "\u001B[0m"] : ["", ""];

@@ -1,33 +1,32 @@
 import type { WebSocket } from "ws";
 import type { KeptLog } from "../../class/kept-log";
 
-/** An entry as it came: nobody here needs to look into it again. */
+/** A serialized log entry, which the server never parses again. */
 export interface Line {
-  /** Its JSON, and the brace that ends a message with it: the same bytes for all who read. */
+  /** The entry's JSON plus the enclosing message's closing brace, shared by all readers. */
   readonly bytes: Buffer;
-  /** What it replaces: see `Replaces`. */
+  /** The compaction key; see `Replaces`. */
   readonly word: string | undefined;
 }
 
-/** So much may be on its way to a page, in bytes. The rest stays in the log until the page has taken that. */
+/** Maximum bytes in flight to a page. Further entries wait in the log. */
 const MAX_BACKLOG_BYTES = 256 * 1024;
 
 /**
- * Tells a page what is in a log and what comes. One that reads slowly holds nothing up: entries that others replace
- * meanwhile it never gets.
+ * Streams a log's existing and new entries to a page. A slow reader blocks nothing, and skips entries that are
+ * replaced meanwhile.
  */
 export class Reading {
   readonly #log: KeptLog<Line>;
   readonly #id: number;
   readonly #socket: WebSocket;
-  /** Entries are gathered for so long, in milliseconds. */
   readonly #gather: number;
   readonly #stop: () => void;
   #sent: number;
   #waits = false;
   #ended = false;
 
-  /** @param id by which the page knows what it asked for */
+  /** @param id the page's id for this subscription */
   constructor(log: KeptLog<Line>, from: number, id: number, socket: WebSocket, gather = 0) {
     this.#log = log;
     this.#sent = from;
@@ -64,9 +63,9 @@ export class Reading {
   #send({ bytes }: Line, number: number): void {
     this.#sent = number;
     this.#waits = this.#socket.bufferedAmount >= MAX_BACKLOG_BYTES;
-    // One message in two parts.
+    // One message in two fragments.
     this.#socket.send(`{"t":"entry","id":${this.#id},"number":${number},"entry":`, { fin: false });
-    // Told when it has left.
+    // The callback runs once the data is flushed.
     this.#socket.send(bytes, { fin: true }, this.#waits ? () => this.#goOn() : undefined);
   }
 }

@@ -1,4 +1,4 @@
-/** The second door: for a class, on an address that other devices can reach. */
+/** The class server: a second listener, on an address that other devices can reach. */
 import type { IncomingMessage } from "node:http";
 import { isIPv6 } from "node:net";
 import type { Duplex } from "node:stream";
@@ -22,16 +22,16 @@ export interface ClassServerOptions {
   readonly host: string;
   /** 0 for any free one. */
   readonly port: number;
-  /** What the class opens when that is not this server's own address. */
+  /** The public URL, if it differs from this server's own address. */
   readonly address?: string;
-  /** A NATS server carries the logs. */
+  /** If set, this NATS server carries the logs. */
   readonly nats?: ClassNats;
 }
 
 export interface ClassNats {
-  /** Where its WebSocket is. */
+  /** WebSocket URL. */
   readonly server: string;
-  /** Names this class there. */
+  /** The class's name in NATS. */
   readonly room: string;
   readonly teacher: NatsUser;
   readonly student: NatsUser;
@@ -40,9 +40,9 @@ export interface ClassNats {
 export interface RunningClass {
   /** Where this server listens. */
   readonly url: string;
-  /** For the teacher's page, which comes from another server. */
+  /** The offer for the teacher's page, which the loopback server serves. */
   readonly offer: ClassOffer & { readonly console: string };
-  /** Takes the teacher's page in: for that server, which has checked where the request comes from. */
+  /** Accepts the teacher's WebSocket from the loopback server, which has checked its origin. */
   admitTeacher(request: IncomingMessage, socket: Duplex, head: Buffer): void;
   close(): Promise<void>;
 }
@@ -117,7 +117,7 @@ const FORBIDDEN: Status = forbidden(
 );
 const FULL: Status = serviceUnavailable("this class is full");
 
-/** What a page shows beside the name of the protocol. */
+/** The token that a page passes as the second WebSocket subprotocol. */
 function tokenOf({ headers }: IncomingMessage): string | undefined {
   const [protocol, token] = (headers["sec-websocket-protocol"] ?? "").split(",").map((part) => part.trim());
   return protocol === LOG_PROTOCOL ? token : "";

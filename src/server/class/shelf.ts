@@ -1,22 +1,22 @@
-/** The three logs of a class, in this server's memory. */
+/** In-memory store for a class's three logs. */
 import type { LogName } from "../../class/entry";
 import { KeptLog } from "../../class/kept-log";
 import { err, ok, type Result } from "../../shared/result";
 import { secret } from "../guard";
 import type { Line } from "./reading";
 
-/** Of what a class was told since its last beginning. */
+/** Limit on the class log's size since the class last began. */
 const MAX_BYTES = 64 * 1024 * 1024;
-/** What an entry takes besides its text. */
+/** Per-entry overhead. */
 const ENTRY_BYTES = 200;
 
-/** Whoever adds to the class's log; while one is there, nobody else begins. */
+/** A writer of the class log. While one is connected, no other can begin a class. */
 export interface Writer {
   readonly isThere: boolean;
 }
 
 export class Shelf {
-  /** Another server, or this one started anew, has other logs. */
+  /** Distinguishes these logs from those of another or a restarted server. */
   readonly life = secret();
   readonly logs: Readonly<Record<LogName, KeptLog<Line>>> = {
     class: new KeptLog((line) => line.word),
@@ -24,11 +24,11 @@ export class Shelf {
     desk: new KeptLog((line) => line.word),
   };
   #leader: Writer | undefined;
-  /** What was added to the class's log last. */
+  /** The latest append to the class log. */
   #newest = { id: -1, number: 0 };
   #bytes = 0;
 
-  /** @param id by which an entry is known that comes twice, as nobody heard that it was added */
+  /** @param id deduplicates an entry that is resent after a lost acknowledgement */
   add(log: LogName, line: Line, id: number, writer: Writer, after?: number): Result<number, string> {
     const kept = this.logs[log];
     if (log === "class") {
@@ -42,7 +42,7 @@ export class Shelf {
       this.#leader = writer;
       this.#newest = { id, number: kept.last + 1 };
     }
-    // It cannot be refused any more.
+    // The append can no longer be rejected.
     void kept.append(line);
     return ok(kept.last);
   }

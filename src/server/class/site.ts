@@ -1,13 +1,13 @@
-/** What the class can reach of this machine: the files of the page, and who it is in the class. */
+/** The HTTP routes exposed to a class: the page's files and the client's role. */
 import { CLASS_KEY_HEADER, CLASS_META, CLASS_PATH, type ClassOffer } from "../../class/offer";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
 import type { Names } from "./names";
 
-/** A file of the page lies in its folder or in `assets`; what else was built into it is no matter of a class. */
+/** Only top-level files and `assets` belong to the page. Other build output is not exposed. */
 const FILE = /^\/(?:assets\/)?[^/]*$/;
 
-/** @param offer for a console's key, or for none; undefined when the key is a wrong one */
+/** @param offer returns the offer for a console key or no key, and undefined for a wrong key */
 export function classSite(
   dir: string,
   names: () => Names,
@@ -19,7 +19,7 @@ export function classSite(
       return say(405, "this address can only be read");
     if (!names().isAsked(request.headers.get("host")))
       return say(403, `the address of this class is ${names().address}`);
-    // Put together, as two slashes at the beginning would name another host.
+    // Concatenate, since a relative URL with two leading slashes would name another host.
     const { pathname } = new URL(`http://127.0.0.1${targetOf(request)}`);
     if (pathname === CLASS_PATH) {
       const found = offer(request.headers.get(CLASS_KEY_HEADER));

@@ -1,11 +1,11 @@
-/** What the real kubectl was given comes back as it was given, however fast the cluster's time runs beside its own. */
+/** Data written by real kubectl round-trips unchanged at any simulation speed. */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS } from "./programs";
 import { openWorld, type World } from "./world";
 
-/** The cluster's clock and that of this machine may differ by so much for a client. */
+/** Tolerated difference between the cluster's clock, as a client sees it, and this machine's. */
 const CLOCK_MS = 2000;
 
 const STAMPED = `
@@ -29,7 +29,7 @@ metadata: {name: stamped}
 data: {when: "2027-01-15T11:00:00Z", creationTimestamp: "2026-01-01T00:00:00Z"}
 `;
 
-describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
+describe.skipIf(!HAVE_CLIENTS)("timestamps", () => {
   let world: World;
   beforeAll(async () => {
     world = await openWorld({ workers: 1 });
@@ -43,7 +43,7 @@ describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
     return outcome.stdout;
   };
 
-  it("are what they were from the first request on", async () => {
+  it("in user data are preserved from the first request", async () => {
     expect(await printed("apply -f stamped.yaml")).toBe(
       "deployment.apps/stamped created\nconfigmap/stamped created\n",
     );
@@ -52,12 +52,12 @@ describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
     );
   });
 
-  // Some ten milliseconds lie between two requests of one run of kubectl.
+  // Requests within one kubectl run are some tens of milliseconds apart.
   it.each([
     [1, 0.01],
     [20, 0.3],
     [200, 3],
-  ])("change nothing at speed %i, whatever is done again", async (_speed, thinking) => {
+  ])("leave a repeated apply unchanged at speed %i", async (_speed, thinking) => {
     world.time.thinking = thinking;
     expect(await printed("diff -f stamped.yaml")).toBe("");
     expect(await printed("apply -f stamped.yaml")).toBe(
@@ -67,9 +67,9 @@ describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
     expect(await printed("rollout history deployment/stamped")).toMatch(/\n1 +<none>\n\n$/);
   });
 
-  it("do not keep what was exported from being applied again, however much time has passed", async () => {
+  it("allow an export to be reapplied after any delay", async () => {
     world.time.thinking = 0;
-    // By then its pod runs, and nothing changes any more.
+    // Long enough for the pod to run and the status to settle.
     world.time.pass(60);
     for (const command of ["apply", "replace"]) {
       const exported = await printed("get deployment,configmap stamped -o yaml");
@@ -82,7 +82,7 @@ describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
     }
   });
 
-  it("do not keep lists from going on when the cluster has forgotten how they were", async () => {
+  it("allow a paged list to continue after its revision is compacted", async () => {
     const page = async (query: string) =>
       JSON.parse(await printed(`get --raw /api/v1/namespaces?limit=1${query}`)) as {
         metadata: { continue: string };
@@ -94,9 +94,9 @@ describe.skipIf(!HAVE_CLIENTS)("texts that look like times", () => {
     expect(items).toHaveLength(1);
   });
 
-  it("leave ages right", async () => {
+  it("yield correct ages", async () => {
     world.time.pass(600);
-    // kubectl asks the clock of this machine, sooner or later between these two looks at it.
+    // kubectl reads the local clock somewhere between these two samples.
     const before = Date.now();
     const made = Date.parse(await printed("get configmap stamped -o jsonpath={.metadata.creationTimestamp}"));
     const [, said = ""] = /(\d+)m\n$/.exec(await printed("get configmap stamped")) ?? [];

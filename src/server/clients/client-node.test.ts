@@ -54,7 +54,7 @@ describe("@kubernetes/client-node", () => {
     expect(patched.data).toMatchObject(expected);
   });
 
-  it("follows with an informer, through a lost watch too", async () => {
+  it("keeps an informer in sync, even across a lost watch", async () => {
     const seen: string[] = [];
     const list = () => core.listNamespacedConfigMap({ namespace: "default" });
     const informer = k8s.makeInformer(config, "/api/v1/namespaces/default/configmaps", list);
@@ -79,7 +79,7 @@ describe("@kubernetes/client-node", () => {
     await informer.stop();
   });
 
-  it("gets errors in Kubernetes' own form", async () => {
+  it("receives errors as Status objects", async () => {
     const missing = core.readNamespacedPod({ namespace: "default", name: "none" });
     await expect(missing).rejects.toMatchObject({ code: 404 });
     const error = (await missing.catch((e: unknown) => e)) as { body: string };

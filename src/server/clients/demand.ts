@@ -3,18 +3,18 @@ import type { StreamSink } from "../../sim/cluster/workstation";
 import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Backend, Call } from "../backend";
 
-/** The event loop is not held longer than this at a time, in wall milliseconds. */
+/** Maximum time that the event loop is blocked, in wall milliseconds. */
 const SLICE_MS = 10;
-/** Virtual time that passes between two looks at what is open, in microseconds. */
+/** Virtual time between checks for open requests. */
 const STEP_US = 2000;
 
 /**
- * A cluster whose time stands still but while somebody waits: for an answer, for the rest of a stream, or for as
- * long as `flow` is asked for. So what a client sees does not depend on how long it thinks.
+ * A backend whose clock advances only during a request, a stream or `runWhile`, so results do not depend on the
+ * client's speed.
  */
 export class OnDemand implements Backend {
   readonly cluster: Cluster;
-  /** Virtual seconds that pass before each request, as while a client thinks beside a cluster in a hurry. */
+  /** Virtual time that passes before each request, to mimic a cluster that runs faster than its client. */
   thinking = 0;
   #waiting = 0;
   #pumping = false;
@@ -60,7 +60,7 @@ export class OnDemand implements Backend {
     return this.cluster.kernel.now;
   }
 
-  /** Lets time pass while `work` goes on, whether or not a request is open. */
+  /** Advances time until `work` settles, whether or not a request is open. */
   async flow<T>(work: Promise<T>): Promise<T> {
     this.#waiting++;
     this.#pump();
@@ -71,7 +71,7 @@ export class OnDemand implements Backend {
     }
   }
 
-  /** Lets `seconds` of virtual time pass at once. */
+  /** Advances virtual time synchronously. */
   pass(seconds: number): void {
     const { kernel } = this.cluster;
     kernel.runUntil(kernel.now + Math.round(seconds * 1_000_000));
@@ -86,7 +86,7 @@ export class OnDemand implements Backend {
       while (this.#waiting > 0 && performance.now() < deadline) {
         const before = this.#waiting;
         const until = kernel.now + STEP_US;
-        // An answer must not be followed by more time than it took.
+        // Stop as soon as a request completes, so that no extra time passes.
         while (this.#waiting === before && (kernel.nextTime() ?? until) < until) kernel.step();
         if (this.#waiting === before) kernel.runUntil(until);
       }

@@ -1,4 +1,4 @@
-/** Helm 3 and 4 with a chart of our own, through a release's whole life. */
+/** Takes a test chart through the release lifecycle with Helm 3 and 4. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -41,7 +41,7 @@ spec:
 `,
 };
 
-describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm beside kubectl %s", (release) => {
+describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm paired with kubectl %s", (release) => {
   let world: World;
   beforeAll(async () => {
     world = await openWorld();
@@ -72,7 +72,7 @@ describe.skipIf(!HAVE_CLIENTS).each(["1.30", "1.36"] as const)("Helm beside kube
     expect((await helm("list")).stdout).toMatch(/\ndemo\s+default\s+1\s/);
   });
 
-  it("upgrades, rolls back and tells its history", async () => {
+  it("upgrades, rolls back and lists the history", async () => {
     await helm("upgrade demo ./demo --wait --set image=nginx:1.29 --set replicas=3");
     expect(await image()).toBe("nginx:1.29");
     await helm("rollback demo 1 --wait");

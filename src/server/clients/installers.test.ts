@@ -1,6 +1,6 @@
 /**
- * Helm with a chart of the shape of those that extend a cluster: kinds of its own, webhooks whose certificate is made
- * by Jobs before and after, and objects that only real clusters act on.
+ * Installs a typical cluster add-on chart: CRDs, webhooks whose certificate comes from hook Jobs, and objects that
+ * only real clusters act on.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
@@ -26,7 +26,7 @@ spec:
         env: [{name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
 `;
 
-/** What the Jobs may do has to be there before them. */
+/** The Jobs' RBAC objects must exist before the Jobs run. */
 const EARLY =
   'annotations: {helm.sh/hook: "pre-install,post-install", helm.sh/hook-delete-policy: before-hook-creation}';
 
@@ -149,7 +149,7 @@ describe.skipIf(!HAVE_CLIENTS)("a chart that extends the cluster", () => {
   });
   afterAll(() => world.close());
 
-  it("installs whole, and its Jobs give the webhook its certificate", async () => {
+  it("installs completely, and its Jobs provide the webhook's certificate", async () => {
     const installed = await world.time.flow(world.home.helm(["install", "guard", "./guard", "--wait"]));
     expect(installed.stderr).not.toContain("Error");
     expect(installed.stdout).toContain("STATUS: deployed");

@@ -1,4 +1,4 @@
-/** A teacher's hour with the real kubectl, in order: each step stands on the one before. */
+/** A typical teaching session with real kubectl. Each test depends on the previous one. */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -35,7 +35,7 @@ metadata: {name: shop}
 spec: {minAvailable: 2, selector: {matchLabels: {app: shop}}}
 `;
 
-describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
+describe.skipIf(!HAVE_CLIENTS)("a session with real kubectl", () => {
   let world: World;
   beforeAll(async () => {
     world = await openWorld({ workers: 3 });
@@ -44,10 +44,10 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
   });
   afterAll(() => world.close());
 
-  /** Runs a line; time passes while it waits for answers. */
+  /** Runs a command. Time advances only during its requests. */
   const kubectl = (line: string, options?: RunOptions): Promise<Outcome> =>
     world.home.kubectl(line.split(" "), options);
-  /** The same while time passes all along, as a client needs that sleeps between its looks. */
+  /** Runs a command while time advances continuously, for clients that sleep between polls. */
   const flowing = (line: string, options?: RunOptions): Promise<Outcome> =>
     world.time.flow(kubectl(line, options));
   const printed = async (line: string, options?: RunOptions): Promise<string> => {
@@ -56,7 +56,7 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     return outcome.stdout;
   };
 
-  it("shows what is there", async () => {
+  it("lists nodes, version and API resources", async () => {
     expect(await printed("get nodes")).toMatch(
       /^NAME +STATUS +ROLES +AGE +VERSION\nmaster-1 +Ready +control-plane/,
     );
@@ -65,7 +65,7 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     expect(await printed("api-resources")).toMatch(/\ndeployments +deploy +apps\/v1 +true +Deployment/);
   });
 
-  it("creates by name, which travels as protobuf", async () => {
+  it("creates objects imperatively, over protobuf", async () => {
     expect(await printed("create namespace team")).toBe("namespace/team created\n");
     expect(await printed("create deployment hello --image=nginx:1.28 --replicas=2 -n team")).toBe(
       "deployment.apps/hello created\n",
@@ -78,7 +78,7 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     );
   });
 
-  it("applies, and applies the same again", async () => {
+  it("applies idempotently", async () => {
     expect(await printed("apply -f shop.yaml")).toBe("deployment.apps/shop created\nservice/shop created\n");
     expect(await printed("apply -f shop.yaml")).toBe(
       "deployment.apps/shop unchanged\nservice/shop unchanged\n",
@@ -93,14 +93,14 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     );
   });
 
-  it("refuses what is misspelt, and changes nothing", async () => {
+  it("rejects a misspelt field and changes nothing", async () => {
     const wrong = await kubectl("apply -f -", { stdin: SHOP.replace("replicas: 2", "replica: 2") });
     expect(wrong.code).toBe(1);
     expect(wrong.stderr).toContain('strict decoding error: unknown field "spec.replica"');
     expect(await printed("get deployment shop -o jsonpath={.spec.replicas}")).toBe("3");
   });
 
-  it("scales, rolls out, looks back and undoes", async () => {
+  it("scales, rolls out, shows history and undoes", async () => {
     expect(await printed("scale deployment shop --replicas=4")).toBe("deployment.apps/shop scaled\n");
     expect(await printed("set image deployment/shop nginx=nginx:1.29")).toBe(
       "deployment.apps/shop image updated\n",
@@ -118,7 +118,7 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     );
   });
 
-  it("applies on the server's side: owners conflict, and one can insist", async () => {
+  it("reports server-side apply conflicts, which can be forced", async () => {
     const apply = (replicas: number, flags = ""): Promise<Outcome> =>
       kubectl(`apply --server-side --field-manager=gitops -f -${flags}`, {
         stdin: JSON.stringify({
@@ -152,7 +152,7 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     expect(failed.stderr).toContain("command terminated with exit code 1");
   });
 
-  it("measures", async () => {
+  it("reports node and pod metrics", async () => {
     world.time.pass(60);
     expect(await printed("top nodes")).toMatch(/^NAME +CPU\(cores\) +CPU\(%\) +MEMORY\(bytes\) +MEMORY\(%\)/);
     expect(await printed("top pods")).toMatch(/\nshop-/);
@@ -167,18 +167,18 @@ describe.skipIf(!HAVE_CLIENTS)("an hour with the real kubectl", () => {
     expect(await printed("uncordon worker-1")).toBe("node/worker-1 uncordoned\n");
   });
 
-  it("waits for what does not come, and says so", async () => {
+  it("fails a wait on a missing object or a timeout", async () => {
     const never = await flowing("wait --for=condition=Ready pod/none --timeout=1s");
     expect(never).toMatchObject({ code: 1, stderr: 'Error from server (NotFound): pods "none" not found\n' });
     const late = await flowing("wait --for=delete deployment/shop --timeout=1s");
     expect(late.code).toBe(1);
-    // On a busy machine the second is over before it has asked.
+    // On a busy machine the timeout can expire before the request is sent.
     expect(late.stderr).toMatch(
       /^error: .*(?:timed out waiting for the condition on deployments\/shop|context deadline exceeded)\n/m,
     );
   });
 
-  it("deletes with everything below", async () => {
+  it("cascades deletes", async () => {
     expect(await printed("delete deployment shop --cascade=foreground")).toBe(
       'deployment.apps "shop" deleted from default namespace\n',
     );

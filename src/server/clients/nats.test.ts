@@ -1,4 +1,4 @@
-/** A class whose logs a real nats-server carries, with the configuration that the documentation names. */
+/** Runs a class over a real nats-server with the documented configuration. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -24,13 +24,13 @@ let nats: Awaited<ReturnType<typeof startNats>>;
 let room: RunningClass;
 const open: { close(): void }[] = [];
 const sockets: WebSocket[] = [];
-/** So many of the next logins come with a wrong password. */
+/** Number of upcoming logins to send with a wrong password. */
 let wrongLogins = 0;
 
 class PageSocket extends WebSocket {
   constructor(url: string, protocols?: string[]) {
     super(url, protocols ?? [], { origin: new URL(url).origin.replace("ws", "http") });
-    // Browsers need no listener.
+    // Browsers do not require an error listener.
     this.on("error", () => {});
     sockets.push(this);
   }
@@ -55,7 +55,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     for (const one of open.splice(0)) one.close();
   });
   afterAll(async () => {
-    // It does not wait for pages to go.
+    // Closing must not wait for pages to disconnect.
     const connected = new Promise<void>((resolve) => {
       logsOf(STUDENT).onConnected((isConnected) => isConnected && resolve());
     });
@@ -81,7 +81,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     return heard;
   };
 
-  it("reaches all in one order, late joiners with what they need", async () => {
+  it("delivers entries in order, and a compacted log to late joiners", async () => {
     const early = heardOf(logsOf(STUDENT).class);
     const stage = logsOf(TEACHER);
     let last = await stage.class.append(BEGIN);
@@ -97,14 +97,14 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     await expect.poll(() => later).toEqual(['{"t":"begin"}']);
   });
 
-  it("loses nothing for a device that is behind while an entry replaces another", async () => {
+  it("loses nothing for a lagging device when an entry is replaced", async () => {
     const stage = logsOf(TEACHER, "behind");
     let last = await stage.class.append(BEGIN);
     const heard = heardOf(logsOf(STUDENT, "behind").class);
     await expect.poll(() => heard).toHaveLength(1);
     const socket = sockets.at(-1);
     socket?.pause();
-    // More than it has asked for.
+    // More entries than the reader has requested.
     const entries = Array.from({ length: 250 }, (_, i) => history(i));
     for (const entry of [...entries, stand(1), stand(2)]) last = await stage.class.append(entry, last);
     socket?.resume();
@@ -122,7 +122,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);
   });
 
-  it("leaves the class to a teacher whose page is busy, but not to one who goes meanwhile", async () => {
+  it("keeps a busy teacher as leader, but not one who disconnects", async () => {
     const first = logsOf(TEACHER, "busy");
     const last = await first.class.append(BEGIN);
     const socket = sockets.at(-1);
@@ -142,17 +142,17 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
       first.close();
     };
     expect(await askWhileBusy(leave)).toBe(last + 2);
-    // It does not wait until its question to the one who went is given up.
+    // Takeover does not wait for the request to the departed teacher to time out.
     expect(performance.now() - began).toBeLessThan(SILENT_MS);
   });
 
-  it("takes answers to the teacher, and lets students do nothing else", async () => {
+  it("delivers answers to the teacher, and denies students everything else", async () => {
     const stage = logsOf(TEACHER, "quiet");
     const last = await stage.class.append(BEGIN);
     const heard = heardOf(stage.students);
     const student = logsOf(STUDENT, "quiet");
     const others = heardOf(student.students);
-    // Nobody answers what is not allowed. It would be the next entry if it were, and the teacher's would not follow.
+    // A forbidden append gets no response. If it were accepted, the teacher's next append would fail.
     void student.class.append(history(0), last).catch(() => undefined);
     const entry = { who: "device-a", alone: true };
     const repeat = async (): Promise<string[]> => {
@@ -164,7 +164,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(others).toEqual([]);
   });
 
-  it("goes on when the NATS server was away", async () => {
+  it("resumes after a NATS server restart", async () => {
     const heard = heardOf(logsOf(STUDENT, "away").class);
     const stage = logsOf(TEACHER, "away");
     let last = await stage.class.append(BEGIN);
@@ -177,11 +177,11 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     await expect.poll(() => heard).toHaveLength(3);
   });
 
-  it("comes back after the NATS server has refused its login several times", async () => {
+  it("reconnects after several rejected logins", async () => {
     const told: boolean[] = [];
     logsOf(STUDENT, "refused").onConnected((connected) => told.push(connected));
     await expect.poll(() => told).toEqual([false, true]);
-    // The shortest pauses between tries.
+    // Use the minimum retry delay.
     const random = vi.spyOn(Math, "random").mockReturnValue(0);
     open.push({ close: () => random.mockRestore() });
     wrongLogins = 3;
@@ -190,7 +190,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(wrongLogins).toBe(0);
   });
 
-  it("is told what is wrong with a NATS server before the class comes", async () => {
+  it("reports NATS server problems before the class starts", async () => {
     expect(await natsProblem(nats.address, TEACHER)).toBeUndefined();
     expect(await natsProblem(nats.address, { user: "teacher", password: "x" })).toContain(
       "does not let the user teacher in",

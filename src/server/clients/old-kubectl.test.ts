@@ -1,9 +1,9 @@
-/** kubectl 1.30 asks in older ways: JSON bodies, no WatchList, HPAs of autoscaling/v1, nulls in templates. */
+/** kubectl 1.30 sends older request forms: JSON bodies, no WatchList, autoscaling/v1 HPAs, nulls in templates. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type RunOptions } from "./programs";
 import { openWorld, type World } from "./world";
 
-describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 beside 1.36", () => {
+describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 compared with 1.36", () => {
   let world: World;
   beforeAll(async () => {
     world = await openWorld();
@@ -23,7 +23,7 @@ describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 beside 1.36", () => {
     }
   });
 
-  it("creates, rolls out, undoes to the very ReplicaSet it had, and deletes", async () => {
+  it("creates, rolls out, undoes to the original ReplicaSet, and deletes", async () => {
     expect(await old("create deployment a --image=nginx:1.28")).toBe("deployment.apps/a created\n");
     expect(await old("rollout status deployment/a")).toContain("successfully rolled out");
     const first = await old("get rs -l app=a -o name");
@@ -42,7 +42,7 @@ describe.skipIf(!HAVE_CLIENTS)("kubectl 1.30 beside 1.36", () => {
     expect(await old("explain service.spec.clusterIP")).toContain("clusterIP");
   });
 
-  it("autoscales by autoscaling/v1, which v2 reads", async () => {
+  it("creates an autoscaling/v1 HPA that is readable as v2", async () => {
     await old("create deployment b --image=nginx:1.28");
     await old("autoscale deployment b --min=1 --max=4 --cpu-percent=60");
     const path = "jsonpath={.spec.metrics[0].resource.target.averageUtilization}";

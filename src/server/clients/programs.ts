@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { CACHE, clientPath, RELEASES } from "../../../.ci/clients.mjs";
 
-/** What a program printed and how it ended. */
+/** A client's exit code and output. */
 export interface Outcome {
   readonly code: number;
   readonly stdout: string;
@@ -14,20 +14,20 @@ export interface Outcome {
 export interface RunOptions {
   readonly stdin?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Ends the program (SIGINT) when its standard output holds this. */
+  /** Sends SIGINT once stdout contains this text. */
   readonly until?: string;
-  /** Told each time of all that it has printed; `stop` ends it as `until` does. */
+  /** Called with all of stdout on each new chunk. `stop` sends SIGINT. */
   readonly onOutput?: (stdout: string, stop: () => void) => void;
 }
 
 type Release = "1.30" | "1.36";
 
-/** False where the real clients could not be had: what needs them is then reported as skipped. */
+/** False if the real clients are not installed. Tests that need them are then skipped. */
 export const HAVE_CLIENTS = RELEASES.every(({ name }) =>
   ["kubectl", "helm"].every((program) => existsSync(path.join(CACHE, name, program))),
 );
 
-/** A folder of its own for a client's home, caches and configuration. */
+/** An isolated directory for a client's home, caches and configuration. */
 export class ClientHome {
   readonly folder = mkdtempSync(path.join(tmpdir(), "kubarium-client-"));
   readonly #env: Readonly<Record<string, string>>;
@@ -44,9 +44,9 @@ export class ClientHome {
       KUBECONFIG: kubeconfig,
       KUBECACHEDIR: at("cache"),
       KUBECTL_KUBERC: "false",
-      // What ends at once gains nothing from more processors, and takes up to a quarter more of them.
+      // Short-lived processes gain nothing from more cores, and use up to 25% more CPU with them.
       GOMAXPROCS: "1",
-      // Nor from collecting garbage.
+      // They gain nothing from garbage collection either.
       GOGC: "off",
       GOMEMLIMIT: "500MiB",
       HELM_CACHE_HOME: at("helm-cache"),
@@ -59,7 +59,7 @@ export class ClientHome {
     return this.#run(clientPath(release, "kubectl"), args, options);
   }
 
-  /** A line for the shell, with kubectl on its path. */
+  /** Runs a shell command with kubectl on the PATH. */
   shell(line: string, options: RunOptions = {}): Promise<Outcome> {
     const path_ = `${path.dirname(clientPath("1.36", "kubectl"))}:${process.env["PATH"] ?? ""}`;
     return this.#run("/bin/sh", ["-c", line], { ...options, env: { ...options.env, PATH: path_ } });
@@ -86,7 +86,7 @@ export class ClientHome {
       child.stderr.on("data", (chunk) => (stderr += String(chunk)));
       child.once("error", reject);
       child.once("close", (code) => resolve({ code: code ?? -1, stdout, stderr }));
-      // A program that ends before it has read everything is none of our concern.
+      // The program may exit before it has read all input.
       child.stdin.on("error", () => {});
       child.stdin.end(options.stdin ?? "");
     });

@@ -15,7 +15,7 @@ spec:
       containers: [{name: c, ${container}}]
 `;
 
-describe.skipIf(!HAVE_CLIENTS)("what clients learn of types, and how they are held to them", () => {
+describe.skipIf(!HAVE_CLIENTS)("schema discovery and validation", () => {
   let world: World;
   beforeAll(async () => {
     world = await openWorld();
@@ -36,14 +36,14 @@ describe.skipIf(!HAVE_CLIENTS)("what clients learn of types, and how they are he
     );
   });
 
-  it("lists what is served", async () => {
+  it("lists the served resources", async () => {
     const { stdout } = await run("api-resources --no-headers");
     expect(stdout).toMatch(/^deployments +deploy +apps\/v1 +true +Deployment$/m);
     const old = await run("api-resources --no-headers", "", "1.30");
     expect(old.stdout).toBe(stdout);
   });
 
-  it("refuses what a kind does not have, or warns of it", async () => {
+  it("rejects or warns about unknown fields", async () => {
     const body = deployment("typo", "image: nginx, imag: x");
     const field = 'unknown field "spec.template.spec.containers[0].imag"';
     expect(await run("create -f -", body)).toMatchObject({
@@ -64,7 +64,7 @@ describe.skipIf(!HAVE_CLIENTS)("what clients learn of types, and how they are he
     });
   });
 
-  it("applies what changed, and nothing when nothing did", async () => {
+  it("applies changes, and reports unchanged otherwise", async () => {
     const first = deployment("applied", "image: nginx", "strategy: {rollingUpdate: {maxSurge: 1}}");
     const second = deployment("applied", "image: nginx", "strategy: {type: Recreate}");
     expect((await run("apply -f -", first)).stdout).toBe("deployment.apps/applied created\n");
@@ -74,7 +74,7 @@ describe.skipIf(!HAVE_CLIENTS)("what clients learn of types, and how they are he
     expect(stdout).toBe('{"type":"Recreate"}');
   });
 
-  it("says what is wrong with a patch", async () => {
+  it("reports errors in a patch", async () => {
     expect(await run('patch deploy web -p {"spec":{"replicas":"many"}}')).toMatchObject({
       code: 1,
       stderr:
@@ -87,14 +87,14 @@ describe.skipIf(!HAVE_CLIENTS)("what clients learn of types, and how they are he
     });
   });
 
-  it("warns of kinds that are going away", async () => {
+  it("warns about deprecated kinds", async () => {
     const { stderr } = await run("get endpoints");
     expect(stderr).toBe(
       "Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice\n",
     );
   });
 
-  it("sends clients on from a document that has changed", async () => {
+  it("redirects requests for an outdated OpenAPI document", async () => {
     const { code, stdout } = await run("get --raw /openapi/v3/apis/apps/v1?hash=OLD");
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ openapi: "3.0.0", info: { title: "Kubernetes" } });

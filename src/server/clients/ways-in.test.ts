@@ -1,11 +1,11 @@
-/** The ways in that a person has beside the API, with the real kubectl: ports, files, the proxy, a terminal. */
+/** Pod access with real kubectl: port-forward, cp, proxy and attach. */
 import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HAVE_CLIENTS, type Outcome, type RunOptions } from "./programs";
 import { openWorld, type World } from "./world";
 
-describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
+describe.skipIf(!HAVE_CLIENTS)("pod access", () => {
   let world: World;
   const kubectl = (line: string, options?: RunOptions): Promise<Outcome> =>
     world.home.kubectl(line.split(" "), options);
@@ -19,7 +19,7 @@ describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
   });
   afterAll(() => world.close());
 
-  /** Runs a line that serves on a port of this machine; ends it when `visit` is done with that. */
+  /** Runs a command that listens on a local port, and stops it once `visit` finishes. */
   async function served<T>(
     line: string,
     port: RegExp,
@@ -56,7 +56,7 @@ describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
     expect(outcome).toMatchObject({ code: 0, stderr: "" });
   });
 
-  it("tells why a port cannot be forwarded", async () => {
+  it("reports why a port cannot be forwarded", async () => {
     const refused = await served("port-forward hello :81", /:(\d+) -> 81/, (url) =>
       page(url).catch(() => "nothing"),
     );
@@ -67,7 +67,7 @@ describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
     expect(missing.stderr).toBe('Error from server (NotFound): pods "none" not found\n');
   });
 
-  it("copies files, texts and others, there and back", async () => {
+  it("copies text and binary files in both directions", async () => {
     const at = (name: string): string => path.join(world.home.folder, name);
     const bytes = Buffer.from(Array.from({ length: 100_000 }, (_, i) => (i * 7919) % 256));
     writeFileSync(at("noise"), bytes);
@@ -82,7 +82,7 @@ describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
     expect(missing.stdout).toContain("tar: /none: Cannot stat: No such file or directory");
   });
 
-  it("proxies the API, and through it what pods serve", async () => {
+  it("proxies the API, and pods through it", async () => {
     const { got } = await served("proxy --port=0", /127\.0\.0\.1:(\d+)\n/, async (url) => [
       await page(`${url}/api/v1/namespaces/default/services/hello:8000/proxy/`),
       await page(`${url}/api/v1/namespaces/default/pods/hello`),
@@ -91,7 +91,7 @@ describe.skipIf(!HAVE_CLIENTS)("the ways in", () => {
     expect(JSON.parse(got[1] ?? "")).toMatchObject({ kind: "Pod", metadata: { name: "hello" } });
   });
 
-  it("attaches to what runs", async () => {
+  it("attaches to a running container", async () => {
     const echo = await kubectl("run echo --image=busybox:1.28 --restart=Never -i --rm -q -- cat", {
       stdin: "one\ntwo\n",
     });

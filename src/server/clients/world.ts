@@ -8,14 +8,14 @@ import { OnDemand } from "./demand";
 import { ClientHome } from "./programs";
 
 const TOKEN = "token-of-a-test";
-/** As in the kubeconfig of the page's terminal, so that both programs print the same names. */
+/** Matches the kubeconfig of the page's terminal, so both clients print the same names. */
 const AS_KUBEADM = {
   cluster: "kubernetes",
   user: "kubernetes-admin",
   context: "kubernetes-admin@kubernetes",
 };
 
-/** The clients' clock, which knows of each time that it told what the cluster had said. */
+/** A client clock that remembers the original of every timestamp it shifts. */
 export class TestClock extends ClientTime {
   readonly #told = new Map<string, string>();
 
@@ -25,28 +25,28 @@ export class TestClock extends ClientTime {
     return told;
   }
 
-  /** The cluster's time of one that a client printed; any other text as it is. */
+  /** Maps a printed timestamp back to cluster time. Other text is returned unchanged. */
   original(time: string): string {
     return this.#told.get(withoutZeros(time)) ?? time;
   }
 }
 
-/** Some clients write decimals where they were told none. */
+/** Some clients add zero decimals. */
 const withoutZeros = (time: string): string => time.replace(/\.0+Z$/, "Z");
 
-/** A booted cluster behind the real door, whose time passes on demand, and a home for real clients. */
+/** A booted cluster behind the real HTTP server, with on-demand time and a home directory for real clients. */
 export interface World {
   readonly cluster: Cluster;
   readonly time: OnDemand;
-  /** How the clients' clock and the cluster's go together. */
+  /** Converts between client and cluster time. */
   readonly clock: TestClock;
   readonly home: ClientHome;
-  /** Path of the kubeconfig that leads to it. */
+  /** Path of the cluster's kubeconfig. */
   readonly kubeconfig: string;
   close(): Promise<void>;
 }
 
-/** Boots a small cluster, unless the configuration says otherwise. */
+/** Boots a cluster, small by default. */
 export async function openWorld(config: Partial<ClusterConfig> = {}): Promise<World> {
   const cluster = new Cluster({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0, ...config });
   cluster.boot();

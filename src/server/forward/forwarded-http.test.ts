@@ -19,7 +19,7 @@ function client(ask: Ask) {
   return { connection, heard: () => heard };
 }
 
-/** What went wrong without anybody to hear of it: it would end the whole server. */
+/** Collects unhandled rejections, which would crash the server. */
 function unheard(): unknown[] {
   const errors: unknown[] = [];
   const hear = (error: unknown): void => void errors.push(error);
@@ -32,7 +32,7 @@ async function settle(): Promise<void> {
   for (let i = 0; i < 5; i++) await turn();
 }
 
-it("survives a client that leaves in the middle of a request", async () => {
+it("survives a client that disconnects mid-request", async () => {
   const errors = unheard();
   const { connection } = client(() => () => {});
   connection.push("POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 100\r\n\r\nhalf");
@@ -45,7 +45,7 @@ it("survives a client that leaves in the middle of a request", async () => {
 it.each([
   ["a header with a line break", { status: 302, headers: { location: "/a\r\nb: c" }, body: "" }],
   ["a status that is none", { status: 7, headers: {}, body: "" }],
-])("answers 502 for %s, which HTTP cannot carry", async (_what, answer) => {
+])("returns 502 for %s, which is invalid in HTTP", async (_what, answer) => {
   const { connection, heard } = client((_request, asked) => {
     asked.onAnswer(answer, false);
     return () => {};
@@ -55,7 +55,7 @@ it.each([
   expect(heard()).toMatch(/^HTTP\/1\.1 502 /);
 });
 
-it("passes on headers that are not ASCII, in UTF-8", async () => {
+it("forwards non-ASCII headers as UTF-8", async () => {
   const { connection, heard } = client((_request, asked) => {
     asked.onAnswer({ status: 301, headers: { location: "/é→" }, body: "" }, false);
     return () => {};

@@ -1,6 +1,6 @@
 /**
- * HTTP over a forwarded connection. Node's own server speaks it, on streams that are handed to it: it listens nowhere.
- * Requests become the records that programs send each other in the simulated world.
+ * HTTP over a forwarded connection. A non-listening Node server parses the stream, and requests become the records
+ * that simulated programs exchange.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -9,25 +9,27 @@ import { jsonOrText } from "../../shared/read-json";
 import { queryOf } from "../../sim/api/requests/http";
 import { inBytes } from "../answer";
 
-/** Longest body of a request. */
 const MAX_BODY = 3 * 1024 * 1024;
-/** What is about the connection of the client, or found out anew. */
+/** Headers that belong to the client's connection or are recomputed. */
 const OWN_HEADERS = new Set(["connection", "keep-alive", "transfer-encoding", "content-length"]);
 
-/** One who takes a request and gives its answer, which may go on. */
+/** Receives a response, which may be streamed. */
 export interface Asked {
   readonly onAnswer: (value: unknown, more: boolean) => void;
   readonly onItem: (item: unknown) => void;
   readonly onEnd: () => void;
 }
 
-/** What a forwarded connection leads to. @returns by which the client hangs up */
+/**
+ * Sends a request to the forwarded port.
+ * @returns a function that cancels it
+ */
 export type Ask = (request: unknown, asked: Asked) => () => void;
 
-/** Answers the requests on a connection. `onOther`: what comes in is something else. */
+/** Serves HTTP on a connection. Calls `onOther` for any other protocol. */
 export function serveHttp(connection: Duplex, ask: Ask, onOther: () => void): void {
   const server = createServer((request, response) => void answer(request, response, ask));
-  // Whoever forwards a port may keep a connection for as long as a real one would be kept.
+  // Like a real forwarded port, impose no timeouts.
   server.headersTimeout = 0;
   server.requestTimeout = 0;
   server.keepAliveTimeout = 0;
@@ -41,7 +43,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, ask: A
   try {
     body = await bodyOf(request);
   } catch {
-    // The client has left before it had said all.
+    // The client disconnected mid-request.
     return;
   }
   if (body === undefined) {
@@ -59,7 +61,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, ask: A
           ...(more ? {} : { "content-length": bytes.length }),
         });
       } catch {
-        // Pods may say what HTTP cannot carry.
+        // A pod's status or headers may be invalid in HTTP.
         response.writeHead(502, { "content-length": 0 }).end();
         return;
       }
@@ -82,7 +84,7 @@ interface Answered {
   readonly body: unknown;
 }
 
-/** undefined: it is too long. */
+/** Returns undefined if the body is too large. */
 async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
   const chunks: Buffer[] = [];
   let size = 0;

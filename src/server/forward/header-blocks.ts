@@ -1,10 +1,10 @@
 /**
- * Headers of SPDY/3.1's streams: one zlib stream for a whole connection, which begins with a dictionary that both sides
- * know (https://www.chromium.org/spdy/spdy-protocol/spdy-protocol-draft3-1/, 2.6.10).
+ * SPDY/3.1 header blocks: one zlib stream per connection, with a preset dictionary
+ * (https://www.chromium.org/spdy/spdy-protocol/spdy-protocol-draft3-1/, 2.6.10).
  */
 import { constants, deflateRawSync, deflateSync, inflateRawSync } from "node:zlib";
 
-/** Words that stand in the dictionary with their length before them. */
+/** The length-prefixed dictionary entries. */
 const WORDS =
   "options head post put delete trace accept accept-charset accept-encoding accept-language accept-ranges age allow " +
   "authorization cache-control connection content-base content-encoding content-language content-length " +
@@ -25,11 +25,11 @@ const DICTIONARY = Buffer.concat([
   Buffer.from(REST),
 ]);
 
-/** How far back deflate refers. */
+/** The deflate window size. */
 const WINDOW = 32 * 1024;
-/** The header of a zlib stream that names its dictionary. */
+/** Length of a zlib header with a dictionary id. */
 const ZLIB_HEADER = 6;
-/** Longest block of headers: a client of ours sends three short ones. */
+/** Maximum header block size. Kubernetes clients send three short headers. */
 const MAX_BLOCK = 16 * 1024;
 
 function withLength(text: string): Buffer {
@@ -39,12 +39,15 @@ function withLength(text: string): Buffer {
   return Buffer.concat([length, bytes]);
 }
 
-/** Reads the blocks of a connection, one after the other. */
+/** Reads a connection's header blocks in order. */
 export class HeaderReader {
   #before: Buffer = DICTIONARY;
   #begun = false;
 
-  /** Names in lower case. @throws when it is no such block */
+  /**
+   * Returns the headers with lowercase names.
+   * @throws if the block is invalid
+   */
   read(block: Buffer): ReadonlyMap<string, string> {
     const raw = this.#begun ? block : block.subarray(ZLIB_HEADER);
     this.#begun = true;
@@ -66,7 +69,7 @@ export class HeaderReader {
   }
 }
 
-/** Writes blocks without any header in them: all that answers need here. */
+/** Writes empty header blocks, which is all that replies need here. */
 export class HeaderWriter {
   #begun = false;
 

@@ -1,13 +1,13 @@
 /**
- * SPDY/3.1, as far as Kubernetes' clients use it to forward ports: streams that they open, data both ways, pings. Flow
- * control and priorities are nothing that they know of.
+ * The subset of SPDY/3.1 that Kubernetes clients use for port forwarding: client-opened streams, data in both
+ * directions, and pings. They use neither flow control nor priorities.
  */
 import { HeaderReader, HeaderWriter } from "./header-blocks";
 
 const TYPE = { synStream: 1, synReply: 2, rstStream: 3, ping: 6, goAway: 7 } as const;
 const FIN = 0x01;
 const HEADER = 8;
-/** Longest frame of a client: Go's sends 32 KiB at a time. */
+/** Maximum client frame size. Go clients send 32 KiB at a time. */
 const MAX_FRAME = 1024 * 1024;
 
 /** A stream that the client has opened. */
@@ -19,7 +19,7 @@ export interface SpdyStream {
 export interface SpdyEvents {
   readonly onOpen: (stream: SpdyStream) => void;
   readonly onData: (id: number, data: Buffer) => void;
-  /** The client sends nothing more on it; `reset`: nor does it want to hear more. */
+  /** The client finished sending. With `reset`, it also stopped receiving. */
   readonly onEnd: (id: number, reset: boolean) => void;
 }
 
@@ -36,7 +36,10 @@ export class Spdy {
     this.#events = events;
   }
 
-  /** Takes what came in, wherever it was cut. @throws when it makes no sense */
+  /**
+   * Accepts incoming bytes, split at any boundary.
+   * @throws on a malformed frame
+   */
   receive(bytes: Buffer): void {
     this.#pending.push(bytes);
     this.#size += bytes.length;
@@ -62,7 +65,7 @@ export class Spdy {
     this.#write(Buffer.concat([head, data]));
   }
 
-  /** Says that this side is going away. */
+  /** Sends a GOAWAY frame. */
   goAway(): void {
     this.#control(TYPE.goAway, Buffer.alloc(8));
   }
@@ -79,7 +82,7 @@ export class Spdy {
     }
     switch (frame.readUInt16BE(2)) {
       case TYPE.synStream:
-        // Its number, that of another stream, and its priority stand before its headers.
+        // The stream id, associated stream id and priority precede the headers.
         this.#open({ id, headers: this.#reader.read(body.subarray(10)) }, flags);
         break;
       case TYPE.rstStream:

@@ -1,6 +1,6 @@
 /**
- * `port-forward` of real clients: for each connection they open two SPDY streams, one for its bytes and one for what
- * goes wrong (client-go `tools/portforward`, kubelet `pkg/kubelet/cri/streaming/portforward`).
+ * `port-forward` for real clients, which open two SPDY streams per connection, one for data and one for errors
+ * (client-go `tools/portforward`, kubelet `pkg/kubelet/cri/streaming/portforward`).
  */
 import { Duplex } from "node:stream";
 import { CHANNEL, type StreamInput, type StreamOutput } from "../../sim/api/requests/http";
@@ -8,23 +8,23 @@ import type { ForwardInput, ForwardOutput } from "../../sim/api/objects/forwardi
 import { serveHttp, type Asked } from "./forwarded-http";
 import { Spdy, type SpdyStream } from "./spdy";
 
-/** Connections that one client may have open. */
+/** Per client. */
 const MAX_CONNECTIONS = 256;
-/** TLS begins with this byte, and with nothing that a server here could answer. */
+/** First byte of a TLS handshake, which simulated servers cannot handle. */
 const TLS = 0x16;
 
-/** What a client hears of a connection that is not HTTP's. */
+/** Error for connections that are not HTTP. */
 const ONLY_HTTP = "only HTTP can be forwarded to a simulated pod";
 
 export class Tunnel {
   readonly #spdy: Spdy;
   readonly #say: (input: StreamInput) => void;
-  /** By the number that the client gives to the pair of their streams. */
+  /** By the request id that the client assigns to each stream pair. */
   readonly #connections = new Map<string, Forwarded>();
   readonly #byStream = new Map<number, Forwarded>();
   #count = 0;
 
-  /** @param write to the client. @param say to the pod */
+  /** @param write sends bytes to the client */
   constructor(write: (bytes: Buffer) => void, say: (input: StreamInput) => void) {
     this.#say = say;
     this.#spdy = new Spdy(write, {
@@ -34,19 +34,18 @@ export class Tunnel {
     });
   }
 
-  /** @throws when the client speaks something else */
+  /** @throws if the bytes are not valid SPDY */
   receive(bytes: Buffer): void {
     this.#spdy.receive(bytes);
   }
 
-  /** What comes from the pod. */
   hear({ channel, data }: StreamOutput): void {
     if (channel !== CHANNEL.stdout) return;
     const said = JSON.parse(data) as ForwardOutput;
     for (const connection of this.#connections.values()) if (connection.id === said.id) connection.hear(said);
   }
 
-  /** The pod is lost. */
+  /** Closes all connections, e.g. when the pod is lost. */
   close(): void {
     this.#spdy.goAway();
     for (const connection of this.#connections.values()) connection.destroy();
@@ -171,7 +170,7 @@ class Forwarded extends Duplex {
     };
   }
 
-  /** A browser that tries TLS first goes on without; anybody else is told why nothing comes. */
+  /** Close TLS attempts silently, so that browsers fall back to HTTP. Other clients get an error. */
   #refuse(): void {
     if (this.#first === TLS) this.destroy();
     else this.#fail(`error forwarding port ${this.#port}: ${ONLY_HTTP}`);
@@ -182,7 +181,7 @@ class Forwarded extends Duplex {
     this.destroy();
   }
 
-  /** Ends both streams; a word on the second one makes the client give up. */
+  /** Ends both streams. A message on the error stream makes the client give up. */
   #close(why: string): void {
     if (this.#over) return;
     this.#over = true;

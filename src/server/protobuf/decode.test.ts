@@ -34,7 +34,7 @@ const decode = (apiVersion: string, kind: string, ...parts: Part[]): unknown => 
   const decoded = decodeProtobuf(envelope(apiVersion, kind, message(...parts)));
   return decoded.ok ? decoded.value : decoded.error;
 };
-/** Metadata as Go writes it for an object that has but a name. */
+/** Metadata as Go encodes it for an object with only a name. */
 const named = (name: string): Part =>
   sub(1, text(1, name), text(2, ""), text(3, ""), text(4, ""), text(5, ""), text(6, ""), int(7, 0), sub(8));
 
@@ -200,7 +200,7 @@ describe("decodeProtobuf", () => {
     expect(decode(apiVersion, kind, ...parts)).toEqual({ apiVersion, kind, ...(expected as object) });
   });
 
-  it("knows the options of a request in every group", () => {
+  it("decodes request options in any API group", () => {
     expect(decode("policy/v1", "DeleteOptions", int(1, 0), text(4, "Foreground"))).toEqual({
       apiVersion: "policy/v1",
       kind: "DeleteOptions",
@@ -209,7 +209,7 @@ describe("decodeProtobuf", () => {
     });
   });
 
-  it("hears that a deletion or an eviction is to be a dry run", () => {
+  it("decodes dryRun in deletions and evictions", () => {
     const options = text(5, "All");
     expect(decode("v1", "DeleteOptions", options)).toMatchObject({ dryRun: ["All"] });
     expect(decode("policy/v1", "Eviction", sub(2, options))).toMatchObject({
@@ -261,7 +261,7 @@ describe("decodeProtobuf", () => {
     if (!decoded.ok) expect(decoded.error).toContain(error);
   });
 
-  it("says no to hostile bytes, and never throws", () => {
+  it("returns errors for arbitrary bytes and never throws", () => {
     const kinds = fc.constantFrom("Pod", "Service", "ConfigMap", "Node", "DeleteOptions");
     fc.assert(
       fc.property(kinds, fc.uint8Array({ maxLength: 300 }), (kind, raw) => {
@@ -278,7 +278,7 @@ describe("decodeProtobuf", () => {
 describe("the tables", () => {
   const names = [...`${CORE_MESSAGES}\n${MESSAGES}`.matchAll(/^(?:# (\S+)|(\w+):)/gm)];
 
-  it("can be read, and name no message that they do not have", () => {
+  it("parse, and reference only defined messages", () => {
     let group = "";
     let messages = 0;
     for (const [, newGroup, name] of names) {

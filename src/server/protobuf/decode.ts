@@ -1,5 +1,5 @@
 /**
- * Reads request bodies in protobuf, as Go clients send them, into the JSON that says the same.
+ * Decodes protobuf request bodies from Go clients into the equivalent JSON.
  *
  * Envelope and rules: apimachinery `pkg/runtime/serializer/protobuf`, and the JSON tags of the Go types.
  */
@@ -8,20 +8,20 @@ import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { err, ok, type Result } from "../../shared/result";
 import { isPlain, messageOf, type Field, type Message, type PlainType } from "./table";
 
-/** What stands before every message: "k8s" and a zero. */
+/** The prefix of every message: "k8s" and a zero byte. */
 const MAGIC = [0x6b, 0x38, 0x73, 0];
-/** Years that RFC 3339 can write, in seconds since 1970. */
+/** The range of RFC 3339, in Unix seconds. */
 const FIRST_SECOND = -62_135_596_800;
 const LAST_SECOND = 253_402_300_799;
 
 type Json = Record<string, unknown>;
 
-/** @returns the object in the envelope, or what is wrong with it */
+/** @returns the object in the envelope, or an error message */
 export function decodeProtobuf(bytes: Uint8Array): Result<Json, string> {
   try {
     return ok(readEnvelope(bytes));
   } catch (e) {
-    // The reader throws, too: at a length beyond the end, a number that does not end, text that is no UTF-8.
+    // The reader also throws on an out-of-range length, an unterminated varint or invalid UTF-8.
     return err(e instanceof Error ? e.message : String(e));
   }
 }
@@ -76,12 +76,12 @@ function readMessage(reader: BinaryReader, message: Message, into: Json): void {
       else entries.push(entry);
     } else put(into, field, readValue(reader, wire, field, into));
   }
-  // As own properties, whatever the keys are called.
+  // Creates own properties, even for keys such as `__proto__`.
   for (const [field, entries] of maps) into[field.name] = Object.fromEntries(entries);
 }
 
 function put(into: Json, field: Field, value: unknown): void {
-  // What an inlined message holds has been put already.
+  // The fields of an inlined message are already set.
   if (value === undefined || field.name === "") return;
   if (field.form === "many") {
     const list = into[field.name] as unknown[] | undefined;
@@ -105,7 +105,7 @@ function readEntry(bytes: Uint8Array, field: Field): [string, unknown] {
   return [key, value ?? emptyOf(field)];
 }
 
-/** The value of a map's entry that was not written since it is empty. */
+/** The zero value for a map entry whose value was omitted. */
 function emptyOf(field: Field): unknown {
   if (field.type === "string" || field.type === "bytes") return "";
   return isPlain(field.type) ? readPlain(field.type, new Uint8Array()) : {};
@@ -172,7 +172,7 @@ function intOrString(bytes: Uint8Array): number | string {
   return textOf(readPlainMessage(bytes).get(3));
 }
 
-/** RFC 3339 in seconds or in microseconds; an empty message is no time. */
+/** Formats as RFC 3339 with second or microsecond precision. An empty message means unset. */
 function timeOf(bytes: Uint8Array, micro: boolean): string | undefined {
   if (bytes.length === 0) return undefined;
   const numbers = readNumbers(bytes);

@@ -1,6 +1,6 @@
 /**
- * The messages of the core group as Kubernetes v1.36 numbers their fields
- * (staging/src/k8s.io/api/core/v1/generated.proto). What a line means: table.ts.
+ * Protobuf messages of the core group in Kubernetes v1.36 (staging/src/k8s.io/api/core/v1/generated.proto). See
+ * table.ts for the format.
  */
 export const CORE_MESSAGES = `
 # core.v1

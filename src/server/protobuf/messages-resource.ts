@@ -1,6 +1,6 @@
 /**
- * The messages of devices as Kubernetes v1.36 numbers their fields
- * (staging/src/k8s.io/api/resource/v1: generated.proto). What a line means: table.ts.
+ * Protobuf messages of the resource group (DRA) in Kubernetes v1.36
+ * (staging/src/k8s.io/api/resource/v1/generated.proto). See table.ts for the format.
  */
 export const RESOURCE_MESSAGES = `
 # resource.v1

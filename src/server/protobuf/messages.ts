@@ -1,6 +1,6 @@
 /**
- * The messages of the other groups as Kubernetes v1.36 numbers their fields
- * (staging/src/k8s.io/api, apimachinery: generated.proto of each package). What a line means: table.ts.
+ * Protobuf messages of the remaining groups in Kubernetes v1.36 (each package's generated.proto in
+ * staging/src/k8s.io/api and apimachinery). See table.ts for the format.
  */
 export const MESSAGES = `
 # admissionregistration.v1

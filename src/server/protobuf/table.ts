@@ -1,18 +1,17 @@
 /**
- * What the wire of a message means. The tables of messages have a line for each message, as
+ * Parses the protobuf schema tables. `# core.v1` starts a package, and each message has one line:
  *
- *     ServicePort: name, protocol, port int, targetPort IntOrString~, nodePort int~, appProtocol
+ * `ServicePort: name, protocol, port int, targetPort IntOrString~, nodePort int~, appProtocol`
  *
- * and `# core.v1` before those of a package. Fields are numbered from 1 on; `9=` gives another number to go on from.
- * A type stands behind the name (none: a string); `[]` means many of them, `{…}` a map from strings to them.
- * `*` as a name: the fields of that message are fields of this one in JSON. Go writes zero values, too: where zero
- * means "not set" the type ends in `~`; where an empty text means something, in `=`.
+ * Fields are numbered from 1; `9=` continues from another number. The type follows the name and defaults to string;
+ * `[]` marks a repeated field and `{…}` a map with string keys. The name `*` inlines a message's fields in JSON. Go
+ * also encodes zero values, so the suffix `~` means that zero is unset, and `=` that an empty string is significant.
  */
 import { CORE_MESSAGES } from "./messages-core";
 import { MESSAGES } from "./messages";
 import { RESOURCE_MESSAGES } from "./messages-resource";
 
-/** Types that are no messages of the tables: how each is read is in decode.ts. */
+/** Types that decode.ts reads directly, without a table entry. */
 const PLAIN = [
   "string",
   "int",
@@ -29,16 +28,16 @@ const PLAIN = [
 export type PlainType = (typeof PLAIN)[number];
 
 export interface Field {
-  /** Name in JSON; "" for a message whose fields are those of the message that holds it. */
+  /** The JSON name, or "" for an inlined message. */
   readonly name: string;
   /** A plain type, or the full name of a message. */
   readonly type: PlainType | MessageName;
   readonly form: "one" | "many" | "map";
-  /** How a zero value (0, false, an empty text) is taken: as itself, or as not being there. */
+  /** Whether a zero value (0, false, "") is kept or treated as unset. */
   readonly zero: "keep" | "drop";
 }
 
-/** As `core.v1.Pod`. */
+/** For example `core.v1.Pod`. */
 export type MessageName = `${string}.${string}`;
 
 /** Fields of a message by number. */
@@ -50,7 +49,7 @@ const FIELD = /^(?:(\d+)=)?(\*|\w+)(?: (\{?)([\w.]+)\}?(\[\])?)?([~=]?)$/;
 let lines: ReadonlyMap<string, string> | undefined;
 const read = new Map<string, Message>();
 
-/** The message of that name, as `apps.v1.Deployment`; undefined where there is none. */
+/** Looks up a message by full name, such as `apps.v1.Deployment`. */
 export function messageOf(name: string): Message | undefined {
   const known = read.get(name);
   if (known !== undefined) return known;
@@ -65,7 +64,7 @@ export function messageOf(name: string): Message | undefined {
 function linesOf(table: string): Map<string, string> {
   const found = new Map<string, string>();
   let group = "";
-  // A line that is indented goes on with the one before it.
+  // An indented line continues the previous one.
   for (const line of table.replaceAll("\n  ", " ").split("\n")) {
     if (line.startsWith("# ")) group = line.slice(2);
     const [, name, fields] = LINE_OF_MESSAGE.exec(line) ?? [];

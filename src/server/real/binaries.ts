@@ -3,13 +3,13 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 
 const NEEDED = ["etcd", "etcdctl", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
-/** What the record was made with. */
+/** The versions used for the recordings. */
 const PACKAGES = ["kubernetes-server=1.34.3", "etcd=3.4.16"];
 const PREFIX = path.resolve(".cache/real");
 
 const lackingIn = (folder: string): string[] => NEEDED.filter((name) => !existsSync(path.join(folder, name)));
 
-/** The folder with the real programs: the one that is named, or else one that micromamba fills. */
+/** Returns the directory of the real binaries: `named`, or else one installed with micromamba. */
 export function findBinaries(named: string | undefined): string {
   const folder = path.resolve(named ?? path.join(PREFIX, "bin"));
   if (named === undefined && lackingIn(folder).length > 0) {

@@ -1,6 +1,6 @@
 import { DIFFERENCES, type Difference } from "./differences";
 
-/** Holds all differences that were found against the list. Both results must be empty. */
+/** Compares the differences found with the known list. Both results must be empty. */
 export function checkDifferences(
   part: Difference["in"],
   found: readonly string[],

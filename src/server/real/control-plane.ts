@@ -29,7 +29,7 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => p
 
 const tried = new Set<number>();
 
-/** Below the ports that the system gives to outgoing connections: it stays free until it is used. */
+/** Picks a port below the ephemeral range, so no outgoing connection takes it before it is used. */
 async function freePort(): Promise<number> {
   const port = randomInt(20_000, 32_000);
   if (tried.has(port)) return freePort();
@@ -49,12 +49,12 @@ interface Part {
 
 export class ControlPlane {
   readonly folder = mkdtempSync(path.join(tmpdir(), "kubarium-real-"));
-  /** The administrator's. */
+  /** The admin token. */
   readonly token = randomUUID();
   readonly binaries: string;
   readonly endpoints: string[] = [];
   port = 0;
-  /** Why a program has ended by itself. */
+  /** Set if a component exited unexpectedly. */
   failure: string | undefined;
   readonly #parts: Part[] = [];
 
@@ -63,7 +63,7 @@ export class ControlPlane {
     running.add(this);
   }
 
-  /** Starts etcd, and an API server that speaks to its first member. */
+  /** Starts etcd, and an API server connected to its first member. */
   async startApi(members: number, quota = 0): Promise<void> {
     const certificate = `req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=kubernetes
       -addext subjectAltName=IP:${LOOPBACK} -keyout ca.key -out ca.crt`;
@@ -86,14 +86,14 @@ export class ControlPlane {
     this.#component("kube-apiserver", `--secure-port=${this.port} --etcd-servers=${this.endpoints[0]}`);
   }
 
-  /** One alone holds no election, so that it outlives a loss of etcd. */
+  /** A single instance runs without leader election, so it survives an etcd outage. */
   startManagers(count: number): void {
     for (const name of ["kube-scheduler", "kube-controller-manager"] as const)
       for (let i = 0; i < count; i++)
         this.#component(name, `--kubeconfig=${name}.conf --leader-elect=${count > 1}`);
   }
 
-  /** A stopped process is as silent as a dead machine; a killed one would reset its connections. */
+  /** Uses SIGSTOP to mimic a dead machine; a killed process would reset its connections. */
   powerEtcd(node: string, on: boolean): void {
     this.#parts
       .find((part) => part.flags.startsWith(`--name=${node} `))

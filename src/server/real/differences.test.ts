@@ -3,14 +3,14 @@ import { simulated } from "../../ui/i18n/en/simulated";
 import { checkDifferences } from "./check-differences";
 import { DIFFERENCES, type Difference } from "./differences";
 
-it("quotes only words that stand in Help", () => {
+it("quotes only text that appears in Help", () => {
   const statements = [...Object.values(simulated.overview), ...Object.values(simulated.topics)].flat();
   const help = statements.join(" ").replace(/\s+/g, " ");
   const quoted = DIFFERENCES.flatMap(({ reason }) => ("help" in reason ? [reason.help] : []));
   expect(quoted.filter((words) => !help.includes(words))).toEqual([]);
 });
 
-it("tells of a difference that is not listed, and of an entry that no longer differs", () => {
+it("reports unlisted differences and stale entries", () => {
   const reason = { gate: "A" };
   const list: Difference[] = [
     { in: "stories", pattern: /known/, reason },

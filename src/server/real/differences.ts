@@ -1,10 +1,10 @@
-/** Where the simulation answers otherwise than the record, and why it may. */
+/** Accepted differences between the simulation and the recordings of real clusters, with reasons. */
 
 export interface Difference {
   readonly in: "stories" | "requests";
-  /** Over the text of a difference, as a failing test prints it. */
+  /** Matches the difference as a failing test prints it. */
   readonly pattern: RegExp;
-  /** A feature gate, or another change, between the recorded version and ours; or words that stand in Help. */
+  /** A feature gate or other change between the recorded version and ours, or a quote from Help. */
   readonly reason: { readonly gate: string } | { readonly change: string } | { readonly help: string };
 }
 
@@ -13,7 +13,7 @@ function story(pattern: RegExp, reason: Difference["reason"]): Difference {
 }
 
 const RARE_MESSAGE = { help: "text of a few rare messages" };
-/** What is immutable in a suspended Job is `spec.template.spec` since 1.36, and was `spec.template`. */
+/** The immutable part of a suspended Job is `spec.template.spec` since 1.36; before, it was `spec.template`. */
 const SUSPENDED_JOB = { gate: "MutablePodResourcesForSuspendedJobs" };
 
 const IN_STORIES: readonly Difference[] = [
@@ -37,7 +37,7 @@ const IN_STORIES: readonly Difference[] = [
   story(/^quorum \| (seconds: )?write without a majority /, {
     change: "With etcd 3.6 such a write is repeated until its time is over: see sim/apiserver/README.md.",
   }),
-  // After 60 s two timeouts race in a real server: it answers 504, or it hangs up. The time is compared.
+  // After 60 s two timeouts race in a real server, which returns 504 or disconnects. The duration is still compared.
   story(
     /^quorum \| (get|list) without a majority \| (real: \.status = 0|simulated: .*(504|allotted timeout))/,
     { help: "A real server may hang up instead" },
@@ -59,7 +59,7 @@ function requests(reason: Difference["reason"], ...patterns: readonly RegExp[]):
   return patterns.map((pattern) => ({ in: "requests", pattern, reason }));
 }
 
-/** These are about the generated requests. */
+/** Differences in responses to the generated requests. */
 const IN_REQUESTS: readonly Difference[] = [
   ...requests(
     { gate: "ContainerRestartRules" },
@@ -98,12 +98,12 @@ const IN_REQUESTS: readonly Difference[] = [
     / ResourceClaim(Template)? (add|create|update)/,
     /^v1 Pod add, spec\.volumes\.azureDisk\./,
   ),
-  // A real server stores `limits: []` as null, so to apply it again is a conflict.
+  // A real server stores `limits: []` as null, so reapplying it conflicts.
   ...requests(
     { help: "It may accept what a real one refuses" },
     / LimitRange life, apply.*real 409 \.spec\.limits/,
   ),
-  // Both refuse these, with other causes.
+  // Both reject these, with different causes.
   ...requests(
     { help: "text of a few rare messages" },
     /^v1 Pod add, spec\.overhead: real 422 .*simulated 403/,

@@ -46,7 +46,7 @@ const numbered = (role: string, length: number): string[] =>
 
 export class FakeKubelets {
   readonly #target: Target;
-  /** The nodes that are on, and when each renews its Lease next. */
+  /** The next Lease renewal time of each powered node. */
   readonly #renewals: Map<string, number>;
   readonly #pods = new Map<string, FakePod>();
   #addresses = 0;

@@ -2,7 +2,7 @@ import { at, recordsIn, textIn, textsIn } from "../../shared/record";
 
 export const timestamp = (): string => new Date().toISOString().replace(/\.\d+/, "");
 
-/** Seconds that a container takes to start, and to end when it is told to. */
+/** Seconds that a container takes to start, and to stop after SIGTERM. */
 const START = 1;
 const STOP = 0.3;
 
@@ -12,12 +12,12 @@ interface Stage {
 }
 
 /**
- * What a kubelet would say of a pod, though nothing runs. The commands `true`, `exit N` and `sleep N` end so. An image
- * "does-not-exist" is never pulled, and a readiness probe that runs a command never passes.
+ * Fakes the status that a kubelet would report, without running anything. Honours the commands `true`, `exit N` and
+ * `sleep N`. The image "does-not-exist" never pulls, and exec readiness probes never pass.
  */
 export class FakePod {
   object: unknown;
-  /** The stage that the API server has been told. */
+  /** The last stage reported to the API server. */
   reported = "";
   isBusy = false;
   end: Stage | undefined;
@@ -31,7 +31,7 @@ export class FakePod {
     this.#ip = ip;
   }
 
-  /** Its machine has started again. */
+  /** Handles a reboot of the pod's machine. */
   restart(): void {
     if (this.#began !== undefined) this.#restarts++;
     this.#began = undefined;

@@ -1,7 +1,10 @@
 import { at, isRecord, textIn } from "../../shared/record";
 import type { Target } from "./target";
 
-/** Watches a collection, and begins again whenever the watch ends. @returns what stops it */
+/**
+ * Watches a collection, restarting whenever the watch ends.
+ * @returns a function that stops it
+ */
 export function follow(
   target: Target,
   path: string,

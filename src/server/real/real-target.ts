@@ -47,7 +47,7 @@ export class RealTarget implements Target {
     return target;
   }
 
-  /** Throws if a program has ended by itself: what was seen then is worth nothing. */
+  /** Throws if a component exited unexpectedly, which invalidates the observations. */
   close(): void {
     this.#kubelets.stop();
     this.#plane.close();
@@ -70,7 +70,7 @@ export class RealTarget implements Target {
 
   watch(query: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void {
     const request = this.#send({ method: "GET", path: query });
-    // After an error it closes.
+    // "close" also follows an error.
     request.on("error", () => {}).on("close", onEnd);
     request.on("response", (answer) => {
       if (answer.statusCode !== 200) answer.resume();

@@ -8,17 +8,18 @@ import { SECOND } from "../../sim/kernel/time";
 import type { Outcome } from "../clients/programs";
 import { headersOf, type FrozenProcess, type Layout, type Manager, type Target } from "./target";
 
-/** Longest that anything is waited for. */
 const LIMIT = 600 * SECOND;
 
-/** As it is after a way over the wire. */
+/** Copies a value as if it had been sent over the wire. */
 const copied = (value: unknown): unknown => (value === undefined ? value : JSON.parse(JSON.stringify(value)));
 
-/** The simulation. Virtual time passes only while all who use it wait, so each run is the same. */
+/**
+ * A `Target` backed by the simulation. Virtual time advances only while all callers wait, so runs are deterministic.
+ */
 export class SimulatedTarget implements Target {
   readonly cluster: Cluster;
   readonly #client: Workstation;
-  /** How to tell each who waits that the simulation has failed. */
+  /** The `reject` callbacks of pending calls, invoked if the simulation throws. */
   readonly #waiting = new Set<(error: unknown) => void>();
   #timers: { readonly at: number; readonly done: () => void }[] = [];
   #isDue = false;
@@ -143,7 +144,7 @@ export class SimulatedTarget implements Target {
     });
   }
 
-  /** Lets time pass until one who waits can go on. */
+  /** Advances virtual time until a pending call can continue. */
   #advance(): void {
     const { kernel } = this.cluster;
     const { size } = this.#waiting;

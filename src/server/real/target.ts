@@ -2,10 +2,10 @@ import type { HttpRequestSpec } from "../../sim/cluster/commands";
 import type { Answer } from "../../sim/cluster/workstation";
 import type { Outcome } from "../clients/programs";
 
-/** How large a cluster is. It always has the nodes master-1 to master-3. */
+/** The size of a cluster. Nodes master-1 to master-3 always exist. */
 export interface Layout {
   readonly workers: number;
-  /** What the real side runs more than once. The simulated side has three of everything. */
+  /** The component that the real cluster replicates. The simulation has three of everything. */
   readonly replicated?: "etcd" | "managers";
   /** etcd's `--quota-backend-bytes`. */
   readonly etcdQuota?: number;
@@ -15,31 +15,37 @@ export type Manager = "kube-scheduler" | "kube-controller-manager";
 
 export interface FrozenProcess {
   resume(): void;
-  /** undefined while it runs. */
+  /** Undefined while the process runs. */
   exitCode(): number | undefined;
 }
 
 /** A cluster, real or simulated. Requests go to the API server of master-1. All times are seconds. */
 export interface Target {
-  /** As the administrator. A body is sent as JSON; an answer that is no JSON is text. Status 0: no answer came. */
+  /**
+   * Sends a request as the administrator, with the body as JSON. A non-JSON response is returned as text. Status 0
+   * means no response.
+   */
   request(spec: HttpRequestSpec): Promise<Answer>;
-  /** One watch: `path` has the whole query. @returns what hangs up; `onEnd` is not told of that */
+  /**
+   * Starts a watch; `path` includes the query.
+   * @returns a function that cancels the watch without calling `onEnd`
+   */
   watch(path: string, onEvent: (event: unknown) => void, onEnd: () => void): () => void;
-  /** Types `kubectl LINE` into a shell. */
+  /** Runs `kubectl LINE` in a shell. */
   kubectl(line: string, stdin?: string): Promise<Outcome>;
-  /** Types `etcdctl LINE`, for all members. @returns what it prints */
+  /** Runs `etcdctl LINE` against all members, and returns its output. */
   etcdctl(line: string): Promise<string>;
   wait(seconds: number): Promise<void>;
   now(): number;
-  /** A node falls silent, with its member of etcd; or it comes back. */
+  /** Powers a node and its etcd member on or off. */
   power(node: string, on: boolean): void;
-  /** Kills the one that holds the lease, under the identity `holder`. It is started again. */
+  /** Kills the process that holds the lease as `holder`. The process is restarted. */
   killLeader(manager: Manager, holder: string): void;
-  /** Stops it instead, as `kill -STOP` does. */
+  /** Suspends the lease holder, like `kill -STOP`. */
   freezeLeader(manager: Manager, holder: string): FrozenProcess;
 }
 
-/** The headers of a request: a body is JSON, or a strategic merge patch, unless they say otherwise. */
+/** Adds default headers. The content type defaults to JSON, or to strategic merge patch for PATCH. */
 export function headersOf({ method, body, headers }: HttpRequestSpec): Record<string, string> {
   const type = method === "PATCH" ? "application/strategic-merge-patch+json" : "application/json";
   const sent = body === undefined ? {} : { "content-type": type };

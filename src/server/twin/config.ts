@@ -2,7 +2,10 @@ import { readSession } from "../../sim/cluster/read-session";
 import type { ClusterConfig } from "../../sim/cluster/commands";
 import { fromFiles } from "./sources";
 
-/** The configuration of a cluster that begins as the one in a dump. @throws in a sentence, when there is none in it */
+/**
+ * Returns the configuration of a cluster that starts from a dump.
+ * @throws a user-facing error if the dump contains no cluster
+ */
 export async function configOfTwin(place: string, { seed }: ClusterConfig): Promise<ClusterConfig> {
   const session = readSession(JSON.stringify(await fromFiles([place])));
   if (!session.ok) throw new Error(session.error);

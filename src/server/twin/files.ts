@@ -1,10 +1,10 @@
-/** The files of a dump on this machine's disk, read when they are asked for. */
+/** Lists a dump's files on the local disk. Their contents are read lazily. */
 import { readdirSync, readFileSync, statSync, type Dirent } from "node:fs";
 import path from "node:path";
 import { compareText } from "../../shared/compare";
 import type { DumpFile } from "../../twin/reading/read-dump";
 
-/** @throws when there is no such file */
+/** @throws if a path does not exist */
 export function filesAt(places: readonly string[]): readonly DumpFile[] {
   return places.flatMap((place) => {
     if (!statSync(place).isDirectory())
@@ -16,7 +16,7 @@ export function filesAt(places: readonly string[]): readonly DumpFile[] {
   });
 }
 
-/** A folder that nobody may open stands for its files: whoever reads it is told why there are none. */
+/** Lists files recursively. An unreadable folder is listed as a file, so that reading it reports the error. */
 function filesIn(folder: string): readonly string[] {
   let entries: readonly Dirent[];
   try {
@@ -33,7 +33,7 @@ function filesIn(folder: string): readonly string[] {
     });
 }
 
-/** A link that cannot be followed counts as a file, for the same reason. */
+/** An unresolvable link also counts as a file, so that reading it reports the error. */
 function leadsToFile(link: string): boolean {
   try {
     return statSync(link, { throwIfNoEntry: false })?.isFile() === true;

@@ -1,4 +1,4 @@
-/** Reads a real cluster with the user's own kubectl: it knows their certificates, tokens, plugins and proxies. */
+/** Reads a real cluster with the user's kubectl, which handles their certificates, tokens, plugins and proxies. */
 import { spawn } from "node:child_process";
 import process from "node:process";
 import { err, ok, type Result } from "../../shared/result";
@@ -11,17 +11,17 @@ export interface Listed {
 }
 
 const FORBIDDEN = /^Error from server \(Forbidden\): ([\w.-]+) is forbidden/;
-/** How kubectl begins an error. Warnings, its log and the prompts of plugins begin otherwise. */
+/** Prefixes of kubectl's errors, as opposed to warnings, log lines and plugin prompts. */
 const ERROR = /^(?:error:|Error from server|Error in configuration|Unable to connect|The connection to)/;
-/** An answer that broke off, in the words of Go's client. */
+/** The Go client's messages for a truncated response. */
 const BROKEN =
   /EOF|response body|stream error|deadline exceeded|connection reset|couldn't get|unable to decode|invalid char/;
 const ASIDE = /^(?:Warning:|[IWE]\d{4} )/;
 
 /**
- * Lists a cluster once. Any error but a forbidden kind fails: a twin of a part would give false verdicts.
- * @param context of the user's kubeconfig, always named: there is no default to fall for
- * @param show is given kubectl's stderr as it comes: plugins ask there to sign in
+ * Lists a cluster once. Fails on any error except a forbidden kind, because a partial twin would give false results.
+ * @param context the kubeconfig context; required, so that the default is never used by accident
+ * @param show receives kubectl's stderr as it arrives, because plugins print sign-in prompts there
  */
 export function listCluster(
   context: string,
@@ -56,7 +56,7 @@ export function listCluster(
 function outcomeOf(json: Uint8Array, stderr: string, end: number | string | null): Result<Listed, string> {
   const lines = stderr.split(/\r?\n/).filter((line) => line.trim() !== "");
   const forbidden = lines.flatMap((line) => FORBIDDEN.exec(line)?.[1] ?? []);
-  // Of several errors, some have no prefix. They come last, after what plugins and the log said.
+  // When there are several errors, some have no prefix. Errors come last, after plugin output and log lines.
   const first = lines.findIndex((line) => ERROR.test(line));
   const errors = lines.filter(
     (line, i) =>

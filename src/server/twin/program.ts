@@ -1,4 +1,4 @@
-/** `kubarium twin`: the page, with somebody's own cluster in it. */
+/** `kubarium twin`: serves the page with a twin of the user's cluster. */
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
@@ -28,7 +28,7 @@ const FLAGS = {
   help: { type: "boolean" },
 } as const;
 
-/** Shows the page, given its own flags and a twin in JSON. */
+/** Serves the page, from its flags and a twin as JSON. */
 type ShowPage = (args: readonly string[], twin: string) => Promise<void>;
 
 export async function twinProgram(args: readonly string[], command: string, show: ShowPage): Promise<void> {
@@ -62,11 +62,11 @@ interface TwinOptions {
   readonly context?: string;
   readonly files: readonly string[];
   readonly isRenamed: boolean;
-  /** Those of the page. */
+  /** Flags passed on to the page command. */
   readonly flags: readonly string[];
 }
 
-/** @returns the options, "help", or what is wrong with the arguments */
+/** @returns the options, "help", or an error message */
 export function parseTwinOptions(args: readonly string[]): Result<TwinOptions | "help", string> {
   try {
     const { values, positionals: files } = parseArgs({

@@ -1,4 +1,4 @@
-/** A twin from files, or from a cluster that the user's own kubectl reads. */
+/** Builds a twin from files, or from a cluster read with the user's kubectl. */
 import path from "node:path";
 import { UserError } from "../../shared/user-error";
 import { nameOfTwin, type Guess, type Twin } from "../../shared/twin";
@@ -10,7 +10,7 @@ import { twinOf } from "../../twin/read-twin";
 import { filesAt } from "./files";
 import { listCluster } from "./kubectl";
 
-/** @throws in a sentence, when there is no cluster in them */
+/** @throws a user-facing error if the files contain no cluster */
 export async function fromFiles(places: readonly string[]): Promise<Twin> {
   return read(filesAt(places), nameOfTwin(places.map((place) => path.basename(path.resolve(place)))), []);
 }

@@ -28,22 +28,22 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(dir, { recursive: true }));
 
-describe("twin's options", () => {
+describe("parseTwinOptions", () => {
   it.each([
     ["a.json b", { files: ["a.json", "b"], isRenamed: false, flags: [] }],
     ["--context prod --rename", { context: "prod", files: [], isRenamed: true, flags: [] }],
     ["a --port 0 --no-open", { files: ["a"], isRenamed: false, flags: ["--port=0", "--no-open"] }],
     ["--help", "help"],
-  ])("%j are read", (line, value) => {
+  ])("parses %j", (line, value) => {
     expect(parseTwinOptions(line.split(" "))).toEqual({ ok: true, value });
   });
 
-  it.each([["--rename"], ["a --context b"], ["--contxt b"]])("refuse %j", (line) => {
+  it.each([["--rename"], ["a --context b"], ["--contxt b"]])("rejects %j", (line) => {
     expect(parseTwinOptions(line.split(" ")).ok).toBe(false);
   });
 });
 
-it("reads folders, and says why others are no cluster", async () => {
+it("reads a dump folder, and explains why other inputs are not a cluster", async () => {
   const twin = await fromFiles([inDir("dump")]);
   expect(twin.machines.map(({ name }) => name)).toEqual(["control-0", "node-0", "node-1"]);
   expect(twin.name).toBe("dump");
@@ -52,22 +52,25 @@ it("reads folders, and says why others are no cluster", async () => {
   await expect(fromFiles([inDir("nothing")])).rejects.toThrow("no such file");
 });
 
-it.skipIf(process.platform === "win32")("reads what lies beside a link that leads nowhere", async () => {
-  mkdirSync(inDir("tangled"));
-  symlinkSync("loop.json", inDir("tangled/loop.json"));
-  symlinkSync(inDir("dump/nodes.json"), inDir("tangled/nodes.json"));
-  const { objects, problems } = await readDump(filesAt([inDir("tangled")]));
-  expect(objects).toHaveLength(3);
-  expect(problems).toEqual([expect.objectContaining({ path: "loop.json" })]);
-});
+it.skipIf(process.platform === "win32")(
+  "reads the files next to a symlink loop, and reports the loop",
+  async () => {
+    mkdirSync(inDir("tangled"));
+    symlinkSync("loop.json", inDir("tangled/loop.json"));
+    symlinkSync(inDir("dump/nodes.json"), inDir("tangled/nodes.json"));
+    const { objects, problems } = await readDump(filesAt([inDir("tangled")]));
+    expect(objects).toHaveLength(3);
+    expect(problems).toEqual([expect.objectContaining({ path: "loop.json" })]);
+  },
+);
 
-it("gives a cluster without a page its configuration", async () => {
+it("builds a headless cluster's configuration from a dump", async () => {
   const config = await configOfTwin(inDir("dump"), { ...DEFAULT_CONFIG, seed: 7 });
   expect(config).toMatchObject({ seed: 7, masters: 1, workers: 2, twin: expect.any(String) });
 });
 
-describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
-  /** A program that plays kubectl: no real one is called here. */
+describe.skipIf(process.platform === "win32")("listCluster", () => {
+  /** Writes a script that stands in for kubectl. These tests never call a real one. */
   const player = (script: string): string => {
     const file = inDir("kubectl");
     writeFileSync(file, `#!${process.execPath}\n${script}`);
@@ -77,7 +80,7 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
 
   const quiet = (): void => undefined;
 
-  it("is asked once, with the context", async () => {
+  it("passes the context to kubectl, and reports forbidden kinds", async () => {
     const program = player(`console.log(JSON.stringify(process.argv.slice(2)));
       console.error('Error from server (Forbidden): nodes is forbidden: User "a" cannot list');
       process.exitCode = 1;`);
@@ -97,7 +100,7 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
     [`unexpected EOF\n${FORBIDDEN}`, "process.exitCode = 1", "unexpected EOF"],
     ["", "process.exitCode = 3", "ended with 3"],
     [FORBIDDEN, "process.kill(process.pid)", "ended with SIGTERM"],
-  ])("gives no twin of a part: %j, %s", async (said, end, why) => {
+  ])("rejects a partial listing: %j, %s", async (said, end, why) => {
     const program = player(`console.log("{}"); console.error(${JSON.stringify(said)}); ${end}`);
     expect(await listCluster("x", program, quiet)).toEqual({
       ok: false,
@@ -105,7 +108,7 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
     });
   });
 
-  it("shows a prompt to sign in while it waits", async () => {
+  it("shows a sign-in prompt while kubectl waits", async () => {
     const answer = inDir("signed-in");
     const program = player(`process.stderr.write("Enter the code ABCD: ");
       const wait = (left) => require("node:fs").existsSync(${JSON.stringify(answer)})
@@ -118,7 +121,7 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
     expect([shown, listed.ok]).toEqual(["Enter the code ABCD: ", true]);
   });
 
-  it("says itself what is wrong; where there is none, people are told what to run", async () => {
+  it("reports kubectl's error, or the dump command if kubectl is missing", async () => {
     const wrong = await listCluster(
       "x",
       player("console.error('error: context \"x\" does not exist')"),
@@ -130,7 +133,7 @@ describe.skipIf(process.platform === "win32")("the user's kubectl", () => {
   });
 });
 
-it("gives the twin to one browser, once", () => {
+it("serves the twin once, and only for the right secret", () => {
   const once = new OneTime("{}");
   const secret = once.secret ?? "";
   expect([once.take("wrong"), once.take(secret), once.take(secret), once.secret]).toEqual([

@@ -1,4 +1,4 @@
-/** Makes the outputs of two programs comparable, where they may differ: each rule says why. */
+/** Normalizes expected differences between the outputs of two clients. */
 import type { Outcome } from "../programs";
 import type { TestClock } from "../world";
 
@@ -13,14 +13,14 @@ const TIME = new RegExp(
 );
 const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 const SERVER = /https?:\/\/(127\.0\.0\.1:\d+\/token\/[\w-]+|10\.\d+\.\d+\.\d+:\d+)/g;
-/** Ages that kubectl works out by its own clock. */
+/** Ages that kubectl computes from its own clock. */
 const AGE = /\b(?:\d+[ydhms])+\b/g;
 
-/** Folders that diff is given, and when their files were written: random, and the workstation's time. */
+/** The random temporary directories passed to diff, and their files' local modification times. */
 const DIFF_FOLDER = /\/tmp\/(LIVE|MERGED)-\d+\//g;
 const DIFF_TIME = /^((?:---|\+\+\+) \/tmp\/[^\t\n]*)\t.*$/gm;
 
-/** Dates as the cluster has them: the real kubectl was told times by the clock of its machine. */
+/** Converts timestamps back to cluster time, since real kubectl received them in local time. */
 export function inClusterTime(text: string, clock: Pick<TestClock, "original">): string {
   return text.replace(
     TIME,
@@ -40,7 +40,7 @@ export function inClusterTime(text: string, clock: Pick<TestClock, "original">):
   );
 }
 
-/** What is the same of two clients of one cluster: where they reach it is not. */
+/** Masks client-specific details, such as the server address. */
 export function plain({ code, stdout, stderr }: Outcome, clock: TestClock | undefined): Outcome {
   const text = (raw: string): string => {
     const placed = raw
@@ -53,15 +53,15 @@ export function plain({ code, stdout, stderr }: Outcome, clock: TestClock | unde
   return { code, stdout: text(stdout), stderr: text(stderr) };
 }
 
-/** Each is told by the client's own clock how long they are good. */
+/** Certificate validity is shifted to each client's clock. */
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
-/** The clock of a program whose time is the cluster's. */
+/** For a client that already uses cluster time. */
 const SAME: Pick<TestClock, "original"> = { original: (time) => time };
 
 /**
- * Ages that kubectl works out by its own clock may tick between an answer and its printing: `describe` and `events`
- * are compared with ages that differ by a second or two taken for equal, and columns without their widths.
+ * Separates ages from the text and collapses column widths. Ages in `describe` and `events` can tick between
+ * response and output, so they are compared with a tolerance of a second or two.
  */
 export function withoutTicks(text: string): { readonly words: string; readonly ages: readonly number[] } {
   const ages: number[] = [];

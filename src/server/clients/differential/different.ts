@@ -1,4 +1,4 @@
-/** Lines whose outputs differ on purpose, or by chance of the real program, each with the reason. */
+/** Commands whose output differs by design, or because real kubectl is nondeterministic, with the reason. */
 export const DIFFERENT: ReadonlyMap<string, string> = new Map([
   ["kubectl", "help is in our words"],
   ["kubectl auth", "help is in our words"],

@@ -1,4 +1,4 @@
-/** Kustomizations as people write them, and as they get them wrong: files by folder. */
+/** Valid and invalid kustomization fixtures, as files by directory. */
 type Files = Readonly<Record<string, string>>;
 
 const deployment = (name: string, more = ""): string => `apiVersion: apps/v1
@@ -177,7 +177,7 @@ secretGenerator:
   - other=key.txt
 `;
 
-/** What the overlays build on. */
+/** The base shared by the overlays. */
 export const BASE: Files = {
   "base/kustomization.yaml": `resources:\n- web.yaml\n- service.yaml\n- rights.yaml\n- others.yaml\n${GENERATED}`,
   "base/web.yaml": deployment("web"),
@@ -193,7 +193,7 @@ export const BASE: Files = {
     "      value: {part: 'yes'}\n",
 };
 
-/** A folder each, with a `kustomization.yaml` and what lies beside it. */
+/** One directory each: a `kustomization.yaml` and any other files. */
 export const KUSTOMIZATIONS: Readonly<Record<string, string | Files>> = {
   names: "resources: [../base]\nnamePrefix: dev-\nnameSuffix: -v2\n",
   namespace: "resources: [../base]\nnamespace: test\n",

@@ -1,4 +1,4 @@
-/** `kubectl kustomize`: the page's and the real one build the same objects, and complain of the same. */
+/** Simulated and real `kubectl kustomize` produce the same objects and errors. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** What people get wrong in manifests: the page's kubectl and the real one tell them the same. */
+/** Simulated and real kubectl report the same errors for common manifest mistakes. */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -9,7 +9,7 @@ import { plain } from "./compare";
 import { HEADS, MANIFESTS } from "./manifests";
 import { PageShell } from "./page-shell";
 
-describe.skipIf(!HAVE_CLIENTS)("a manifest as people write it", () => {
+describe.skipIf(!HAVE_CLIENTS)("manifests with common mistakes", () => {
   let real: World;
   let ours: World;
   let page: PageShell;

@@ -1,7 +1,7 @@
 const CONFIG_MAP = "apiVersion: v1\nkind: ConfigMap\n";
 const POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: wrong}\nspec:\n  containers:\n";
 
-/** Manifests whose head has a mistake, or looks like it. */
+/** Manifests with a real or apparent mistake in apiVersion, kind or metadata. */
 export const HEADS: Readonly<Record<string, string>> = {
   "namespace-empty": `${CONFIG_MAP}metadata:\n  name: a\n  namespace:\ndata: {a: b}\n`,
   "name-empty": `${CONFIG_MAP}metadata:\n  name:\n`,

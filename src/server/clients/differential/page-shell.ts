@@ -2,10 +2,10 @@ import type { Cluster } from "../../../sim/cluster/cluster";
 import { PageTerminal } from "../../../sim/testing/page-terminal";
 import type { Outcome } from "../programs";
 
-/** Longest that a line may take, in virtual seconds. */
+/** Per command line, in virtual time. */
 const LIMIT = 700;
 
-/** The page's terminal without the page, as a program that is compared with another. */
+/** Runs the page's terminal headlessly, for comparison with real clients. */
 export class PageShell {
   readonly #cluster: Cluster;
   readonly #terminal: PageTerminal;

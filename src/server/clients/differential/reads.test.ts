@@ -1,6 +1,6 @@
 /**
- * The real kubectl and the page's, side by side: the same line, the same cluster, the same instant; the same output,
- * errors and exit code. Nothing here changes the cluster.
+ * Runs read-only commands in real and simulated kubectl against the same cluster at the same time, and compares
+ * stdout, stderr and exit code.
  */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
@@ -15,7 +15,7 @@ import { READS } from "./reads";
 import { STOCK, STOCK_ORDER } from "./stock";
 import { WRONG_FILES } from "./wrong-files";
 
-/** Commands whose ages are worked out by kubectl itself. */
+/** Commands whose ages kubectl computes itself. */
 const OWN_AGES = /^kubectl (describe|events)\b|--server-print=false|--subresource=/;
 
 describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prints", () => {
@@ -31,7 +31,7 @@ describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prin
     for (const files of STOCK_ORDER) {
       const args = files.flatMap((file) => ["-f", file]);
       const applied = await world.home.kubectl(["apply", ...args]);
-      // That nothing acts on some kinds is our own warning.
+      // Strip the simulation's own warning about kinds that no controller acts on.
       const stderr = applied.stderr.replaceAll(/^Warning: the simulation .*\n/gm, "");
       expect({ ...applied, stderr }).toMatchObject({ code: 0, stderr: "" });
       world.time.pass(2);
@@ -40,7 +40,7 @@ describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prin
   });
   afterAll(() => world.close());
 
-  /** Ages tick at whole seconds: both programs run within one. */
+  /** Ages change on whole seconds, so both clients must run within the same second. */
   const beginSecond = (): void => {
     const { now } = world.cluster.kernel;
     world.time.pass((1_000_000 - (now % 1_000_000) + 50_000) / 1_000_000);
@@ -49,7 +49,7 @@ describe.skipIf(!HAVE_CLIENTS)("the page's kubectl prints what the real one prin
   describe.each(Object.entries(READS))("%s", (_about, lines) => {
     it.each(lines.filter((line) => !DIFFERENT.has(line)))("%s", async (line) => {
       beginSecond();
-      // The cluster may move while the real one asks (metrics are scraped): it says what ours says before or after.
+      // The cluster may change during the real run (metrics scrapes), so match our output from before or after it.
       const before = plain(page.run(line), undefined);
       const real = plain(await world.home.shell(line), world.clock);
       const after = (): Outcome => plain(page.run(line), undefined);

@@ -1,4 +1,4 @@
-/** Command lines that change nothing; each is run by both programs at the same instant of the same cluster. */
+/** Read-only commands. Both clients run each one against the same cluster at the same time. */
 import { RIGHTS_AND_USE } from "./rights-and-use";
 
 const SHOP_TYPES = [
@@ -440,7 +440,7 @@ const MISTAKES = [
   "kubectl create token robot -n shop --duration=1s",
 ];
 
-/** All of them, by what they are about. */
+/** All read-only commands, by topic. */
 export const READS: Readonly<Record<string, readonly string[]>> = {
   tables: TABLES,
   formats: FORMATS,

@@ -17,7 +17,7 @@ const OPERATIONS =
   '[{"op":"replace","path":"/spec/containers/0/resources/limits/cpu","value":"500m"},' +
   '{"op":"replace","path":"/spec/containers/0/resources/requests/cpu","value":"100m"}]';
 
-/** A pod is resized in place, in all ways of saying so. */
+/** In-place pod resize, through every command that can request it. */
 export const RESIZES: Script = {
   name: "resize",
   lines: [
@@ -30,7 +30,7 @@ export const RESIZES: Script = {
     SIZE,
     "kubectl get pod sized -o yaml --show-managed-fields",
     "kubectl describe pod sized",
-    // Events of the nodes are an hour old by now, and go at any moment.
+    // Node events are an hour old by now and may expire at any moment.
     "kubectl describe nodes --show-events=false",
     "kubectl events --for pod/sized",
     `kubectl patch pod sized --subresource=resize -p '${TOO_MUCH}' -o name`,

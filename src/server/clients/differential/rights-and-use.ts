@@ -1,4 +1,4 @@
-/** What is compared of `kubectl auth` and `kubectl top`. */
+/** The `kubectl auth` and `kubectl top` commands to compare. */
 export const RIGHTS_AND_USE = [
   "kubectl auth can-i --list --as=system:serviceaccount:shop:robot -n shop",
   "kubectl auth can-i --list",

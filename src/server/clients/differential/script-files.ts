@@ -1,4 +1,4 @@
-/** A request of "ann" of the group "devs". */
+/** A certificate request for user "ann" in group "devs". */
 const CSR = [
   "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIWE1IOENBUUF3SFRFTU1Bb0dBMVVFQXd3RFlXNXVNUTB3Q3dZ",
   "RFZRUUtEQVJrWlhaek1Ga3dFd1lIS29aSQp6ajBDQVFZSUtvWkl6ajBEQVFjRFFnQUVJVXBNWlNyK29ReVdVci95eWZNNklRbGVP",
@@ -7,7 +7,7 @@ const CSR = [
   "cXNpUGx1SzU5U0xkTVhGblNCbWdqekxYL3VNY1ZGbz0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==",
 ].join("");
 
-/** A pod with one container of these resources, on the node that it always goes to: lines tell where it is. */
+/** A single-container pod with these resources, pinned to one node because the output names it. */
 function sized(resources: string): string {
   return `apiVersion: v1
 kind: Pod
@@ -75,7 +75,7 @@ spec: {selector: {app: site}, ports: [{port: 80, name: http}, {port: 443, name: 
   "sized.yaml": sized("requests: {cpu: 100m, memory: 64Mi}, limits: {cpu: 200m, memory: 128Mi}"),
   "sized-2.yaml": sized("requests: {cpu: 300m, memory: 64Mi}, limits: {cpu: 600m, memory: 128Mi}"),
   "sized-3.yaml": sized("requests: {cpu: 400m}"),
-  // All on one node, of which one may not be evicted without a word.
+  // Pods on a single node, one of which cannot be drained without extra flags.
   "busy.yaml": `
 apiVersion: apps/v1
 kind: Deployment

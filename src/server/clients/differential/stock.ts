@@ -15,7 +15,7 @@ const REQUEST = requestText(
   newKey("rsa:2048", "ann"),
 );
 
-/** What the cluster holds when outputs are compared: every kind, and pods in every state that a table can show. */
+/** Cluster contents for output comparison: every kind, and pods in every state that a table can show. */
 export const STOCK: Readonly<Record<string, string>> = {
   "namespace.yaml": `
 apiVersion: v1
@@ -336,7 +336,7 @@ spec: {size: 1, color: red}
 `,
 };
 
-/** The order in which the stock is applied; a custom resource needs its definition first. */
+/** Apply order. A custom resource needs its CRD first. */
 export const STOCK_ORDER: readonly (readonly string[])[] = [
   ["namespace.yaml"],
   ["config.yaml", "network.yaml", "storage.yaml", "request.yaml", "crd.yaml"],

@@ -1,6 +1,6 @@
 /**
- * What changes a cluster, by the real kubectl and by the page's: twin clusters of one seed, each driven by one of
- * them, line by line. Every line prints the same, and leaves the same behind.
+ * Runs mutating commands in real and simulated kubectl, each against its own cluster with the same seed. Output and
+ * resulting state must match after every command.
  */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
@@ -16,15 +16,15 @@ import { SCRIPT_FILES } from "./script-files";
 import { STOCK } from "./stock";
 import { SCRIPTS } from "./writes";
 
-/** Virtual seconds after each line, in which controllers do what is to be done. */
+/** Virtual seconds for controllers to settle after each command. */
 const SETTLE = 5;
-/** Lines whose program waits by its own clock. */
+/** Commands that sleep on the client's clock. */
 const WAITS = /^kubectl drain/;
 /** Kinds whose objects are compared after each line. */
 const KINDS =
   "deployments,statefulsets,daemonsets,services,configmaps,secrets,hpa,rolebindings,jobs,cronjobs,nodes";
 
-/** Written when a rollout goes on, which may wait for pods that take their time to end. */
+/** Written as a rollout progresses, so it depends on how long pods take to terminate. */
 const REVISION = "deployment.kubernetes.io/revision";
 
 interface StateObject {
@@ -44,7 +44,7 @@ interface StateObject {
   readonly subjects?: unknown;
 }
 
-/** What users have made of objects: not how controllers fare with them. */
+/** The user-managed parts of objects, without controller status. */
 function stateOf(page: PageShell): unknown {
   const { stdout } = page.run(`kubectl get ${KINDS} -n default -o json --show-managed-fields`);
   const { items } = JSON.parse(stdout) as { readonly items: readonly StateObject[] };

@@ -1,15 +1,15 @@
 import { RESIZES } from "./resizes";
 
 /**
- * Scripts that change the cluster. Two clusters of one seed go through each, one with the real kubectl and one with
- * the page's: every line must print the same, and `after` must find the same state.
+ * A mutating script, run by real and simulated kubectl on two clusters with the same seed. Every line must yield the
+ * same output and state.
  */
 export interface Script {
   readonly name: string;
   readonly lines: readonly string[];
 }
 
-/** What a copy of a pod, and a pod on a node, have of their own. */
+/** The distinctive fields of a `kubectl debug` pod copy and node pod. */
 const COPY =
   "-o jsonpath='{.metadata.labels} {.spec.shareProcessNamespace} {.spec.initContainers[*].name} " +
   "{.spec.containers[*].securityContext}'";
@@ -208,7 +208,7 @@ export const SCRIPTS: readonly Script[] = [
       `kubectl get pods -l app.kubernetes.io/managed-by=kubectl-debug ${ON_NODE}`,
       "kubectl delete pods -l app.kubernetes.io/managed-by=kubectl-debug -o name --dry-run=client | wc -l",
       "kubectl delete -f site-1.yaml",
-      // What "replace" left an orphan.
+      // Orphaned by the "replace" script.
       "kubectl delete rs --all",
     ],
   },
@@ -281,7 +281,7 @@ export const SCRIPTS: readonly Script[] = [
       "kubectl label node worker-2 disk=fast",
       "kubectl get nodes -l disk=fast",
       "kubectl label node worker-2 disk-",
-      // What a drain finds on a node is chance, but for what can go nowhere else.
+      // Pod placement is random, so drain only pods that are pinned to the node.
       "kubectl apply -f busy.yaml",
       "kubectl rollout status deploy/busy",
       "kubectl drain worker-1 --ignore-daemonsets --pod-selector=part=stored",

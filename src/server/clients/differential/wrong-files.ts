@@ -1,4 +1,4 @@
-/** Files that the mistakes are made with. */
+/** Manifests for the error cases. */
 export const WRONG_FILES: Readonly<Record<string, string>> = {
   "broken.yaml": "apiVersion: v1\nkind: Pod\n  metadata: x\n",
   "half-found.yaml": [

@@ -1,9 +1,9 @@
-/** What is kept of answers, and its text: a line for each subject, and below it one for each request. */
+/** Response summaries and their file format: one line per subject, then one indented line per request. */
 import { compareText } from "../../../shared/compare";
 import { isRecord } from "../../../shared/record";
 import type { GeneratedRequest } from "./generator";
 
-/** From the root of the repository. */
+/** Relative to the repository root. */
 export const RECORD_FILE = "src/server/real/requests/record.txt";
 
 type Named = Pick<GeneratedRequest, "subject" | "change">;
@@ -13,7 +13,7 @@ export function nameOf({ subject, change }: Named): string {
   return `${subject}, ${change}`;
 }
 
-/** Code, fields and reasons, as `422 spec.ports Required`. The code 0 is a connection that broke. */
+/** Status code, fields and reasons, e.g. `422 spec.ports Required`. Code 0 means a broken connection. */
 export function summary(code: number, body: unknown): string {
   const details = isRecord(body) ? body["details"] : undefined;
   const causes: unknown[] = isRecord(details) && Array.isArray(details["causes"]) ? details["causes"] : [];

@@ -1,4 +1,6 @@
-/** Requests for every kind: the life of an object, and each of its fields added, spoiled, changed and dropped. */
+/**
+ * Generates requests for every kind: an object's lifecycle, and each field added, invalidated, changed and dropped.
+ */
 import { parse } from "yaml";
 import { resources } from "../../../sim/api/registry";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
@@ -13,25 +15,25 @@ interface Body {
 interface Sample {
   readonly apiVersion: string;
   readonly kind: string;
-  /** One with a dot is the only name that the object can have. */
+  /** A name with a dot is the only valid name for the object. */
   readonly name?: string;
   readonly smallest: Body;
   readonly rich?: Body;
 }
 
 interface Sent extends HttpRequestSpec {
-  /** Seconds that controllers get before the next request. */
+  /** Seconds to wait for controllers before the next request. */
   readonly pause?: number;
 }
 
 export interface GeneratedRequest extends Sent {
-  /** What it is about, as `v1 Pod create spec.hostname`. */
+  /** The case under test, e.g. `v1 Pod create spec.hostname`. */
   readonly subject: string;
-  /** What is done to that, as `too long`. */
+  /** The mutation applied, e.g. `too long`. */
   readonly change: string;
 }
 
-/** A sample as whole objects, and where they lie. */
+/** A sample expanded to full objects, with their collection path. */
 interface Kind {
   readonly label: string;
   readonly collection: string;
@@ -125,7 +127,7 @@ function* updates({ label, collection, richName, rich }: Kind): Generator<Genera
   });
 }
 
-/** All requests, to be sent one after the other. They take away what they make. */
+/** Yields all requests, to be sent in order. They delete the objects that they create. */
 export function* generateRequests(): Generator<GeneratedRequest> {
   const samples: readonly Sample[] = parse(samplesText);
   const path = "/api/v1/namespaces";
@@ -135,7 +137,7 @@ export function* generateRequests(): Generator<GeneratedRequest> {
   for (const sample of samples) {
     const kind = kindOf(sample);
     yield* creations(sample, kind);
-    // One that nobody serves would break discovery for all.
+    // An APIService without a backend would break discovery for all clients.
     if (sample.kind === "APIService") continue;
     yield* life(kind);
     yield* updates(kind);

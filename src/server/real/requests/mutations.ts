@@ -1,20 +1,20 @@
-/** Mechanical changes of an object, one place at a time. */
+/** Generates mutations of an object, one field at a time. */
 import { isRecord } from "../../../shared/record";
 import { namedString } from "../../../sim/api/schema/named-strings";
 import type { ScalarShape, Shape } from "../../../sim/api/schema/shape";
 
-/** The way to a place: keys and indices. */
+/** The keys and indices that lead to a nested value. */
 export type Path = readonly string[];
 type Placed = readonly [path: Path, value: unknown];
 
-/** Every value within a value. */
+/** Yields every nested value with its path. */
 export function* places(value: unknown, path: Path = []): Generator<Placed> {
   if (path.length > 0) yield [path, value];
   if (typeof value !== "object" || value === null) return;
   for (const [key, member] of Object.entries(value)) yield* places(member, [...path, key]);
 }
 
-/** A copy with another value at a place; undefined takes the place away. */
+/** Returns a copy with `value` at the path; undefined removes the entry. */
 export function withValue(whole: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
   if (isRecord(whole)) return { ...whole, [key]: withValue(whole[key], rest, value) };
@@ -24,7 +24,7 @@ export function withValue(whole: unknown, [key, ...rest]: Path, value: unknown):
     .filter((item) => item !== undefined);
 }
 
-/** What somebody might write in the place of a value, by the name of the mistake. */
+/** Returns likely wrong replacements for a value, keyed by the kind of mistake. */
 export function mistakes(value: unknown): Record<string, unknown> {
   if (typeof value === "string") {
     const words = { "wrong word": "Wrong_Value!", "other word": "other", "too long": "a".repeat(254) };
@@ -38,7 +38,7 @@ export function mistakes(value: unknown): Record<string, unknown> {
   return { "wrong type": "true", flipped: value !== true };
 }
 
-/** Another value of the same type. */
+/** Returns a different value of the same type. */
 export function another(value: unknown): unknown {
   if (typeof value === "number") return value + 1;
   if (typeof value === "boolean") return !value;
@@ -46,7 +46,7 @@ export function another(value: unknown): unknown {
   return Array.isArray(value) ? [] : {};
 }
 
-/** Types that a creator does not write, that another kind covers, or that hold themselves. */
+/** Types that are not set on create, are covered by another kind, or are recursive. */
 const SKIPPED = /(ObjectMeta|Status|PodTemplateSpec|JobTemplateSpec|JSONSchemaProps|EphemeralContainer)$/;
 const TIME = "2026-01-01T00:00:00.000000Z";
 const SCALARS: Readonly<Record<ScalarShape, unknown>> = {
@@ -63,7 +63,7 @@ const SCALARS: Readonly<Record<ScalarShape, unknown>> = {
   object: { a: "1" },
   any: 1,
 };
-/** What an item needs before its other fields are looked at, by the name of its list. */
+/** The fields that a list item needs before its other fields are validated, by list name. */
 const FIRST_ITEMS: Readonly<Record<string, object>> = {
   volumes: { name: "v" },
   initContainers: { name: "i", image: "a" },

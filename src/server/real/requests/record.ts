@@ -3,7 +3,7 @@ import type { Target } from "../target";
 import { RECORD_FILE, summary, writeAnswers, type Answered } from "./answers";
 import { generateRequests } from "./generator";
 
-/** Sends all generated requests. They make a Node, so nothing else may use the cluster meanwhile. */
+/** Sends all generated requests. They create a Node, so they need exclusive use of the cluster. */
 export async function playRequests(target: Target): Promise<Answered[]> {
   const answers: Answered[] = [];
   for (const { subject, change, pause = 0, ...request } of generateRequests()) {
@@ -14,7 +14,7 @@ export async function playRequests(target: Target): Promise<Answered[]> {
   return answers;
 }
 
-/** Writes the record anew, from what a real cluster answers. */
+/** Overwrites the recording with a real cluster's responses. */
 export async function recordRequests(target: Target): Promise<void> {
   writeFileSync(RECORD_FILE, writeAnswers(await playRequests(target)));
 }

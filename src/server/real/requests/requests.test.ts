@@ -18,12 +18,12 @@ beforeAll(async () => {
   }));
 }, 600_000);
 
-it("has a recorded answer for each request, and no other (npm run real)", () => {
+it("has exactly one recorded response per request (npm run real)", () => {
   expect(rows.filter(({ real }) => real === "")).toEqual([]);
   expect(rows.length).toBe(recorded.size);
 });
 
-it("tries each kind that is stored, but those that the recorded version does not serve", () => {
+it("covers every stored kind that the recorded version serves", () => {
   const untried = resources.filter(
     ({ apiVersion, kind, virtual, verbs }) =>
       !virtual && verbs.includes("create") && !recorded.has(`${apiVersion} ${kind} create metadata, drop`),
@@ -34,19 +34,19 @@ it("tries each kind that is stored, but those that the recorded version does not
   ]);
 });
 
-it("answers each request, and none with an error of its own", () => {
+it("responds to every request with 2xx or 4xx", () => {
   expect(rows.filter(({ simulated }) => !/^[24]/.test(simulated))).toEqual([]);
 });
 
-it("differs in code, fields and reasons only where the list says so", () => {
+it("differs in code, fields and reasons only as listed in the known differences", () => {
   const found = rows
-    // The real server hangs up on a few, which leaves nothing to compare.
+    // The real server drops the connection on a few requests, so there is nothing to compare.
     .filter(({ real, simulated }) => real !== simulated && real !== "0")
     .map(({ name, real, simulated }) => `${name}: real ${real}, simulated ${simulated}`);
   expect(checkDifferences("requests", found)).toEqual({ unlisted: [], noLongerDiffer: [] });
 });
 
-it("gives the real verdict to 99.5 % of the requests that are not about devices", () => {
+it("accepts or rejects at least 99.5 % of non-DRA requests as the real server does", () => {
   const counted = rows.filter(({ name }) => !name.startsWith("resource.k8s.io/"));
   const agreed = counted.filter(({ real, simulated }) => real.startsWith("2") === simulated.startsWith("2"));
   expect(agreed.length / counted.length).toBeGreaterThanOrEqual(0.995);

@@ -1,4 +1,4 @@
-/** Accounts, tokens and rights. */
+/** Stories about ServiceAccounts, tokens and RBAC. */
 import { at, isRecord, listIn } from "../../../shared/record";
 import { object, on, pod } from "./manifests";
 import type { Step, Stories } from "./play";

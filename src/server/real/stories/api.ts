@@ -1,4 +1,4 @@
-/** What the API server does by itself. */
+/** Stories about the API server's own behaviour. */
 import { at, listIn, recordsIn, textIn } from "../../../shared/record";
 import { deployment, job, object, pod, service } from "./manifests";
 import { nameOf, type Step, type Stories } from "./play";

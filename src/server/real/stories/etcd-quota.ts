@@ -1,10 +1,10 @@
-/** Old versions of one large object fill etcd, and the way back. */
+/** A story that exceeds etcd's quota with old revisions of one large object, then recovers. */
 import { at } from "../../../shared/record";
 import type { Step, Stories } from "./play";
 import { note, quietly, request, until } from "./steps";
 
 export const QUOTA_BYTES = 12_000_000;
-/** Outside the story's namespace, and so of its record. */
+/** Outside the story's namespace, so the large object is not recorded. */
 const MAPS = "/api/v1/namespaces/default/configmaps";
 
 const fill = note("the write that is too much", async ({ target }) => {
@@ -18,7 +18,7 @@ const fill = note("the write that is too much", async ({ target }) => {
   return "none";
 });
 
-/** Each member has its own id, and the simulation has more members. */
+/** Records only the first alarm, without its member ID: IDs vary, and the simulation has more members. */
 const alarms = (line: string): Step =>
   note(line, async ({ target }) => (await target.etcdctl(line)).split("\n")[0]?.replace(/\d+/, "ID"));
 

@@ -1,4 +1,4 @@
-/** What a client sees when etcd's leader dies, and when its majority is lost. */
+/** Stories about the API's responses when etcd loses its leader or its quorum. */
 import { at, textIn } from "../../../shared/record";
 import type { Play, Step, Stories } from "./play";
 import { mark, note, power, timed, until } from "./steps";
@@ -71,7 +71,7 @@ export const ETCD: Stories = {
     timed("the cache gives up", answers(CACHED, 429), 3, 45),
     10,
     ask("cached list", CACHED),
-    // One at a time: side by side, the real answers vary.
+    // Sequential, because the real responses vary when the requests are concurrent.
     ["livez", "readyz"].map((check) => [3, ask(check, { method: "GET", path: `/${check}` })]),
     recover,
   ],

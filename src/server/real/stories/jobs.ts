@@ -1,3 +1,4 @@
+/** Stories about Jobs and CronJobs. */
 import { job, jobSpec, object } from "./manifests";
 import type { Play, Step, Stories } from "./play";
 import { apply, gone, has, mark, patch, ready, snapshot, timed, until } from "./steps";

@@ -1,4 +1,4 @@
-/** The leading scheduler and controller-manager are killed, or freeze. */
+/** Stories that kill or freeze the leading scheduler and controller-manager. */
 import { at, listIn, textIn } from "../../../shared/record";
 import type { Step, Stories } from "./play";
 import { mark, note, ready, timed } from "./steps";
@@ -12,7 +12,7 @@ function takeOver(manager: Manager): Step[] {
     const read = async (field: string): Promise<string> => String(at(await play.get(path), `spec.${field}`));
     const [holder, before] = [await read("holderIdentity"), Number(await read("leaseTransitions"))];
     play.target.killLeader(manager, holder);
-    // Candidates ask every 2 to 4.4 s: once to see the last renewal, and once to see that it has run out.
+    // Candidates poll every 2 to 4.4 s, and need two polls: one to see the last renewal, one to see it expire.
     await play.run([mark, timed("another leads", async () => (await read("holderIdentity")) !== holder, 4)]);
     return {
       seconds: await read("leaseDurationSeconds"),
@@ -30,7 +30,7 @@ function takeOver(manager: Manager): Step[] {
   return [kill, 6, kill, 6, kill, 2, events];
 }
 
-/** Its work waits until another leads. When it wakes, it finds its lease gone. */
+/** Freezes the leader, which stalls its work until failover. Once resumed, it finds that it has lost the lease. */
 function wakeTooLate(manager: Manager): Step {
   return async (play) => {
     const holder = async (): Promise<string> =>

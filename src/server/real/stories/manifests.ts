@@ -1,4 +1,4 @@
-/** Small objects for the stories. */
+/** Builders of minimal manifests for the stories. */
 
 export const HOSTNAME = "kubernetes.io/hostname";
 /** A container that ignores SIGTERM. */

@@ -1,4 +1,4 @@
-/** Owners, finalizers, and what a namespace admits and holds. */
+/** Stories about owner references, finalizers, namespace deletion and admission. */
 import { cpu, deployment, labelled, NEVER_READY, object, pod, service, SLEEPER } from "./manifests";
 import { nameOf, uidOf, type Step, type Stories } from "./play";
 import { apply, gone, has, mark, patch, ready, rolledOut, snapshot, timed, until } from "./steps";

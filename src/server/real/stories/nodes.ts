@@ -1,4 +1,4 @@
-/** Nodes that fall silent, are drained or deleted. */
+/** Stories about unreachable, drained and deleted nodes. */
 import { at, listIn } from "../../../shared/record";
 import {
   budget,
@@ -147,7 +147,7 @@ export const NODES: Stories = {
     untainted,
     ready(4),
   ],
-  // It leaves the cluster a node short.
+  // This story does not restore the deleted node.
   "delete-node": [
     also(/^worker-3$/),
     apply(web(3), service("web"), daemonSet("agent"), database("worker-3")),

@@ -1,4 +1,4 @@
-/** What must differ between two clusters is taken out here, and what kubelets and the cloud write. */
+/** Removes values that always differ between clusters, and fields written by kubelets and the cloud provider. */
 import { isRecord, textIn } from "../../../shared/record";
 
 const LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
@@ -15,7 +15,7 @@ const REPLACED: readonly (readonly [RegExp, string])[] = [
 export const plain = (text: string): string =>
   REPLACED.reduce((so, [from, to]) => so.replace(from, to), text);
 
-/** Bookkeeping, secrets, and the choice among equal nodes. */
+/** Bookkeeping, secrets, and the choice among equivalent nodes. */
 const NEVER =
   /\.(managedFields|resourceVersion|uid|creationTimestamp|token|ca\.crt|nodeName|zone|matchFields)$/;
 const NOT_OF_OBJECTS = /^\.(kind|apiVersion|metadata\.(name|namespace))$|last-applied-configuration$/;
@@ -23,11 +23,11 @@ const NOT_OF: Readonly<Record<string, RegExp>> = {
   pods: /^\.status\.(?!phase|qosClass|conditions)|Ready\w*\]|Initialized|Scheduled\]\.observed|-access-\w+\]\.(?!name)/,
   nodes:
     /^\.metadata|^\.spec\.(?!taints|unschedulable)|^\.status\.(?!conditions($|\[Ready))|message$|cloudprovider/,
-  // It grows with each write, and how many changes one write holds is a race.
+  // The generation grows with each write, and the batching of changes into writes is racy.
   endpointslices: /^\.metadata\.generation$/,
 };
 
-/** A value as lines of `path = value`. Null, empty and absent are the same. */
+/** Flattens a value to `path = value` lines. Null, empty and absent values are omitted. */
 export function flatten(value: unknown, plural?: string, path = ""): string[] {
   if (plural !== undefined && [NEVER, NOT_OF_OBJECTS, NOT_OF[plural]].some((it) => it?.test(path))) return [];
   if (value === undefined || value === null || value === "") return [];

@@ -1,20 +1,20 @@
-/** What of a take is compared. */
+/** Extracts the comparable observations from a story run. */
 import { at, recordsIn, textIn, textsIn } from "../../../shared/record";
 import { flatten, plain } from "./normalize";
 import { nameOf, type Change, type Take, type Timing } from "./play";
 import { evicts, has, isDeleted } from "./steps";
 
-/** Sets of lines, by what they are about. */
+/** Sets of lines, keyed by subject. */
 export type Observations = Map<string, Set<string>>;
 
-/** Events and passing states: a race can add one, so only those of the record are asked for. */
+/** The key for Events and transient states. A race can add extra ones, so only the recorded ones are required. */
 export const WATCHED = "watched";
-/** Begins the times that are one range over all stories. */
+/** Prefix of timings whose range is pooled over all stories. */
 export const ANY_NODE = "any node";
 
 const NOT_COMPARED = /^(kubelet|kube-proxy|route_controller|cloud-|service-controller)/;
 
-/** A line for each resource, however the rules are grouped. */
+/** Returns one line per resource, regardless of how the rules are grouped. */
 function rightsOf(role: unknown): string[] {
   const verbs = new Map<string, string[]>();
   for (const rule of recordsIn(at(role, "rules"))) {
@@ -65,7 +65,7 @@ export function observe(take: Take): Observations {
   return seen;
 }
 
-/** The times that steps have taken, and those of the first node that fell silent. */
+/** Returns the step timings, plus those of the first node that became unreachable. */
 export function timingsOf({ timings, changes }: Take): Timing[] {
   const nodes = changes.filter(({ plural }) => plural === "nodes");
   const unknown = nodes.find(({ object }) => has(object, "Ready", "Unknown"));

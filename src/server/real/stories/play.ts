@@ -1,19 +1,19 @@
-/** Plays stories on a cluster, and keeps all that was seen as it came. */
+/** Runs stories on a cluster and collects the raw observations. */
 import { at, textIn } from "../../../shared/record";
 import type { Outcome } from "../../clients/programs";
 import { follow } from "../follow";
 import type { Layout, Target } from "../target";
 
-/** A text is a line for kubectl, whose answer is compared. A number is so many seconds of waiting. */
+/** A string is a kubectl command whose output is compared. A number is a wait in seconds. */
 export type Step = string | number | ((play: Play) => unknown) | readonly Step[];
-/** By name. Each has the namespace of that name. */
+/** Stories by name. Each runs in the namespace of that name. */
 export type Stories = Readonly<Record<string, readonly Step[]>>;
 
 /** Stories that share a cluster. */
 export interface Suite {
   readonly layout: Layout;
   readonly stories: Stories;
-  /** How many of them are played at the same time. */
+  /** The number of stories that run concurrently. */
   readonly atOnce: number;
 }
 
@@ -30,11 +30,11 @@ export interface Change extends Seen {
 export interface Timing {
   readonly what: string;
   readonly seconds: number;
-  /** By how many seconds the simulation may lie outside the recorded range. */
+  /** Seconds by which the simulation may fall outside the recorded range. */
   readonly tolerance: number;
 }
 
-/** One playing of a story. */
+/** The raw observations of one run of a story. */
 export interface Take {
   readonly commands: (Outcome & { readonly line: string })[];
   readonly notes: { readonly what: string; readonly value: unknown }[];
@@ -60,11 +60,11 @@ export class Play {
   readonly target: Target;
   readonly name: string;
   readonly take: Take = { commands: [], notes: [], snapshots: [], timings: [], changes: [] };
-  /** The names of what belongs to the story outside its namespace. */
+  /** Matches the names of the story's objects outside its namespace. */
   also = /^$/;
-  /** From when on times are measured. */
+  /** The start time for timings. */
   marked = 0;
-  /** What a step leaves for a later one. */
+  /** A value passed from one step to a later one. */
   kept = "";
   readonly #objects = new Map<string, Seen>();
 
@@ -73,7 +73,7 @@ export class Play {
     this.name = name;
   }
 
-  /** Is told of each change in the cluster. */
+  /** Receives every change in the cluster, and records those that belong to the story. */
   hear(change: Change): void {
     const { plural, object, type } = change;
     const about = at(object, plural === "events" ? "involvedObject" : "metadata");
@@ -117,7 +117,7 @@ export class Play {
     this.take.snapshots.push({ what, objects });
   }
 
-  /** @returns whether it came to be so */
+  /** @returns whether the condition held within `limit` seconds */
   async until(holds: () => boolean | Promise<boolean>, limit = 100): Promise<boolean> {
     const end = this.target.now() + limit;
     while (!(await holds())) {
@@ -135,7 +135,7 @@ export class Play {
   }
 }
 
-/** Does something for each item, for at most so many at a time. */
+/** Runs `act` on each item with bounded concurrency. */
 export async function inParallel<T>(
   items: readonly T[],
   most: number,
@@ -148,7 +148,7 @@ export async function inParallel<T>(
   await Promise.all(Array.from({ length: most }, work));
 }
 
-/** `keep` gets each story's take as soon as it is over. */
+/** Runs a suite, and calls `onFinished` as each story ends. */
 export async function playSuite(
   target: Target,
   suite: Suite,

@@ -1,11 +1,11 @@
-/** The record: for each story, what the real control plane showed in every take. */
+/** Reads, writes and compares recordings: a story's observations that held in every run on the real control plane. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { ANY_NODE, observe, timingsOf, WATCHED, type Observations } from "./observe";
 import type { Take } from "./play";
 
 export const FOLDER = "src/server/real/stories/testdata";
 const SECONDS = "seconds";
-/** Begins a line that names a field which was not the same in all takes. */
+/** Prefix of a line that names a field which differed between runs. */
 const VARIES = "varies: ";
 
 const fieldOf = (line: string): string => /^(.+?) = /.exec(line)?.[1] ?? "text";
@@ -63,7 +63,7 @@ function timesThatDiffer(take: Take, record: Observations, all: readonly Observa
   });
 }
 
-/** Each as `story | observation | side: line`, where only that side has the line. */
+/** Returns each difference as `story | observation | side: line`, where only that side has the line. */
 export function differencesOf(
   story: string,
   take: Take,

@@ -1,4 +1,4 @@
-/** The scheduler's choices and words. Each story needs the nodes to itself. */
+/** Stories about the scheduler's placements and messages. Each needs exclusive use of the nodes. */
 import { at, textIn } from "../../../shared/record";
 import {
   budget,

@@ -4,7 +4,7 @@ import { Play, playSuite, type Take } from "./play";
 import { apply } from "./steps";
 import { suitesOf } from "./suites";
 
-/** The stand-in of the real side needs no time for images. */
+/** Pre-pulls the images, because pulls are instant for the real cluster's fake kubelet. */
 const PULL_IMAGES = [
   apply(
     daemonSet("a"),
@@ -15,7 +15,7 @@ const PULL_IMAGES = [
   "delete ds a b c",
 ];
 
-/** Plays these stories in the simulation. */
+/** Runs the named stories in the simulation. */
 export async function simulate(names: readonly string[], seed: number): Promise<Map<string, Take>> {
   const takes = new Map<string, Take>();
   for (const suite of suitesOf(names)) {

@@ -1,4 +1,4 @@
-/** The steps that many stories take. */
+/** Steps shared by the stories. */
 import { at, listIn, recordsIn } from "../../../shared/record";
 import type { HttpRequestSpec } from "../../../sim/cluster/commands";
 import type { Play, Step } from "./play";
@@ -11,7 +11,7 @@ export const isDeleted = (object: unknown): boolean => at(object, "metadata.dele
 export const evicts = (node: unknown): boolean =>
   recordsIn(at(node, "spec.taints")).some(({ effect }) => effect === "NoExecute");
 
-/** A line that reads these objects. */
+/** A kubectl command that reads `items` from stdin. */
 export function piped(line: string, ...items: object[]): Step {
   return (play) => play.compare(`${line} -f -`, JSON.stringify({ apiVersion: "v1", kind: "List", items }));
 }
@@ -20,7 +20,7 @@ export const apply = (...items: object[]): Step => piped("apply", ...items);
 export const patch = (what: string, body: object, type = "merge"): string =>
   `patch ${what} --type ${type} -p '${JSON.stringify(body)}'`;
 
-/** A line whose answer is not compared. */
+/** A kubectl command whose output is not compared. */
 export function quietly(line: string): Step {
   return (play) => play.kubectl(line);
 }
@@ -29,7 +29,7 @@ export function note(what: string, look: (play: Play) => unknown): Step {
   return async (play) => play.note(what, await look(play));
 }
 
-/** Compares the code of the answer, and these fields of it. */
+/** Compares the response's status code and the listed body fields. */
 export function request(spec: HttpRequestSpec, ...fields: string[]): Step {
   return note(`${spec.method} ${spec.path}`, async ({ target }) => {
     const { status, body } = await target.request(spec);
@@ -37,12 +37,12 @@ export function request(spec: HttpRequestSpec, ...fields: string[]): Step {
   });
 }
 
-/** Compares all objects of the story as they are now. */
+/** Compares the current state of all the story's objects. */
 export function snapshot(what: string): Step {
   return (play) => play.snapshot(what);
 }
 
-/** Nodes and volumes of these names belong to the story. */
+/** Adds the nodes and volumes with matching names to the story. */
 export function also(names: RegExp): Step {
   return async (play) => {
     play.also = names;
@@ -56,7 +56,7 @@ export const mark: Step = (play) => (play.marked = play.target.now());
 export const until = (what: string, holds: Test, limit?: number): Step =>
   note(`until ${what}`, (play) => play.until(() => holds(play), limit));
 
-/** As `until`, and compares the time since `mark`. */
+/** Like `until`, but also compares the time since `mark`. */
 export function timed(what: string, holds: Test, tolerance: number, limit?: number): Step {
   return [until(what, holds, limit), (play) => play.time(what, tolerance)];
 }
@@ -65,7 +65,7 @@ export function gone(plural: string, name?: string): Test {
   return (play) => play.one(plural, name) === undefined;
 }
 
-/** Until so many pods are ready and none is ending, and controllers have had time to say so. */
+/** Waits until `count` pods are ready and none is terminating, then 2 s for controllers to update status. */
 export function ready(count: number): Step {
   const holds: Test = (play) =>
     play.all("pods").filter((pod) => has(pod, "Ready")).length === count && !play.all("pods").some(isDeleted);

@@ -1,3 +1,4 @@
+/** Stories about PersistentVolumes and their claims. */
 import { hostTerm, object, on, pod, statefulSet } from "./manifests";
 import type { Stories } from "./play";
 import { also, apply, patch, ready, snapshot } from "./steps";

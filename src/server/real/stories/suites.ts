@@ -31,7 +31,7 @@ const SUITES: readonly Suite[] = [
 
 export const STORY_NAMES = SUITES.flatMap(({ stories }) => Object.keys(stories));
 
-/** The suites with only these stories in them, the longest first. */
+/** Returns the suites filtered to the named stories, longest first. */
 export function suitesOf(names: readonly string[]): Suite[] {
   return SUITES.flatMap((suite) => {
     const chosen = Object.entries(suite.stories).filter(([name]) => names.includes(name));

@@ -1,4 +1,4 @@
-/** The takes of the real side, as they came. They are large, and stay out of the repository. */
+/** Stores raw story runs from the real cluster. They are large, so they are not committed. */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { RealTarget } from "../real-target";
 import { inParallel, playSuite, type Take } from "./play";
@@ -9,13 +9,13 @@ const TAKES = [1, 2, 3];
 
 const fileOf = (story: string, take: number): string => `${FOLDER}/${story}.${take}.json`;
 
-/** Plays each story three times, on at most so many clusters side by side. */
+/** Runs each story three times, on at most `clusters` clusters concurrently. */
 export async function makeTakes(binaries: string, names: readonly string[], clusters: number): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
   const runs = suitesOf(names).flatMap((suite) => TAKES.map((number) => ({ suite, number })));
   let turn: Promise<unknown> = Promise.resolve();
   await inParallel(runs, clusters, async ({ suite, number }) => {
-    // One boots after the other, so that those which play already are not slowed down.
+    // Boot clusters one at a time, to avoid slowing down those that already run stories.
     const booting = turn.then(() => RealTarget.start(binaries, suite.layout));
     turn = booting;
     const target = await booting;

@@ -1,4 +1,4 @@
-/** Deployments, ReplicaSets, StatefulSets and DaemonSets. */
+/** Stories about Deployments, ReplicaSets, StatefulSets and DaemonSets. */
 import {
   budget,
   daemonSet,
@@ -95,7 +95,7 @@ export const WORKLOADS: Stories = {
     ready(5),
     apply(replicaSet("web", { replicas: 8 })),
     2,
-    // "old" and "alone" are as good as each other: they go together.
+    // "old" and "alone" rank equally, so they are removed in one step.
     [7, 6, 5, 4, 3, 1].map((count) => [
       `scale rs web --replicas ${count}`,
       3,

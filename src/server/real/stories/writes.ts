@@ -1,4 +1,4 @@
-/** Patches, refused changes and deletions, over several kinds. */
+/** Stories about patches, rejected updates and deletions of several kinds. */
 import { at } from "../../../shared/record";
 import {
   budget,
@@ -31,7 +31,7 @@ const DEFINITION = {
   },
 };
 
-/** Each operation alone, on an object that stays as it is. */
+/** Dry-runs each JSON patch operation separately. */
 const tryEach = (what: string, shown: string, operations: readonly object[]): Step =>
   operations.map((one) => `${patch(what, [one], "json")} --dry-run=server -o 'jsonpath={${shown}}'`);
 
