@@ -15,7 +15,7 @@ describe("assert", () => {
 });
 
 describe("assertDefined", () => {
-  it.each([0, "", false])("lets %j through: it is there", (value) => {
+  it.each([0, "", false])("returns the falsy value %j", (value) => {
     expect(assertDefined(value)).toBe(value);
   });
 
@@ -24,6 +24,6 @@ describe("assertDefined", () => {
   });
 });
 
-it("assertNever names what it met", () => {
+it("assertNever includes the unexpected value in its error", () => {
   expect(() => assertNever("Paused" as never, "phase")).toThrow("phase: Paused");
 });

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { byLines } from "./by-lines";
 
-it("gathers text to lines, and cuts one that does not end", () => {
+it("buffers text into lines, and splits an overlong line", () => {
   const lines: number[] = [];
   const output = byLines((line) => lines.push(line.length));
   output.write("a\nbc");

@@ -1,13 +1,13 @@
-/** Longest line, in characters: a program may never end the one that it writes. */
+/** In characters. Bounds the buffer if a program never writes a newline. */
 const LONGEST_LINE = 100_000;
 
-/** Gathers text to whole lines, as a log has them. `flush` gives out what has no end yet. */
+/** Buffers text and emits complete lines. `flush` emits the unterminated remainder. */
 export function byLines(line: (text: string) => void): { write: (text: string) => void; flush(): void } {
   let rest = "";
   return {
     write(text) {
       rest += text;
-      // What grows by a character at a time is not looked through each time.
+      // Avoid rescanning a buffer that grows one character at a time.
       if (!text.includes("\n") && rest.length < LONGEST_LINE) return;
       const lines = rest.split("\n");
       rest = lines.pop() ?? "";

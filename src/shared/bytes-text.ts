@@ -1,13 +1,13 @@
 /**
- * Bytes as texts, which is what files and streams of the simulated world are: UTF-8 is the text that it means, and any
- * other byte is a lone surrogate, U+DC80 to U+DCFF, as in Python's `surrogateescape`. Nothing is lost there and back.
- * Written out, as not every engine that runs the simulation has what browsers have for it.
+ * Converts losslessly between bytes and the strings that simulated files and streams hold. Valid UTF-8 is decoded;
+ * any other byte becomes a lone surrogate, U+DC80 to U+DCFF, as in Python's `surrogateescape`. Implemented here
+ * because not every engine that runs the simulation has the browser's encoding API.
  */
 const ESCAPED = 0xdc00;
-/** Characters that are put together at once. */
+/** Code units per `String.fromCharCode` call. */
 const PIECE = 8192;
 
-/** A text in one piece. One that is added to character by character is a chain of them, thirty times as large. */
+/** Builds a flat string. Appending one character at a time builds a rope thirty times as large. */
 export function textOfUnits(units: readonly number[]): string {
   let text = "";
   for (let at = 0; at < units.length; at += PIECE)
@@ -35,7 +35,7 @@ export function textOfBytes(bytes: Uint8Array): string {
   return parts.join("") + String.fromCharCode(...units);
 }
 
-/** How many bytes a character takes that begins here; 0: none does. */
+/** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
 function sequenceAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
   if (first < 0x80) return 1;
@@ -50,7 +50,7 @@ function sequenceAt(bytes: Uint8Array, at: number): number {
   if (length === 0 || at + length > bytes.length) return 0;
   for (let i = 1; i < length; i++) if (((bytes[at + i] as number) & 0xc0) !== 0x80) return 0;
   const second = bytes[at + 1] as number;
-  // Written too long, half of a pair, or beyond the last character.
+  // An overlong encoding, a surrogate, or above U+10FFFF.
   const wrong =
     (first === 0xe0 && second < 0xa0) ||
     (first === 0xed && second >= 0xa0) ||
@@ -76,7 +76,7 @@ export function bytesOfText(text: string): Uint8Array<ArrayBuffer> {
   return bytes.slice(0, size);
 }
 
-/** Reads bytes that come piece by piece: a character may be torn apart. */
+/** A streaming decoder that handles characters split across chunks. */
 export class BytesReader {
   #left: Uint8Array = new Uint8Array();
 
@@ -89,7 +89,7 @@ export class BytesReader {
     return textOfBytes(all.subarray(0, whole));
   }
 
-  /** What is left when nothing more comes. */
+  /** Flushes the pending bytes at the end of the stream. */
   end(): string {
     const left = textOfBytes(this.#left);
     this.#left = new Uint8Array();
@@ -97,7 +97,7 @@ export class BytesReader {
   }
 }
 
-/** Bytes at the end that may be the beginning of a character. */
+/** Counts the trailing bytes that may start an incomplete character. */
 function begunAtEnd(bytes: Uint8Array): number {
   for (let back = 1; back <= Math.min(3, bytes.length); back++) {
     const byte = bytes[bytes.length - back] as number;

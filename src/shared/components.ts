@@ -1,4 +1,4 @@
-/** The components that can be looked into, by the name of their process, each with the picture that shows it. */
+/** Maps the process name of each inspectable component to the diagram that shows it. */
 export const COMPONENTS = {
   "kube-apiserver": "apiserver",
   etcd: "etcd",
@@ -15,24 +15,26 @@ export type PictureKind = (typeof COMPONENTS)[Component];
 
 export const isComponent = (name: string): name is Component => Object.hasOwn(COMPONENTS, name);
 
-/** Where somebody looks. */
+/** A location in the inside view. */
 export interface InsidePlace {
   readonly component: Component;
-  /** Without it: the one that leads, or else the one that worked last. */
+  /** Defaults to the leader, or else the most recently active instance. */
   readonly host?: string | undefined;
-  /** One of its controllers, by the name that `--controllers` knows. Without it: the one that worked last. */
+  /** A controller, by its `--controllers` name. Defaults to the most recently active one. */
   readonly loop?: string | undefined;
-  /** Without it: the round of the user's last action, or else the newest. */
+  /** Defaults to the round of the user's last action, or else the newest. */
   readonly round?: number | undefined;
-  /** In the place of `round`: the one behind this sentence of the story. */
+  /** An alternative to `round`: selects the round that caused this caption. */
   readonly behind?: { readonly fact: number; readonly at: number } | undefined;
-  /** Only what an action brings about from this time on is shown unasked: a learner is to guess first. */
+  /** Only the effects of actions from this time on are shown automatically, so that a learner can guess first. */
   readonly since?: number | undefined;
-  /** What is chosen in the picture, such as a key of etcd. */
+  /** The selection within the diagram, such as an etcd key. */
   readonly detail?: string | undefined;
 }
 
-/** As an address has it: `worker-2/kubelet`, `kube-scheduler`, `kube-controller-manager/deployment-controller`. */
+/**
+ * Parses a URL path such as `worker-2/kubelet`, `kube-scheduler` or `kube-controller-manager/deployment-controller`.
+ */
 export function placeOfPath(path: string): InsidePlace | null {
   const parts = path.split("/");
   const at = isComponent(parts[1] ?? "") ? 1 : 0;
@@ -43,12 +45,12 @@ export function placeOfPath(path: string): InsidePlace | null {
 export const pathOfPlace = ({ host, component, loop }: InsidePlace): string =>
   [host, component, loop].filter(Boolean).join("/");
 
-/** What a page shows of the inside. A class follows it. */
+/** The state of a page's inside view, which a class mirrors. */
 export interface InsideState {
-  /** null: the machines are shown. */
+  /** Null while the machines view is shown. */
   readonly place: InsidePlace | null;
-  /** The user's last action is followed from component to component. */
+  /** Whether the view follows the user's last action from component to component. */
   readonly following: boolean;
-  /** The station that is told, of which round. A round that is not named here is told from its first. */
+  /** The round and station being narrated. Any other round starts at its first station. */
   readonly told: { readonly round: number; readonly station: number } | null;
 }

@@ -1,4 +1,4 @@
-/** A text without its `%20` and the like; as it is where they mean nothing. */
+/** Like `decodeURIComponent`, but returns malformed input unchanged. */
 export function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

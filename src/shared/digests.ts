@@ -1,4 +1,6 @@
-/** MD5 and SHA, as hexadecimal digits or as bytes. The browser's own answer with promises, for which no task waits. */
+/**
+ * Synchronous MD5 and SHA digests, as hex or bytes. Web Crypto returns promises, which simulated tasks cannot await.
+ */
 import * as legacy from "@noble/hashes/legacy.js";
 import * as sha2 from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";

@@ -1,4 +1,4 @@
-/** Levenshtein's distance: how many characters must be put in, taken out or changed. */
+/** Returns the Levenshtein distance. */
 export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

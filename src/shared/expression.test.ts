@@ -5,8 +5,8 @@ import { fits, wildcards } from "./wildcards";
 
 const A = "a".repeat(20_000);
 
-describe("an expression", () => {
-  // None of these may take more than a moment; a test that hangs fails by the runner's own limit.
+describe("compileExpression", () => {
+  // Each case must finish quickly. Catastrophic backtracking fails through the runner's timeout.
   it.each([
     ["^(a+)+$", `${"a".repeat(40)}b`, false],
     ["^(a|aa)+$", `${A}b`, false],
@@ -15,7 +15,7 @@ describe("an expression", () => {
     [`${"(a?){100}".repeat(20)}b`, A, false],
     ["(?i)^((a{1,40}){1,20})$", "A".repeat(700), true],
     ["^(([a-z])+.)+[A-Z]([a-z])+$", A, false],
-  ])("%s ends", (source, text, found) => {
+  ])("matches %s without hanging", (source, text, found) => {
     expect(compileExpression(source).test(text)).toBe(found);
   });
 
@@ -31,12 +31,12 @@ describe("an expression", () => {
     ["([)]a{200}b){100}", "expression too large"],
     [String.raw`(\Q)\Ea{9}b){100}`, "expression too large"],
     ["(?:".repeat(9000), "expression too large"],
-  ])("%s is refused", (source, problem) => {
+  ])("rejects %s", (source, problem) => {
     expect(() => compileExpression(source)).toThrow(new ExpressionError(`error parsing regexp: ${problem}`));
   });
 });
 
-describe("a pattern of names", () => {
+describe("wildcard patterns", () => {
   it.each([
     ["web-*", "web-1", true],
     ["web-*", "we-1", false],
@@ -53,7 +53,7 @@ describe("a pattern of names", () => {
   });
 });
 
-it("a text is cut at its end alone", () => {
+it("trimEnd removes only trailing characters", () => {
   const middle = `${"\n".repeat(200_000)}x`;
   expect(trimEnd(`${middle}\n\n`, "\n")).toBe(middle);
 });

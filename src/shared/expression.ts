@@ -1,21 +1,21 @@
 /**
- * Regular expressions that somebody outside wrote: Go's (RE2), whose matching takes time in proportion to the text,
- * where JavaScript's own may try an exponential number of ways.
+ * User-supplied regular expressions, with Go's semantics (RE2). Matching takes linear time, whereas JavaScript's
+ * engine can backtrack exponentially.
  */
 import type { RE2JS, RE2JSSyntaxException } from "re2js";
 import { Late } from "./late";
 
-/** How Go's `regexp` begins each complaint. */
+/** The prefix of Go's `regexp` errors. */
 const COMPLAINT = "error parsing regexp: ";
 /**
- * Go allows far larger ones; each step of matching costs as much as the expression is large, so here the same complaint
- * comes earlier: at 10,000 characters, or 5,000 once repetitions are written out.
+ * Each matching step costs time proportional to the expression's size, so this error comes far earlier than in Go:
+ * at 10,000 characters, or 5,000 with repetitions expanded.
  */
 const TOO_LARGE = `${COMPLAINT}expression too large`;
 const MAX_LENGTH = 10_000;
 const MAX_SIZE = 5_000;
 
-/** What reads expressions and matches them. */
+/** The lazily loaded RE2 implementation. */
 export interface ExpressionLibrary {
   readonly RE2JS: typeof RE2JS;
   readonly RE2JSSyntaxException: typeof RE2JSSyntaxException;
@@ -23,14 +23,14 @@ export interface ExpressionLibrary {
 
 export const expressionLibrary = new Late<ExpressionLibrary>("the library for expressions");
 
-/** Why an expression cannot be used. */
+/** An invalid or oversized expression. */
 export class ExpressionError extends Error {}
 
 type Span = readonly [start: number, end: number];
 
-/** An expression that has been read. */
+/** A compiled regular expression. */
 export class Expression {
-  /** About how many parts it has: each may have to be tried at each place of a text. */
+  /** The approximate number of terms. Each may be tried at every position of the text. */
   readonly size: number;
   readonly #compiled: RE2JS;
 
@@ -39,12 +39,12 @@ export class Expression {
     this.size = size;
   }
 
-  /** Is it found anywhere in the text? */
+  /** Returns whether the expression matches anywhere in the text. */
   test(text: string): boolean {
     return this.#compiled.test(text);
   }
 
-  /** Where it is found, one after the other: `[start, end)`, then each group's, -1 for one that took no part. */
+  /** Yields the `[start, end)` of each match, followed by those of its groups (-1 for an unmatched group). */
   *all(text: string): Generator<readonly [Span, ...Span[]]> {
     const matcher = this.#compiled.matcher(text);
     const span = (group: number): Span => [matcher.start(group), matcher.end(group)];
@@ -52,7 +52,7 @@ export class Expression {
       yield [span(0), ...Array.from({ length: matcher.groupCount() }, (_, i) => span(i + 1))];
   }
 
-  /** With the first or every place replaced; `by` in the notation of JavaScript's `replace` (`$1`, `$&`). */
+  /** Replaces the first match or all matches. `by` uses JavaScript's replacement syntax (`$1`, `$&`). */
   replace(text: string, by: string, every: boolean): string {
     const matcher = this.#compiled.matcher(text);
     return every ? matcher.replaceAll(by) : matcher.replaceFirst(by);
@@ -60,8 +60,8 @@ export class Expression {
 }
 
 /**
- * @param longest of what begins at one place, as POSIX wants it; else the first way in which it fits
- * @throws ExpressionError with what Go's `regexp.Compile` says of an expression that makes no sense
+ * @param longest use POSIX leftmost-longest matching instead of leftmost-first
+ * @throws ExpressionError with the message of Go's `regexp.Compile` if the expression is invalid
  */
 export function compileExpression(source: string, ignoreCase = false, longest = false): Expression {
   const size = source.length > MAX_LENGTH ? Number.POSITIVE_INFINITY : writtenOut(source);
@@ -76,10 +76,10 @@ export function compileExpression(source: string, ignoreCase = false, longest = 
   }
 }
 
-/** An escape, a class, a repetition, or one sign. */
+/** An escape, a character class, a repetition, or a single character. */
 const PIECE = /\\.|\[\^?\]?(?:\[:\w*:\]|\\.|[^\]\\])*\]|\{(?<least>\d{1,4})(?:,(?<most>\d{0,4}))?\}|./gsu;
 
-/** About how many parts an expression has when its repetitions (`{2,5}`) are written out. */
+/** Estimates the number of terms after expanding repetitions such as `{2,5}`. */
 function writtenOut(source: string): number {
   const open = [0];
   let last = 0;
@@ -92,7 +92,7 @@ function writtenOut(source: string): number {
     else if (groups?.["least"] === undefined) last = 1;
     else last *= Math.max(Number(groups["least"]), Number(groups["most"] ?? 0)) - 1;
     open[open.length - 1] = (open.at(-1) ?? 0) + Math.max(last, 0);
-    // Between \Q and \E no sign means anything: nothing is taken for small that may be large.
+    // `TOKEN` does not handle \Q…\E quoting, so assume the worst case.
     if (piece === "\\Q") return source.length * 1000;
   }
   return open.reduce((sum, size) => sum + size, 0);

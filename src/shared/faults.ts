@@ -1,6 +1,8 @@
-/** What the command `fault` can break, and what its target names. Power, crashes and links have their own commands. */
+/**
+ * The faults of the `fault` command, each with its kind of target. Power, crashes and links have their own commands.
+ */
 export const FAULT_TARGETS = {
-  /** `worker-1/containerd` */
+  /** For example `worker-1/containerd`. */
   "process-frozen": "process",
   "machine-frozen": "machine",
   shutdown: "machine",
@@ -19,15 +21,15 @@ export const FAULT_NAMES = Object.keys(FAULT_TARGETS).filter((key): key is Fault
 export interface FaultCommand {
   readonly type: "fault";
   readonly fault: FaultName;
-  /** "" where it names nothing. */
+  /** Empty for a fault without a target. */
   readonly target: string;
-  /** False takes it back. */
+  /** False clears the fault. */
   readonly on: boolean;
-  /** How far a clock is ahead, or if negative behind; default: two days ahead. */
+  /** The clock skew; negative means behind. Defaults to two days ahead. */
   readonly seconds?: number;
 }
 
-/** What menus and lessons mean by these words. An fsync takes so many times as long. */
+/** Presets for menus and lessons. The disk values multiply the fsync time. */
 export const SLOW_DISK = 50;
 export const VERY_SLOW_DISK = 5000;
 export const SLOW_LINK = { delay: 500_000, lossPpm: 0 } as const;

@@ -1,37 +1,37 @@
 /**
- * The flags of a Go program that needs no help texts, declared in one text: `all,A namespace,n= network,net= watch?`.
- * Other names and a letter follow after commas. With `=` a flag needs a value, with `?` it may have one; others are
- * switches. Of two with one name or letter the first counts, so a subcommand puts its own in front.
+ * Parses flags for simulated Go programs that need no help text. Flags are declared in one string: `all,A
+ * namespace,n= network,net= watch?`. Aliases and a shorthand follow commas. `=` marks a required value and `?` an
+ * optional one; other flags are boolean. On a name clash the first flag wins, so a subcommand lists its own first.
  */
 import { parseBool, scanFlags, type FlagStyle } from "./pflag";
 
-/** Flags are asked for by their first name. */
+/** Parsed flags, looked up by their first declared name. */
 export interface GoFlags {
-  /** It was given, and is no switch that was set to false. */
+  /** True if the flag was passed, unless it is a boolean set to false. */
   has(name: string): boolean;
   /** The last value. */
   value(name: string): string | undefined;
   all(name: string): readonly string[];
   readonly rest: readonly string[];
-  /** The first thing that is wrong, in Go's words. */
+  /** The first error, with Go's message. */
   readonly problem: string | undefined;
 }
 
-/** The flags that klog gives a program. */
+/** The flags that klog registers. */
 export const KLOG_FLAGS = `add-dir-header alsologtostderr alsologtostderrthreshold= legacy-stderr-threshold-behavior
   log-backtrace-at= log-dir= log-file= log-file-max-size= logtostderr one-output skip-headers skip-log-headers
   stderrthreshold= v,v= vmodule=`;
-/** Those by which client-go overrides a kubeconfig. */
+/** client-go's kubeconfig override flags. */
 export const KUBECONFIG_FLAGS = `as= as-group= as-uid= certificate-authority= client-certificate= client-key=
   cluster= context= disable-compression insecure-skip-tls-verify kubeconfig= namespace,n= password= proxy-url=
   request-timeout= server= tls-server-name= token= user= username=`;
 
-/** Ends a program; the shell prints it. */
+/** Terminates a program. The shell prints the message. */
 export class FlagError extends Error {}
-/** Ends a program; the shell prints the message, or else what the program says without arguments. */
+/** Terminates a program. The shell prints the message, or else the program's output when run without arguments. */
 export class HelpRequest extends Error {}
 
-/** For programs that word their own errors. */
+/** Like `goFlags`, but does not throw. For programs that format their own errors. */
 export function tryGoFlags(words: readonly string[], declared: string, style: FlagStyle = {}): GoFlags {
   const known = [...declared.matchAll(/([^\s=?]+)([=?]?)/g)].flatMap(([, names = "", mark]) => {
     const [key = "", ...others] = names.split(",");
@@ -59,13 +59,16 @@ export function tryGoFlags(words: readonly string[], declared: string, style: Fl
     has: (name) => named(name).at(-1)?.isOn ?? false,
     value: (name) => named(name).at(-1)?.text,
     all: (name) => named(name).map(({ text }) => text),
-    // In `docker run IMAGE -- x` the dashes are the image's.
+    // In `docker run IMAGE -- x`, the `--` is passed to the container.
     rest: style.stopsAtFirstArgument === true && argsBeforeDash === 1 ? args.toSpliced(1, 0, "--") : args,
     problem,
   };
 }
 
-/** @param usage of a program that sets to work without arguments. @throws FlagError, HelpRequest */
+/**
+ * @param usage the help text of a program that does real work when run without arguments
+ * @throws FlagError, HelpRequest
+ */
 export function goFlags(words: readonly string[], declared: string, style?: FlagStyle, usage = ""): GoFlags {
   const flags = tryGoFlags(words, `${declared} help,h`, style);
   if (flags.problem !== undefined) throw new FlagError(flags.problem);

@@ -1,4 +1,4 @@
-/** As `Map.groupBy`, which ES2023 does not have. */
+/** Like `Map.groupBy`, which ES2023 lacks. */
 export function groupBy<T, Key>(all: Iterable<T>, keyOf: (one: T) => Key): Map<Key, T[]> {
   const groups = new Map<Key, T[]>();
   for (const one of all) {

@@ -14,13 +14,13 @@ it.each([
   ["much, with codes that everybody knows", TEXT, { strategy: constants.Z_FIXED }],
   ["much, not packed", TEXT, { level: 0 }],
   ["the same again and again", "a".repeat(100_000), {}],
-])("unpacks %s", (_, text, options) => {
+])("decompresses %s", (_, text, options) => {
   const found = gunzip(gzipSync(text, options), 1_000_000);
   expect(found?.isWhole).toBe(true);
   expect(Buffer.from(found?.bytes ?? []).toString()).toBe(text);
 });
 
-it("knows what is broken, and what is too much", () => {
+it("detects truncated, corrupt and oversized input", () => {
   const packed = gzipSync(TEXT);
   expect(gunzip(packed.subarray(0, 500), 1_000_000)?.isWhole).toBe(false);
   expect(gunzip(Uint8Array.of(1, 2, 3), 1_000_000)?.isWhole).toBe(false);

@@ -1,26 +1,26 @@
-/** Unpacks what gzip has packed. */
+/** Decompresses gzip and DEFLATE data, with a size limit. */
 import { Gunzip, Inflate } from "fflate";
 
-/** A piece may unpack to a thousand times its size before it is counted. */
+/** Small, because a chunk can expand a thousandfold before the limit is checked. */
 const PIECE = 32 * 1024;
-/** Head and end take so many bytes. */
+/** Bytes in the gzip header and trailer. */
 const FRAME = 18;
 
 export interface Gunzipped {
   readonly bytes: Uint8Array;
-  /** False: the end is missing, or something is broken; what came before is there. */
+  /** False if the input is truncated or corrupt. `bytes` then holds the output up to that point. */
   readonly isWhole: boolean;
 }
 
 class TooMuch extends Error {}
 
-/** undefined: it is more than `most` bytes once it is unpacked. */
+/** Returns undefined if the output exceeds `maxBytes`. */
 export function gunzip(packed: Uint8Array, most: number): Gunzipped | undefined {
   const found = unpack(Gunzip, packed, most);
   return found && { ...found, isWhole: found.isWhole && packed.length > FRAME };
 }
 
-/** The same without gzip's head and end, as zip packs. */
+/** Like `gunzip`, for the raw DEFLATE data in zip files. */
 export const inflate = (packed: Uint8Array, most: number): Gunzipped | undefined =>
   unpack(Inflate, packed, most);
 

@@ -1,5 +1,4 @@
-/** Packs as gzip does. */
 import { gzipSync } from "fflate";
 
-/** The same bytes for the same content: no time stands in them. */
+/** Compresses deterministically: the header has no timestamp. */
 export const gzip = (content: Uint8Array): Uint8Array => gzipSync(content, { mtime: 0 });

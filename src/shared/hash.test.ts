@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { FNV_START, hex8, longHash, mixText, twoHashes } from "./hash";
 
-it("is FNV-1a", () => {
+it("matches the FNV-1a test vectors", () => {
   const hashOf = (text: string): string => hex8(mixText(FNV_START, text));
   expect(["", "a", "foobar"].map(hashOf)).toEqual(["811c9dc5", "e40c292c", "bf9cf968"]);
   expect(mixText(mixText(FNV_START, "foo"), "bar")).toBe(mixText(FNV_START, "foobar"));
 });
 
-it("tells near texts apart in every part", () => {
+it("gives similar strings hashes that differ in every 32-bit part", () => {
   const [a, b] = [longHash("web-1", 4), longHash("web-2", 4)];
   expect(a).toMatch(/^[0-9a-f]{32}$/);
   const parts = (text: string): string[] => text.match(/.{8}/g) ?? [];

@@ -1,17 +1,17 @@
-/** Hashes that are quick and the same on every engine. They tell texts apart; they keep no secret. */
+/** Fast non-cryptographic hashes that are identical on every engine. */
 
-/** Where FNV-1a begins, and what it multiplies by. */
+/** The FNV-1a offset basis and prime. */
 export const FNV_START = 0x811c9dc5;
 export const FNV_PRIME = 0x01000193;
 
-/** FNV-1a over the UTF-16 units of a text, going on from a hash; a signed 32-bit integer. */
+/** Continues an FNV-1a hash over the UTF-16 code units of `text`. Returns a signed 32-bit integer. */
 export function mixText(hash: number, text: string): number {
   let h = hash;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), FNV_PRIME);
   return h;
 }
 
-/** Two hashes of a text that have nothing to do with each other. */
+/** Returns two independent hashes of `text`. */
 export function twoHashes(text: string): readonly [number, number] {
   let other = FNV_PRIME;
   for (let i = 0; i < text.length; i++) other = Math.imul(other ^ text.charCodeAt(i), 0x5bd1e995);
@@ -23,7 +23,7 @@ export function hex8(n: number): string {
   return (n >>> 0).toString(16).padStart(8, "0");
 }
 
-/** Eight hexadecimal digits for each round: what stands for a hash of contents. */
+/** A stand-in for a content digest, with eight hex digits per round. */
 export function longHash(text: string, rounds: number): string {
   let out = "";
   for (let round = 1; round <= rounds; round++) {

@@ -1,4 +1,4 @@
-/** An image's name, taken apart. */
+/** A parsed image name. */
 export interface ImageReference {
   /** With registry and namespace: `docker.io/library/nginx`. */
   readonly repository: string;
@@ -16,8 +16,8 @@ const CACHE_SIZE = 512;
 const known = new Map<string, ImageReference | undefined>();
 
 /**
- * Normalizes an image's name as Docker's reference library does: `nginx` is `docker.io/library/nginx:latest`.
- * undefined: no valid name.
+ * Normalizes an image name like Docker's reference library: `nginx` becomes `docker.io/library/nginx:latest`.
+ * Returns undefined if the name is invalid.
  */
 export function parseImageReference(text: string): ImageReference | undefined {
   if (known.has(text)) return known.get(text);
@@ -53,13 +53,13 @@ function splitRegistry(name: string): { registry: string; path: string } {
   return ofHub(name);
 }
 
-/** Docker Hub's official images may go without the name of their library. */
+/** Docker Hub's official images may omit the `library/` prefix. */
 const ofHub = (path: string): { registry: string; path: string } => ({
   registry: "docker.io",
   path: path.includes("/") ? path : `library/${path}`,
 });
 
-/** Other names of whole registries. */
+/** Pairs of a mirror's prefix and its origin's prefix. */
 const MIRRORS: readonly (readonly [string, string])[] = [
   ["public.ecr.aws/docker/library/", "docker.io/library/"],
   ["mirror.gcr.io/library/", "docker.io/library/"],
@@ -71,7 +71,7 @@ const MIRRORS: readonly (readonly [string, string])[] = [
   ["gcr.io/google_samples/", "gcr.io/google-samples/"],
 ];
 
-/** The repository that a mirror has this from. */
+/** Resolves a mirrored repository to its origin. */
 export function originOf(repository: string): string {
   const [mirror = "", name = ""] = MIRRORS.find(([known]) => repository.startsWith(known)) ?? [];
   return name + repository.slice(mirror.length);

@@ -1,4 +1,4 @@
-/** Addresses as numbers, to count on from one to the next. */
+/** Converts an IPv4 address to a number, for address arithmetic. */
 export const ipNumber = (ip: string): number =>
   ip.split(".").reduce((sum, part) => sum * 256 + Number(part), 0);
 

@@ -1,15 +1,14 @@
-/** The line that empties a node, and what it complains of. */
+/** Builds the `kubectl drain` command, and parses its errors. */
 export const drainLine = (node: string): string =>
   `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`;
 
-/** What a line of its errors says, and when it tries again. */
 export interface Complaint {
   readonly text: string;
-  /** As `5s`; undefined where it gave up. */
+  /** The retry delay, such as `5s`; undefined if kubectl gave up. */
   readonly retry?: string;
 }
 
-/** @returns undefined for mere remarks */
+/** Parses a line of stderr. Returns undefined for warnings and informational lines. */
 export function complaintIn(line: string): Complaint | undefined {
   if (line.trim() === "" || line.startsWith("Warning:") || line.startsWith("There are pending"))
     return undefined;

@@ -1,7 +1,7 @@
-/** Kinds whose pods kubectl renews. */
+/** The kinds that `kubectl rollout` supports. */
 export const ROLLED_OUT: ReadonlySet<string> = new Set(["Deployment", "StatefulSet", "DaemonSet"]);
 
-/** The line that renews the pods of a workload, as `Deployment/default/web`, and follows that to its end. */
+/** Returns the command that restarts a workload, such as `Deployment/default/web`, and waits for the rollout. */
 export function restartLine(workload: string): string {
   const [kind = "", namespace = "", name = ""] = workload.split("/");
   const whose = `${kind.toLowerCase()}/${name} -n ${namespace}`;

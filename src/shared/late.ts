@@ -1,22 +1,22 @@
 /**
- * The slot of a piece of code that comes after the stage: `late/parts` fills it. Whoever can come to need it waits
- * until all parts are there, so nothing that a cluster does depends on when that is.
+ * A slot for code that loads after the stage; a lazy module fills it. Any caller that may need it waits until all
+ * lazy modules have loaded, so a cluster's behaviour never depends on load timing.
  */
 export class Late<T> {
   readonly #what: string;
   #given: T | undefined;
 
-  /** @param what said when it is missing, e.g. `the controllers of rare kinds` */
+  /** @param description used in the error if the slot is empty, e.g. `the controllers of rare kinds` */
   constructor(what: string) {
     this.#what = what;
   }
 
-  /** Hands it in, for all clusters of a program. */
+  /** Fills the slot for all clusters in this program. */
   provide(given: T): void {
     this.#given = given;
   }
 
-  /** What has been handed in, if anything: for code without which a cluster by itself does the same. */
+  /** The value, if provided. Only for code whose absence does not change an untouched cluster's behaviour. */
   get given(): T | undefined {
     return this.#given;
   }

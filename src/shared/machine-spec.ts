@@ -1,10 +1,10 @@
-/** A machine as a configuration names it. Amounts are written as in Kubernetes: `cpu: 500m`, `memory: 16Gi`. */
+/** A machine in a cluster configuration. Amounts are Kubernetes quantities: `cpu: 500m`, `memory: 16Gi`. */
 export interface MachineSpec {
   readonly name: string;
   readonly role: "master" | "worker";
   readonly cpu?: string;
   readonly memory?: string;
-  /** The most pods that it takes. */
+  /** The maximum number of pods. */
   readonly pods?: number;
   readonly zone?: string;
   readonly labels?: Readonly<Record<string, string>>;

@@ -1,3 +1,3 @@
-/** A text as HTML and XML take it, between tags and in double quotes. */
+/** Escapes text for HTML or XML content and double-quoted attributes. */
 export const escapedMarkup = (text: string): string =>
   text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");

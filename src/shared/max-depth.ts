@@ -1,4 +1,7 @@
-/** How deeply JSON and YAML may be nested. Readers check it before they recurse: a full stack can abort the process. */
+/**
+ * The nesting limit for JSON and YAML. Parsers check it before recursing, because a stack overflow can abort the
+ * process.
+ */
 
 /** Deeper than any real object; Go's own limit is 10,000. */
 export const MAX_DEPTH = 200;
@@ -16,14 +19,17 @@ export const isTooDeep = (value: unknown, left = MAX_DEPTH): boolean =>
   value !== null &&
   (left === 0 || Object.values(value).some((one) => isTooDeep(one, left - 1)));
 
-/** The `Parser` of the package `yaml`, which keeps what is open in a list. */
+/** The `Parser` of the `yaml` package, which keeps open nodes on an explicit stack. */
 interface YamlParser<Token> {
   readonly stack: readonly unknown[];
   next(lexeme: string): Iterable<Token>;
   end(): Iterable<Token>;
 }
 
-/** What `parser.parse` gives. @throws MaxDepthError as soon as too much is open */
+/**
+ * Like `parser.parse`, with a depth limit.
+ * @throws MaxDepthError as soon as the limit is exceeded
+ */
 export function shallowYamlTokens<Token>(lexemes: Iterable<string>, parser: YamlParser<Token>): Token[] {
   const tokens: Token[] = [];
   for (const lexeme of lexemes) {

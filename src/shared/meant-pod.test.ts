@@ -14,7 +14,7 @@ it.each([
   ["web", { key: "keeper", wanted: "web-6d4cf56db6-mnmbb" }],
   ["coredns", { key: "keeper", wanted: "coredns-6d4cf56db6-bgjs6 -n kube-system" }],
   ["coredns-6d4cf56db6-bgjs6", { key: "namespace", is: "kube-system" }],
-])("knows which pod is meant by %s", (name, meant) => {
+])("suggests the intended pod for %s", (name, meant) => {
   for (const printed of [
     `Error from server (NotFound): pods "${name}" not found\n`,
     `error: error from server (NotFound): pods "${name}" not found in namespace "default"\n`,
@@ -22,7 +22,7 @@ it.each([
     expect(meantPod(printed, PODS)).toMatchObject(meant);
 });
 
-it("says nothing of names that are like nothing, nor of lines that went well", () => {
+it("suggests nothing for an unrelated name or a successful command", () => {
   expect(meantPod('Error from server (NotFound): pods "eb" not found', PODS)).toBeUndefined();
   expect(meantPod('pod "web" deleted', PODS)).toBeUndefined();
 });

@@ -1,24 +1,23 @@
-/** Who meant a pod, and typed a name that no pod has there: what kubectl prints then, and which pod it may be. */
+/** Suggests the intended pod when kubectl reports that a pod was not found. */
 
 interface Named {
   readonly namespace: string;
   readonly name: string;
   readonly shortName: string;
-  /** `Deployment/default/web` */
+  /** For example `Deployment/default/web`. */
   readonly workload: string;
 }
 
 export type Meant =
-  /** The stage has no room for the whole name. */
+  /** The user typed the shortened name shown on the stage. */
   | { readonly key: "short"; readonly is: string; readonly wanted: string }
-  /** It is the name of what keeps the pods. */
+  /** The user typed the name of the pod's workload. */
   | { readonly key: "keeper"; readonly is: string; readonly wanted: string }
-  /** It is in another namespace than the one that was asked. */
+  /** The pod is in a different namespace. */
   | { readonly key: "namespace"; readonly is: string; readonly wanted: string; readonly name: string };
 
 const NOT_FOUND = /\(NotFound\): pods "([^"]+)" not found/;
 
-/** As it is typed. */
 const typed = ({ name, namespace }: Named): string =>
   namespace === "default" ? name : `${name} -n ${namespace}`;
 

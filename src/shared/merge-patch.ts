@@ -10,7 +10,7 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
   let result: Record<string, unknown> | undefined = base === target ? undefined : {};
   for (const key of Object.keys(patch)) {
     const change = patch[key];
-    // Assigning to the latter would do something else than to add a member.
+    // Assigning to `__proto__` would change the prototype instead of adding a property.
     if (change === undefined || key === "__proto__") continue;
     if (change === null) {
       if (!Object.hasOwn(result ?? base, key)) continue;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { afterFirst, baseName, firstPart, isBelow, resolvePath } from "./path";
 
-it("takes ids and paths apart", () => {
+it("splits ids and paths", () => {
   const parts = (id: string): string[] => [firstPart(id), afterFirst(id), baseName(id)];
   expect(parts("worker-1/web-1/nginx")).toEqual(["worker-1", "web-1/nginx", "nginx"]);
   expect(parts("etcd")).toEqual(["etcd", "etcd", "etcd"]);
@@ -15,7 +15,7 @@ it.each([
   expect(resolvePath(folder, path)).toBe(whole);
 });
 
-it("knows what lies in a folder", () => {
+it("isBelow matches a folder and its descendants", () => {
   expect(["/a", "/a/b", "/ab", "/"].filter((path) => isBelow(path, "/a"))).toEqual(["/a", "/a/b"]);
   expect(isBelow("/a", "/")).toBe(true);
 });

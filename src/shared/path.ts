@@ -1,18 +1,18 @@
-/** Paths of files, and ids that are made like them: `namespace/name`, `host/process`. */
+/** Helpers for file paths and path-like ids such as `namespace/name` and `host/process`. */
 
-/** What stands before the first slash; all of it where there is none. */
+/** Returns the part before the first slash, or the whole id if there is none. */
 export function firstPart(id: string): string {
   const slash = id.indexOf("/");
   return slash < 0 ? id : id.slice(0, slash);
 }
 
-/** What stands behind the first slash; all of it where there is none. */
+/** Returns the part after the first slash, or the whole id if there is none. */
 export const afterFirst = (id: string): string => id.slice(id.indexOf("/") + 1);
 
-/** What stands behind the last slash. */
+/** Returns the part after the last slash. */
 export const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
-/** Makes a path absolute and plain: no `.`, `..`, double or trailing slash. */
+/** Returns a normalized absolute path, without `.`, `..`, or double or trailing slashes. */
 export function resolvePath(folder: string, path: string): string {
   const parts: string[] = [];
   for (const part of (path.startsWith("/") ? path : `${folder}/${path}`).split("/")) {
@@ -22,13 +22,13 @@ export function resolvePath(folder: string, path: string): string {
   return `/${parts.join("/")}`;
 }
 
-/** Is it this folder, or does it lie in it? */
+/** True if `path` is `folder` or is inside it. */
 export const isBelow = (path: string, folder: string): boolean =>
   path === folder || path.startsWith(folder === "/" ? "/" : `${folder}/`);
 
-/** As on Debian, these folders of a machine are links to those of their names in `/usr`. */
+/** As on Debian, these folders are symlinks to their counterparts in `/usr`. */
 export const LINKS_INTO_USR: readonly string[] = ["/bin", "/lib", "/sbin"];
 
-/** Where a path of a machine lies on its disk. */
+/** Resolves the `/usr` symlinks in a machine's path. */
 export const machinePath = (path: string): string =>
   LINKS_INTO_USR.some((link) => isBelow(path, link)) ? `/usr${path}` : path;

@@ -1,4 +1,4 @@
-/** How Go programs tell flags from arguments. Models spf13/pflag, and the package `flag` of Go. */
+/** Separates flags from positional arguments. Models spf13/pflag and Go's `flag` package. */
 
 export interface FlagName {
   readonly name: string;
@@ -6,19 +6,19 @@ export interface FlagName {
 }
 
 export interface FlagStyle {
-  /** What follows the first argument belongs to somebody else. */
+  /** Stop parsing flags at the first positional argument. */
   readonly stopsAtFirstArgument?: boolean;
-  /** As in the package `flag`: one dash is enough for a long name. */
+  /** Accept a single dash for long names, like the `flag` package. */
   readonly oneDash?: boolean;
 }
 
 interface FlagSet<F> extends FlagStyle {
-  /** Of two with one name or letter, the first counts. */
+  /** If two flags share a name or shorthand, the first wins. */
   readonly known: readonly F[];
-  /** The value of a flag that is given without one; undefined when it needs one. */
+  /** Returns the value of a flag passed without one, or undefined if a value is required. */
   bareValue(flag: F): string | undefined;
   set(flag: F, text: string): void;
-  /** Unless it throws, the word is passed over. */
+  /** Reports an error. If this does not throw, the token is skipped. */
   refuse(problem: string): void;
 }
 
@@ -31,7 +31,10 @@ export function parseBool(text: string): boolean | undefined {
   return undefined;
 }
 
-/** Sets the flags. @returns the arguments, and how many of them stood before `--` */
+/**
+ * Sets the flags.
+ * @returns the positional arguments, and how many came before `--`
+ */
 export function scanFlags<F extends FlagName>(
   words: readonly string[],
   { known, bareValue, set, refuse, stopsAtFirstArgument = false, oneDash = false }: FlagSet<F>,
@@ -42,7 +45,7 @@ export function scanFlags<F extends FlagName>(
     if (value === undefined) refuse(`flag needs an argument: ${typed}`);
     else set(flag, value);
   };
-  /** @returns the letter that is no flag */
+  /** @returns the first unknown shorthand, if any */
   const shorthands = (cluster: string): string | undefined => {
     let after = cluster;
     for (const letter of cluster) {

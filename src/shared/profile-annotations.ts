@@ -1,5 +1,5 @@
-/** The annotations that named a pod's profiles before there were fields for them. */
+/** Legacy annotations that set a pod's security profiles before the fields existed. */
 export const SECCOMP_POD = "seccomp.security.alpha.kubernetes.io/pod";
-/** Each of these two is followed by the name of a container. */
+/** These two prefixes are followed by a container name. */
 export const SECCOMP_CONTAINER = "container.seccomp.security.alpha.kubernetes.io/";
 export const APPARMOR_CONTAINER = "container.apparmor.security.beta.kubernetes.io/";

@@ -1,4 +1,4 @@
-/** What stands for the file of a program: it begins as one does, and is another in another version. */
+/** The placeholder content of an executable: an ELF header, then the program's name and version. */
 export const programText = (name: string, version: string): string =>
   `${ELF}\u0002\u0001\u0001 ${name} ${version}\n`;
 
@@ -6,11 +6,11 @@ const ELF = "\u007FELF";
 
 export const isProgramText = (text: string): boolean => text.startsWith(ELF);
 
-/** Which program a file is; undefined: none. */
+/** Returns the program name in a placeholder executable, or undefined for any other file. */
 export const programOfText = (text: string): string | undefined =>
   isProgramText(text) ? text.split(" ")[1] : undefined;
 
-/** The programs of the project "CNI plugins", as its archive and its package have them. */
+/** The executables in the CNI plugins archive and package. */
 export const CNI_PLUGINS: readonly string[] = (
   "bandwidth bridge dhcp dummy firewall host-device host-local ipvlan loopback macvlan portmap ptp sbr static tap " +
   "tuning vlan vrf"

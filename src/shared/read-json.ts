@@ -1,13 +1,16 @@
 import { isTooDeep, MAX_DEPTH, MaxDepthError } from "./max-depth";
 
-/** `JSON.parse` for texts of users. @throws SyntaxError, also if it is too deep */
+/**
+ * `JSON.parse` for user input.
+ * @throws SyntaxError if the text is invalid or nested too deeply
+ */
 export function parseJson(text: string): unknown {
   const value: unknown = JSON.parse(text);
   if (text.length > 2 * MAX_DEPTH && isTooDeep(value)) throw new MaxDepthError();
   return value;
 }
 
-/** What a text in JSON means; undefined if it is none, or too deep. */
+/** Parses JSON, or returns undefined if it is invalid or nested too deeply. */
 export function readJson(text: string): unknown {
   try {
     return parseJson(text);
@@ -16,17 +19,17 @@ export function readJson(text: string): unknown {
   }
 }
 
-/** What a text in JSON means; the text itself if it is none. */
+/** Parses JSON, or returns the text unchanged if it is invalid. */
 export function jsonOrText(text: string): unknown {
   const value = readJson(text);
   return value === undefined ? text : value;
 }
 
-/** A text as it is, everything else in JSON. */
+/** Returns a string unchanged, and any other value as JSON. */
 export const textOrJson = (value: unknown): string =>
   typeof value === "string" ? value : JSON.stringify(value);
 
-/** Just after the quote that ends the string which begins at `start`; -1 when there is none. */
+/** Returns the index after the closing quote of the string at `start`, or -1 if it is unterminated. */
 export function endOfString(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); end >= 0; end = text.indexOf('"', end + 1)) {
     let before = end - 1;

@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { once, remembered } from "./remembered";
 
-it("answers what it was asked before from memory, and begins anew when that is full", () => {
+it("caches results, and clears the cache when it is full", () => {
   const asked: string[] = [];
   const length = remembered(2, (text: string) => asked.push(text) && text.length);
   expect(["a", "bb", "a", "ccc", "a"].map(length)).toEqual([1, 2, 1, 3, 1]);
   expect(asked).toEqual(["a", "bb", "ccc", "a"]);
 });
 
-it("makes a thing once, and not before it is asked for", () => {
+it("once creates its value on the first call only", () => {
   let made = 0;
   const thing = once(() => ({ number: ++made }));
   expect(made).toBe(0);

@@ -1,6 +1,6 @@
 /**
- * A function of one argument that remembers its answers: up to `most` of them, then it begins anew. For functions whose
- * answers follow from their argument alone, and are never changed.
+ * Memoizes a pure function of one argument. The cache is cleared when it reaches `maxSize`. Results must not be
+ * mutated.
  */
 export function remembered<A, R>(most: number, answer: (asked: A) => R): (asked: A) => R {
   const known = new Map<A, R>();
@@ -14,7 +14,7 @@ export function remembered<A, R>(most: number, answer: (asked: A) => R): (asked:
   };
 }
 
-/** Something that is made when it is first asked for. */
+/** Returns a getter that creates its value on the first call. */
 export function once<T extends object>(make: () => T): () => T {
   let made: T | undefined;
   return () => (made ??= make());

@@ -1,4 +1,4 @@
-/** The outcome of something that may fail in an ordinary cluster. Bugs throw instead (see assert.ts). */
+/** The result of an operation that can fail in a normal cluster. Bugs throw instead (see assert.ts). */
 export type Result<T, E> = Ok<T> | Err<E>;
 
 export interface Ok<T> {

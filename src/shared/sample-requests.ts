@@ -1,6 +1,6 @@
 const SERVER = "$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')";
 
-/** Lines for the simulated workstation that show what an API server lets through, and where it says no. */
+/** Workstation commands that demonstrate which requests the API server accepts, and where it rejects the others. */
 export const SAMPLE_REQUESTS = [
   ["pod", "kubectl run extra --image=nginx"],
   ["list", "kubectl get pods"],

@@ -1,14 +1,14 @@
-/** A text as one word of a command line. */
+/** Quotes a string as a single shell word. */
 export const shellWord = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 
-/** Words as a line that a shell takes apart into the same. */
+/** Quotes and joins arguments, so that a shell splits the line into the same arguments. */
 export const shellLine = (words: readonly string[]): string => words.map(shellWord).join(" ");
 
 const WORD = /(?:"(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'])+/gs;
 const QUOTED = /"((?:[^"\\]|\\.)*)"|'([^']*)'/gs;
 
-/** The words of a line that no shell reads: quotes hold them together, and nothing is expanded. */
+/** Splits a line into arguments, honouring quotes but expanding nothing. */
 export const quotedWords = (text: string): readonly string[] =>
   (text.match(WORD) ?? []).map((word) =>
     word.replaceAll(

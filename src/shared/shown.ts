@@ -1,6 +1,6 @@
 const LONGEST = 60;
 
-/** A value from outside, as a message may name it: short, whatever it is; in quotes unless it is a plain word. */
+/** Formats an untrusted value for an error message: always short, and quoted unless it is a plain word. */
 export function shown(value: unknown): string {
   if (Array.isArray(value)) return "a list";
   if (typeof value === "object" && value !== null) return "an object";

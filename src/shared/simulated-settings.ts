@@ -1,4 +1,7 @@
-/** The component settings that act. `name=a|b` limits a flag to these values. Used by Help and the startup check. */
+/**
+ * The component settings that the simulation implements. `name=a|b` limits a flag to these values. Used by Help and
+ * the startup check.
+ */
 const LEADER_ELECTION =
   "leader-elect leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period";
 const BIND_ADDRESS = "bind-address=127.0.0.1|0.0.0.0";
@@ -38,7 +41,7 @@ export type ComponentName = keyof typeof FLAGS;
 const DISK_SIGNALS = "nodefs.available|imagefs.available";
 const RESOURCES = "cpu|memory|ephemeral-storage";
 
-/** Here the limits are keys below the field. They also hold for the flag that sets the field. */
+/** Here `name=a|b` lists the supported subkeys of a field. They also apply to the flag that sets the field. */
 const KUBELET_FIELDS = `allowedUnsafeSysctls authentication=anonymous.enabled authorization=mode clusterDNS
   clusterDomain cpuManagerPolicy evictionHard=memory.available|${DISK_SIGNALS} evictionMaxPodGracePeriod
   evictionMinimumReclaim=${DISK_SIGNALS} evictionPressureTransitionPeriod evictionSoft=${DISK_SIGNALS}

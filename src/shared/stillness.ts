@@ -1,3 +1,3 @@
-/** For who asked their system for less motion nothing glides: ten pictures a second are enough. */
+/** With reduced motion nothing is animated, so ten frames per second are enough. */
 export const STILL = "(prefers-reduced-motion: reduce)";
 export const STILL_FRAME_MS = 100;

@@ -10,8 +10,8 @@ const entry = (name: string, text: string, kind: TarEntry["kind"] = "file"): Tar
   return { name, kind, text, mode: kind === "folder" ? 0o755 : 0o640, uid: 7, gid: 8, time: 1_767_225_600 };
 };
 
-describe("bytes as texts", () => {
-  it("lose nothing, whatever they are", () => {
+describe("byte strings", () => {
+  it("round-trips arbitrary bytes, including invalid UTF-8", () => {
     const all = Uint8Array.from({ length: 4096 }, (_, i) => (i * 7919 + (i >> 3)) % 256);
     expect(bytesOfText(textOfBytes(all))).toEqual(all);
     expect(textOfBytes(new TextEncoder().encode("Grüße 🙂"))).toBe("Grüße 🙂");
@@ -24,7 +24,7 @@ describe("bytes as texts", () => {
       expect([...bytesOfText(textOfBytes(Uint8Array.from(wrong)))]).toEqual(wrong);
   });
 
-  it("come piece by piece", () => {
+  it("decodes characters split across chunks", () => {
     const bytes = new TextEncoder().encode("a é € 🙂");
     const reader = new BytesReader();
     const pieces = Array.from(bytes, (byte) => reader.read(Uint8Array.of(byte)));
@@ -32,7 +32,7 @@ describe("bytes as texts", () => {
   });
 });
 
-describe("archives", () => {
+describe("tar", () => {
   const long = `${"deep/".repeat(30)}ümlaut.txt`;
   const entries = [
     entry("d", "", "folder"),
@@ -41,13 +41,13 @@ describe("archives", () => {
     entry("l", "d/a.txt", "link"),
   ];
 
-  it("are read as they were written, and by nobody who has half of one", () => {
+  it("round-trips entries, and rejects a truncated archive", () => {
     expect(readTar(writeTar(entries))).toEqual(entries);
     expect(readTar(writeTar(entries).slice(0, 700))).toBeUndefined();
     expect(readTar("no archive".repeat(100))).toBeUndefined();
   });
 
-  it("are understood by the tar of this machine, and its by us", () => {
+  it("interoperates with the system's tar in both directions", () => {
     const folder = mkdtempSync(path.join(tmpdir(), "kubarium-tar-"));
     try {
       writeFileSync(path.join(folder, "a.tar"), bytesOfText(writeTar(entries)));

@@ -1,8 +1,8 @@
-/** Archives as `tar` writes them (POSIX ustar), with what GNU's and Go's add for long names. */
+/** Reads and writes POSIX ustar archives, with the long-name extensions of GNU tar and Go. */
 import { bytesOfText, textOfBytes } from "./bytes-text";
 
 export interface TarEntry {
-  /** Without a slash at its end. */
+  /** Without a trailing slash. */
   readonly name: string;
   readonly kind: "file" | "folder" | "link";
   /** Permission bits. */
@@ -11,19 +11,19 @@ export interface TarEntry {
   readonly gid: number;
   /** Seconds since 1970. */
   readonly time: number;
-  /** Of a file: what is in it. Of a link: where it leads. */
+  /** A file's content, or a link's target. */
   readonly text: string;
 }
 
 const BLOCK = 512;
 const NAME = 100;
-/** Types of entries: those that are files, and those that say more of the next one. */
+/** Type flags: regular entries first, then metadata headers that apply to following entries. */
 const TYPES = { file: "0", link: "2", folder: "5" } as const;
 const LONG_NAME = "L";
 const EXTENDED = "x";
 const OF_ALL = "g";
 
-/** An archive, as a text of bytes (`bytes-text`). */
+/** Returns the archive as a byte string (see `textOfBytes`). */
 export function writeTar(entries: readonly TarEntry[]): string {
   const blocks: Uint8Array[] = [];
   for (const entry of entries) {
@@ -66,7 +66,7 @@ function header(
   return block;
 }
 
-/** Filled up to whole blocks, with at least so many zeros. */
+/** Pads to whole blocks, with at least `zeros` zero bytes. */
 function padded(content: Uint8Array, zeros = 0): Uint8Array {
   const all = new Uint8Array(Math.ceil((content.length + zeros) / BLOCK) * BLOCK);
   all.set(content);
@@ -83,14 +83,14 @@ function joined(blocks: readonly Uint8Array[]): Uint8Array {
   return all;
 }
 
-/** An entry with its bytes, which are the archive's own. */
+/** An entry whose content is a view into the archive's buffer. */
 export interface PackedEntry extends Omit<TarEntry, "text"> {
   readonly content: Uint8Array;
-  /** Of a link: where it leads. */
+  /** A link's target. */
   readonly target: string;
 }
 
-/** What is in an archive; undefined: it is none, or its end is missing. */
+/** Returns the entries, or undefined if the archive is invalid or truncated. */
 export function readTar(archive: string): readonly TarEntry[] | undefined {
   const entries: TarEntry[] = [];
   const isWhole = unpackTar(bytesOfText(archive), ({ content, target, ...entry }) =>
@@ -99,7 +99,10 @@ export function readTar(archive: string): readonly TarEntry[] | undefined {
   return isWhole ? entries : undefined;
 }
 
-/** Gives each entry of an archive to `take`, up to where it is broken. @returns whether it is whole */
+/**
+ * Calls `onEntry` for each entry up to the first damaged one.
+ * @returns whether the archive is intact
+ */
 export function unpackTar(bytes: Uint8Array, take: (entry: PackedEntry) => void): boolean {
   let longName: string | undefined;
   let at = 0;

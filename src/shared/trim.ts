@@ -1,6 +1,6 @@
 /**
- * A text without the given characters at its end. (`replace(/x+$/, "")` looks again from every one of them, which takes
- * a quadratic time where they stand in the middle.)
+ * Removes trailing `characters`. Unlike `replace(/x+$/, "")`, this is not quadratic on long runs in the middle of
+ * the text.
  */
 export function trimEnd(text: string, characters: string): string {
   let end = text.length;

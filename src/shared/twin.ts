@@ -1,28 +1,28 @@
 /**
- * A twin: somebody's cluster, read from its dump and repaired, as plain data. A reader makes it, a cluster begins with
- * it: etcd holds `objects`, and the machines are switched on.
+ * A real cluster, read from its dump and repaired, as plain data. A simulated cluster starts from it with `objects`
+ * in etcd and the machines powered on.
  */
 import type { MachineSpec } from "./machine-spec";
 
 export interface Twin {
   readonly name: string;
-  /** When the dump was taken, in RFC 3339; undefined when nothing in it says so. */
+  /** The time of the dump in RFC 3339, if the dump reveals it. */
   readonly takenAt?: string;
   readonly machines: readonly TwinMachine[];
-  /** Objects of the API as they lie in etcd: of a version that is served, without `managedFields`. */
+  /** API objects as stored in etcd: in a served version, without `managedFields`. */
   readonly objects: readonly TwinObject[];
-  /** What containers of images that nobody models do, as they did in the dump. */
+  /** Stub behaviours that reproduce the dumped state of containers whose images have no model. */
   readonly deeds: readonly TwinDeed[];
-  /** What was left out or made up. */
+  /** Everything that was omitted or synthesized. */
   readonly guesses: readonly Guess[];
 }
 
 export interface TwinMachine extends MachineSpec {
-  /** It was not ready: its power is off when the twin begins. */
+  /** The node was not ready, so the machine starts powered off. */
   readonly off?: true;
-  /** A master that has no Node, as clouds manage it. */
+  /** A cloud-managed master, which has no Node. */
   readonly managed?: true;
-  /** It is new: on its disk is what every machine has, and nothing else that pods may name. */
+  /** A fresh machine: its disk has only the standard files, and no other paths that pods may reference. */
   readonly bare?: true;
 }
 
@@ -35,24 +35,24 @@ export interface TwinObject {
 
 export interface TwinDeed {
   readonly namespace: string;
-  /** Only this pod; otherwise all pods that have such a container. */
+  /** Limits the behaviour to one pod. By default it applies to all pods with such a container. */
   readonly pod?: string;
   readonly container: string;
   readonly image: string;
   /** Only containers with this `containerFingerprint`; otherwise all with this name and image. */
   readonly fingerprint?: string;
   /**
-   * `runs` is ready, `unready` runs and is not; `ends` with an exit code, as soon as it begins; `no-image` cannot be
-   * pulled.
+   * `runs`: becomes ready. `unready`: runs but is not ready. `ends`: exits at once with `exitCode`. `no-image`: the
+   * pull fails.
    */
   readonly does: "runs" | "unready" | "ends" | "no-image";
   readonly exitCode?: number;
-  /** What it takes of processor and memory, where the dump tells. */
+  /** CPU and memory usage, if the dump has them. */
   readonly cpuMilli?: number;
   readonly memoryBytes?: number;
 }
 
-/** What a twin has otherwise than the cluster whose dump it is. Each has words in `ui/i18n/{en,de}/twin.ts`. */
+/** The ways in which a twin can differ from the dumped cluster. Each has a message in `i18n/{en,de}/twin.ts`. */
 export const GUESS_KEYS = [
   "noSuccessors",
   "ownersMade",
@@ -72,7 +72,7 @@ export const GUESS_KEYS = [
   "kindsLeftOut",
 ] as const;
 
-/** One kind of thing that is not as it was, with the things it happened to. */
+/** One kind of deviation from the dump, with the affected subjects. */
 export interface Guess {
   readonly key: (typeof GUESS_KEYS)[number];
   readonly subjects: readonly string[];
@@ -80,14 +80,14 @@ export interface Guess {
 
 const ENDINGS = /(?:\.(?:json|ya?ml|txt|tar|tgz|gz|zip|xz))+$/i;
 
-/** What people call it: the name of the file or folder that they chose. */
+/** Derives a twin's display name from the chosen files or folders. */
 export function nameOfTwin(chosen: Iterable<string>): string {
   const [first = "", ...others] = new Set(chosen);
   const name = first.replace(ENDINGS, "");
   return others.length === 0 ? name : `${name} …`;
 }
 
-/** What kubectl is asked for when a cluster is to be read. */
+/** The kubectl arguments that dump a cluster. */
 export const DUMP_REQUEST: readonly string[] = [
   "get",
   "ns,no,po,deploy,rs,sts,ds,controllerrevisions,job,cj,svc,ing,pvc,pv,sc,pdb,hpa,sa,limits,quota,netpol,pc",
@@ -96,5 +96,5 @@ export const DUMP_REQUEST: readonly string[] = [
   "json",
 ];
 
-/** What people can run themselves. */
+/** The command with which users can create a dump themselves. */
 export const DUMP_COMMAND = `kubectl ${DUMP_REQUEST.join(" ")} > cluster.json`;

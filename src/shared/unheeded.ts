@@ -1,21 +1,21 @@
 /**
- * Fields that real clusters act on and this one does not, by the type that has them. Whoever sets one is warned, and
- * Help lists them all. `house/unheeded.test.ts` says which fields have to be here.
+ * API fields, by type, that real clusters act on and the simulation ignores. Setting one gives a warning, and Help
+ * lists them all. A repository check determines which fields must be listed.
  */
 import { isRecord } from "./record";
 
 type Holder = Readonly<Record<string, unknown>>;
 
 /**
- * Would a real cluster do anything about this value?
- * @param holders the objects that the field is in, from the outermost on
+ * Returns whether a real cluster would act on this value.
+ * @param ancestors the objects that contain the field, outermost first
  */
 type Matters = (value: unknown, holders: readonly Holder[]) => boolean;
 
-/** As Go has it: what is zero or empty is not set. */
+/** As in Go, a zero or empty value counts as unset. */
 const set: Matters = (value) =>
   Boolean(value) && (typeof value !== "object" || Object.keys(value as object).length > 0);
-/** Who is not root has no rights that could be taken away. */
+/** A non-root user has no capabilities to drop. */
 const setForRoot: Matters = (value, holders) =>
   set(value, holders) &&
   !holders.some(
@@ -23,7 +23,7 @@ const setForRoot: Matters = (value, holders) =>
   );
 
 export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>>> = {
-  // Of what root may do, giving files away, changing the network and setting the clock depend on capabilities.
+  // Only chown, network changes and setting the clock check capabilities in the simulation.
   Capabilities: {
     drop: (value, holders) =>
       setForRoot(value, holders) &&
@@ -45,7 +45,7 @@ export const UNHEEDED: Readonly<Record<string, Readonly<Record<string, Matters>>
   ExemptPriorityLevelConfiguration: { lendablePercent: set, nominalConcurrencyShares: set },
 };
 
-/** As Help names them, in every language. */
+/** The names that Help lists, the same in every language. */
 export const UNHEEDED_NAMES: readonly string[] = Object.entries(UNHEEDED).flatMap(([type, fields]) =>
   Object.keys(fields).map((field) => `${type}.${field}`),
 );

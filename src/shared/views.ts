@@ -1,23 +1,23 @@
-/** The views of a cluster, as addresses, lessons and a class name them. */
+/** The names of a cluster's views, as used in URLs, lessons and classes. */
 
 export const VIEWS = ["machines", "objects", "sequence"] as const;
 export type ViewName = (typeof VIEWS)[number];
 
-/** How much a sequence shows. */
+/** The detail levels of the Sequence view. */
 export const DEPTHS = ["decisions", "writes", "messages"] as const;
 export type Depth = (typeof DEPTHS)[number];
 
-/** All that two pages need to show the same. */
+/** The state that two pages must share to show the same view. */
 export interface ViewState {
   readonly view: ViewName;
-  /** Of Objects; null: the one of what is selected or told. */
+  /** The namespace of the Objects view; null follows the selection or the caption. */
   readonly namespace: string | null;
-  /** The one workload that is open in a namespace with many. */
+  /** The expanded workload in a namespace that has many. */
   readonly workload: string | null;
   readonly depth: Depth;
-  /** What Sequence begins with; null: the last action. */
+  /** The root of the Sequence view; null means the last action. */
   readonly root: number | null;
-  /** The row of Sequence that is told; null: nobody walks down it. */
+  /** The Sequence row being narrated; null if no walkthrough is active. */
   readonly row: number | null;
 }
 
@@ -30,7 +30,7 @@ export const DEFAULT_VIEW: ViewState = {
   row: null,
 };
 
-/** From `objects`, `objects/NAMESPACE`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`. */
+/** Parses `objects`, `objects/NAMESPACE`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`. */
 export function viewOfPath(path: string): ViewState | undefined {
   const [name, detail, root = ""] = path.split("/");
   const view = VIEWS.find((one) => one === name);

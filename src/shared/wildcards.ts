@@ -1,16 +1,16 @@
-/** Patterns of names (`web-*`): matched in a time that is at most the product of both lengths. */
+/** Wildcard patterns such as `web-*`, matched in O(text × pattern) time. */
 
-/** What one place of a pattern stands for: any text, or one character that holds. */
+/** A pattern element: any text, or one character that satisfies a predicate. */
 export type Wildcard = "any text" | ((character: string) => boolean);
 
-/** A pattern in which only the given signs mean something else than themselves. */
+/** Parses a pattern in which everything except `metacharacters` is literal. */
 export function wildcards(pattern: string, signs: "*" | "*?"): Wildcard[] {
   return Array.from(pattern, (c) =>
     c === "*" ? "any text" : c === "?" && signs === "*?" ? () => true : (other: string) => other === c,
   );
 }
 
-/** Is the whole text of this form? When it goes wrong after a star, only the last star is tried with more. */
+/** Returns whether the whole text matches. A mismatch backtracks only to the last star. */
 export function fits(text: string, pattern: readonly Wildcard[]): boolean {
   const characters = Array.from(text);
   let at = 0;

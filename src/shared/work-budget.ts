@@ -1,6 +1,6 @@
 /**
- * A limit on the work of a user's filter, template or policy. These run without a pause, so Ctrl+C cannot end them, and
- * one step may go through a value of any size. Work is counted, not timed: a run is the same on each machine.
+ * Limits the work of a user's filter, template or policy. These run synchronously, so Ctrl+C cannot stop them, and
+ * one step may traverse a value of any size. Work is counted, not timed, to keep runs deterministic.
  */
 
 let active: WorkBudget | undefined;
@@ -9,7 +9,7 @@ export class WorkBudget {
   #left: number;
   readonly #refusal: () => Error;
 
-  /** @param units one is about the work of copying a character or an item */
+  /** @param units one unit is roughly the cost of copying a character or an item */
   constructor(units: number, refusal: () => Error) {
     this.#left = units;
     this.#refusal = refusal;
@@ -21,7 +21,7 @@ export class WorkBudget {
   }
 }
 
-/** All that `work` spends before it returns is taken from this budget. */
+/** Runs `work`, charging its `spend` calls to `budget`. */
 export function withBudget<T>(budget: WorkBudget, work: () => T): T {
   const outer = active;
   active = budget;
@@ -32,9 +32,12 @@ export function withBudget<T>(budget: WorkBudget, work: () => T): T {
   }
 }
 
-/** To be called before the work is done. @throws the refusal of the budget, once that is used up */
+/**
+ * Charges the active budget. Call it before doing the work.
+ * @throws the budget's error once it is exhausted
+ */
 export const spend = (units: number): void => active?.spend(units);
 
-/** Characters of a text, items of a list; 0 for all else. */
+/** The length of a string or array, or 0 for any other value. */
 export const lengthOf = (value: unknown): number =>
   typeof value === "string" || Array.isArray(value) ? value.length : 0;
